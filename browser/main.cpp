@@ -17,6 +17,7 @@
 #include "sim/run/scenario_plan.h"
 #include "sim/run/study.h"
 #include "sim/scenario/scenario_tree.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin {
 
@@ -97,7 +98,7 @@ Json run(const Json& request) {
   RunResult result = run_study(plan, {.seed = plan.keys.run.seed});
   result.scenario.file_name = request.value("name", "scenario") + ".yaml";
   result.scenario.settings = request.value("settings", std::vector<std::string>());
-  result.scenario.hash = reports::sha256_hex(to_text(plan.root));
+  result.scenario.hash = reports::sha256_hex(yaml_text(plan.root));
   return {{"page", reports::find_output_format("report_html")->render(result).front().bytes},
           {"fingerprint", result.fingerprint},
           {"seed", std::to_string(result.seed)}};

@@ -8,6 +8,7 @@
 #include "cli/supervised_run.h"
 #include "reports/digest.h"
 #include "sim/run/study.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin::cli {
 
@@ -72,7 +73,7 @@ FinishedRun simulate(const LoadedScenario& scenario,
       performance_of(run.result, to_seconds(scenario.machine.use().wall - reading), threads);
   run.result.scenario.file_name = file_name;
   run.result.scenario.settings = scenario.settings;
-  run.result.scenario.hash = reports::sha256_hex(to_text(plan.root));
+  run.result.scenario.hash = reports::sha256_hex(yaml_text(plan.root));
   return run;
 }
 

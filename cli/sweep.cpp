@@ -27,6 +27,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/scenario/yaml_text.h"
 #include "sim/stats/analysis/clusters.h"
 
 namespace napkin::cli {
@@ -198,7 +199,7 @@ int sweep(const SweepArguments& arguments) {
   print_warnings(scenario.plan);
   check_values(arguments.scenario, grid);
   const SweepHeader header{.file = file_name_of(arguments.scenario),
-                           .hash = reports::sha256_hex(to_text(scenario.plan.root)),
+                           .hash = reports::sha256_hex(yaml_text(scenario.plan.root)),
                            .settings = scenario.settings,
                            .replications = replications,
                            .grid = grid};

@@ -17,6 +17,7 @@
 #include "reports/terminal_text.h"
 #include "sim/base/ranges.h"
 #include "sim/run/failure_cases.h"
+#include "sim/scenario/yaml_text.h"
 #include "sim/stats/operation_windows.h"
 
 namespace napkin::cli {
@@ -56,7 +57,7 @@ std::string timeline_with(const FailureCase& failure, const ScenarioPlan& plan) 
   std::vector<std::string> entries;
   for (const TimelineEntry& entry : plan.keys.timeline) {
     if (is_planned(entry)) {
-      entries.push_back(to_text(entry.node));
+      entries.push_back(yaml_text(entry.node));
     }
   }
   const Time at = time_of_failure(plan);

@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/run/machines.h"
 #include "sim/run/region_spread.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin {
 
@@ -19,9 +20,9 @@ void report_unknown(const Node& name, const ScenarioPlan& plan, Diagnostics& dia
   const std::vector<std::string> names =
       collected(plan.keys.machines, [](const auto& machine) { return machine.first; });
   diagnostics.error(name,
-                    "there is no machine " + quote(to_text(name)),
-                    names.empty() ? "write machines: {" + to_text(name) + ": {vcpus: 4}}"
-                                  : suggestion(to_text(name), names));
+                    "there is no machine " + quote(unquoted(name)),
+                    names.empty() ? "write machines: {" + unquoted(name) + ": {vcpus: 4}}"
+                                  : suggestion(unquoted(name), names));
 }
 
 /// The parts on the machines of an entry, by region.
@@ -31,7 +32,7 @@ std::map<std::size_t, std::vector<std::size_t>> users_of(const std::string& mach
   for (std::size_t index = 0; index < plan.parts.size(); ++index) {
     const ScenarioPlan::Part& part = plan.parts[index];
     const Node name = part.node.at("machine");
-    if (!name || to_text(name) != machine) {
+    if (!name || unquoted(name) != machine) {
       continue;
     }
     std::vector<std::size_t> regions = part.spread;
@@ -68,7 +69,7 @@ Node with_machine(const Node& component,
     return component;
   }
   const auto machine = std::ranges::find(
-      plan.keys.machines, to_text(name), [](const auto& one) { return one.first; });
+      plan.keys.machines, unquoted(name), [](const auto& one) { return one.first; });
   if (machine == plan.keys.machines.end()) {
     report_unknown(name, plan, diagnostics);
     return component;

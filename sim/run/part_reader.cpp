@@ -15,6 +15,7 @@
 #include "sim/run/reference_checks.h"
 #include "sim/run/region_spread.h"
 #include "sim/scenario/parameters.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin {
 
@@ -172,7 +173,7 @@ class PartReader {
       return;
     }
     for (const Node& item : regions.items()) {
-      add_spread(entry, *kind, copy, to_text(item), item, entry.value);
+      add_spread(entry, *kind, copy, unquoted(item), item, entry.value);
     }
     const std::string count = count_key(*kind);
     for (const NodeEntry& item : regions.entries()) {
@@ -202,13 +203,13 @@ class PartReader {
       }
     };
     for (const Node& item : regions.items()) {
-      add(to_text(item), item, 1);
+      add(unquoted(item), item, 1);
     }
     Node node = entry.value;
     if (regions.is_map()) {
       std::int64_t total = 0;
       for (const NodeEntry& item : regions.entries()) {
-        const auto count = parse_quantity(to_text(item.value), QuantityKind::kCount);
+        const auto count = parse_quantity(unquoted(item.value), QuantityKind::kCount);
         if (!count || count->whole < 0 || count->whole > kInstancesMax) {
           diagnostics().error(item.value,
                               "expected a number of instances, at most 1000",
@@ -232,7 +233,7 @@ class PartReader {
   static std::int64_t count_of(const ComponentKind& kind, const Node& map) {
     const KeyInfo* const key = kind.keys().find(count_key(kind));
     const NodeEntry* const given = key == nullptr ? nullptr : key->find_in(map);
-    const std::string text = given != nullptr ? to_text(given->value)
+    const std::string text = given != nullptr ? unquoted(given->value)
                              : key != nullptr ? key->default_text.value_or("")
                                               : "";
     const auto count = parse_quantity(text, QuantityKind::kCount);
@@ -257,7 +258,7 @@ class PartReader {
         report_region(item.value, item.key);
       } else if (share == shares.end()) {
         diagnostics().error(item, "there are no instances in " + item.key, "add it to regions");
-      } else if (const auto count = parse_quantity(to_text(item.value), QuantityKind::kCount);
+      } else if (const auto count = parse_quantity(unquoted(item.value), QuantityKind::kCount);
                  count && count->whole > share->instances) {
         diagnostics().error(item, "more copies than instances in " + item.key);
       }
@@ -315,9 +316,9 @@ class PartReader {
     if (!node) {
       return copy.region.value_or(0);
     }
-    const std::optional<std::size_t> region = find_region(to_text(node));
+    const std::optional<std::size_t> region = find_region(unquoted(node));
     if (!region) {
-      report_region(node, to_text(node));
+      report_region(node, unquoted(node));
     }
     return region.value_or(0);
   }

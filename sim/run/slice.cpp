@@ -9,6 +9,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/text.h"
 #include "sim/run/written_component.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin {
 
@@ -155,7 +156,7 @@ std::vector<Setting> settings_without(const ScenarioPlan& slice,
       const bool is_outside = std::ranges::any_of(
           mistakes.sorted(),
           [&item](const Diagnostic& mistake) { return contains(item, mistake.mark); });
-      (is_outside ? left_out : kept).push_back(to_text(item));
+      (is_outside ? left_out : kept).push_back(yaml_text(item));
     }
     if (kept.size() < items.size()) {
       settings.push_back({key, fmt::format("[{}]", fmt::join(kept, ", "))});

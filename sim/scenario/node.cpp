@@ -24,26 +24,6 @@ const T& nothing() {
   return empty;
 }
 
-bool needs_quotes(std::string_view text) {
-  constexpr std::string_view kSpecial = "[]{}:,#&*!|>'\"%@`\n\\";
-  return text.empty() || text.find_first_of(kSpecial) != std::string_view::npos ||
-         text.front() == ' ' || text.back() == ' ';
-}
-
-std::string scalar_text(std::string_view text, bool quoted) {
-  if (!quoted && !needs_quotes(text)) {
-    return std::string(text);
-  }
-  std::string result = "\"";
-  for (const char letter : text) {
-    if (letter == '"' || letter == '\\') {
-      result += '\\';
-    }
-    result += letter;
-  }
-  return result + "\"";
-}
-
 }  // namespace
 
 Node::Node(std::shared_ptr<const Data> data) : data_(std::move(data)) {}
@@ -138,24 +118,6 @@ std::string_view shape_of(const Node& node) {
     return "nothing";
   }
   return node.is_map() ? "a map" : node.is_list() ? "a list" : "a single value";
-}
-
-std::string to_text(const Node& node) {
-  if (!node || node.is_null()) {
-    return "null";
-  }
-  if (node.is_scalar()) {
-    return scalar_text(node.text(), node.quoted());
-  }
-  std::string result;
-  for (const Node& item : node.items()) {
-    result += (result.empty() ? "" : ", ") + to_text(item);
-  }
-  for (const NodeEntry& entry : node.entries()) {
-    result += (result.empty() ? "" : ", ") + scalar_text(entry.key, false) + ": ";
-    result += to_text(entry.value);
-  }
-  return node.is_map() ? "{" + result + "}" : "[" + result + "]";
 }
 
 }  // namespace napkin

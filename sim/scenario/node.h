@@ -91,7 +91,4 @@ void for_each_child(const Node& node, Use use) {
 /// The type of a node for messages: "a single value", "a list", "a map" or "nothing".
 [[nodiscard]] std::string_view shape_of(const Node& node);
 
-/// The tree as text in flow style, `{a: 1, b: [x, y]}`: for messages, reports and tests.
-[[nodiscard]] std::string to_text(const Node& node);
-
 }  // namespace napkin

@@ -81,4 +81,8 @@ std::string yaml_text(const Node& node) {
   return node.is_map() ? "{" + result + "}" : "[" + result + "]";
 }
 
+std::string unquoted(const Node& node) {
+  return node.is_scalar() && !node.is_null() ? node.text() : yaml_text(node);
+}
+
 }  // namespace napkin

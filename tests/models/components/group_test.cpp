@@ -84,6 +84,21 @@ expect:
   }
 }
 
+TEST(Regions, AndMachinesMayBeNamedInQuotes) {
+  const Outcome outcome = run(R"(
+regions: {east: {}, west: {}}
+links: [{between: [east, west], latency: 30ms}]
+machines: {box: {vcpus: 4}}
+components:
+  users: {kind: clients, regions: ["west"], arrivals: {constant: 10/s}, calls: api.get}
+  api: {kind: service, region: "west", machine: "box", on: {get: [{wait: 1ms}]}}
+  store: {kind: key_value, regions: ["east", "west"]}
+run: {duration: 1.05s}
+)");
+  EXPECT_EQ(outcome.completed("get"), 10);
+  EXPECT_LT(outcome.max_ms("get"), 2);  // users and service are in the same region
+}
+
 TEST(Groups, WithoutCopiesExistOnce) {
   const Outcome outcome = run(R"(
 groups:

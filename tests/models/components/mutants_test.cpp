@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/loader.h"
+#include "sim/scenario/yaml_text.h"
 #include "tests/models/components/mutator_support.h"
 #include "tests/models/components/scenario_run.h"
 #include "tests/source_folder.h"
@@ -271,7 +272,7 @@ TEST(Mutants, ComeFromAFaithfulCopy) {
     const auto copy = std::make_shared<Source>(Source{"copy.yaml", written(root)});
     const Node again = load_text(copy, diagnostics);
     EXPECT_TRUE(diagnostics.empty()) << render(diagnostics);
-    EXPECT_EQ(to_text(again), to_text(root)) << file;
+    EXPECT_EQ(yaml_text(again), yaml_text(root)) << file;
   }
 }
 

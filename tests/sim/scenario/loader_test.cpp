@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/scenario/yaml_text.h"
 #include "tests/scratch_folder.h"
 
 namespace napkin {
@@ -30,7 +31,8 @@ Loaded load(std::string text, const LoadLimits& limits = {}) {
 TEST(Loader, BuildsMapsListsAndScalarsInOrder) {
   const Loaded loaded = load("b: 1\na: [x, {c: d}]\nempty:\ntext: >\n  folded\n  text\n");
   EXPECT_EQ(loaded.messages, "");
-  EXPECT_EQ(to_text(loaded.node), "{b: 1, a: [x, {c: d}], empty: null, text: \"folded text\n\"}");
+  EXPECT_EQ(yaml_text(loaded.node),
+            "{b: 1, a: [x, {c: d}], empty: null, text: \"folded text\\n\"}");
 }
 
 TEST(Loader, MarksKeysAndValuesFromOne) {
@@ -63,7 +65,7 @@ TEST(Loader, ReadsOverAByteOrderMarkAndCarriageReturns) {
       "\xEF\xBB\xBF"
       "a: 1\r\nb: 2\r\n");
   EXPECT_EQ(loaded.messages, "");
-  EXPECT_EQ(to_text(loaded.node), "{a: 1, b: 2}");
+  EXPECT_EQ(yaml_text(loaded.node), "{a: 1, b: 2}");
 }
 
 struct Mistake {
@@ -133,8 +135,8 @@ TEST(Loader, TellsSeveralMistakesOfOneFile) {
 
 TEST(Loader, KeepsANumberWithACommaTogetherWithinBraces) {
   // YAML ends the value at the comma; the reader of the value then reports the whole number.
-  EXPECT_EQ(to_text(load("{rate: 3,000/s, b: 1}").node), "{rate: \"3,000/s\", b: 1}");
-  EXPECT_EQ(to_text(load("{rate: 1,000,000, b: 1}").node), "{rate: \"1,000,000\", b: 1}");
+  EXPECT_EQ(yaml_text(load("{rate: 3,000/s, b: 1}").node), "{rate: \"3,000/s\", b: 1}");
+  EXPECT_EQ(yaml_text(load("{rate: 1,000,000, b: 1}").node), "{rate: \"1,000,000\", b: 1}");
 }
 
 TEST(Loader, AllowsParenthesesOutsideOfBrackets) {
@@ -187,7 +189,7 @@ TEST(Loader, ReadsAFile) {
   std::ofstream(path) << "napkin: 1\na: 1\n";
   Diagnostics diagnostics;
   const Node node = load_file(path, diagnostics, Origin::kBase);
-  EXPECT_EQ(to_text(node), "{napkin: 1, a: 1}");
+  EXPECT_EQ(yaml_text(node), "{napkin: 1, a: 1}");
   EXPECT_EQ(node.at("a").mark().origin(), Origin::kBase);
 }
 

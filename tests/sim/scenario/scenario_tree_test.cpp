@@ -8,6 +8,7 @@
 
 #include "sim/scenario/bases.h"
 #include "sim/scenario/declaration.h"
+#include "sim/scenario/yaml_text.h"
 #include "tests/scratch_folder.h"
 
 namespace napkin {
@@ -19,7 +20,7 @@ struct Loaded {
   ScenarioTree tree;
   std::string messages;
 
-  [[nodiscard]] std::string at(std::string_view key) const { return to_text(tree.root.at(key)); }
+  [[nodiscard]] std::string at(std::string_view key) const { return yaml_text(tree.root.at(key)); }
 };
 
 Loaded load(std::string text, const std::vector<Setting>& settings = {}) {
@@ -156,7 +157,7 @@ TEST(Setting, ReachesAnyLeaf) {
             {"api.cost", "{p50: 1ms, p99: 2ms}"},
             {"expect", "[lost(x) == 0]"}});
   EXPECT_EQ(loaded.messages, "");
-  EXPECT_EQ(to_text(loaded.tree.root),
+  EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 7}, timeline: [{at: 1s}, {at: 3s}], components: {api: {replicas: 5, "
             "cost: {p50: 1ms, p99: "
             "2ms}}}, expect: [lost(x) == 0]}");
@@ -169,7 +170,7 @@ TEST(Setting, ReachesAnyLeaf) {
 TEST(Setting, MergesMapsButReplacesListItems) {
   const Loaded loaded = load("{run: {seed: 1}, timeline: [{at: 1s, kill: api}]}",
                              {{"run", "{duration: 5s}"}, {"timeline[0]", "{at: 2s, pause: db}"}});
-  EXPECT_EQ(to_text(loaded.tree.root),
+  EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 1, duration: 5s}, timeline: [{at: 2s, pause: db}]}");
 }
 
@@ -206,14 +207,14 @@ TEST(Setting, IsSplitAtTheFirstEqualsSign) {
 TEST(Merge, LaysMapsOverEachOther) {
   const Loaded base = load("{a: 1, b: {x: 1, y: 2}, c: [1, 2], d: 4}");
   const Loaded above = load("{b: {y: 3, z: 4}, c: [9], d: null, e: 5}");
-  EXPECT_EQ(to_text(merge(base.tree.root, above.tree.root)),
+  EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{a: 1, b: {x: 1, y: 3, z: 4}, c: [9], e: 5}");
 }
 
 TEST(Merge, ReplacesWhatSaysSomethingElse) {
   const Loaded base = load("{cost: {p50: 1ms, p99: 2ms}, api: {kind: service, cores: 8}}");
   const Loaded above = load("{cost: {constant: 1ms}, api: {kind: sql}}");
-  EXPECT_EQ(to_text(merge(base.tree.root, above.tree.root)),
+  EXPECT_EQ(yaml_text(merge(base.tree.root, above.tree.root)),
             "{cost: {constant: 1ms}, api: {kind: sql}}");
 }
 
@@ -243,7 +244,7 @@ TEST_F(ScenarioFiles, ExtendEachOther) {
   write("scenarios/chat/top.yaml", "{extends: middle.yaml, params: {peak: 7}, b: {y: 3}}");
   const Loaded loaded = load_named("scenarios/chat/top.yaml");
   EXPECT_EQ(loaded.messages, "");
-  EXPECT_EQ(to_text(loaded.tree.root), "{napkin: 1, params: {peak: 7}, a: 1, b: {x: 7, y: 3}}");
+  EXPECT_EQ(yaml_text(loaded.tree.root), "{napkin: 1, params: {peak: 7}, a: 1, b: {x: 7, y: 3}}");
   EXPECT_EQ(loaded.tree.root.at("a").mark().origin(), Origin::kBase);
   EXPECT_THAT(std::string(loaded.tree.root.at("a").mark().file()), HasSubstr("base.yaml"));
   EXPECT_EQ(loaded.tree.root.at("b").at("y").mark().origin(), Origin::kFile);
@@ -307,7 +308,7 @@ TEST_F(ScenarioFiles, SettingsReachTheParametersAndComponentsOfAPart) {
   const std::vector<Setting> settings = {{"a.with.size", "7"}, {"a.components.api.cores", "4"}};
   const ScenarioTree tree = load_scenario(root_ / "scenarios/top.yaml", settings, diagnostics);
   EXPECT_EQ(render(diagnostics), "");
-  EXPECT_EQ(to_text(tree.root.at("groups")), "{a: {components: {api: {size: 7, cores: 4}}}}");
+  EXPECT_EQ(yaml_text(tree.root.at("groups")), "{a: {components: {api: {size: 7, cores: 4}}}}");
 }
 
 TEST_F(ScenarioFiles, AnImportNamesItsMistakes) {

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/scenario/scenario_tree.h"
+#include "sim/scenario/yaml_text.h"
 
 namespace napkin {
 namespace {
@@ -32,7 +33,7 @@ TEST(ValueRange, HasItsMiddleInTheScenario) {
       "components: {web: {replicas: 2 to 5, on: {page: [{work: '{cost}'}, {work: 1ms to "
       "2ms}]}}}\n");
   EXPECT_EQ(loaded.messages, "");
-  EXPECT_EQ(to_text(loaded.tree.root.at("components")),
+  EXPECT_EQ(yaml_text(loaded.tree.root.at("components")),
             "{web: {replicas: 4, on: {page: [{work: 3.5ms}, {work: 1.5ms}]}}}");
   ASSERT_EQ(loaded.tree.ranges.size(), 3U);
   EXPECT_EQ(loaded.tree.ranges[0].path, "params.cost");
@@ -43,7 +44,7 @@ TEST(ValueRange, HasItsMiddleInTheScenario) {
 TEST(ValueRange, IsReplacedByASettingOfItsPath) {
   const Loaded loaded = load("components: {web: {on: {page: [{work: 1ms to 2ms}]}}}\n",
                              {{"components.web.on.page[0].work", "1ms"}});
-  EXPECT_EQ(to_text(loaded.tree.root.at("components")), "{web: {on: {page: [{work: 1ms}]}}}");
+  EXPECT_EQ(yaml_text(loaded.tree.root.at("components")), "{web: {on: {page: [{work: 1ms}]}}}");
   EXPECT_TRUE(loaded.tree.ranges.empty());
 }
 
