@@ -24,8 +24,8 @@
 #include "reports/comparison_summary.h"
 #include "reports/html/comparison_page.h"
 #include "reports/result_folder.h"
-#include "reports/terminal_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 #include "sim/measure/comparison.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/run_result.h"
@@ -269,8 +269,8 @@ int compare(const CompareArguments& arguments) {
       {"report.html", reports::html::comparison_page(text, changes, before.run, after.run)}};
   reports::write_result_folder(folder, files, {.force = arguments.folder.force});
   if (!arguments.json) {
-    const std::string page = reports::escape_for_terminal((folder / "report.html").string());
-    fmt::print("Results  {}\n", reports::shorten_middle(page, 70));
+    const std::string page = printable((folder / "report.html").string());
+    fmt::print("Results  {}\n", shorten_middle(page, 70));
   }
   try {
     return judge(limits, changes, arguments.json ? stderr : stdout);

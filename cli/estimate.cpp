@@ -19,8 +19,9 @@
 #include "reports/sparkline.h"
 #include "reports/summary_tables.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::cli {
 
@@ -105,16 +106,16 @@ std::string text_of(const Section& section, const reports::SummaryOptions& optio
   for (const EstimateLine& line : section.lines) {
     const std::string shown = line.subject == subject ? "" : line.subject;
     subject = line.subject;
-    table.add_row({{reports::escape_for_terminal(shown), Colour::kBold},
+    table.add_row({{printable(shown), Colour::kBold},
                    {line.name},
                    {amount(line.value, line.unit)},
-                   {reports::escape_for_terminal(line.formula), Colour::kDim}});
+                   {printable(line.formula), Colour::kDim}});
   }
   std::string text = reports::coloured(section.name, Colour::kBold, options.colour) + "\n" +
                      table.render({.width = options.width, .indent = 2, .colour = options.colour});
   for (const std::string& note : section.notes) {
-    const std::string escaped = reports::escape_for_terminal(note);
-    text += "  " + reports::wrap(escaped, options.width - 2, 2) + "\n";
+    const std::string escaped = printable(note);
+    text += "  " + wrap(escaped, options.width - 2, 2) + "\n";
   }
   return text;
 }

@@ -13,16 +13,16 @@
 #include "cli/result_files.h"
 #include "cli/scenario_arguments.h"
 #include "cli/summary_options.h"
-#include "cli/text_column.h"
 #include "reports/html/run_view.h"
 #include "reports/html/system_files.h"
 #include "reports/numbers.h"
 #include "reports/result_folder.h"
 #include "reports/sparkline.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
 #include "sim/analysis/topology.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::cli {
 
@@ -128,8 +128,7 @@ std::string answer(const ScenarioPlan& plan,
   }
   const std::string word =
       fmt::format("{} single point{} of failure:", names.size(), names.size() == 1 ? "" : "s");
-  const std::string text =
-      reports::wrap(fmt::format("{} {}.", word, fmt::join(names, ", ")), options.width);
+  const std::string text = wrap(fmt::format("{} {}.", word, fmt::join(names, ", ")), options.width);
   return reports::coloured(word, Colour::kRed, options.colour) + text.substr(word.size()) + "\n";
 }
 
@@ -147,8 +146,8 @@ Table trials_table(const std::vector<Trial>& trials) {
                               : trial.peers == 0    ? "no request fails without it"
                               : trial.peers == 1    ? "the other one takes over"
                                                     : "others take over";
-    table.add_row({{reports::escape_for_terminal(killed)},
-                   {reports::escape_for_terminal(trial.is_single_point() ? loss : peers),
+    table.add_row({{printable(killed)},
+                   {printable(trial.is_single_point() ? loss : peers),
                     trial.is_single_point() ? Colour::kRed : Colour::kNone}});
   }
   return table;
@@ -216,11 +215,11 @@ int graph(const GraphArguments& arguments) {
   }
   reports::write_result_folder(folder, files, {.force = arguments.folder.force});
   const reports::SummaryOptions options = summary_options(arguments.colour);
-  const std::string text = summary(plan, topology, trials, options) +
-                           name_row("Picture",
-                                    reports::escape_for_terminal((folder / "graph.svg").string()) +
-                                        ", also graph.mermaid and graph.dot",
-                                    kColumn);
+  const std::string text =
+      summary(plan, topology, trials, options) +
+      name_row("Picture",
+               printable((folder / "graph.svg").string()) + ", also graph.mermaid and graph.dot",
+               kColumn);
   std::fputs((options.ascii ? reports::drawn_in_ascii(text) : text).c_str(), stdout);
   return kMet;
 }

@@ -10,10 +10,10 @@
 #include "cli/command.h"
 #include "cli/exit_status.h"
 #include "cli/help_topics.h"
-#include "cli/text_column.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::cli {
 

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "cli/help_topics.h"
-#include "reports/terminal_text.h"
+#include "sim/base/terminal_text.h"
 #include "sim/run/component_kind.h"
 #include "sim/scenario/help.h"
 
@@ -84,8 +84,8 @@ std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& top
   std::string result;
   for (const auto& [text, names] : found) {
     result += (result.empty() ? "" : "\n") +
-              reports::wrap(fmt::format("{} is a key of {}.", name, fmt::join(names, ", ")), 80) +
-              "\n\n" + text;
+              wrap(fmt::format("{} is a key of {}.", name, fmt::join(names, ", ")), 80) + "\n\n" +
+              text;
   }
   return result.empty()
              ? result

@@ -8,10 +8,9 @@
 #include <fmt/ranges.h>
 
 #include "cli/shipped_scenarios.h"
-#include "cli/text_column.h"
 #include "models/structures/structure_kind.h"
-#include "reports/terminal_text.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 #include "sim/kernel/law_registry.h"
 #include "sim/measure/measure_table.h"
 #include "sim/run/component_kind.h"
@@ -22,8 +21,6 @@
 namespace napkin::cli {
 
 namespace {
-
-using reports::wrap;
 
 constexpr std::size_t kWidth = 80;
 constexpr std::size_t kNameColumn = 20;
@@ -53,8 +50,7 @@ std::string laws_text() {
   for (const auto& [name, kind] : law_kinds()) {
     text += row(name == kSummaryLaw ? "(no name)" : name, kind.help);
     for (const LawForm& form : kind.forms) {
-      text += std::string(kNameColumn, ' ') +
-              in_column("keys: " + parameters_of(form), kNameColumn) + "\n";
+      text += row("", "keys: " + parameters_of(form));
     }
   }
   return text;

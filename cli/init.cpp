@@ -13,7 +13,6 @@
 #include "cli/scenario_schema.h"
 #include "cli/shipped_scenarios.h"
 #include "reports/atomic_file.h"
-#include "reports/terminal_text.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -90,7 +89,7 @@ int init(const InitArguments& arguments) {
                                      ? copy_of(*shipped, name)
                                      : scenario_of(read_system(arguments.traces), name));
   write_schema_beside(file);
-  const std::string shown = reports::escape_for_terminal(file.string());
+  const std::string shown = printable(file.string());
   fmt::print("Created {}. Next:\n  napkin run {}\n  napkin help\n", shown, shown);
   return kMet;
 }

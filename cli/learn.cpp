@@ -13,12 +13,11 @@
 #include "cli/learn/interview.h"
 #include "cli/learn/lesson.h"
 #include "cli/learn/paragraphs.h"
-#include "cli/text_column.h"
 #include "reports/atomic_file.h"
-#include "reports/terminal_text.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 
 namespace napkin::cli {
@@ -67,7 +66,7 @@ void print_text(std::string_view text) {
     std::string_view paragraph = text.substr(0, end);
     text.remove_prefix(std::min(end + 2, text.size()));
     if (!paragraph.starts_with("  ")) {
-      fmt::print("{}\n\n", reports::wrap(paragraph, kWidth));
+      fmt::print("{}\n\n", wrap(paragraph, kWidth));
       continue;
     }
     while (!paragraph.empty()) {

@@ -13,10 +13,10 @@
 #include "cli/command.h"
 #include "cli/exit_status.h"
 #include "cli/shipped_scenarios.h"
-#include "cli/text_column.h"
 #include "reports/format_registry.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 #include "sim/kernel/law_registry.h"
 #include "sim/measure/measure_table.h"
 #include "sim/run/component_kind.h"
@@ -168,13 +168,12 @@ std::string text_of(const ListSection& section) {
   std::string text = std::string(section.title) + "\n";
   for (const auto& [name, about] : section.entries()) {
     if (about.empty()) {  // a topic
-      text += "\n" + reports::escape_for_terminal(name) + "\n";
+      text += "\n" + printable(name) + "\n";
       continue;
     }
     // Show only the first sentence of a longer description.
     const std::string sentence = about.substr(0, about.find(". "));
-    text += name_row(
-        reports::escape_for_terminal(name), reports::escape_for_terminal(sentence), kTextColumn);
+    text += name_row(printable(name), printable(sentence), kTextColumn);
   }
   return text;
 }

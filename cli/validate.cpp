@@ -11,7 +11,7 @@
 #include "cli/scenario_arguments.h"
 #include "cli/warnings.h"
 #include "reports/json.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 
 namespace napkin::cli {
 
@@ -33,7 +33,7 @@ std::string counted(std::size_t number, const std::string& thing) {
 
 std::string praise(const std::string& file, const ScenarioPlan& plan) {
   return fmt::format("{}: valid: {}, {}, {}\n",
-                     reports::escape_for_terminal(file),
+                     printable(file),
                      counted(plan.parts.size(), "component"),
                      counted(plan.expectations.size(), "objective"),
                      counted(plan.claims.size(), "claim"));

@@ -13,7 +13,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 
 namespace napkin::reports {
 
@@ -95,8 +95,7 @@ FileError::FileError(const std::filesystem::path& path, const std::string& actio
           fmt::format("cannot {}: {}", action, std::generic_category().message(error_number))) {}
 
 FileError::FileError(const std::filesystem::path& path, const std::string& reason)
-    : std::runtime_error(fmt::format("{}: {}", escape_for_terminal(path.string()), reason)),
-      path_(path) {}
+    : std::runtime_error(fmt::format("{}: {}", printable(path.string()), reason)), path_(path) {}
 
 void write_new_file(const std::filesystem::path& path,
                     const std::filesystem::path& shown,

@@ -6,9 +6,10 @@
 
 #include "reports/numbers.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 
@@ -20,19 +21,19 @@ std::string title(const CheckedScenario& scenario, const SummaryOptions& options
   constexpr std::size_t kRoomMin = 20;  // for the name of the file
   const RunResult& result = scenario.result;
   const std::string facts = measured_runs(result);
-  const std::string file = escape_for_terminal(scenario.file);
+  const std::string file = printable(scenario.file);
   const std::size_t room = std::max(options.width, facts.size() + 2 + kRoomMin) - facts.size() - 2;
   return coloured(shorten_middle(file, room), Colour::kBold, options.colour) + "  " + facts + "\n";
 }
 
 void add(Table& table, const JudgedLine& line) {
   table.add_row({{upper_case(line.word), colour_of(line.word)},
-                 {escape_for_terminal(expected_text(line))},
-                 {escape_for_terminal(line.measured)}});
+                 {printable(expected_text(line))},
+                 {printable(line.measured)}});
   const bool is_good_news = line.verdict == Verdict::kMet && line.word != "refuted";
   for (const std::string& note : {is_good_news ? std::string() : line.says, line.reason}) {
     if (!note.empty()) {
-      table.add_note(escape_for_terminal(note));
+      table.add_note(printable(note));
     }
   }
 }
@@ -41,7 +42,7 @@ void add(Table& table, const JudgedLine& line) {
 
 std::string check_text(const CheckedScenario& scenario, const SummaryOptions& options) {
   if (!scenario.error.empty()) {
-    return coloured(shorten_middle(escape_for_terminal(scenario.file), options.width - 18),
+    return coloured(shorten_middle(printable(scenario.file), options.width - 18),
                     Colour::kBold,
                     options.colour) +
            "  " + coloured("COULD NOT BE RUN", Colour::kRed, options.colour) + "\n";
@@ -49,12 +50,11 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
   std::string text = title(scenario, options);
   const std::string trouble = trouble_of(scenario.result);
   if (!trouble.empty()) {
-    text += coloured(wrap(shorten_to_width(escape_for_terminal(trouble), 8 * options.width),
-                          options.width,
-                          2),
-                     Colour::kRed,
-                     options.colour) +
-            "\n";
+    text +=
+        coloured(wrap(shorten_to_width(printable(trouble), 8 * options.width), options.width, 2),
+                 Colour::kRed,
+                 options.colour) +
+        "\n";
   }
   for (const std::vector<Warning>& warnings :
        {component_warnings(scenario.result), length_warnings(scenario.result)}) {
@@ -77,23 +77,23 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
 std::string check_text(std::span<const CheckedScenario> rows, const SummaryOptions& options) {
   Table table({{"verdict", kLeft}, {"case", kLeft, 12}, {"expected", kLeft, 20}, {"measured"}});
   for (const CheckedScenario& row : rows) {
-    const std::string name = escape_for_terminal(row.row);
+    const std::string name = printable(row.row);
     const std::string trouble = trouble_of(row);
     if (!trouble.empty()) {
       table.add_row({{"ERROR", Colour::kRed}, {name}, {}, {}});
-      table.add_note(escape_for_terminal(trouble));
+      table.add_note(printable(trouble));
     }
     for (const JudgedLine& line : judged_lines(row.result)) {
       table.add_row({{upper_case(line.word), colour_of(line.word)},
                      {name},
-                     {escape_for_terminal(expected_text(line))},
-                     {escape_for_terminal(line.measured + line.precision)}});
+                     {printable(expected_text(line))},
+                     {printable(line.measured + line.precision)}});
       if (line.verdict != Verdict::kMet && !line.reason.empty()) {
-        table.add_note(escape_for_terminal(line.reason));
+        table.add_note(printable(line.reason));
       }
     }
   }
-  const std::string file = escape_for_terminal(rows.front().file);
+  const std::string file = printable(rows.front().file);
   return coloured(shorten_middle(file, options.width), Colour::kBold, options.colour) + "\n" +
          table.render({.width = options.width, .colour = options.colour});
 }

@@ -7,8 +7,9 @@
 #include "reports/json.h"
 #include "reports/numbers.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 
@@ -61,12 +62,10 @@ std::string comparison_summary(const ComparisonText& text,
                                 text.replications,
                                 text.replications == 1 ? "" : "s")
                   : "independent samples: seeds or replications differ, so noise does not cancel";
-  std::string result = wrap(fmt::format("{} -> {}: {}.",
-                                        escape_for_terminal(text.first),
-                                        escape_for_terminal(text.second),
-                                        how),
-                            options.width) +
-                       "\n\n";
+  std::string result =
+      wrap(fmt::format("{} -> {}: {}.", printable(text.first), printable(text.second), how),
+           options.width) +
+      "\n\n";
   Table table({{"Value", Table::Align::kLeft, 16},
                {"first", Table::Align::kRight},
                {"second", Table::Align::kRight},
@@ -74,11 +73,11 @@ std::string comparison_summary(const ComparisonText& text,
                {"at 95%", Table::Align::kRight},
                {"verdict", Table::Align::kLeft}});
   for (const Change& change : changes) {
-    table.add_row({{escape_for_terminal(change.name)},
-                   {escape_for_terminal(with_unit(change.first, change.unit))},
-                   {escape_for_terminal(with_unit(change.second, change.unit))},
-                   {escape_for_terminal(signed_text(*change.difference.value, change.unit))},
-                   {escape_for_terminal(interval_text(change))},
+    table.add_row({{printable(change.name)},
+                   {printable(with_unit(change.first, change.unit))},
+                   {printable(with_unit(change.second, change.unit))},
+                   {printable(signed_text(*change.difference.value, change.unit))},
+                   {printable(interval_text(change))},
                    verdict_cell(change.verdict)});
   }
   result += table.render({.width = options.width, .colour = options.colour});

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 
 namespace napkin::reports {
 
@@ -55,7 +55,7 @@ Csv::Csv(const std::vector<std::string_view>& headings) : columns_(headings.size
 }
 
 Csv& Csv::text(std::string_view value) {
-  cell(quoted_cell((looks_like_a_formula(value) ? "'" : "") + escape_for_terminal(value)));
+  cell(quoted_cell((looks_like_a_formula(value) ? "'" : "") + printable(value)));
   return *this;
 }
 

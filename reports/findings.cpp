@@ -4,7 +4,8 @@
 
 #include "reports/html/markup.h"
 #include "reports/html/page.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 
@@ -26,7 +27,7 @@ std::string Findings::text(const SummaryOptions& options) const {
   for (const Part& part : parts_) {
     text += part.kind != before || part.kind == Kind::kTable ? "\n" : "";
     before = part.kind;
-    text += part.table.empty() ? wrap(escape_for_terminal(part.text), options.width) + "\n"
+    text += part.table.empty() ? wrap(printable(part.text), options.width) + "\n"
                                : part.table.front().render({.width = options.width,
                                                             .colour = options.colour,
                                                             .lines_max = options.lines_max});

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/numbers.h"
-#include "sim/base/printable.h"
+#include "sim/base/json_text.h"
 
 namespace napkin::reports {
 
@@ -30,42 +30,7 @@ struct Overloaded : Functions... {
 template <typename... Functions>
 Overloaded(Functions...) -> Overloaded<Functions...>;
 
-std::string escaped(const CodePoint& character, std::string_view bytes) {
-  switch (character.value) {
-    case '"':
-      return "\\\"";
-    case '\\':
-      return "\\\\";
-    case '\n':
-      return "\\n";
-    case '\t':
-      return "\\t";
-    default:
-      break;
-  }
-  const char32_t code_point = character.value;
-  const bool is_control = code_point < 0x20 || (code_point >= 0x7F && code_point < 0xA0);
-  const bool ends_line = code_point == 0x2028 || code_point == 0x2029;
-  if (is_control || ends_line || code_point == '<') {
-    return fmt::format("\\u{:04x}", static_cast<unsigned>(code_point));
-  }
-  return std::string(bytes);
-}
-
 }  // namespace
-
-std::string json_string(std::string_view text) {
-  std::string result = "\"";
-  for (std::size_t position = 0; position < text.size();) {
-    const CodePoint character = first_code_point(text.substr(position));
-    const std::string_view bytes = text.substr(position, character.length);
-    result += !character.valid                          ? "\xEF\xBF\xBD"
-              : text.substr(position).starts_with("##") ? "\\u0023"  // a command of a CI service
-                                                        : escaped(character, bytes);
-    position += character.length;
-  }
-  return result + "\"";
-}
 
 bool Json::is_container() const {
   return std::holds_alternative<Array>(value_) || std::holds_alternative<Object>(value_);
@@ -102,7 +67,7 @@ void Json::write_object(std::string& out,
     out += first ? "" : ",";
     first = false;
     style.new_line(out, depth + 1);
-    out += json_string(name) + (style.indent ? ": " : ":");
+    out += json_quote(name) + (style.indent ? ": " : ":");
     member.write(out, style, depth + 1);
   }
   if (!object.empty()) {
@@ -121,7 +86,7 @@ void Json::write(std::string& out, const Style& style, std::size_t depth) const 
                         [&](std::int64_t value) { out += fmt::format("{}", value); },
                         [&](std::uint64_t value) { out += fmt::format("{}", value); },
                         [&](double value) { write_double(value); },
-                        [&](const std::string& value) { out += json_string(value); },
+                        [&](const std::string& value) { out += json_quote(value); },
                         [&](const Array& value) { write_array(out, value, style, depth); },
                         [&](const Object& value) { write_object(out, value, style, depth); }},
              value_);

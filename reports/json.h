@@ -83,8 +83,4 @@ class Json {
           value_;
 };
 
-/// `text` as a JSON string in quotation marks. Escapes control characters, U+2028 and U+2029, and
-/// also '<', so that the text is safe inside an HTML page. Invalid UTF-8 becomes U+FFFD.
-[[nodiscard]] std::string json_string(std::string_view text);
-
 }  // namespace napkin::reports

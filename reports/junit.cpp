@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "reports/terminal_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 
 namespace napkin::reports {
@@ -120,7 +120,7 @@ std::string escape_for_xml(std::string_view text) {
       {"'", "&apos;"},
       {"\xEF\xBF\xBE", "?"},
       {"\xEF\xBF\xBF", "?"}};
-  return replaced(escape_for_terminal(text), kEntities);
+  return replaced(printable(text), kEntities);
 }
 
 }  // namespace napkin::reports

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
+#include "sim/base/printable.h"
 #include "sim/base/text.h"
 
 namespace napkin::reports {
@@ -31,7 +31,7 @@ std::string row(const JudgedLine& line) {
 std::string code_block(std::string_view text) {
   std::string block;
   while (!text.empty()) {
-    block += "    " + escape_for_terminal(take_until(text, "\n")) + "\n";
+    block += "    " + printable(take_until(text, "\n")) + "\n";
   }
   return "\n" + block;
 }
@@ -128,7 +128,7 @@ std::string markdown_summary(std::span<const CheckedScenario> scenarios) {
 std::string escape_for_markdown(std::string_view text) {
   constexpr std::string_view kSpecial = "\\`*_{}[]<>()#+!|~$-=";
   std::string result;
-  for (const char character : escape_for_terminal(text)) {
+  for (const char character : printable(text)) {
     if (character == '&') {
       result += "&amp;";
     } else if (character == '<') {

@@ -8,9 +8,9 @@
 
 #include "reports/numbers.h"
 #include "reports/sparkline.h"
-#include "reports/terminal_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/parse_number.h"
+#include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 
@@ -130,13 +130,13 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
     const std::optional<double> used = used_of_limit(objective);
     const Colour colour = colour_of(line.word);
     table.add_row({{std::string(mark_of(objective.verdict)), colour},
-                   {escape_for_terminal(line.text)},
-                   {escape_for_terminal(line.measured)},
+                   {printable(line.text)},
+                   {printable(line.measured)},
                    {interval_text(objective), Colour::kDim},
                    {used ? bar_of(*used) : "", colour}});
     const bool is_headline = index == 0;  // the headline already contains its reason
     if (objective.verdict == Verdict::kInconclusive && !is_headline && !line.reason.empty()) {
-      table.add_note("  " + escape_for_terminal(line.reason));
+      table.add_note("  " + printable(line.reason));
     }
   }
   if (objectives.size() > rows_max) {

@@ -11,7 +11,8 @@
 
 #include "reports/numbers.h"
 #include "reports/sparkline.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 #include "sim/stats/operation_windows.h"
 
 namespace napkin::reports {
@@ -93,7 +94,7 @@ void add_events(const RunResult& result, const Windows& windows, std::vector<std
   for (std::size_t index = 0; index < alone; ++index) {
     lines.push_back(row(index == 0 ? "timeline" : "",
                         drawn_events(events.subspan(index, 1), windows),
-                        escape_for_terminal(events[index].text)));
+                        printable(events[index].text)));
   }
   if (alone < events.size()) {
     lines.push_back(row("",
@@ -170,7 +171,7 @@ std::vector<std::string> over_time(const RunResult& result,
   if (windows.size() < kWindowsMin) {
     return {};
   }
-  const std::string name = escape_for_terminal(operation.name);
+  const std::string name = printable(operation.name);
   std::vector<std::string> lines{pad_right(shorten_to_width(name, kLabel - 1), kLabel) +
                                  time_axis(windows)};
   add_events(result, windows, lines);

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "reports/terminal_text.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 

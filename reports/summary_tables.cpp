@@ -12,8 +12,8 @@
 
 #include "reports/load_level.h"
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
 #include "reports/verdicts.h"
+#include "sim/base/printable.h"
 
 namespace napkin::reports {
 
@@ -58,7 +58,7 @@ std::string misfortunes(const Tally& tally) {
       kinds += fmt::format("{}{} {}",
                            kinds.empty() ? "failed: " : ", ",
                            grouped(static_cast<std::uint64_t>(count)),
-                           escape_for_terminal(kind));
+                           printable(kind));
     }
   }
   if (!kinds.empty()) {
@@ -77,7 +77,7 @@ std::string within_component(std::string_view address, std::string_view componen
     address.remove_prefix(component.size());
     address.remove_prefix(address.starts_with('.') ? 1 : 0);
   }
-  return escape_for_terminal(address);
+  return printable(address);
 }
 
 Tally tally_of(const ComponentResult& component) {
@@ -100,7 +100,7 @@ std::string caused_text(const ComponentResult& component, const Tally& tally) {
 
 std::string layout_of(const ComponentResult& component) {
   return component.layout.empty() ? fmt::format("{}", component.instances.size())
-                                  : escape_for_terminal(component.layout);
+                                  : printable(component.layout);
 }
 
 void add_instance_notes(Table& table, const ComponentResult& component) {
@@ -108,7 +108,7 @@ void add_instance_notes(Table& table, const ComponentResult& component) {
   std::vector<std::string> notes;
   for (const InstanceResult& instance : component.instances) {
     for (const std::string& note : instance.notes) {
-      notes.push_back(escape_for_terminal(instance.address) + ": " + escape_for_terminal(note));
+      notes.push_back(printable(instance.address) + ": " + printable(note));
     }
   }
   for (std::size_t index = 0; index < std::min(kShown, notes.size()); ++index) {
@@ -123,16 +123,15 @@ void add_instance_notes(Table& table, const ComponentResult& component) {
 std::string busiest_text(const BusiestInstance& busiest, const ComponentResult& component) {
   std::string text = within_component(busiest.instance->address, component.name);
   if (text.empty() || busiest.instance->resources.size() > 1) {
-    text += (text.empty() ? "" : " ") + escape_for_terminal(busiest.resource->name);
+    text += (text.empty() ? "" : " ") + printable(busiest.resource->name);
   }
   return text;
 }
 
 std::vector<Table::Cell> component_row(const ComponentResult& component) {
   const std::optional<BusiestInstance> busiest = busiest_instance(component);
-  std::vector<Table::Cell> row{{escape_for_terminal(component.name)},
-                               {escape_for_terminal(component.kind)},
-                               {layout_of(component)}};
+  std::vector<Table::Cell> row{
+      {printable(component.name)}, {printable(component.kind)}, {layout_of(component)}};
   if (busiest.has_value()) {
     const ResourceResult& resource = *busiest->resource;
     row.push_back({busiest_text(*busiest, component)});
@@ -149,13 +148,13 @@ std::vector<Table::Cell> component_row(const ComponentResult& component) {
 }
 
 void add_judged(Table& table, const JudgedLine& line, const std::string& interval = {}) {
-  table.add_row({{escape_for_terminal(line.text)},
-                 {escape_for_terminal(line.measured) + interval},
-                 {escape_for_terminal(line.limit)},
+  table.add_row({{printable(line.text)},
+                 {printable(line.measured) + interval},
+                 {printable(line.limit)},
                  {upper_case(line.word), colour_of(line.word)}});
   for (const std::string& note : {line.says, line.reason}) {
     if (!note.empty()) {
-      table.add_note(escape_for_terminal(note));
+      table.add_note(printable(note));
     }
   }
 }
@@ -199,7 +198,7 @@ Table operations_table(const RunResult& result) {
   }
   Table table(std::move(columns));
   for (const OperationResult& operation : result.operations) {
-    std::vector<Table::Cell> row{{escape_for_terminal(operation.name)},
+    std::vector<Table::Cell> row{{printable(operation.name)},
                                  {with_prefix(result.per_second(operation.tally.completed))},
                                  {errors_text(operation.tally)}};
     for (std::size_t index = 0; index < units.size(); ++index) {
@@ -243,7 +242,7 @@ Table short_operations_table(const RunResult& result) {
                {fmt::format("p50 {}", units[0].name), kRight},
                {fmt::format("p99 {}", units[1].name), kRight}});
   for (const OperationResult& operation : result.operations) {
-    table.add_row({{escape_for_terminal(operation.name)},
+    table.add_row({{printable(operation.name)},
                    {with_prefix(result.per_second(operation.tally.completed))},
                    {errors_text(operation.tally)},
                    {latency_text(operation, 0.5, units[0])},
@@ -275,7 +274,7 @@ Table timeline_table(const RunResult& result) {
     const std::string since = exact_duration(event.since.count());
     table.add_row(
         {{event.until.has_value() ? since + ".." + exact_duration(event.until->count()) : since},
-         {escape_for_terminal(event.text)}});
+         {printable(event.text)}});
   }
   return table;
 }
@@ -283,8 +282,7 @@ Table timeline_table(const RunResult& result) {
 Table values_table(const RunResult& result) {
   Table table({{"Measured", kLeft, 20}, {"value", kRight, 8}});
   for (const NamedValue& value : result.values) {
-    table.add_row({{escape_for_terminal(value.name)},
-                   {escape_for_terminal(with_unit(value.value, value.unit))}});
+    table.add_row({{printable(value.name)}, {printable(with_unit(value.value, value.unit))}});
   }
   return table;
 }
@@ -328,10 +326,10 @@ Table theory_table(const RunResult& result) {
                {"predicted", kRight, 8},
                {"by", kLeft, 12}});
   for (const TheoryResult& line : result.theory) {
-    table.add_row({{escape_for_terminal(line.what)},
-                   {escape_for_terminal(with_unit(line.measured, line.unit))},
-                   {escape_for_terminal(with_unit(line.predicted, line.unit))},
-                   {escape_for_terminal(line.basis)}});
+    table.add_row({{printable(line.what)},
+                   {printable(with_unit(line.measured, line.unit))},
+                   {printable(with_unit(line.predicted, line.unit))},
+                   {printable(line.basis)}});
   }
   return table;
 }

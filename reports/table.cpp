@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "reports/terminal_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 

@@ -15,9 +15,9 @@
 #include "reports/over_time.h"
 #include "reports/sparkline.h"
 #include "reports/summary_tables.h"
-#include "reports/terminal_text.h"
 #include "reports/warnings.h"
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 
 namespace napkin::reports {
@@ -153,7 +153,7 @@ Block lines_of(const Table& table, std::size_t width, const SummaryOptions& opti
 }
 
 Block wrapped(const std::string& text, const SummaryOptions& options, Colour colour) {
-  Block lines = lines_of(prose(escape_for_terminal(text), options.width));
+  Block lines = lines_of(prose(printable(text), options.width));
   for (std::string& line : lines) {
     line = coloured(line, colour, options.colour);
   }
@@ -195,7 +195,7 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
     }
   }
   Block headline =
-      lines_of(prose(answer.word + " " + escape_for_terminal(answer.headline), options.width - 1));
+      lines_of(prose(answer.word + " " + printable(answer.headline), options.width - 1));
   const std::string_view gap = headline.front().size() > answer.word.size() ? " " : "";
   headline.front().replace(
       0, answer.word.size(), coloured(answer.word, answer.colour, options.colour).append(gap));
@@ -219,7 +219,7 @@ Block indented(Block lines) {
 }
 
 Block path(const RunResult& result, std::size_t width) {
-  return indented(lines_of(prose(escape_for_terminal(path_of(result)), width - kIndent)));
+  return indented(lines_of(prose(printable(path_of(result)), width - kIndent)));
 }
 
 Block time(const RunResult& result, std::size_t width) {
@@ -255,15 +255,14 @@ Block source(const RunResult& result,
              const std::optional<RunPerformance>& performance) {
   Block lines;
   if (!options.folder.empty()) {
-    lines.push_back("  Results  " +
-                    shorten_middle(escape_for_terminal(options.folder), options.width - 11));
+    lines.push_back("  Results  " + shorten_middle(printable(options.folder), options.width - 11));
   }
   const std::string runs =
       result.replications > 1 ? fmt::format("{} replications, ", result.replications) : "";
   std::string again = fmt::format("  Again    seed {}, {}fingerprint {}, {} events",
                                   result.seed,
                                   runs,
-                                  escape_for_terminal(result.fingerprint),
+                                  printable(result.fingerprint),
                                   grouped(result.events));
   if (performance) {
     again += fmt::format(", {}/s", with_prefix(performance->events_per_second));

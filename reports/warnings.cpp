@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports {
 

@@ -13,7 +13,7 @@
 #include "reports/json.h"
 #include "reports/numbers.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/run/load_parameter.h"
@@ -81,9 +81,9 @@ Table limits_table(const CapacityAnswer& answer) {
     }
     const double load = limit.busy * limit.full_at;
     const auto text = [&](double value) {
-      return reports::escape_for_terminal(answer.parameter.text(answer.parameter.round(value)));
+      return printable(answer.parameter.text(answer.parameter.round(value)));
     };
-    table.add_row({{reports::escape_for_terminal(limit.name)},
+    table.add_row({{printable(limit.name)},
                    {reports::whole_percent(limit.busy)},
                    {text(limit.full_at)},
                    {limit.forecast > 0 ? text(load / limit.forecast) : "-"},

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::cli {
@@ -104,7 +104,7 @@ Table effects_table(const UncertainAnswer& uncertain,
                {"highest", Table::Align::kRight},
                {heading, Table::Align::kRight}});
   for (const RangeEffect& effect : uncertain.effects) {
-    table.add_row({{reports::escape_for_terminal(effect.path)},
+    table.add_row({{printable(effect.path)},
                    {effect.lowest},
                    {text(effect.at_lowest)},
                    {effect.highest},

@@ -14,7 +14,7 @@
 #include "reports/json.h"
 #include "reports/numbers.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/run/failure_cases.h"
 #include "sim/scenario/yaml_text.h"
@@ -128,12 +128,11 @@ Table table_of(const std::vector<Survival>& survivals) {
                {"down", Table::Align::kRight},
                {"objective", Table::Align::kLeft, 16}});
   for (const Survival& one : survivals) {
-    table.add_row({{reports::escape_for_terminal(one.failure.text())},
+    table.add_row({{printable(one.failure.text())},
                    verdict_cell(one.verdict),
                    {reports::percent(one.failed)},
                    {reports::duration(1e9 * one.down_seconds)},
-                   {reports::escape_for_terminal(
-                       one.decisive.empty() ? one.missed : "depends on " + one.decisive)}});
+                   {printable(one.decisive.empty() ? one.missed : "depends on " + one.decisive)}});
   }
   return table;
 }

@@ -12,7 +12,7 @@
 #include "reports/numbers.h"
 #include "reports/result_folder.h"
 #include "reports/table.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::cli {
@@ -111,27 +111,27 @@ Table sweep_table(const std::vector<SweepRow>& rows, const std::vector<std::stri
   const std::vector<std::string> percentiles = percentiles_of(rows);
   std::vector<Table::Column> columns;
   for (const std::string& heading : headings) {
-    columns.push_back({reports::escape_for_terminal(heading), Table::Align::kRight, 8});
+    columns.push_back({printable(heading), Table::Align::kRight, 8});
   }
   columns.push_back({"verdict"});
   for (const std::string& measure : percentiles) {
-    columns.push_back({reports::escape_for_terminal(measure), Table::Align::kRight, 8});
+    columns.push_back({printable(measure), Table::Align::kRight, 8});
   }
   columns.push_back({"busiest", Table::Align::kLeft, 8});
   Table table(std::move(columns));
   for (const SweepRow& row : rows) {
     std::vector<Table::Cell> cells;
     for (const std::string& value : row.values) {
-      cells.push_back({reports::escape_for_terminal(value)});
+      cells.push_back({printable(value)});
     }
     cells.push_back(verdict_cell(row));
     for (const std::string& measure : percentiles) {
       cells.push_back({value_text(find_value(row, measure))});
     }
-    cells.push_back({reports::escape_for_terminal(busiest_text(row))});
+    cells.push_back({printable(busiest_text(row))});
     table.add_row(std::move(cells));
     if (!row.trouble.empty()) {
-      table.add_note(reports::escape_for_terminal(row.trouble));
+      table.add_note(printable(row.trouble));
     }
   }
   return table;

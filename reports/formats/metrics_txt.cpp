@@ -8,7 +8,7 @@
 #include "reports/epoch.h"
 #include "reports/format_registry.h"
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 #include "sim/stats/operation_windows.h"
 
 // OpenMetrics 1.0 text: counters and histograms are cumulative, each family is in one piece, and
@@ -43,7 +43,7 @@ std::string seconds(std::int64_t nanoseconds) {
 /// `name="value"`
 std::string label(std::string_view name, std::string_view value) {
   std::string text = std::string(name) + "=\"";
-  for (const char character : escape_for_terminal(value)) {
+  for (const char character : printable(value)) {
     text += character == '"' || character == '\\' ? std::string{'\\', character}
                                                   : std::string(1, character);
   }

@@ -5,7 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports::html {
 
@@ -20,7 +21,7 @@ std::string class_attribute(std::string_view classes) {
 std::string escaped(std::string_view text, std::size_t columns_max) {
   static constexpr std::pair<std::string_view, std::string_view> kEntities[] = {
       {"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}, {"'", "&#39;"}};
-  return replaced(shorten_to_width(escape_for_terminal(text), columns_max), kEntities);
+  return replaced(shorten_to_width(printable(text), columns_max), kEntities);
 }
 
 std::string pixels(double length) {

@@ -10,7 +10,8 @@
 #include "reports/html/sections.h"
 #include "reports/html/time_axis.h"
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports::html {
 
@@ -104,7 +105,7 @@ std::string waterfall(const RunView& view, const Trace& trace, const Canvas& can
   double y = 4;
   for (const TraceSpan* const span : hops) {
     const auto own = span->queue_wait + span->work + span->retry + span->timeout;
-    const std::string name = escape_for_terminal(place_name(*view.result, span->address));
+    const std::string name = printable(place_name(*view.result, span->address));
     svg.text(0, y + 15, shorten_middle(name, canvas.is_wide ? 19 : 15));
     svg.text(left - 10,
              y + 15,

@@ -8,7 +8,7 @@
 
 #include "reports/html/page_texts.h"
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
+#include "sim/base/printable.h"
 
 namespace napkin::reports::html {
 
@@ -32,7 +32,7 @@ std::string label_of(const Component& component, std::string_view line_end, Esca
 /// Mermaid writes a character as `#60;`.
 std::string escaped_for_mermaid(std::string_view text) {
   std::string result;
-  for (const char character : escape_for_terminal(text)) {
+  for (const char character : printable(text)) {
     const bool is_plain = std::string_view("\"#&;<>`\\").find(character) == std::string_view::npos;
     result += is_plain ? std::string(1, character) : fmt::format("#{};", int{character});
   }
@@ -41,7 +41,7 @@ std::string escaped_for_mermaid(std::string_view text) {
 
 std::string escaped_for_graphviz(std::string_view text) {
   std::string result;
-  for (const char character : escape_for_terminal(text)) {
+  for (const char character : printable(text)) {
     const bool is_escaped = character == '"' || character == '\\';
     result += character == '&' ? "&amp;" : std::string(is_escaped ? "\\" : "") + character;
   }

@@ -6,9 +6,9 @@
 
 #include "reports/html/layout.h"
 #include "reports/numbers.h"
-#include "reports/terminal_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin::reports::html {
 
@@ -48,7 +48,7 @@ void draw_kind(Svg& svg, const Box& box, double y, const Component& component) {
                                ? fmt::format("{} × {}", component.kind, component.instances)
                                : component.kind;
   const auto columns = static_cast<std::size_t>((box.width - 2 * kInset) / kColumn);
-  const std::string text = shorten_to_width(escape_for_terminal(kind), columns);
+  const std::string text = shorten_to_width(printable(kind), columns);
   svg.text(box.x + kInset, y, text, "small");
   if (component.per_second > 0 && columns > columns_of(text) + kRateColumns) {
     svg.text(box.x + box.width - kInset,
@@ -71,7 +71,7 @@ void draw_component(Svg& svg, const Box& box, const Component& component) {
   const auto columns = static_cast<std::size_t>((box.width - (has_load ? 80 : 2 * kInset)) / 8);
   svg.text(box.x + kInset,
            top + 26,
-           shorten_to_width(escape_for_terminal(component.name), std::max<std::size_t>(columns, 8)),
+           shorten_to_width(printable(component.name), std::max<std::size_t>(columns, 8)),
            box.width < kNarrow ? "name short" : "name");
   draw_kind(svg, box, top + 46, component);
   if (has_load) {

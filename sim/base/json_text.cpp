@@ -2,19 +2,45 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/printable.h"
+
 namespace napkin {
+
+namespace {
+
+std::string escaped(const CodePoint& character, std::string_view bytes) {
+  switch (character.value) {
+    case '"':
+      return "\\\"";
+    case '\\':
+      return "\\\\";
+    case '\n':
+      return "\\n";
+    case '\t':
+      return "\\t";
+    default:
+      break;
+  }
+  const char32_t code_point = character.value;
+  const bool is_control = code_point < 0x20 || (code_point >= 0x7F && code_point < 0xA0);
+  const bool ends_line = code_point == 0x2028 || code_point == 0x2029;
+  if (is_control || ends_line || code_point == '<') {
+    return fmt::format("\\u{:04x}", static_cast<unsigned>(code_point));
+  }
+  return std::string(bytes);
+}
+
+}  // namespace
 
 std::string json_quote(std::string_view text) {
   std::string result = "\"";
-  for (const char letter : text) {
-    if (letter == '"' || letter == '\\') {
-      result += '\\';
-      result += letter;
-    } else if (static_cast<unsigned char>(letter) < 0x20U) {
-      result += fmt::format("\\u{:04x}", static_cast<unsigned>(letter));
-    } else {
-      result += letter;
-    }
+  for (std::size_t position = 0; position < text.size();) {
+    const CodePoint character = first_code_point(text.substr(position));
+    const std::string_view bytes = text.substr(position, character.length);
+    result += !character.valid                          ? "\xEF\xBF\xBD"
+              : text.substr(position).starts_with("##") ? "\\u0023"  // a command of a CI service
+                                                        : escaped(character, bytes);
+    position += character.length;
   }
   return result + "\"";
 }

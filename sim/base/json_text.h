@@ -5,7 +5,8 @@
 
 namespace napkin {
 
-/// A quoted JSON string; quotes, backslashes and control characters are escaped. Requires UTF-8.
+/// `text` as a JSON string in quotation marks. Escapes control characters, U+2028 and U+2029, and
+/// also '<', so that the text is safe inside an HTML page. Invalid UTF-8 becomes U+FFFD.
 [[nodiscard]] std::string json_quote(std::string_view text);
 
 }  // namespace napkin

@@ -44,6 +44,16 @@ constexpr Range kWide[] = {{0x1100, 0x115F},
                            {0x1FA70, 0x1FAFF},
                            {0x20000, 0x3FFFD}};
 
+// C0, DEL, C1, the Arabic letter mark, direction marks, line and paragraph separators, overrides
+// and isolates, and the byte order mark.
+constexpr Range kUnprintable[] = {{0x0000, 0x001F},
+                                  {0x007F, 0x009F},
+                                  {0x061C, 0x061C},
+                                  {0x200E, 0x200F},
+                                  {0x2028, 0x202E},
+                                  {0x2066, 0x2069},
+                                  {0xFEFF, 0xFEFF}};
+
 bool is_in(std::span<const Range> ranges, char32_t value) {
   return std::ranges::any_of(
       ranges, [value](const Range& range) { return value >= range.first && value <= range.last; });
@@ -97,21 +107,17 @@ bool is_control(char32_t code_point) {
 
 std::string printable(std::string_view text) {
   std::string result;
-  const std::string_view whole = text;
-  while (!text.empty()) {
-    const CodePoint point = first_code_point(text);
-    if (!point.valid || (is_control(point.value) && point.value < 0x100) || point.value == '\n' ||
-        point.value == '\r' || begins_log_command(whole, whole.size() - text.size())) {
-      const unsigned shown = point.valid ? static_cast<unsigned>(point.value) : byte_at(text, 0);
-      result += fmt::format("\\x{:02x}", shown);
-    } else if (is_control(point.value)) {
-      result += fmt::format("\\u{{{:x}}}", static_cast<unsigned>(point.value));
-    } else if (point.value == '\t') {
+  for (std::size_t position = 0; position < text.size();) {
+    const CodePoint point = first_code_point(text.substr(position));
+    const unsigned code = point.valid ? unsigned{point.value} : byte_at(text, position);
+    if (code == '\t') {
       result += ' ';
+    } else if (!point.valid || is_in(kUnprintable, code) || begins_log_command(text, position)) {
+      result += code < 0x100 ? fmt::format("\\x{:02x}", code) : fmt::format("\\u{{{:x}}}", code);
     } else {
-      result += text.substr(0, point.length);
+      result += text.substr(position, point.length);
     }
-    text.remove_prefix(point.length);
+    position += point.length;
   }
   return result;
 }

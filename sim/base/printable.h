@@ -7,8 +7,9 @@
 namespace napkin {
 
 /// Escapes everything that could control a terminal or a CI service that reads the log (see
-/// log_command.h) as `\xNN` or `\u{NNNN}`: control characters (C0, DEL, C1), bidirectional controls
-/// and invalid UTF-8. A tab becomes a space. Use this for every scenario text before printing it.
+/// log_command.h) as `\xNN` or `\u{NNNN}`: control characters (C0, DEL, C1), line separators,
+/// bidirectional controls and invalid UTF-8. A tab becomes a space. Use this for every scenario
+/// text before printing it.
 [[nodiscard]] std::string printable(std::string_view text);
 
 /// The same in double quotes, cut after `length_max` characters with an ellipsis.

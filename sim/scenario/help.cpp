@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
 
 namespace napkin {
 namespace {
@@ -16,39 +17,14 @@ constexpr std::size_t kLineWidth = 80;
 // The declarations that are being printed, outermost first.
 using Path = std::vector<const DeclarationInfo*>;
 
-std::string padded(const std::string& text, std::size_t width) {
-  const std::size_t columns = columns_of(text);
-  return text + std::string(columns < width ? width - columns : 1, ' ');
-}
-
-// Wraps the text at kLineWidth columns and indents all lines except the first.
-std::string filled(const std::string& text, std::size_t indent) {
-  std::string result;
-  std::size_t column = indent;
-  for (std::size_t start = 0; start < text.size();) {
-    const std::size_t end = std::min(text.find(' ', start), text.size());
-    const std::string word = text.substr(start, end - start);
-    const std::size_t columns = columns_of(word);
-    const bool first = column == indent;
-    if (!first && column + 1 + columns > kLineWidth) {
-      result += "\n" + std::string(indent, ' ') + word;
-      column = indent + columns;
-    } else {
-      result += (first ? "" : " ") + word;
-      column += columns + (first ? 0 : 1);
-    }
-    start = end + 1;
-  }
-  return result;
-}
-
 std::string presence_of(const KeyInfo& key) {
   return key.required ? "required" : key.default_text ? "default " + *key.default_text : "optional";
 }
 
 std::string row(const std::string& name, const std::string& text, std::size_t depth) {
-  const std::size_t indent = std::max(kNameWidth, 2 * depth + 2 + columns_of(name) + 1);
-  return padded(std::string(2 * depth + 2, ' ') + name, kNameWidth) + filled(text, indent) + "\n";
+  const std::string start = std::string(2 * depth + 2, ' ') + name + " ";
+  const std::size_t indent = std::max(kNameWidth, columns_of(start));
+  return pad_right(start, indent) + wrap(text, kLineWidth, indent, indent) + "\n";
 }
 
 std::string key_rows(const KeyInfo& key, const std::string& note, std::size_t depth) {
@@ -58,7 +34,7 @@ std::string key_rows(const KeyInfo& key, const std::string& note, std::size_t de
   text += note.empty() ? "" : "; " + note;
   std::string rows = row(key.name, text, depth);
   if (!key.help.empty()) {
-    rows += std::string(kNameWidth, ' ') + filled(key.help, kNameWidth) + "\n";
+    rows += name_row("", key.help, kNameWidth);
   }
   return rows;
 }
@@ -121,7 +97,7 @@ std::string type_text(const ValueInfo& value) {
 }
 
 std::string help_text(const DeclarationInfo& declaration) {
-  std::string text = declaration.about.empty() ? "" : filled(declaration.about, 0) + "\n\n";
+  std::string text = declaration.about.empty() ? "" : wrap(declaration.about, kLineWidth) + "\n\n";
   Path path;
   print(declaration, path, text);
   return text;

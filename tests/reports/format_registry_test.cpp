@@ -12,8 +12,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 #include "tests/source_folder.h"
 
 namespace napkin::reports {

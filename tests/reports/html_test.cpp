@@ -10,8 +10,8 @@
 #include "reports/html/comparison_page.h"
 #include "reports/html/markup.h"
 #include "reports/html/sections.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 
 namespace napkin::reports::html {
 namespace {

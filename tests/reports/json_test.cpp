@@ -8,7 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <rapidcheck/gtest.h>
 
-#include "tests/reports/hostile_texts.h"
+#include "sim/base/json_text.h"
+#include "tests/hostile_texts.h"
 
 namespace napkin::reports {
 namespace {
@@ -38,7 +39,7 @@ TEST(Json, IsExactForIntegersAndNullForWhatIsNoNumber) {
 
 TEST(JsonString, IsReadByOthersAndHoldsNothingDangerous) {
   for (const std::string& text : hostile_texts()) {
-    const std::string written = json_string(text);
+    const std::string written = json_quote(text);
     EXPECT_TRUE(nlohmann::json::parse(written).is_string()) << written;
     EXPECT_EQ(written.find('<'), std::string::npos);
     EXPECT_EQ(written.find('\x1b'), std::string::npos);
@@ -49,7 +50,7 @@ TEST(JsonString, IsReadByOthersAndHoldsNothingDangerous) {
 RC_GTEST_PROP(JsonString, AgreesWithAnotherReader, (const std::string& bytes)) {
   const auto oracle =
       nlohmann::json(bytes).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  const auto read = nlohmann::json::parse(json_string(bytes)).get<std::string>();
+  const auto read = nlohmann::json::parse(json_quote(bytes)).get<std::string>();
   if (nlohmann::json::parse(oracle).get<std::string>() == bytes) {  // it was UTF-8
     RC_ASSERT(read == bytes);
   }

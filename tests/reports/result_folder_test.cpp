@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "reports/atomic_file.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 #include "tests/scratch_folder.h"
 
 namespace napkin::reports {

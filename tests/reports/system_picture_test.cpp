@@ -9,7 +9,7 @@
 
 #include "reports/html/layout.h"
 #include "reports/html/system_files.h"
-#include "tests/reports/hostile_texts.h"
+#include "tests/hostile_texts.h"
 
 namespace napkin::reports::html {
 namespace {

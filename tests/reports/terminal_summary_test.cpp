@@ -10,10 +10,9 @@
 #include <gtest/gtest.h>
 
 #include "reports/answer.h"
-#include "reports/terminal_text.h"
 #include "sim/base/printable.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 
 namespace napkin::reports {
 namespace {
@@ -27,7 +26,7 @@ void expect_within(const std::string& text, std::size_t width) {
   for (std::string line; std::getline(lines, line);) {
     EXPECT_LE(columns_of(line), width) << line;
     EXPECT_FALSE(line.ends_with(' ')) << "[" << line << "]";
-    EXPECT_EQ(escape_for_terminal(line), line);
+    EXPECT_EQ(printable(line), line);
   }
 }
 

@@ -7,10 +7,10 @@
 #include "reports/check_text.h"
 #include "reports/junit.h"
 #include "reports/markdown.h"
-#include "reports/terminal_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 
 namespace napkin::reports {
 namespace {

@@ -8,8 +8,8 @@
 #include <gtest/gtest.h>
 
 #include "reports/format_registry.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 
 namespace napkin::reports {
 namespace {

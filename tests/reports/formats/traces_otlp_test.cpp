@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/format_registry.h"
+#include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
-#include "tests/reports/hostile_texts.h"
 
 namespace napkin::reports {
 namespace {

@@ -6,12 +6,7 @@
 #include <string_view>
 #include <utility>
 
-namespace napkin::reports {
-
-/// Escapes text of a scenario for terminals and CI logs (see log_command.h). Control characters
-/// (C0, DEL, C1), line separators, bidirectional control characters and invalid UTF-8 become \xNN,
-/// byte by byte.
-[[nodiscard]] std::string escape_for_terminal(std::string_view text);
+namespace napkin {
 
 /// Escapes text for a single line: line feeds and tabs become spaces, trailing spaces are removed.
 [[nodiscard]] std::string one_line(std::string text);
@@ -26,12 +21,22 @@ namespace napkin::reports {
 [[nodiscard]] std::string pad_right(std::string_view text, std::size_t width);
 
 /// Wraps `text` at spaces into lines of at most `width` columns. Several spaces count as one. New
-/// lines start with `indent` spaces.
-[[nodiscard]] std::string wrap(std::string_view text, std::size_t width, std::size_t indent = 0);
+/// lines start with `indent` spaces. The caller has already written `column` columns of the first
+/// line.
+[[nodiscard]] std::string wrap(std::string_view text,
+                               std::size_t width,
+                               std::size_t indent = 0,
+                               std::size_t column = 0);
+
+/// A row of a list in 80 columns: an indented name, and a text that starts at `column`. A long name
+/// gets its own line. Ends with a line feed. Both texts must be printable.
+[[nodiscard]] std::string name_row(std::string_view name,
+                                   std::string_view text,
+                                   std::size_t column);
 
 /// `text` with the second text of a pair in place of the first one.
 [[nodiscard]] std::string replaced(
     std::string_view text,
     std::span<const std::pair<std::string_view, std::string_view>> replacements);
 
-}  // namespace napkin::reports
+}  // namespace napkin

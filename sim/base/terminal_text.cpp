@@ -1,37 +1,14 @@
-#include "reports/terminal_text.h"
+#include "sim/base/terminal_text.h"
 
 #include <algorithm>
 #include <span>
 
-#include <fmt/format.h>
-
-#include "sim/base/log_command.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 
-namespace napkin::reports {
+namespace napkin {
 
 namespace {
-
-struct Range {
-  char32_t first;
-  char32_t last;
-};
-
-// C0, DEL, C1, the Arabic letter mark, direction marks, line and paragraph separators, overrides
-// and isolates, and the byte order mark.
-constexpr Range kUnprintable[] = {{0x0000, 0x001F},
-                                  {0x007F, 0x009F},
-                                  {0x061C, 0x061C},
-                                  {0x200E, 0x200F},
-                                  {0x2028, 0x202E},
-                                  {0x2066, 0x2069},
-                                  {0xFEFF, 0xFEFF}};
-
-bool contains(std::span<const Range> ranges, char32_t code_point) {
-  return std::ranges::any_of(ranges, [code_point](const Range& range) {
-    return range.first <= code_point && code_point <= range.last;
-  });
-}
 
 // Number of bytes of the longest prefix of `text` that takes at most `width` columns.
 std::size_t prefix_size(std::string_view text, std::size_t width) {
@@ -61,29 +38,10 @@ std::string_view suffix(std::string_view text, std::size_t width) {
 
 }  // namespace
 
-std::string escape_for_terminal(std::string_view text) {
-  std::string result;
-  for (std::size_t position = 0; position < text.size();) {
-    const CodePoint character = first_code_point(text.substr(position));
-    const std::string_view bytes = text.substr(position, character.length);
-    if (character.valid && !contains(kUnprintable, character.value) &&
-        !begins_log_command(text, position)) {
-      result += bytes;
-    } else {
-      for (const char byte : bytes) {
-        result += fmt::format("\\x{:02x}", static_cast<unsigned char>(byte));
-      }
-    }
-    position += character.length;
-  }
-  return result;
-}
-
 std::string one_line(std::string text) {
   std::ranges::replace(text, '\n', ' ');
-  std::ranges::replace(text, '\t', ' ');
-  text.erase(text.find_last_not_of(' ') + 1);
-  return escape_for_terminal(text);
+  text.erase(text.find_last_not_of(" \t") + 1);
+  return printable(text);
 }
 
 std::string shorten_to_width(std::string_view text, std::size_t width) {
@@ -107,28 +65,31 @@ std::string pad_right(std::string_view text, std::size_t width) {
   return std::string(text) + std::string(used < width ? width - used : 0, ' ');
 }
 
-std::string wrap(std::string_view text, std::size_t width, std::size_t indent) {
+std::string wrap(std::string_view text, std::size_t width, std::size_t indent, std::size_t column) {
   std::string result;
-  std::size_t column = 0;
   while (!text.empty()) {
-    const std::string_view word = text.substr(0, text.find(' '));
-    text.remove_prefix(std::min(word.size() + 1, text.size()));
+    const std::string word = shorten_to_width(take_until(text, " "), width - indent);
     if (word.empty()) {
       continue;
     }
-    const std::string shown = shorten_to_width(word, width - indent);
-    const std::size_t needed = columns_of(shown);
-    if (column > 0 && column + 1 + needed > width) {
+    if (!result.empty() && column + 1 + columns_of(word) > width) {
       result += "\n" + std::string(indent, ' ');
       column = indent;
-    } else if (column > 0) {
+    } else if (!result.empty()) {
       result += ' ';
       column += 1;
     }
-    result += shown;
-    column += needed;
+    result += word;
+    column += columns_of(word);
   }
   return result;
+}
+
+std::string name_row(std::string_view name, std::string_view text, std::size_t column) {
+  const std::string start = "  " + std::string(name);
+  const bool fits = columns_of(start) < column;
+  return (fits ? pad_right(start, column) : start + "\n" + std::string(column, ' ')) +
+         wrap(text, 80, column, column) + "\n";
 }
 
 std::string replaced(std::string_view text,
@@ -144,4 +105,4 @@ std::string replaced(std::string_view text,
   return result;
 }
 
-}  // namespace napkin::reports
+}  // namespace napkin

@@ -1,4 +1,4 @@
-#include "reports/terminal_text.h"
+#include "sim/base/terminal_text.h"
 
 #include <string>
 
@@ -6,9 +6,9 @@
 #include <rapidcheck/gtest.h>
 
 #include "sim/base/printable.h"
-#include "tests/reports/hostile_texts.h"
+#include "tests/hostile_texts.h"
 
-namespace napkin::reports {
+namespace napkin {
 namespace {
 
 bool is_harmless(const std::string& text) {
@@ -27,28 +27,29 @@ bool is_harmless(const std::string& text) {
   return true;
 }
 
-TEST(EscapeForTerminal, KeepsOrdinaryTextOfAnyLanguage) {
+TEST(PrintableText, KeepsOrdinaryTextOfAnyLanguage) {
   for (const std::string text : {"p99(send) < 200ms", "Größe", "漢字", "😀", "back\\slash"}) {
-    EXPECT_EQ(escape_for_terminal(text), text);
+    EXPECT_EQ(printable(text), text);
   }
 }
 
-TEST(EscapeForTerminal, WritesControlsAsBytes) {
-  EXPECT_EQ(escape_for_terminal("\x1b[31m"), "\\x1b[31m");
-  EXPECT_EQ(escape_for_terminal("a\nb\x7F"), "a\\x0ab\\x7f");
-  EXPECT_EQ(escape_for_terminal("\xC2\x9B"), "\\xc2\\x9b");
-  EXPECT_EQ(escape_for_terminal("\xE2\x80\xAE"), "\\xe2\\x80\\xae");
-  EXPECT_EQ(escape_for_terminal("\xFF"), "\\xff");
+TEST(PrintableText, WritesControlsAsNumbers) {
+  EXPECT_EQ(printable("\x1b[31m"), "\\x1b[31m");
+  EXPECT_EQ(printable("a\nb\x7F"), "a\\x0ab\\x7f");
+  EXPECT_EQ(printable("\xC2\x9B"), "\\x9b");
+  EXPECT_EQ(printable("\xE2\x80\xAE"), "\\u{202e}");
+  EXPECT_EQ(printable("\xE2\x80\xA8"), "\\u{2028}");
+  EXPECT_EQ(printable("\xFF"), "\\xff");
 }
 
-TEST(EscapeForTerminal, DisarmsTheHostileTexts) {
+TEST(PrintableText, DisarmsTheHostileTexts) {
   for (const std::string& text : hostile_texts()) {
-    EXPECT_TRUE(is_harmless(escape_for_terminal(text))) << escape_for_terminal(text);
+    EXPECT_TRUE(is_harmless(printable(text))) << printable(text);
   }
 }
 
-RC_GTEST_PROP(EscapeForTerminal, DisarmsAnyBytes, (const std::string& bytes)) {
-  RC_ASSERT(is_harmless(escape_for_terminal(bytes)));
+RC_GTEST_PROP(PrintableText, DisarmsAnyBytes, (const std::string& bytes)) {
+  RC_ASSERT(is_harmless(printable(bytes)));
 }
 
 TEST(DisplayWidth, CountsColumnsRatherThanBytes) {
@@ -67,7 +68,7 @@ TEST(ShortenToWidth, CutsBetweenCharacters) {
 }
 
 RC_GTEST_PROP(ShortenToWidth, NeverExceedsTheWidth, (const std::string& bytes)) {
-  const std::string text = escape_for_terminal(bytes);
+  const std::string text = printable(bytes);
   const auto width = static_cast<std::size_t>(*rc::gen::inRange(3, 20));
   RC_ASSERT(columns_of(shorten_to_width(text, width)) <= width);
   RC_ASSERT(columns_of(shorten_middle(text, width)) <= width);
@@ -82,6 +83,7 @@ TEST(Wrap, BreaksAtSpaces) {
   EXPECT_EQ(wrap("one two three", 8), "one two\nthree");
   EXPECT_EQ(wrap("one two three", 8, 2), "one two\n  three");
   EXPECT_EQ(wrap(" one   two ", 8), "one two");
+  EXPECT_EQ(wrap("one two three", 8, 2, 2), "one\n  two\n  three");
   EXPECT_EQ(wrap("", 8), "");
 }
 
@@ -100,4 +102,4 @@ TEST(Utf8, RejectsOverlongFormsAndSurrogates) {
 }
 
 }  // namespace
-}  // namespace napkin::reports
+}  // namespace napkin

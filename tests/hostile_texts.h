@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-namespace napkin::reports {
+namespace napkin {
 
 /// Texts that a scenario could hold to harm whoever shows them: every report must survive them.
 inline std::vector<std::string> hostile_texts() {
@@ -42,4 +42,4 @@ inline std::vector<std::string> hostile_texts() {
   };
 }
 
-}  // namespace napkin::reports
+}  // namespace napkin
