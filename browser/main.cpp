@@ -67,7 +67,8 @@ Json mistakes_in(const Read& read) {
   return mistakes;
 }
 
-/// The parameters with a single value, for the sliders. Line 0: the value is not in this text.
+/// The parameters with a single value, for the sliders. The line is 0 if the value is not written
+/// in this text.
 Json parameters_of(const ScenarioTree& tree) {
   Json parameters = Json::array();
   for (const NodeEntry& entry : tree.root.at("params").entries()) {

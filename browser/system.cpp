@@ -51,7 +51,7 @@ extern "C" int __cxa_thread_atexit(void (*)(void*), void*, void*) {
   return 0;
 }
 
-// The exceptions in progress. libc++abi keeps them for each thread, and here is only one.
+// The exceptions in progress. libc++abi keeps them per thread, and there is only one thread.
 extern "C" void* __cxa_get_globals() {
   static void* globals[2];
   return globals;

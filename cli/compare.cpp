@@ -34,7 +34,7 @@ namespace napkin::cli {
 
 namespace {
 
-/// One side of a comparison: its values, and what the page shows of it.
+/// One side of a comparison: its values and its data for the page.
 struct ComparedSide {
   ComparedResult values;
   reports::html::ComparedRun run;

@@ -40,14 +40,14 @@ struct EstimateArguments {
   std::string colour = "auto";
 };
 
-/// A part of the estimate: lines, and what follows from them.
+/// A part of the estimate: lines and notes about them.
 struct Section {
   std::string name;
   std::vector<EstimateLine> lines;
   std::vector<std::string> notes{};
 };
 
-/// Adds what a run measured below the last line about each operation and component.
+/// Adds the measured values below the last line about each operation and component.
 void add_simulated(const RunResult& result, std::vector<Section>& sections) {
   const auto add = [&](const std::string& subject, double value, const std::string& unit) {
     for (Section& section : sections) {

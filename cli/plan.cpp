@@ -18,7 +18,7 @@ constexpr const char* kPlanFooter =
     "Status: 0 the system handles the load, or survives; 1 it does not; 3 noise hides\n"
     "the answer. Example: napkin plan scenarios/first/shop.yaml --max load";
 
-/// Further events for a variant that noise does not decide: some seconds of work on one core.
+/// Further events for a variant whose verdict is hidden by noise: some seconds of work on one core.
 constexpr int kEffort = 3'000'000;
 
 int plan(const PlanArguments& arguments) {

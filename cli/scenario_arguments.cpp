@@ -101,8 +101,9 @@ std::optional<Watchdog::Reason> reason_to_stop_reading(const ScenarioArguments& 
                           kBadInput};
 }
 
-/// How long reading takes by itself. Without a budget of the user, processor time counts, so that a
-/// busy machine refuses no scenario. A tenth of the real time is for a file that never ends.
+/// Measures the time for reading a scenario. Unless the user sets a lower budget, it counts
+/// processor time, so that a busy machine rejects no scenario. It counts at least a tenth of the
+/// real time, because a file may never end.
 class ReadingTime {
  public:
   explicit ReadingTime(const BudgetKeys& budget)
@@ -134,8 +135,8 @@ ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
   return plan;
 }
 
-/// Reduces a scenario without mistakes to a part of it. Names what is left out, and what differs
-/// from the whole system, in its warnings.
+/// Reduces a valid scenario to a slice. Adds warnings that name the omitted parts and the
+/// differences from the whole system.
 void slice(const ScenarioArguments& arguments,
            std::vector<Setting> settings,
            LoadedScenario& loaded,

@@ -9,8 +9,8 @@
 
 namespace napkin::reports {
 
-/// What a command found out: sentences, tables, and notes about how it was found. It
-/// has the same content on a terminal and as a page for a browser.
+/// The findings of a command: sentences, tables, and notes about the method. The content is the
+/// same on a terminal and as a page for a browser.
 class Findings {
  public:
   /// Adds a sentence; the first one is the answer itself. `text` is raw; an empty one adds nothing.
@@ -25,7 +25,7 @@ class Findings {
   [[nodiscard]] std::string text(const SummaryOptions& options) const;
 
   /// A complete page without links to other files. `name` is that of the scenario, `about` the
-  /// question. `is_bad`: the answer is not what the user hoped for.
+  /// question. `is_bad` marks an unfavourable answer.
   [[nodiscard]] std::string page(const std::string& name,
                                  const std::string& about,
                                  bool is_bad) const;

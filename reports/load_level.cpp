@@ -7,7 +7,7 @@
 namespace napkin::reports {
 
 double peak_of(const ResourceResult& resource) {
-  // Short windows are full by chance, so neighbours are joined.
+  // A short window can be fully busy by chance, so neighbouring windows are merged.
   constexpr std::size_t kParts = 16;
   const std::chrono::nanoseconds width = resource.busy.windows().width();
   const auto second = static_cast<std::size_t>(std::chrono::seconds{1} / width);

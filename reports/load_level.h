@@ -13,7 +13,7 @@ namespace napkin::reports {
 /// The busy share to show, 0 to 1: the average of the run. If load or system change, the peak.
 [[nodiscard]] double level_of(const RunResult& result, const ResourceResult& resource);
 
-/// The requests per second at which the busiest part would be full; none if the run does not tell.
+/// The requests per second at which the busiest part would be full; none if this is unknown.
 [[nodiscard]] std::optional<double> rate_when_full(const RunResult& result);
 
 }  // namespace napkin::reports

@@ -70,7 +70,7 @@ std::optional<double> failed_share(const ExpectationResult& objective) {
   if (!objective.failed) {
     return std::nullopt;
   }
-  // The reason begins with it: "44.3% of view failed".
+  // The reason begins with the share: "44.3% of view failed".
   const std::string_view reason = objective.reason;
   const auto read = parse_quantity(reason.substr(0, reason.find(' ')), QuantityKind::kRatio);
   return read ? std::optional(read->value) : std::nullopt;

@@ -4,11 +4,11 @@
 
 namespace napkin {
 
-/// What `operator new` has allocated so far. A program that calls heap_use() replaces the operators
+/// The allocations of `operator new` so far. A program that calls heap_use() replaces the operators
 /// with ones that count.
 struct HeapUse {
   std::size_t allocations = 0;  ///< since the start of the program
-  std::size_t bytes = 0;        ///< still in use, with what the allocator rounds up
+  std::size_t bytes = 0;        ///< still in use, including the allocator's padding
   std::size_t bytes_peak = 0;   ///< the most in use since the last call of reset_heap_peak()
 };
 

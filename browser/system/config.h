@@ -1,1 +1,1 @@
-// libmd wants one; the defaults are right.
+// libmd requires this file. The defaults are correct.

@@ -114,7 +114,7 @@ class OperationLines {
   }
 
   /// The memory of a cache. The usual assumption is that 20% of the data of a day answer most
-  /// requests. The data of a day is what its requests return, or else store or send.
+  /// requests. The data of a day is the data that its requests return, or else store or send.
   void add_hot_data() {
     const std::int64_t bytes = operation_.reply_bytes > 0    ? operation_.reply_bytes
                                : operation_.stored_bytes > 0 ? operation_.stored_bytes

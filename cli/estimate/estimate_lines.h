@@ -18,7 +18,7 @@ struct EstimateLine {
   std::string formula;  ///< "23.1k/s × 5"
 };
 
-/// The size from which data is a file: not in the memory of a cache, and in an object storage.
+/// Data of at least this size counts as a file. Files are kept in object storage, not in a cache.
 inline constexpr std::int64_t kFileBytes = 128'000;
 
 /// Three digits with the unit, bytes in decimal units: "23.1k/s", "54.8PB", "27.8Mbps", "$4.5M".
@@ -32,15 +32,16 @@ inline constexpr double kSecondsPerDay = 86'400;
 /// Rates, bandwidth, storage and hot data of each operation of the workload, in its order.
 [[nodiscard]] std::vector<EstimateLine> workload_lines(const Workload& workload);
 
-/// How busy the servers of each component are under the load of the scenario, and how many cores
-/// keep them at 70%.
+/// The utilisation of each component under the load of the scenario, and the number of cores that
+/// keeps it at 70%.
 [[nodiscard]] std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads);
 
 /// "rows: full at 920/s, 2 times this load", and the component after it. Empty if no component has
 /// a load.
 [[nodiscard]] std::string first_limit(std::vector<ForecastLoad> loads);
 
-/// What the loads leave out: closed loops, and requests that are known only after a run.
+/// Notes on traffic that the loads omit: closed loops, and requests that are known only after a
+/// run.
 [[nodiscard]] std::string missing_load(const Traffic& traffic);
 
 }  // namespace napkin::cli

@@ -152,7 +152,7 @@ class Forest {
     return caller;
   }
 
-  /// True for the caller's side of a request that nothing caused: a user.
+  /// True for a client span without a cause, which represents a user.
   [[nodiscard]] bool is_user(std::size_t span) const {
     return !parents_[span] && spans_[span].is_client && !calls_[span].empty();
   }

@@ -9,8 +9,8 @@
 
 namespace napkin::cli {
 
-/// What recorded traces tell about a system: its services, what each operation does, and how often
-/// users call it.
+/// A system derived from recorded traces: its services, the behaviour of each operation, and how
+/// often users call it.
 struct TracedSystem {
   using Name = std::pair<std::string, std::string>;  ///< service and operation
 

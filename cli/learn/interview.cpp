@@ -81,7 +81,7 @@ struct Description {
   std::string opening;
   std::string design;
   std::string estimate;
-  std::string faults;  ///< what happens during the run; may be empty
+  std::string faults;  ///< the events during the run; may be empty
 };
 
 Description read_description(std::string_view comment) {

@@ -6,7 +6,7 @@
 
 namespace napkin::cli {
 
-/// Something that the candidate should answer before reading on. Texts consist of paragraphs;
+/// A question that the candidate should answer before reading on. Texts consist of paragraphs;
 /// indented ones are drawings and commands.
 struct InterviewStep {
   std::string heading;  ///< with the usual time; empty for a further question in the same step

@@ -22,7 +22,7 @@ namespace napkin::cli {
 ///     ## After
 ///     The explanation.
 ///     ## Task
-///     What the learner should achieve; the objectives of the scenario judge it.
+///     The goal for the learner; the objectives of the scenario judge it.
 ///     ## Solution components.server.cores=2
 ///     A setting that meets the objectives, and the reason.
 ///

@@ -93,7 +93,7 @@ std::uint64_t ask_for_point(std::uint64_t finished, const std::string& result) {
   return next;
 }
 
-/// Tells the waiting processes whether there is work.
+/// Broadcasts to the waiting processes whether there is work.
 void announce(bool has_work) {
   int value = has_work ? 1 : 0;
   MPI_Bcast(&value, 1, MPI_INT, 0, MPI_COMM_WORLD);

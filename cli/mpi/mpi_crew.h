@@ -29,7 +29,7 @@ class MpiCrew final : public Crew {
   /// without any.
   [[nodiscard]] bool wait_for_work() const;
 
-  /// For the first process, at its end: tells processes that still wait that there is no work.
+  /// For the first process, at its end: notifies the waiting processes that there is no work.
   void dismiss();
 
   /// True after `run` or `help`.

@@ -23,7 +23,7 @@ struct PartLimit {
   bool is_log = false;
 };
 
-/// What the answer needs of the run at one load.
+/// The results of the run at one load that the answer needs.
 struct CapacityTrial {
   LoadTrial judged;
   std::string missed;      ///< the most urgent objective with its value; empty if all hold
@@ -31,7 +31,7 @@ struct CapacityTrial {
   std::vector<PartLimit> limits;
 };
 
-/// The largest load of a system, and what limits it.
+/// The largest load of a system, and its bottlenecks.
 struct CapacityAnswer {
   LoadParameter parameter;
   Capacity capacity;

@@ -29,7 +29,7 @@ struct Confirmation {
   double load = 0;
   Duration duration{0};
   Verdict verdict = Verdict::kInconclusive;
-  std::string trouble{};  ///< what is not met
+  std::string trouble{};  ///< the unmet requirement
 };
 
 /// The answer to `--max` with everything that belongs to it.

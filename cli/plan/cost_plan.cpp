@@ -115,8 +115,8 @@ class Search {
   }
 
  private:
-  /// If not even the most expensive configuration meets the objectives, the smaller ones are
-  /// hopeless.
+  /// Simulates the most expensive open configuration. If it misses the objectives, the smaller ones
+  /// miss them too.
   void try_largest() {
     Configuration& largest = *std::ranges::find(
         configurations_.rbegin(), configurations_.rend(), State::kOpen, &Configuration::state);
@@ -196,7 +196,7 @@ bool is_alike(const SweepRow& one, const SweepRow& other) {
   });
 }
 
-/// Says so if the second configuration costs the same as the first one and is as fast.
+/// A note if the second configuration costs the same as the first one and is as fast; else empty.
 std::string tie_text(const std::vector<const Configuration*>& found) {
   if (found.size() < 2 || found[0]->cost != found[1]->cost ||
       !is_alike(found[0]->row, found[1]->row)) {

@@ -15,7 +15,7 @@ namespace napkin::cli {
 
 namespace {
 
-/// Without the name that a path may leave out.
+/// Removes the optional prefix "components." from a path.
 std::string short_path(const std::string& path) {
   constexpr std::string_view kComponents = "components.";
   return path.starts_with(kComponents) ? path.substr(kComponents.size()) : path;

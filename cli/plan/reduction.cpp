@@ -17,8 +17,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Requests between components in a run. A search takes about twenty runs, so that it takes minutes
-/// with more than the first number, and some seconds with the second one.
+/// Numbers of requests between components in a run. A search takes about twenty runs. It takes
+/// minutes above kRequestsMax, and some seconds at kRequestsWanted.
 constexpr double kRequestsMax = 8e6;
 constexpr double kRequestsWanted = 1e6;
 constexpr Duration kMeasuredMin = 3s;

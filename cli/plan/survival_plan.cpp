@@ -27,7 +27,7 @@ namespace {
 using reports::Colour;
 using reports::Table;
 
-/// What users notice of a failure.
+/// The effect of a failure on users.
 struct Survival {
   FailureCase failure;
   Verdict verdict = Verdict::kInconclusive;
@@ -37,8 +37,8 @@ struct Survival {
   std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
 };
 
-/// The time of the first fault of the scenario, because its objectives may refer to it. Without
-/// one, a third of the measured time has passed.
+/// The time of the first fault of the scenario, because its objectives may refer to it. Without a
+/// fault, the time after a third of the measured period.
 Time time_of_failure(const ScenarioPlan& plan) {
   std::optional<Time> first;
   for (const TimelineEntry& entry : plan.keys.timeline) {

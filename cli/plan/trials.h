@@ -75,7 +75,7 @@ class Trials {
 /// them, because its queue grows without limit.
 [[nodiscard]] LoadTrial judge_trial(const RunResult& result);
 
-/// The queue of a busier part needs longer than a run to build up.
+/// Above this utilisation, a queue needs longer than a run to build up.
 inline constexpr double kBusyMost = 0.95;
 
 /// A component whose servers are nearly always busy.

@@ -341,7 +341,7 @@ Time Arrivals::next_point_after(Time now) const {
     return kTimeMax;
   }
   const Duration within = within_period(now);
-  const auto next = point_after(within);  // that of a curve that repeats ends with its period
+  const auto next = point_after(within);  // a repeating curve has a point at the end of its period
   return next == keys_.curve.end() ? kTimeMax : add_checked(now, next->at - within);
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 const ComponentRegistration<Cache> registration;
 
-constexpr std::int64_t kServersMax = 1000;  // what the key `replicas` allows, too
+constexpr std::int64_t kServersMax = 1000;  // also the maximum of the key `replicas`
 
 }  // namespace
 

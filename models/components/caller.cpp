@@ -25,7 +25,8 @@ class UnderWay {
   std::int64_t& count_;
 };
 
-/// Tells a component how its chosen server answered, also if the process that waits is destroyed.
+/// Reports the reply of the chosen server to its component, even if the waiting process is
+/// destroyed.
 class Choice {
  public:
   Choice(Component& component, Host& caller, Endpoint& server)
@@ -166,7 +167,7 @@ bool Caller::may_send() {
   return !throttle_ || throttle_->admit(host_.kernel().now(), random_.uniform());
 }
 
-/// One attempt, unless breaker or throttle reject it. Both learn the result.
+/// Makes one attempt, unless the breaker or the throttle rejects it. Both get the result.
 Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const Endpoint*& tried) {
   Kernel& kernel = host_.kernel();
   std::optional<algorithms::CircuitBreaker::Permit> permit;
@@ -249,7 +250,7 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
   co_return calls.reply(0);
 }
 
-/// The same, but the server that begins first tells the other one to drop the request.
+/// The same, but the server that begins first cancels the request at the other one.
 Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoint*& tried) {
   Component& target = *target_.component;
   const Time now = host_.kernel().now();

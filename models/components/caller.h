@@ -76,10 +76,10 @@ class alignas(64) Caller {
   Host& host_;
   CallTarget target_;
   bool is_plain_;
-  bool stays_on_device_;  // the steps of users call others of their own
+  bool stays_on_device_;  // steps on a device call other steps on the same device
   Counts counts_;
   PolicyKeys policy_;
-  bool is_tied_;  // servers of another region, and other components than services, are not tied
+  bool is_tied_;  // false for servers of another region, and for non-service components
   RandomStream random_;
   std::optional<algorithms::RetrySchedule> schedule_;
   std::optional<algorithms::RetryBudget> budget_;

@@ -16,7 +16,7 @@ const ComponentRegistration<Clients> registration;
 constexpr double kKeyMax = 0x1p63;
 constexpr double kBytesMax = double{1U << 20U} * 4095;
 
-/// Of the open loop. Peaks and changing rates do not count.
+/// The mean rate of the open loop. Peaks and changing rates do not count.
 double mean_rate(const Clients::Options& options) {
   const ArrivalKeys& arrivals = *options.arrivals;
   if (arrivals.each_user) {
@@ -310,7 +310,7 @@ Task<void> Clients::ask(const Kind& kind, Request request) {
   }
   asking.end(reply.status);
   if (reply.status == Status::kTimeout) {
-    // The calls behind it have the same deadline and end now, too. The trace needs them.
+    // Its downstream calls have the same deadline and end now, too. The trace needs them.
     co_await host_.sleep(Duration::zero());
   }
   recorder.close_trace(request.trace, kind.target.operation, reply.status, request.intended);

@@ -55,7 +55,7 @@ void declare(Declaration<RequestKeys>& keys) {
 
 namespace {
 
-/// What each user's device holds and runs.
+/// Declares the structures and operations on each user's device.
 void declare_devices(Declaration<Clients::Options>& keys) {
   using Options = Clients::Options;
   keys.map_of("holds", &Options::holds, held_value())

@@ -9,7 +9,7 @@ const TrialRegistration<Clients> registration;
 
 }  // namespace
 
-/// From one key that all requests fight for, to keys that are hardly ever used twice.
+/// The values range from one key that all requests share to keys that are rarely used twice.
 void declare(Trials<Clients>& trials) {
   trials.key("users", {"10", "1", "100", "10k"});
   trials.setting("rate_factor", {"1", "0.3", "0.1"});

@@ -39,7 +39,7 @@ class ConnectionMap {
   /// Removes `user` if `server` still holds it; false otherwise.
   bool disconnect(std::uint64_t user, std::uint32_t server);
 
-  /// Forgets all users of `server`. O(users).
+  /// Removes all users of `server`. O(users).
   void disconnect_all(std::uint32_t server);
 
   [[nodiscard]] std::optional<std::uint32_t> server_of(std::uint64_t user) const;

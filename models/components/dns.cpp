@@ -142,7 +142,7 @@ Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
   Resolver& resolver = resolvers_[request.user % resolvers_.size()];
   const Time now = kernel().now();
   if (now >= resolver.expires) {
-    // Others have asked before the start of the run, so the first answer expires earlier.
+    // Other callers have asked before the start of the run, so the first answer expires earlier.
     const double left = resolver.answer == nullptr ? random_.uniform() : 1;
     resolver.answer = &choose();
     resolver.expires =

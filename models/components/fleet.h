@@ -41,7 +41,7 @@ class Fleet {
   Endpoint* choose(const Request& request, const Endpoint* avoid);
   void on_outcome(const Endpoint& chosen, Status status, Duration latency);
 
-  /// Takes an instance out of rotation until a later health check says that it is up.
+  /// Takes an instance out of rotation until a later health check succeeds.
   void on_check(const Endpoint& instance, bool is_up);
 
  private:

@@ -73,8 +73,8 @@ class Held : protected HostListener {
 
   enum class Owner : std::uint8_t { kHost, kUser };
 
-  /// `holds` and `host` must outlive it. `owner` tells whose the structures are: those of different
-  /// users have different objects.
+  /// `holds` and `host` must outlive it. `owner` is the owner of the structures. The structures of
+  /// different users have different objects.
   Held(const HoldsKeys& holds, Host& host, Owner owner, const Directory& directory);
 
   [[nodiscard]] const HoldsKeys& holds() const { return holds_; }
@@ -104,7 +104,7 @@ class Held : protected HostListener {
 };
 
 /// The measures of a component and of the caches that it holds, such as `near.hit_ratio`. `held_by`
-/// returns what an instance of the component holds.
+/// returns the structures that an instance of the component holds.
 [[nodiscard]] std::vector<PartMeasure> with_held_caches(
     std::span<const PartMeasure> own,
     const HoldsKeys& holds,

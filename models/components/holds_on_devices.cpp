@@ -11,8 +11,8 @@ using structures::Command;
 using structures::Structure;
 using structures::StructurePlan;
 
-/// A structure that all users share, as one of them sees it: each key is a different one for each
-/// user. Two of a billion keys have the same hash with a probability of 3%.
+/// One user's view of a structure that all users share. The same key of two users maps to two
+/// different keys. Two of a billion keys have the same hash with a probability of 3%.
 class SharedStructure final : public Structure {
  public:
   explicit SharedStructure(Structure& all) : all_(all) {}
@@ -67,7 +67,7 @@ class HeldOnDevices::Copies {
     return plan_.make({.number = user, .rows = rows_});
   }
 
-  /// Users without changes share one structure. A user whose command changes it gets an own one.
+  /// Users without changes share one structure. A user gets a separate one with the first change.
   Reply perform_first(const Command& command) {
     const Reply reply = structures::perform(*unchanged_, command);
     if (unchanged_->digest() == digest_) {

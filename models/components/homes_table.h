@@ -24,7 +24,7 @@ class HomesTable {
   /// The owners of a key with this hash, the first one first. Valid as long as the table.
   [[nodiscard]] std::span<const algorithms::NodeId> homes(std::uint64_t hash) const;
 
-  /// How many owners of one key are among these nodes, at most.
+  /// The maximum number of owners of one key among these nodes.
   [[nodiscard]] std::int64_t together(std::span<const algorithms::NodeId> nodes) const;
 
  private:

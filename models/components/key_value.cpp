@@ -189,8 +189,8 @@ Endpoint* KeyValue::coordinator_near(const Host& caller, View& view, const Endpo
   return nullptr;
 }
 
-/// A node that does not own the key replies with the ring that it knows. With vector clocks, an
-/// answer to a read, which has no single version, brings siblings instead.
+/// A node that does not own the key replies with the ring that it knows. With vector clocks, the
+/// reply to a read has no single version, and contains siblings instead.
 void KeyValue::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
   View& view = view_in(caller.region());
   // A coordinator that does not answer in time may itself wait for nodes that are down.
@@ -250,7 +250,7 @@ void KeyValue::report_warnings(std::vector<std::string>& warnings) const {
 }
 
 void KeyValue::report_siblings(std::vector<std::string>& warnings) const {
-  constexpr std::size_t kSiblingsMax = 20;  // a conflict of clients that read has fewer
+  constexpr std::size_t kSiblingsMax = 20;  // conflicts between clients that read first have fewer
   const WriteObserver::SiblingWrites& writes = observer_.siblings_written();
   std::size_t most = 0;
   for (const auto& node : nodes_) {

@@ -18,8 +18,8 @@ namespace napkin::components {
 /// for R. Any node coordinates. A node that was down gets its writes later, by hinted handoff. A
 /// node that answers a read with an old version is repaired.
 ///
-/// Nodes and callers know only what messages told them. The component chooses the node for a
-/// request as a client library does: with a view of its own in each region, from the replies there.
+/// Nodes and callers get their information only from messages. The component chooses the node for a
+/// request as a client library does. Each region has its own view, built from the replies there.
 ///
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007,
 /// sections 4.2 to 4.6. The version with the latest time stamp wins.
@@ -69,7 +69,7 @@ class KeyValue final : public Component, public RecordedStore {
   friend void declare(Measures<KeyValue>& measures);
   static void declare_background(Measures<KeyValue>& measures);
 
-  /// What the callers of a region know about the store.
+  /// The view of the store that the callers of a region share.
   struct View {
     Content ring;
     AvoidedNodes avoided;

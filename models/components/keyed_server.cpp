@@ -30,7 +30,7 @@ class OwnPacket {
   Packet& packet_;
 };
 
-/// A rejection tells the caller the version of the shard map.
+/// A rejection carries the version of the shard map to the caller.
 Reply reply_for(std::span<const std::uint64_t> keys,
                 std::span<const Reply> replies,
                 bool returns_lists) {

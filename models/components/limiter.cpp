@@ -76,7 +76,7 @@ void declare(Declaration<RateLimiter::Options>& keys) {
   });
 }
 
-/// How many requests pass depends on the arrivals; those that do are passed on for certain.
+/// The number of admitted requests depends on the arrivals. Each admitted request is passed on.
 Profile RateLimiter::profile(const Options& options) {
   Profile profile = options.host.profile();
   for (const CallReference& call : options.to) {

@@ -61,7 +61,7 @@ class TraceReader {
       "write offset, operation, key, bytes: 1.25s, view, 17, "
       "2KiB";
 
-  /// `read` went wrong: its message repeats what it read.
+  /// Reports that `read` has failed. Its message quotes the input.
   bool refuse(const DataLine& line,
               std::string_view part,
               const Parsed<Quantity>& read,

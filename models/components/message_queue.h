@@ -53,7 +53,7 @@ class MessageQueue final : public Component, public NumberedRequests {
 
   enum class WhenFull : std::uint8_t { kReject, kDropOldest };
 
-  /// What a publisher waits for.
+  /// The condition that a publisher waits for.
   enum class Acknowledge : std::uint8_t { kNone, kLeader, kAll };
 
   struct Options {
@@ -120,7 +120,7 @@ class MessageQueue final : public Component, public NumberedRequests {
 
   [[nodiscard]] std::uint32_t partition_of(std::uint64_t key) const;
 
-  /// What belongs to one region.
+  /// The state of one region.
   struct InRegion {
     LeaderView view;                               ///< of the publishers there
     std::vector<std::unique_ptr<Pool>> workers{};  ///< by consumer

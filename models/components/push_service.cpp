@@ -14,7 +14,7 @@ namespace {
 
 const ComponentRegistration<PushService> registration;
 
-/// How exactly idle connections are found.
+/// The time resolution for finding idle connections.
 constexpr Duration kTick = 1s;
 
 ConnectionMap connections_of(const PushService::Options& options) {

@@ -5,9 +5,9 @@
 
 namespace napkin::components {
 
-/// True if replies to a call may have the ring of a key-value store, from which the store itself
-/// learns in `on_outcome`. Its caller must remove it: other content of a reply is a list, see
-/// structures::Items.
+/// True if replies to a call may contain the ring of a key-value store. The store reads that ring
+/// in `on_outcome`. The caller must then remove it, because all other content of a reply is a list,
+/// see structures::Items.
 [[nodiscard]] inline bool may_have_ring(CallReference call, const Directory& directory) {
   const auto kind = [&] { return directory.resolve(call).component->kind(); };
   while (kind() == "balancer" || kind() == "limiter" || kind() == "dns") {  // they pass it back

@@ -12,7 +12,7 @@ namespace {
 
 const ComponentRegistration<Service> registration;
 
-constexpr std::int64_t kReplicasMax = 10'000;  // what the key `replicas` allows, too
+constexpr std::int64_t kReplicasMax = 10'000;  // also the maximum of the key `replicas`
 
 /// A quantity of any unit.
 Value<Quantity> setting_value() {

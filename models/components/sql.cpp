@@ -270,7 +270,7 @@ void declare(Measures<Sql>& measures) {
   declare_storage(measures);
 }
 
-/// Copies that stand by are no mistake until the primary has too much to do.
+/// Idle standby copies cause a warning only if the primary is too busy.
 void Sql::report_warnings(std::vector<std::string>& warnings) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;

@@ -73,7 +73,7 @@ class Sql final : public ShardedStore {
 
   Options options_;
   TableList tables_;
-  bool lacks_rows_ = false;  // although it was told to move them
+  bool lacks_rows_ = false;  // a resharding was ordered, but there are no rows
   bool has_refused_restore_ = false;
 
   void equip(StoreMember& member) override;
@@ -90,7 +90,7 @@ class Sql final : public ShardedStore {
 void declare(Declaration<Sql::Options>& keys);
 void declare(Measures<Sql>& measures);
 void declare(Actions<Sql>& actions);
-/// Those of the disks and of the backups.
+/// Declares the measures of the disks and of the backups.
 void declare_storage(Measures<Sql>& measures);
 
 }  // namespace napkin::components

@@ -276,7 +276,7 @@ Task<void> Stations::break_down(Line& line) {
   }
 }
 
-/// When the station is empty the servers go away, and again until a request has arrived.
+/// The servers take a vacation when the station is empty. They repeat it until a request arrives.
 Task<void> Stations::take_vacations(Line& line) {
   while (true) {
     {

@@ -94,8 +94,8 @@ void declare(Declaration<Way>& keys);
 /// The number of steps, including inner ones.
 [[nodiscard]] std::size_t count_written(const Steps& steps);
 
-/// What a request causes that runs the steps. Branches count by their shares. Steps that depend on
-/// a failure, on "not found" or on a condition count 0 times.
+/// The work and calls caused by one request that runs the steps. Branches count by their shares.
+/// Steps that depend on a failure, on "not found" or on a condition count 0 times.
 [[nodiscard]] Profile::Operation operation_of(const std::string& name, const Steps& steps);
 
 }  // namespace napkin::components

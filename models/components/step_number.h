@@ -13,7 +13,7 @@
 
 namespace napkin::components {
 
-/// Reports a mistake in steps: the node, the problem, and what to write instead.
+/// Reports a mistake in steps: the node, the problem, and a suggested correction.
 using StepReporter = std::function<void(const Node&, std::string, std::string)>;
 
 /// A number of a step, compiled for fast evaluation: a distribution, or a formula whose names are

@@ -27,7 +27,7 @@ void check_operations(const OnKeys& on,
                       const SettingKeys& settings,
                       const KeyPlaces& places);
 
-/// Adds the operations and what `hosts` hosts with them need.
+/// Adds the operations, and the resources that `hosts` hosts need to run them.
 void add_operations(const OnKeys& on,
                     const HoldsKeys& holds,
                     const SettingKeys& settings,

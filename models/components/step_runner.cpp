@@ -78,7 +78,7 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
       prefetch_route((&action)[1], frame);
     }
     if (frame.has_responded && deadline == frame.request.deadline) {
-      deadline = kTimeMax;  // that of the caller, who does not wait any more
+      deadline = kTimeMax;  // the caller no longer waits, so its deadline does not apply
     }
     Status status = Status::kOk;
     switch (action.kind) {

@@ -8,8 +8,8 @@
 
 namespace napkin::components {
 
-/// A request that was sent to two servers. The server that begins first tells the other one, which
-/// then drops its copy. So the request has the shorter of two queues, and is worked on once.
+/// A request that was sent to two servers. The server that begins first notifies the other one,
+/// which then drops its copy. So the request waits in the shorter of two queues, and runs once.
 /// Source: J. Dean, L. A. Barroso, "The Tail at Scale", CACM 56(2), 2013.
 struct TiedRequest {
   Request request{};
@@ -26,7 +26,8 @@ class TiedServer : public Endpoint {
   /// Whether the instances of a component are such servers.
   [[nodiscard]] static bool are_behind(const Component& component);
 
-  /// Where `server` receives them, as the content of a request. Requires: it is such a server.
+  /// The endpoint at which `server` receives tied requests, as the content of a request. Requires:
+  /// it is such a server.
   [[nodiscard]] static Endpoint& port_of(Endpoint& server);
 
  private:

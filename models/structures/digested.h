@@ -4,11 +4,11 @@
 
 namespace napkin::structures {
 
-/// A structure that can tell whether another one has the same data for a key.
+/// A structure whose data for a key can be compared with that of another one.
 class Digested {
  public:
-  /// A number for everything that belongs to a key. Different data almost certainly has another
-  /// one. 0: the data is that of the beginning.
+  /// A digest of all data of a key. Different data almost certainly has a different digest. 0: the
+  /// data has not changed since the start.
   [[nodiscard]] virtual std::uint64_t digest_of(std::uint64_t key) const = 0;
 
  protected:

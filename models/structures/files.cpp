@@ -62,8 +62,8 @@ class Files final : public StructureOf<Files> {
     return reply;
   }
 
-  /// The blocks of a file without changes: a rule, which needs no memory. Their numbers count from
-  /// 0, so that a store with enough rows has them all.
+  /// The blocks of a file without changes. They are computed, and need no memory. Their numbers
+  /// count from 0, so that a store with enough rows has them all.
   [[nodiscard]] PassedReply first_version(std::uint64_t key) const {
     const std::uint64_t most = 2 * options_.blocks - 1;
     PassedReply file{.list = List(1 + algorithms::mix64(key, 0) % most)};

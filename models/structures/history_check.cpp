@@ -13,7 +13,7 @@ namespace napkin::structures {
 
 namespace {
 
-/// Some tenths of a second.
+/// This many steps take a few tenths of a second.
 constexpr std::size_t kStepsMax = 100'000;
 
 struct RecordedCall {

@@ -13,7 +13,7 @@ struct HistoryVerdict {
   std::int64_t undecided = 0;   ///< keys with too many simultaneous calls for the search
 };
 
-/// Checks what a kind promises, see StructurePromise. `start` is the structure before the first
+/// Checks the promise of a kind, see StructurePromise. `start` is the structure before the first
 /// call.
 [[nodiscard]] HistoryVerdict check_history(const StructureKind& kind,
                                            const StoreHistory& history,

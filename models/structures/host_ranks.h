@@ -9,7 +9,7 @@ namespace napkin::structures {
 /// The order of the hosts of the generated web by their PageRank, which is their importance for a
 /// crawler. The links of a host are those of its first page.
 ///
-/// Of a web with more than a million hosts, neighbouring ones have the same place.
+/// In a web with more than a million hosts, neighbouring hosts have the same rank.
 class HostRanks {
  public:
   /// Requires: hosts >= 1. Takes half a second for a million hosts.

@@ -28,7 +28,7 @@ class Ledger final : public StructureOf<Ledger> {
     std::vector<algorithms::Ledger::Entry> entries;
     for (const Change& change : command.arguments().changes) {
       if (change.value || change.at_least || change.if_version) {
-        return Reply::failed(Status::kConflict);  // accounts have neither
+        return Reply::failed(Status::kConflict);  // accounts support none of these
       }
       open(change.key);
       entries.push_back({.account = change.key, .amount = change.add});
@@ -47,7 +47,7 @@ class Ledger final : public StructureOf<Ledger> {
 
   [[nodiscard]] std::uint64_t digest() const override { return digest_; }
 
-  /// Of all entries: 0, unless money was made or lost.
+  /// The sum of all entries: 0, unless money was made or lost.
   [[nodiscard]] std::int64_t sum() const { return sum_; }
 
   [[nodiscard]] std::int64_t transactions() const {

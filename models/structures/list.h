@@ -17,7 +17,7 @@ using List = std::vector<std::uint64_t>;
 struct Items {
   std::optional<List> list;  ///< nothing: the reply is a number
   List missing;              ///< keys of the request that do not exist
-  /// Of a read from a store with vector clocks: what the next write must know.
+  /// The context of a read from a store with vector clocks. The next write needs it.
   List context{};
 
   bool operator==(const Items&) const = default;

@@ -19,7 +19,7 @@
 
 namespace napkin::structures {
 
-/// What a copy of a structure knows besides its keys.
+/// The information that a copy of a structure gets besides its keys.
 struct CopyInfo {
   /// Different for each copy of a structure that has servers of its own, in all regions. Copies
   /// with a number from 0 to 1023 can use it as the number of their machine.
@@ -36,7 +36,7 @@ struct StructurePlan {
   double bytes = 0;                   ///< memory that each copy needs from the start
   std::optional<PartReference> of{};  ///< the component whose rows it refers to
   std::uint64_t own_rows = 0;         ///< of this structure, for others that refer to it
-  /// All keys begin alike, whichever numbers they are. Then one copy can serve many users.
+  /// All keys have the same initial state. Then one copy can serve many users.
   bool has_equal_keys = false;
   /// CPU times of operations, by name, if they are not that of the servers.
   std::map<std::string, Law> works{};
@@ -49,7 +49,7 @@ struct StructurePlan {
   }
 };
 
-/// What the results of a structure promise to its callers.
+/// The guarantee that a structure gives its callers about its results.
 enum class StructurePromise : std::uint8_t {
   kOneOrder,       ///< each key is like a single object that executes one call after another
   kUniqueResults,  ///< no two calls get the same result

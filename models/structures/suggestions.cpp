@@ -23,10 +23,10 @@ class FirstSearches {
   std::shared_ptr<SearchLog> log_;
 };
 
-/// Which first letters a shard is responsible for.
+/// The assignment of first letters to shards.
 enum class ShardMap : std::uint8_t {
-  kLetters,   ///< as many letters on each shard
-  kSearches,  ///< about as many searches on each shard
+  kLetters,   ///< the same number of letters on each shard
+  kSearches,  ///< about the same number of searches on each shard
 };
 
 /// The most frequent search queries for the first letters. New searches are only

@@ -96,7 +96,7 @@ class Web final : public StructureOf<Web> {
                                       share_of(page.url(), kSize));
   }
 
-  /// A number for the text. Copies have that of one of the thousand texts that are copied.
+  /// A number that identifies the text. A copied page has one of a thousand shared texts.
   [[nodiscard]] std::uint64_t text_of(WebPage page) const {
     constexpr std::uint64_t kCopied = 1000;
     return share_of(page.url(), kText) < options_.copies ? mix64(page.url(), kText) % kCopied

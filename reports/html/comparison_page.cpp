@@ -50,7 +50,7 @@ std::string difference_text(const Change& change, double difference) {
   return (difference < 0 ? "−" : difference > 0 ? "+" : "") + size;
 }
 
-/// The change that a reader must know: the worst, else the best one. Prefers p99.
+/// The most important change: the worst, else the best one. Prefers p99.
 const Change* main_change(const std::vector<Change>& changes) {
   const Change* found = nullptr;
   const auto rank = [](const Change& change) {

@@ -11,7 +11,7 @@
 
 namespace napkin::reports::html {
 
-/// What the page of a comparison shows of one of the two runs. All texts are raw.
+/// The data of one of the two runs for the page of a comparison. All texts are raw.
 struct ComparedRun {
   struct Operation {
     std::string name;

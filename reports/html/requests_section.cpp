@@ -36,7 +36,7 @@ const Trace* typical_request(const RunResult& result, const OperationResult& ope
   return found;
 }
 
-/// Of the slowest requests the one with the most hops, because it explains most.
+/// The request with the most hops among the slowest ones, because it explains most.
 const Trace* slowest_request(const RunResult& result, const OperationResult& operation) {
   std::chrono::nanoseconds longest{};
   for (const Trace& trace : result.traces) {
@@ -53,7 +53,7 @@ const Trace* slowest_request(const RunResult& result, const OperationResult& ope
   return found;
 }
 
-/// The hops in their order, without that of the user; of many hops the longest.
+/// The hops in order, without the hop of the user. If there are many, only the longest.
 std::vector<const TraceSpan*> hops_of(const Trace& trace) {
   std::vector<const TraceSpan*> hops;
   for (const TraceSpan& span : trace.spans) {

@@ -41,8 +41,8 @@ struct RunView {
 
 [[nodiscard]] RunView view_of(const RunResult& result);
 
-/// The address of an instance in words: "rows.shard[3].node[1]" is "rows shard 3 node 1". Leaves
-/// out what all instances of the component share.
+/// The address of an instance in words: "rows.shard[3].node[1]" is "rows shard 3 node 1". Omits the
+/// parts that all instances of the component share.
 [[nodiscard]] std::string place_name(const RunResult& result, const std::string& address);
 
 /// Replaces the addresses of the busiest and of overloaded instances in a text by their names.

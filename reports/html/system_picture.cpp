@@ -21,7 +21,7 @@ constexpr double kInset = 14;
 constexpr double kNarrow = 180;  // a box with less space for its name
 constexpr double kColumn = 8.2;  // mean width of a letter
 
-/// One bar per server; of many servers only the busiest.
+/// One bar per server. If there are many servers, only the busiest is drawn.
 void draw_loads(Svg& svg, const Box& box, std::vector<double> loads) {
   constexpr std::size_t kBarsMax = 12;
   constexpr double kGap = 4;

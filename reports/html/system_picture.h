@@ -20,8 +20,8 @@ struct SystemPicture {
     std::string kind{};         ///< "sql"
     std::size_t instances = 1;  ///< shown if there are several
     double per_second = 0;      ///< requests that arrive; not shown if 0
-    /// The busy share of each server, 0 to 1; empty if the component has none. Of many servers only
-    /// the busiest is drawn.
+    /// The busy share of each server, 0 to 1; empty if the component has none. If there are many
+    /// servers, only the busiest is drawn.
     std::vector<double> loads{};
     std::string tag{};   ///< above the box: "Busiest part"
     std::string note{};  ///< below it: "full at about 920/s"
@@ -34,7 +34,8 @@ struct SystemPicture {
   std::set<std::pair<std::string, std::string>> path{};
 };
 
-/// The system of a run, coloured by load. Of very many components only the busiest.
+/// The system of a run, coloured by load. If it has very many components, only the busiest are
+/// kept.
 [[nodiscard]] SystemPicture picture_of(const RunView& view);
 
 /// An SVG element. Its colours come from picture.css.

@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t kComponentsMax = 40;
 
-/// Requests per second from other components; those that users send.
+/// Requests per second that a component receives from others, or that its users send.
 double rate_of(const RunView& view, const ComponentResult& component) {
   std::int64_t arrived = 0;
   const auto is_in = [&component](const auto& operations) {

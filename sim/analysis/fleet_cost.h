@@ -24,7 +24,7 @@ struct MachineCost {
   }
 };
 
-/// What the servers of a scenario cost at list prices. A component without a machine is placed on
+/// The cost of the servers of a scenario at list prices. A component without a machine is placed on
 /// the smallest general-purpose machines with as many physical cores as the component has.
 struct FleetCost {
   std::vector<MachineCost> machines{};

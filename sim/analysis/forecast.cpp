@@ -134,7 +134,7 @@ void add_to_machines(const ScenarioPlan& plan, std::vector<ForecastLoad>& loads)
   }
 }
 
-/// The requests and the work of a group of servers; `in_order`: only what is done in order.
+/// The requests and the work of a group of servers. With `in_order`, only sequential work counts.
 ForecastLoad load_of(const Traffic& traffic,
                      const ScenarioPlan::Part& part,
                      std::size_t servers,

@@ -26,7 +26,7 @@ struct ForecastLoad {
   [[nodiscard]] std::string name() const;
 
   /// "load 1.3 at api: 130 requests a second need 5.2 cores, it has 4". If a loop of calls
-  /// multiplies the requests, it says so instead.
+  /// multiplies the requests, the text reports that instead.
   [[nodiscard]] std::string in_words() const;
 };
 

@@ -17,7 +17,7 @@ struct CallSpan {
   /// One call precedes another if it ends before the other one begins, or at the same time.
   /// kTimeMax for a call in doubt, which may take effect at any time after its begin, or never.
   Time end = kTimeMax;
-  /// Calls in doubt with the same number do the same, which makes the search much shorter.
+  /// Calls in doubt with the same number have the same effect. This makes the search much shorter.
   std::uint64_t effect = kUnique;
 };
 

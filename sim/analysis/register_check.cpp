@@ -80,7 +80,8 @@ bool is_regular(std::span<const RegisterCall> calls) {
   if (!are_written_first(calls, zones)) {
     return false;
   }
-  // By their end; of each, the latest begin of a write that has ended by then.
+  // The writes, sorted by end. Each entry has the latest begin of all writes that have ended by
+  // then.
   std::vector<std::pair<Time, Time>> writes{{kBeforeAll, kBeforeAll - Duration{1}}};
   for (const RegisterCall& call : calls) {
     if (call.writes && call.end != kTimeMax) {

@@ -69,8 +69,8 @@ std::vector<std::vector<std::size_t>> cycles_of(const Calls& calls, std::size_t 
   return members;
 }
 
-/// The operations as a graph whose edges weigh as much as the called operation takes. Vertex 0 is
-/// the users; the others are operations, counted from one.
+/// The operations as a graph. The weight of an edge is the time of the called operation. Vertex 0
+/// is the users; the others are operations, counted from one.
 class RequestGraph {
  public:
   explicit RequestGraph(const Traffic& traffic)

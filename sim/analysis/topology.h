@@ -10,7 +10,7 @@
 
 namespace napkin {
 
-/// The calls between the components of a scenario, and what follows from them without a run.
+/// The calls between the components of a scenario, and properties derived from them without a run.
 /// Numbers are indices of the plan's components.
 struct Topology {
   /// A request at a component.

@@ -40,8 +40,8 @@ class Callees {
   std::map<std::pair<std::size_t, std::string_view>, std::size_t> indices_;
 };
 
-/// Finds what the calls of an operation reach. Instances in several regions, such as the brokers of
-/// a queue, call the servers of their own regions.
+/// Finds the targets of the calls of an operation. Instances in several regions, such as the
+/// brokers of a queue, call the servers of their own regions.
 void add_callees(const Callees& known, Traffic::Operation& operation) {
   const ScenarioPlan::Part& part = *operation.part;
   std::set<std::size_t> regions(part.spread.begin(), part.spread.end());

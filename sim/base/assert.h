@@ -27,7 +27,8 @@ class AssertContext {
 
 }  // namespace napkin
 
-/// A broken invariant is our mistake, never the user's: on in every build, also in release.
+/// Checks an invariant in every build, also in release. A failure is a defect of napkin, never a
+/// mistake of the user.
 #define NAPKIN_ASSERT(condition)                       \
   (static_cast<bool>(condition) ? static_cast<void>(0) \
                                 : ::napkin::fail_assertion(#condition, __FILE__, __LINE__))

@@ -7,7 +7,7 @@
 
 namespace napkin {
 
-/// The number that the whole text is in decimal digits. Nothing if it is none or out of range.
+/// Parses the whole text as a decimal number. Returns nothing if it is invalid or out of range.
 template <class Number>
 [[nodiscard]] std::optional<Number> parse_number(std::string_view text) {
   Number number{};

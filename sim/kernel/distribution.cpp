@@ -10,7 +10,8 @@ namespace napkin {
 
 namespace {
 
-/// Doubles in order as integers in order: neighbours differ by one. Its own inverse on the bits.
+/// Maps the bits of doubles to integers in the same order, so that neighbours differ by one. The
+/// function is its own inverse.
 std::int64_t flip_if_negative(std::int64_t bits) {
   return bits < 0 ? bits ^ std::numeric_limits<std::int64_t>::max() : bits;
 }
@@ -30,7 +31,7 @@ std::int64_t middle(std::int64_t low, std::int64_t high) {
 
 }  // namespace
 
-// Halves the row of all doubles, so 64 steps find the answer to the last bit on any scale.
+// Bisects the sequence of all doubles, so 64 steps find the answer to the last bit on any scale.
 double Distribution::quantile(double p) const {
   NAPKIN_ASSERT(p > 0 && p < 1);
   std::int64_t below = rank_of(-std::numeric_limits<double>::max());

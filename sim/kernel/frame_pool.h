@@ -39,7 +39,7 @@ class FramePool {
     lists.of_class[size_class] = new (frame) FreeFrame{lists.of_class[size_class]};
   }
 
-  /// Frames now in use on this thread: a test's way to see a leak.
+  /// The number of frames in use on this thread. Tests use it to detect leaks.
   [[nodiscard]] static long in_use() { return lists.in_use; }
 
  private:

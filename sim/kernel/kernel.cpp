@@ -27,7 +27,7 @@ Event* Kernel::take_timer(Entry entry) {
     return nullptr;
   }
   if (entry.order != order) {
-    ladder_.push(entry);  // it was put off
+    ladder_.push(entry);  // it was postponed
     return nullptr;
   }
   return &timers_.fire(entry);

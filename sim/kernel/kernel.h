@@ -117,7 +117,7 @@ class Kernel {
   static constexpr int kSequenceBits = 48;
   static constexpr std::atomic<bool> kNoAlarm{false};
 
-  /// Tells the ladder whether an entry is still needed.
+  /// The ladder's filter: decides whether an entry is still needed.
   struct Filter {
     bool comes_up(Entry& entry) {
       if (TimerTable::is_timer(entry)) {

@@ -70,11 +70,11 @@ class Ladder {
   static constexpr std::uint32_t kSortAtMost = 256;  // a bucket this small is sorted, not re-filed
   static constexpr std::size_t kGatherAtLeast = 12;  // entries sorted in one go, if near
   static constexpr std::size_t kWarmAhead = 12;      // entries between `warm` and `pop`
-  static constexpr std::size_t kFetchAhead = 32;    // entries before its turn its target is fetched
-  static constexpr std::size_t kRefillBelow = 40;   // so that the next are there to be fetched
-  static constexpr std::size_t kSpillBeyond = 512;  // a bottom longer than this is re-filed
-  static constexpr std::size_t kFewAtMost = 512;    // more than the heap is good for
-  static constexpr std::size_t kFewAgain = 128;     // few enough to go back to the heap
+  static constexpr std::size_t kFetchAhead = 32;     // prefetch distance, in entries
+  static constexpr std::size_t kRefillBelow = 40;    // leaves enough entries to prefetch
+  static constexpr std::size_t kSpillBeyond = 512;   // a bottom longer than this is re-filed
+  static constexpr std::size_t kFewAtMost = 512;     // the heap is too slow for more entries
+  static constexpr std::size_t kFewAgain = 128;      // few enough to go back to the heap
 
   struct Rung {
     std::array<std::uint64_t, kBuckets / 64> in_use{};
@@ -105,7 +105,7 @@ class Ladder {
   struct Place {
     int level;
     std::size_t digit;
-    std::uint64_t start;  // the first time that the bucket is for
+    std::uint64_t start;  // the earliest time in the bucket's range
   };
 
   /// The earliest bucket in use. Requires: a rung is in use.
@@ -119,7 +119,7 @@ class Ladder {
   SortedBottom bottom_;             // everything before bottom_end_
   std::uint64_t bottom_end_ = 0;    // exclusive
   std::uint64_t base_ = 0;          // the rungs are relative to it; no entry is earlier
-  std::uint64_t gather_start_ = 0;  // where the first of the buckets began that made the bottom
+  std::uint64_t gather_start_ = 0;  // start of the first bucket that made the bottom
   std::uint64_t last_popped_ = 0;
   std::size_t size_ = 0;
   std::uint32_t rungs_in_use_ = 0;  // a bit per rung
@@ -306,7 +306,7 @@ void Ladder<Filter>::take_bucket(int level, std::size_t digit, std::uint64_t sta
       if (!filter_.comes_up(entry)) {
         --size_;
       } else if (entry.time >= bottom_end_) {
-        file(entry);  // it was put off
+        file(entry);  // it was postponed
       } else {
         bottom_.append(entry);
       }
@@ -385,7 +385,7 @@ void Ladder<Filter>::sweep() {
       }
     }
   }
-  // Bits of buckets that are now empty stay set: an empty bucket is passed over when it comes up.
+  // Bits of buckets that are now empty stay set. An empty bucket is skipped when it is reached.
   size_ = heap_.size() + bottom_.size();
   for (const Rung& rung : rungs_) {
     for (const BucketStore::Bucket& bucket : rung.buckets) {

@@ -11,7 +11,7 @@ class LargePages {
  public:
   static constexpr std::size_t kPageBytes = std::size_t{2} << 20U;
 
-  /// `bytes` of memory that begin at a large page if they are at least one. Throws std::bad_alloc.
+  /// Allocates `bytes`, aligned to a large page if they fill at least one. Throws std::bad_alloc.
   [[nodiscard]] static void* allocate(std::size_t bytes);
   /// `bytes` as given to `allocate`.
   static void release(void* memory, std::size_t bytes) noexcept;

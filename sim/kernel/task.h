@@ -27,7 +27,7 @@ class TaskObserver {
   ~TaskObserver() = default;
 };
 
-/// Base class of all promises: knows what continues when the coroutine ends.
+/// Base class of all promises. Stores the code to continue when the coroutine ends.
 ///
 /// A coroutine is either awaited by another one (`continuation`), or it is the root of a process,
 /// which belongs to a TaskGroup.

@@ -88,7 +88,7 @@ class TaskGroup {
 
   static constexpr std::uint64_t kNowhere = ~std::uint64_t{0};
 
-  // The members that each request uses come first, up to the number of processes in one cache line.
+  // Each request uses the first members. Those up to the number of processes share one cache line.
   Kernel& kernel_;
   bool killing_ = false;
   bool paused_ = false;

@@ -19,8 +19,8 @@ using namespace std::chrono_literals;
 
 inline constexpr Time kTimeMax{std::numeric_limits<std::int64_t>::max()};
 
-/// `time + span`, at most kTimeMax, which never comes. `span` may be negative, but the sum must be
-/// in range.
+/// `time + span`, at most kTimeMax, which is never reached. `span` may be negative, but the sum
+/// must be in range.
 [[nodiscard]] inline Time add_checked(Time time, Duration span) {
   std::int64_t sum = 0;
   if (__builtin_add_overflow(time.count(), span.count(), &sum)) [[unlikely]] {

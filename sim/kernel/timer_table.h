@@ -130,7 +130,7 @@ class TimerTable {
   };
 
   std::vector<Slot> slots_;
-  std::size_t first_free_ = 0;  // their number: none
+  std::size_t first_free_ = 0;  // slots_.size() if no slot is free
   std::uint64_t armed_ = 0;
   std::uint64_t queued_ = 0;  // entries
 };

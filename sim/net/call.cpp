@@ -68,7 +68,7 @@ void Call::finish(const Reply& reply) {
   waiting_.resume();
 }
 
-/// Ends the wait; the target learns `reply`.
+/// Ends the wait and reports `reply` to the target.
 void Call::withdraw(const Reply& reply) {
   if (!id_.expects_reply()) {
     return;

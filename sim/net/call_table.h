@@ -74,7 +74,7 @@ class CallTable {
   };
 
   std::vector<Slot> slots_;
-  std::size_t first_free_ = 0;  // their number: none
+  std::size_t first_free_ = 0;  // slots_.size() if no slot is free
   std::size_t open_calls_ = 0;
 };
 

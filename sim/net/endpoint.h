@@ -18,12 +18,12 @@ namespace napkin {
 /// by_status + killed + in_flight.
 struct alignas(64) OperationCounts {
   OperationId operation{};
-  std::int64_t in_flight = 0;  ///< counted apart, so that the sum above can fail
+  std::int64_t in_flight = 0;  ///< counted separately, so that the sum above is a real check
   std::int64_t arrived = 0;
   std::array<std::int64_t, kStatusCount> by_status{};  ///< replies, by Status
   std::int64_t killed = 0;                             ///< handlers that died with their host
-  /// Nanoseconds from arrival to reply, of replies that are answers; as exact as the host says in
-  /// `latency_digits`.
+  /// Nanoseconds from arrival to reply, of replies that are answers. The host's `latency_digits`
+  /// sets the precision.
   DeferredHistogram latency{2};
 };
 
@@ -50,8 +50,8 @@ class Endpoint {
   /// must serve it.
   virtual std::optional<Reply> handle_at_once(const Request& request, const Packet& packet);
 
-  /// Serves a one-way message that has been sent and will arrive at `arrival`, if this only counts
-  /// it. The result is its status; nothing if it needs an event.
+  /// Serves a one-way message that will arrive at `arrival`, if serving it only updates counters.
+  /// Returns its status, or nothing if the message needs an event.
   virtual std::optional<Status> absorb(const Request& request, Time arrival);
 
   /// Absorbs a one-way message, unless a fault or a reading of statistics may come before it

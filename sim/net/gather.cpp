@@ -75,8 +75,8 @@ void Gather::on_reply(Part& part, const Reply& reply) {
   }
 }
 
-/// Notes a reply. It needs an event if the process waits for some successes and no earlier event
-/// lets it look at the replies.
+/// Records a reply before it arrives. The reply needs an event if the process waits for some
+/// successes and no earlier event checks the replies.
 bool Gather::note(Part& part, const Reply& reply, Time arrival) {
   if (part.noted_for != kTimeMax) {
     return false;  // another reply to the same request
@@ -147,7 +147,7 @@ void Gather::finish(Part& part, const Reply& reply, Time when) {
   successes_ += reply.ok() ? 1 : 0;
 }
 
-/// Ends the wait for one call; its target learns `reply`.
+/// Ends the wait for one call and reports `reply` to its target.
 void Gather::close(Part& part, const Reply& reply, Time when) {
   Region& region = caller_.region();
   part.ended = true;

@@ -36,7 +36,7 @@ struct CardFaults {
   double duplicate = 0;  ///< probability that a request arrives twice, 0..1
   double reorder = 0;    ///< probability that a message is held up and overtaken, 0..1
   Duration reorder_delay = 10ms;
-  double bandwidth_bps = 0;  ///< that is left; 0: all of it
+  double bandwidth_bps = 0;  ///< the remaining bandwidth; 0: unchanged
 };
 
 /// Callbacks for components that keep state on a host.
@@ -93,7 +93,7 @@ class alignas(64) Host {
     return machine_ == nullptr || disk_ ? disk_.get() : machine_->disk();
   }
 
-  /// Null if it has none to itself.
+  /// Null if the host has no disk of its own.
   [[nodiscard]] Disk* own_disk() { return disk_.get(); }
 
   /// Awaitable: writes `bytes` to its disk, and ends when they are durable. Requires: disk().
@@ -101,7 +101,7 @@ class alignas(64) Host {
     return disk()->write_durably(bytes, tasks_);
   }
 
-  /// Null if it shares none.
+  /// Null if the host does not share a machine.
   [[nodiscard]] Machine* machine() const { return machine_; }
 
   /// The speed of a thread on its machine, which depends on the other threads; 1 is a core to
@@ -139,7 +139,7 @@ class alignas(64) Host {
   /// The reply of a server that fails because `culprit`, which it depends on, cannot be reached.
   [[nodiscard]] Reply failure_of(const Target& culprit, Status status);
 
-  /// The component that it belongs to; null for a host of its own.
+  /// The component that the host belongs to; null if there is none.
   [[nodiscard]] const Target* owner() const { return owner_; }
 
   void set_owner(const Target& owner) { owner_ = &owner; }

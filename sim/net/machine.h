@@ -36,7 +36,7 @@ class Machine final : public BusyListener {
     bool full_cores = false;  ///< each vCPU is a physical core; else two vCPUs share one
     /// The speed of a vCPU while the other one of its core works, above 0.
     double shared_speed = 0.6;
-    /// The clock while all vCPUs work, relative to that with one at work; it falls in a line.
+    /// The clock speed with all vCPUs busy, relative to that with one busy. It falls linearly.
     double full_clock = 1;
     std::optional<DiskOptions> disk{};
     double bandwidth_bps = 0;  ///< of its network card; 0: unlimited

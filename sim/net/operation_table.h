@@ -10,10 +10,10 @@
 namespace napkin {
 
 /// The names of operations ("send", "get"), numbered in the order in which they were first named.
-/// One table a run, complete before it starts.
+/// Each run has one table, which is complete before the run starts.
 class OperationTable {
  public:
-  /// The number of `name`, given on first sight.
+  /// The number of `name`, assigned at first use.
   OperationId id(std::string_view name) {
     const auto [entry, added] =
         ids_.try_emplace(std::string(name), static_cast<OperationId>(names_.size()));

@@ -132,7 +132,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// Sends the request once more. It is served again; the caller gets only the first reply.
   void duplicate(Region& from, Region& to, Time arrival);
   void launch(Region& from, Region& to, Time arrival);
-  /// Lets it arrive in the region of its sender.
+  /// Delivers the packet in the region of its sender.
   void deliver(Region& region, Time arrival);
   [[nodiscard]] bool needs_no_event(Region& region, Time arrival);
 

@@ -50,7 +50,7 @@ void Packet::transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t
   deliver(from.region(), add_saturating(departure, latency));
 }
 
-/// True if the receiver already knows all about the arrival.
+/// True if the arrival is already accounted for at the receiver, so that it needs no event.
 inline bool Packet::needs_no_event(Region& region, Time arrival) {
   if (stage_ == Stage::kRequest) {
     return !call_.expects_reply() && to_.server->has_absorbed(request_, arrival);

@@ -36,8 +36,8 @@ struct OwnSpan {
 /// The hops that ended most recently in a region, of all requests, in the order in which they
 /// ended.
 ///
-/// Only at the end of a request is it known whether to keep its trace, and nearly all are dropped.
-/// So an entry is one sequential write to a ring. Each entry knows the previous one of the same
+/// The decision to keep a trace is made at the end of its request, and nearly all are dropped. So
+/// an entry is one sequential write to a ring. Each entry refers to the previous one of the same
 /// request, and the few requests that are kept follow this chain. Entries that were overwritten are
 /// missing in traces that began earlier.
 class SpanLog {
@@ -53,13 +53,13 @@ class SpanLog {
     return parent.trace == 0 ? TraceRef{} : TraceRef{parent.trace, ++spans_};
   }
 
-  /// Writes down a hop that has ended.
+  /// Records a hop that has ended.
   void end(const TraceRef& hop, const HopSpan& span);
 
-  /// Writes down what the server of `hop` did. Requires: `hop` is traced.
+  /// Records the server's own time for `hop`. Requires: `hop` is traced.
   void note(const TraceRef& hop, const OwnSpan& span);
 
-  /// What is known of a request: everything that has ended, the latest first, and whether older
+  /// The recorded spans of a request: all that have ended, the latest first, and whether older
   /// entries were overwritten.
   struct Collected {
     struct Hop {
@@ -91,7 +91,7 @@ class SpanLog {
   };
 
   static constexpr Duration kTick{16};
-  // So many requests may have begun after one that is still looked up. Power of two.
+  // A trace can be looked up until this many later requests have begun. A power of two.
   static constexpr std::size_t kTracesMax = std::size_t{1} << 20;
 
   [[nodiscard]] static std::uint32_t ticks(Duration time);

@@ -213,7 +213,7 @@ double size_for(const Control& control, double measured, double size) {
   const bool is_total = control.measure.info.pooling == Pooling::kLatest;
   const double wanted = is_total ? measured / *control.keep : size * measured / *control.keep;
   const bool is_near = std::abs(wanted / size - 1) <= kTolerance;
-  // A hundredth of an instance does not need another one.
+  // Ignore an excess of up to 0.01 instances when rounding up.
   return std::clamp(is_near ? size : std::ceil(wanted - 0.01), control.from, control.to);
 }
 

@@ -13,8 +13,8 @@ namespace napkin {
 
 struct ScenarioPlan;
 
-/// What a component of the kind `controller` does, read and checked: it reads a measure at
-/// intervals, and changes the size or a setting of another component.
+/// The checked settings of a component of the kind `controller`. It reads a measure at intervals,
+/// and changes the size or a setting of another component.
 struct Control {
   std::string name;  ///< of the controller
   Measure measure{};

@@ -41,8 +41,8 @@ void HistoryRecorder::call_ends(const Host& caller, CallId id, const Reply& repl
   }
 }
 
-/// Takes none. The network repeats a request while it is sent. The copy is at an address of its
-/// own, where an earlier request may have been.
+/// Never takes the packet. The network duplicates a request while it is sent. The copy has its own
+/// address, which an earlier request may have used.
 bool HistoryRecorder::takes(Packet& packet, Time) {
   if (packet.is_request() && &packet.request() != sending_.request) {
     forget(packet.request());

@@ -51,7 +51,7 @@ class HistoryRecorder final : public CallObserver {
     OpenCall call;  // of no store if it has no history
   };
 
-  /// Its address had another request before.
+  /// Forgets an earlier request that had the same address.
   void forget(const Request& request);
 
   using CallName = std::pair<RegionId, std::uint32_t>;  // region of the caller, slot of the call

@@ -33,7 +33,7 @@ Duration window_for(Duration measured) {
 /// Data of the host that owns the cores of a station.
 struct Cores {
   const Host* host = nullptr;
-  std::int64_t overloaded = 0;  ///< requests that its endpoints turned away
+  std::int64_t overloaded = 0;  ///< requests that its endpoints rejected
 };
 
 std::map<const Station*, Cores> cores_of(const Component& component) {
@@ -43,7 +43,7 @@ std::map<const Station*, Cores> cores_of(const Component& component) {
   }
   for (const Endpoint* const endpoint : component.endpoints()) {
     if (endpoint->in_flight_max() == std::numeric_limits<std::int64_t>::max()) {
-      continue;  // it turns no request away, and only passes on that another component did
+      continue;  // it rejects no request, and only forwards the rejections of other components
     }
     for (const OperationCounts& counts : endpoint->counts()) {
       cores[&endpoint->host().cores()].overloaded +=

@@ -26,7 +26,7 @@ constexpr std::size_t kPartsMax = 2000;
 constexpr std::size_t kNodesMax = 500'000;
 constexpr std::int64_t kInstancesMax = 1000;  // of one store in one region
 
-/// Reads the entries of `components` and what they refer to.
+/// Reads the entries of `components` and their references.
 class PartReader {
  public:
   PartReader(ScenarioPlan& plan, const ReadContext& context) : plan_(plan), context_(context) {}

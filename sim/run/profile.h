@@ -76,10 +76,10 @@ struct Profile {
     bool has_keys = false;  ///< for several keys at once
   };
 
-  /// The number of a request that decides which server must answer it.
+  /// The field of a request that decides which server must answer it.
   enum class ShardKey : std::uint8_t { kNone, kKey, kUser };
 
-  /// What is known about a request before a run.
+  /// The level of detail to which a request is known before a run.
   enum class Precision : std::uint8_t {
     kLowerBound,  ///< it may cause more, or less after a failure: that depends on the run
     kMeans,       ///< the mean work and the mean number of calls

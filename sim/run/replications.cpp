@@ -60,7 +60,7 @@ RunResult Replications::run_one(std::uint32_t number, int threads) const {
   return result;
 }
 
-/// Setting up a large system takes as long as running it for a while.
+/// Checked before a replication starts, because building a large system takes a long time.
 std::optional<StopCause> Replications::reason_not_to_begin(std::uint32_t number) const {
   if (options_.go_on && !options_.go_on(number, Time{0})) {
     return StopCause::kInterrupt;

@@ -102,7 +102,7 @@ std::optional<RunDifference> RunTwice::compare() {
 RunDifference RunTwice::look_closer(const Place& place) {
   std::vector<std::string> words[2];
   RunDifference difference;
-  // The fingerprint at a checkpoint does not yet hold the event that it is taken before.
+  // A checkpoint is taken before an event, so its fingerprint does not include that event.
   const std::uint64_t since = place.after_events == 0 ? 0 : place.after_events - 1;
   for (const int run : {0, 1}) {
     const std::unique_ptr<Simulation> simulation = make_(run);

@@ -185,7 +185,7 @@ ScenarioPlan plan_scenario(const ScenarioTree& tree, Diagnostics& diagnostics) {
     try {
       read_plan(tree, plan, diagnostics);
     } catch (const TooManyMistakes&) {
-      // Those that were found are enough.
+      // Report only the mistakes found so far.
     }
   }
   const std::vector<Diagnostic>& found = diagnostics.warnings();

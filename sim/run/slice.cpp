@@ -21,7 +21,7 @@ constexpr std::string_view kInstances[] = {"replicas", "shards", "nodes", "broke
 constexpr std::string_view kAmounts[] = {
     "users", "population", "connected", "channels", "users_online", "rows", "accounts", "limit"};
 
-/// A balancer among at least as many instances finds an idle one about as often as among more.
+/// From this number of instances on, a balancer finds an idle one about equally often.
 constexpr std::int64_t kFleetMin = 64;
 
 bool is_instances(const std::string& kind, std::string_view key) {

@@ -40,7 +40,7 @@ bool QueueStation::admit(Job& job) {
     }
     Job& victim = oldest_of_least_urgent();
     if (line_of(job) < line_of(victim)) {
-      return false;  // the newcomer itself is the least urgent
+      return false;  // the new job itself is the least urgent
     }
     step_out(victim);
     drop(victim);

@@ -23,7 +23,7 @@ class QueueStation final : public Station {
   };
   enum class WhenFull : std::uint8_t {
     kReject,
-    kDropOldest,  ///< of the least urgent; the newcomer is rejected if it is less urgent still
+    kDropOldest,  ///< of the least urgent; a new job that is even less urgent is rejected
   };
 
   struct Options {

@@ -8,7 +8,7 @@
 
 namespace napkin {
 
-/// In which order work gets the servers of a station, and whether it can lose one again.
+/// The order in which jobs get the servers of a station, and whether they can be preempted.
 enum class ServiceOrder : std::uint8_t {
   kFirstInFirstOut,
   kLastInFirstOut,

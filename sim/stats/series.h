@@ -71,8 +71,8 @@ class CounterSeries {
   /// The events in the windows that start in [since, until).
   [[nodiscard]] std::int64_t total(Windows::Time since, Windows::Time until) const;
 
-  /// Merges neighbours until windows are at least `width` long, as when time had run out of
-  /// windows.
+  /// Merges neighbours until windows are at least `width` long, as when the limit of windows is
+  /// reached.
   void widen(Windows::Time width) {
     while (windows_.width() < width) {
       fold();
@@ -168,8 +168,8 @@ class HistogramSeries {
   /// All values.
   [[nodiscard]] Histogram total() const;
 
-  /// Merges neighbours until windows are at least `width` long, as when time had run out of
-  /// windows.
+  /// Merges neighbours until windows are at least `width` long, as when the limit of windows is
+  /// reached.
   void widen(Windows::Time width) {
     while (windows_.width() < width) {
       fold();

@@ -66,7 +66,7 @@ Trial Shrinker::shrink(Trial trial) {
   return std::move(best_);
 }
 
-/// A candidate that cannot be read is no smaller scenario, nor one whose settings promise less.
+/// Rejects a candidate that cannot be read, or whose settings no longer promise the objective.
 bool Shrinker::accept(Trial candidate) {
   if (!go_on_()) {
     return false;

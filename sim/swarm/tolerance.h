@@ -9,7 +9,7 @@
 
 namespace napkin {
 
-/// A fault of a host that a trial can contain. fault_table.cpp has the timeline entry of each.
+/// A fault of a host that a trial can contain. trial_event.cpp has the timeline entry of each.
 enum class HostFault : std::uint8_t {
   kCrash,
   kPowerFailure,
@@ -29,7 +29,7 @@ enum class HostFault : std::uint8_t {
 /// Faults that keep the disk and the clock of a host right.
 [[nodiscard]] std::vector<HostFault> harmless_faults();
 
-/// The faults that a component survives, and what must be true in spite of them.
+/// The faults that a component survives, and the guarantees that must hold in spite of them.
 struct Tolerance {
   static constexpr std::size_t kAnyNumber = 1000;
 

@@ -29,8 +29,8 @@ constexpr std::int64_t kFaultsFrom = 5;
 constexpr std::int64_t kFaultsUntil = 60;
 constexpr std::int64_t kJudgedFrom = 90;
 
-/// The largest load of a server. A replica that was away during all faults can then apply what it
-/// has missed before the end, besides the new writes.
+/// The largest load of a server. A replica that was down during all faults can then apply its
+/// backlog and the new writes before the end.
 constexpr double kLoadMax = static_cast<double>(100 - kFaultsUntil) / (100 - kFaultsFrom);
 
 ScenarioTree with_setting(ScenarioTree tree, const Setting& setting) {

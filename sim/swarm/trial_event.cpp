@@ -56,7 +56,7 @@ const std::vector<FaultRow>& fault_table() {
   return kTable;
 }
 
-constexpr std::int64_t kFaultsMax = 20;  // of one component at the same time of its hosts
+constexpr std::int64_t kFaultsMax = 20;  // in one sequence of faults
 
 /// From 1 ms to 3 s, with one digit, so that all orders of magnitude are equally frequent.
 Duration draw_length(RandomStream& random) {

@@ -24,7 +24,7 @@ struct TrialChoice {
 struct TrialRules {
   std::vector<TrialChoice> keys;      ///< drawn if the scenario does not contain them
   std::vector<TrialChoice> settings;  ///< drawn for the whole run
-  /// What a component with these keys survives; a trial draws one of them.
+  /// The tolerances of a component with these keys; a trial draws one of them.
   std::function<std::vector<Tolerance>(const Node& component, const ReadContext&)> tolerances;
 };
 
@@ -39,7 +39,7 @@ class TrialKinds {
   [[nodiscard]] static const std::map<std::string, TrialRules, std::less<>>& all();
 };
 
-/// What `napkin swarm` may do to a kind of component. A kind declares it beside its keys:
+/// The trials of `napkin swarm` for a kind of component. A kind declares them beside its keys:
 ///
 ///     void declare(Trials<Sql>& trials) {
 ///       trials.key("replicas", {"1", "2", "3"});

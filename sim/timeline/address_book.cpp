@@ -52,7 +52,7 @@ bool is_named(const InstanceStep& step, const std::string& name) {
   return step.name == name || has_role(step, name);
 }
 
-/// `role` is what follows `stem` in an address, and begins with a role of `step`.
+/// `role` is the rest of an address after `stem`, and begins with a role of `step`.
 std::optional<Mistake> check_role(const std::string& stem,
                                   const InstanceStep& step,
                                   const std::vector<AddressStep>& role) {
@@ -190,7 +190,7 @@ std::optional<Mistake> AddressBook::complete_in(const ScenarioPlan::Part& part,
   return mistake;
 }
 
-/// Checks what follows the name of a component, such as `shard[3].primary`.
+/// Checks the steps after the name of a component, such as `shard[3].primary`.
 std::optional<Mistake> AddressBook::complete_steps(const ScenarioPlan::Part& part,
                                                    std::vector<AddressStep>& steps) const {
   const std::vector<InstanceStep>& own = part.plan.profile.instance_steps;

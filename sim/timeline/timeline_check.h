@@ -64,7 +64,7 @@ class TimelineCheck {
   int partitions_ = 0;
 };
 
-/// Something of a component, such as a setting: `users.rate`.
+/// A named member of a component, such as a setting: `users.rate`.
 struct MemberAddress {
   Address component;
   std::string name;

@@ -28,7 +28,7 @@ struct Effect {
 
 using Effects = std::vector<Effect>;
 
-/// What an entry of the timeline does: a verb with the values of its keys.
+/// The action of a timeline entry: a verb with the values of its keys.
 ///
 /// Each verb is one file in `verbs/`: a class, its function `declare`, and a `VerbRegistration`.
 /// Its first key has the name of the verb, and the value of this key is the target.

@@ -1,6 +1,6 @@
 // Hits and a skewed trace through every policy, beside the usual LRU of std::list and
-// std::unordered_map. Read: ns per operation, bytes per object, and allocations on hits, which are
-// 0.
+// std::unordered_map. Reports ns per operation, bytes per object, and allocations on hits, which
+// are 0.
 #include <cstdint>
 #include <list>
 #include <memory>
@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t kRequests = 1 << 16;
 
-/// The usual one: correct, and what everybody writes first.
+/// The usual LRU cache: a correct and straightforward implementation.
 class ListLru {
  public:
   explicit ListLru(std::size_t capacity) : capacity_(capacity) {}
@@ -79,7 +79,7 @@ void run_hits(benchmark::State& state, Access access) {
   run(state, keys, access);
 }
 
-/// A tenth fits.
+/// A tenth of the keys fits into the cache.
 template <class Access>
 void run_trace(benchmark::State& state, Access access) {
   run(state, skewed_keys(static_cast<std::uint64_t>(10 * state.range(0))), access);

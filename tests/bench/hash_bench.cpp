@@ -1,4 +1,4 @@
-// Hashes over keys of typical lengths, beside std::hash. Read: ns per operation, and bytes per
+// Hashes over keys of typical lengths, beside std::hash. Reports ns per operation, and bytes per
 // second.
 #include <cstdint>
 #include <functional>

@@ -1,6 +1,6 @@
-// Placing keys on memcached servers, beside libmemcached, which places them on the same ones: that
-// is looked at before anything is timed. Read: ns per key, its MD5 included, and ms to build a ring
-// of a hundred servers, which are all that libmemcached has room for.
+// Placement of keys on memcached servers, compared with libmemcached. Before the timing, a check
+// confirms that both choose the same servers. Reports ns per key, including its MD5, and ms to
+// build a ring of 100 servers, the maximum of libmemcached.
 #include <cstdint>
 #include <memory>
 #include <string>

@@ -1,5 +1,4 @@
-// Nanoseconds for each decision of a limiter, beside the token bucket that everyone writes first:
-// two doubles.
+// Nanoseconds for each decision of a limiter, beside a naive token bucket made of two doubles.
 #include <algorithm>
 #include <string_view>
 
@@ -10,8 +9,8 @@
 namespace napkin::algorithms {
 namespace {
 
-/// Calls come every 900 ns on average against a limit of one each microsecond: both answers are
-/// seen.
+/// Calls come every 900 ns on average against a limit of one each microsecond, so some are admitted
+/// and some rejected.
 constexpr Rate kRate{1'000'000, 1s};
 
 Time next_call(Time now) {

@@ -1,4 +1,4 @@
-// Finding the owner of a key among 10 and 1,000 nodes, beside an ordered map as a ring. Read: ns
+// Finding the owner of a key among 10 and 1,000 nodes, beside an ordered map as a ring. Reports ns
 // per operation, and bytes per virtual node.
 #include <cstdint>
 #include <map>

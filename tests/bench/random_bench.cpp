@@ -1,4 +1,4 @@
-// What one draw costs. Run in release.
+// The cost of one random draw. Run in release.
 #include <benchmark/benchmark.h>
 
 #include "sim/kernel/laws.h"

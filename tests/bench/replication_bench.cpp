@@ -1,4 +1,4 @@
-// What the algorithms of replication and membership cost. Run in release.
+// The cost of the algorithms for replication and membership. Run in release.
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
@@ -191,7 +191,7 @@ void raft_commit(benchmark::State& state) {
     while (!messages.empty()) {
       Raft::Messages answers;
       for (const RaftMessage& message : messages) {
-        if (message.to != node(2)) {  // which is down
+        if (message.to != node(2)) {  // node 2 is down
           Raft& receiver = message.to == node(0) ? leader : follower;
           std::ranges::move(receiver.receive(message, 1s), std::back_inserter(answers));
         }

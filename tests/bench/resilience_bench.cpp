@@ -74,7 +74,7 @@ void heartbeat_table_beat(benchmark::State& state) {
   }
 }
 
-/// The obvious alternative finds the overdue only by looking at everyone.
+/// The obvious alternative. It needs a scan of all nodes to find the overdue ones.
 void unordered_map_beat(benchmark::State& state) {
   const auto nodes = static_cast<std::uint64_t>(state.range(0));
   std::unordered_map<std::uint64_t, Time> table;

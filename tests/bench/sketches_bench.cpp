@@ -1,5 +1,5 @@
-// Nanoseconds and bytes for each item of a sketch, beside the exact standard container it stands
-// for.
+// Nanoseconds and bytes for each item of a sketch, beside the exact standard container that it
+// replaces.
 #include <cstdint>
 #include <unordered_map>
 #include <unordered_set>

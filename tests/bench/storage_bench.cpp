@@ -1,4 +1,4 @@
-// What the storage algorithms cost in time and bytes. Run in release.
+// The cost of the storage algorithms in time and bytes. Run in release.
 #include <cstdint>
 #include <map>
 #include <string>
@@ -128,7 +128,7 @@ void lsm_put(benchmark::State& state) {
 
 BENCHMARK(lsm_put)->ArgName("levels")->Arg(1)->Arg(0);
 
-// The obvious alternative, which keeps all in memory.
+// The obvious alternative, which keeps all data in memory.
 void sorted_map_put(benchmark::State& state) {
   std::map<std::string, std::string> map;
   const std::string value(100, 'v');

@@ -25,7 +25,7 @@ struct Tally {
   int experiments = 0;
   int shown = 0;
   int covered = 0;
-  double half_widths = 0;  // relative, of those shown
+  double half_widths = 0;  // relative, of the intervals that are shown
 };
 
 struct Design {
@@ -33,7 +33,7 @@ struct Design {
   std::int64_t requests;
 };
 
-// For each load a length at which the first values have intervals, and longer ones for the tail.
+// For each load: one length at which the first values have intervals, and longer ones for the tail.
 constexpr Design kDesigns[] = {{0.5, 5'000},
                                {0.5, 20'000},
                                {0.5, 50'000},
@@ -81,7 +81,7 @@ std::vector<Tally> run(const Design& design, int experiments, int threads) {
 
 std::string cell(const Tally& tally) {
   const double shown = static_cast<double>(tally.shown);
-  // A few of thousands say nothing of how often they cover.
+  // A few intervals from thousands of experiments are too few to estimate the coverage.
   if (tally.shown * 100 < tally.experiments) {
     return tally.shown == 0 ? "withheld" : fmt::format("withheld (all but {})", tally.shown);
   }

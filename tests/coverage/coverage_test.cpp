@@ -27,8 +27,8 @@ std::map<std::string_view, Tally> repeat(double load, std::int64_t requests, int
   return tallies;
 }
 
-// 80 experiments: a true 95 % shows itself as less than 85 % in one of a thousand tests. The script
-// scripts/coverage does thousands.
+// 80 experiments: a true coverage of 95 % is measured as less than 85 % in one of a thousand tests.
+// The script scripts/coverage runs thousands of experiments.
 TEST(Coverage, IntervalsCoverTheTruthAsOftenAsTheySay) {
   constexpr int kExperiments = 80;
   const auto tallies = repeat(0.5, 60'000, kExperiments);
@@ -53,12 +53,13 @@ TEST(Coverage, AWrongTruthIsNotCovered) {
   EXPECT_LE(covered, 1);
 }
 
-// Of 200 runs that are too short 99% are called so, of 200 that are long enough at most 1% are.
+// Of 200 runs that are too short, 99% are reported as too short. Of 200 runs that are long enough,
+// at most 1% are.
 constexpr int kRuns = 200;
 constexpr int kStray = 2;
 
 TEST(Coverage, RunsTooShortForTheirMeanAreCalledSo) {
-  // A tenth of what the mean takes at each load.
+  // A tenth of the requests that the mean needs at each load.
   EXPECT_LE(repeat(0.5, 250, kRuns).at("mean").shown, kStray);
   EXPECT_LE(repeat(0.8, 2'000, kRuns).at("mean").shown, kStray);
   EXPECT_LE(repeat(0.9, 10'000, kRuns).at("mean").shown, kStray);
@@ -69,7 +70,7 @@ TEST(Coverage, RunsLongEnoughForTheirMeanAreNotCalledTooShort) {
   EXPECT_GE(repeat(0.8, 100'000, kRuns).at("mean").shown, kRuns - kStray);
 }
 
-// The 20 observations beyond p99 are worth less than that, the 200 at the median suffice.
+// The 20 observations beyond p99 count as fewer than 20. The 200 at the median are enough.
 TEST(Coverage, ARunMayBeTooShortForItsTailAndLongEnoughForItsMiddle) {
   const auto middling = repeat(0.5, 2'000, kRuns);
   EXPECT_LE(middling.at("p99").shown, kStray);

@@ -9,16 +9,17 @@
 
 namespace napkin::coverage {
 
-/// A single server with Poisson arrivals and exponential work of 1 ms, first come first served:
-/// every law of its latency is known. It starts empty, and the first tenth is its warm-up.
+/// A single server with Poisson arrivals and exponential work of 1 ms, first come first served. The
+/// distribution of its latency is known. It starts empty, and the first tenth of the run is the
+/// warm-up.
 struct Experiment {
   double load = 0.5;               ///< arrivals per service, below 1
   std::int64_t requests = 10'000;  ///< on average
   std::uint64_t seed = 1;
 };
 
-/// The result of a run by Lindley's recursion instead of events: fifty times as fast, and from
-/// there on the same code as for any other run.
+/// Computes the result of a run with Lindley's recursion instead of events, which is fifty times as
+/// fast. The evaluation uses the same code as for any other run.
 ///
 /// Source: Lindley, "The theory of queues with a single server", 1952.
 [[nodiscard]] RunResult run_experiment(const Experiment& experiment);

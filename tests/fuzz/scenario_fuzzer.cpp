@@ -1,5 +1,5 @@
-// Any bytes as a scenario: they are refused with what is safe to print, or become a plan; what can
-// be planned can be built and run, and ends within its budgets with books that balance.
+// Loads arbitrary bytes as a scenario. They must either become a plan or be refused with a message
+// that is safe to print. Every plan must build, run within its budgets and pass its audits.
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -35,7 +35,7 @@ bool is_safe_to_print(std::string_view text) {
   return true;
 }
 
-/// A moment is enough, and must be enough.
+/// Lowers the budgets, so that each run is very short.
 void tighten(napkin::RunKeys& keys) {
   keys.budget.events = 3000;
   keys.budget.instant = 1000;
@@ -43,7 +43,7 @@ void tighten(napkin::RunKeys& keys) {
   keys.budget.memory = 32 << 20;
 }
 
-/// Millions of users are good, and set up in a second: too long for a moment.
+/// Millions of users are valid, but their setup takes a second, which is too long for the fuzzer.
 bool is_large(const napkin::ScenarioPlan& plan) {
   napkin::Diagnostics diagnostics;
   napkin::check_memory(plan, diagnostics);
@@ -55,7 +55,7 @@ void run(napkin::ScenarioPlan& plan) {
   if (is_large(plan)) {
     return;
   }
-  // Asked every few hundred windows of a region, too: a long run of which nothing happens ends
+  // The callback also runs every few hundred windows of a region, so a long run without events ends
   // soon.
   int questions = 0;
   const auto go_on = [&questions](napkin::Time) { return ++questions < kQuestionsMax; };

@@ -17,7 +17,7 @@ namespace napkin::lint {
 /// `#pragma once`, and file names are in snake case.
 [[nodiscard]] std::vector<Violation> check_words(const SourceFile& file);
 
-/// Comments and messages use nouns and established terms instead of words such as "nobody". Tests
+/// Comments and messages use nouns and established terms instead of vague pronouns. Tests
 /// are exempt. Also reads scripts and Markdown.
 [[nodiscard]] std::vector<Violation> check_language(const SourceFile& file);
 

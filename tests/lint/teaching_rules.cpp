@@ -8,7 +8,7 @@
 namespace napkin::lint {
 namespace {
 
-// Interfaces, registries and shared parts. They are no algorithms themselves.
+// Interfaces, registries and shared parts. They are not algorithms.
 constexpr std::array<std::string_view, 18> kPieces{"balancing/balancer.h",
                                                    "balancing/balancer_registry.h",
                                                    "balancing/choose.h",

@@ -49,12 +49,12 @@ class ResultFolder : public testing::Test {
     return result;
   }
 
-  // Beside the folder, such as temporary ones.
+  // The number of files beside the folder, such as temporary ones.
   [[nodiscard]] std::ptrdiff_t files_beside() const {
     return std::distance(fs::directory_iterator(base_), fs::directory_iterator()) - 1;
   }
 
-  // What write_result_folder complains about; "" if nothing.
+  // The error message of write_result_folder; "" if there is none.
   std::string complaint(const std::vector<OutputFile>& files) {
     try {
       write_result_folder(folder_, files);
@@ -202,7 +202,7 @@ TEST_F(ResultFolder, ReportsAFullDiskAndLeavesNothing) {
   EXPECT_TRUE(fs::is_empty(base_));
 }
 
-// Each program writes what no other one writes; the folder always belongs to one of them.
+// Each program writes different content. The folder must always come from exactly one of them.
 TEST_F(ResultFolder, IsThatOfOneRunWhenSeveralWriteIt) {
   constexpr int kWriters = 4;
   for (int writer = 0; writer < kWriters; ++writer) {

@@ -98,7 +98,8 @@ bool is_harmless_text(const std::string& text) {
   return true;
 }
 
-// Each element is one that we write, each attribute closed, nothing else left that XML would read.
+// True if the text has only our own elements, all attributes are closed, and no other XML markup
+// remains.
 bool is_our_xml(const std::string& xml) {
   static const std::regex kElement(
       "<\\?xml[^<>]*\\?>|</?(testsuites|testsuite|testcase|properties|property|failure|error)"

@@ -8,7 +8,8 @@ namespace napkin::algorithms {
 
 namespace {
 
-/// A random order of the servers for each hash. A server leads in proportion to its weight.
+/// A random order of the servers for each hash. A server is first with a probability proportional
+/// to its weight.
 double score(std::uint64_t hash, std::size_t index, std::uint32_t weight) {
   const double uniform = (static_cast<double>(mix64(hash, index) >> 11) + 0.5) * 0x1p-53;
   return -static_cast<double>(weight) / natural_log(uniform);

@@ -11,8 +11,8 @@
 namespace napkin::algorithms {
 
 /// Chooses the same server for the same Call::hash, from a table in which each server has almost
-/// exactly its share. When a server comes or goes, nearly all other calls keep their server. So
-/// several balancers agree without talking to each other, and open connections survive.
+/// exactly its share. When a server is added or removed, nearly all other calls keep their server.
+/// So several balancers agree without talking to each other, and open connections survive.
 ///
 /// O(n) per call; O(table size ln table size) after a change of the servers.
 /// Source: Eisenbud et al., "Maglev: a fast and reliable software network load balancer", NSDI

@@ -16,7 +16,8 @@ namespace napkin::algorithms {
 ///
 /// Expected O(1) for each operation; about 8 bytes per slot for the id and 5 to 8 for the index.
 /// The index is an open-addressed table of slot numbers with linear probing (Knuth, TAOCP vol. 3,
-/// section 6.4, algorithms L and R): erasing moves followers back, so there are no tombstones.
+/// section 6.4, algorithms L and R): erasing moves the following entries back, so there are no
+/// tombstones.
 /// At most 2^32 - 2 ids at once.
 class IdSlots final {
  public:

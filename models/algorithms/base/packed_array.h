@@ -20,7 +20,7 @@ class PackedArray final {
       : count_(count),
         bits_(static_cast<std::size_t>(bits)),
         mask_((std::uint64_t{1} << bits) - 1),
-        // One word more, so that a number that ends with its word may look at the next.
+        // One extra word, because get() always reads the next word too.
         words_(count * static_cast<std::size_t>(bits) / 64 + 2) {
     NAPKIN_CONTRACT(bits >= 1 && bits <= 32);
   }
@@ -40,7 +40,7 @@ class PackedArray final {
     words_[word] = (words_[word] & ~(mask_ << shift)) | std::uint64_t{value} << shift;
     if (shift + bits_ > 64) {
       const std::size_t rest =
-          63 - shift;  // one bit less than was written: a shift by 64 has no meaning
+          63 - shift;  // one bit less than was written: a shift by 64 is undefined
       words_[word + 1] =
           (words_[word + 1] & ~(mask_ >> 1 >> rest)) | std::uint64_t{value} >> 1 >> rest;
     }

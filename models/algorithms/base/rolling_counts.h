@@ -61,7 +61,7 @@ class RollingCounts {
                                             : quotient;  // rounds down, also before 0
   }
 
-  /// Of ticks that may lie farther apart than std::int64_t reaches.
+  /// The distance between two ticks. It may exceed the range of std::int64_t.
   static std::uint64_t distance(std::int64_t from, std::int64_t to) {
     return static_cast<std::uint64_t>(to) - static_cast<std::uint64_t>(from);
   }

@@ -12,13 +12,13 @@ namespace napkin::algorithms {
 __extension__ using Wide = __int128;
 __extension__ using UnsignedWide = unsigned __int128;
 
-/// The integer part of `dividend / divisor`, rounded towards more; divisor > 0.
+/// The integer part of `dividend / divisor`, rounded up; divisor > 0.
 [[nodiscard]] constexpr Wide divide_up(Wide dividend, Wide divisor) {
   NAPKIN_CONTRACT(divisor > 0);
   return dividend / divisor + (dividend % divisor > 0 ? 1 : 0);
 }
 
-/// The integer part of `dividend / divisor`, rounded towards less; divisor > 0.
+/// The integer part of `dividend / divisor`, rounded down; divisor > 0.
 [[nodiscard]] constexpr Wide divide_down(Wide dividend, Wide divisor) {
   NAPKIN_CONTRACT(divisor > 0);
   return dividend / divisor - (dividend % divisor < 0 ? 1 : 0);

@@ -21,7 +21,7 @@ namespace napkin::algorithms {
 /// yet removed become valid again.
 ///
 /// get and put cost one look-up, O(1); get never allocates. Memory: that of the policy, and 8 bytes
-/// beside each value. Source: expiry when met is that of Redis ("EXPIRE", how keys expire).
+/// beside each value. Source: expiry on access follows Redis ("EXPIRE", how keys expire).
 ///
 ///     Cache<Row> cache(make_cache_policy("lru", 10'000));
 ///     cache.put(user_id, row, {.expires_at = now + 30s});

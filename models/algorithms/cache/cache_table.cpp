@@ -63,7 +63,7 @@ void CacheTable::grow() {
   }
 }
 
-/// Moves back every follower that probed past the gap, so that no search stops too early.
+/// Moves back every following entry that probed past the gap, so that no search stops too early.
 void CacheTable::close_gap(std::size_t gap) {
   for (std::size_t i = (gap + 1) & mask_; cells_[i].slot != kNoSlot; i = (i + 1) & mask_) {
     const std::size_t home = cells_[i].tag & mask_;

@@ -34,7 +34,7 @@ std::array<FrequencySketch::Place, FrequencySketch::kRows> FrequencySketch::plac
   const std::size_t first_word = (hash & (blocks_ - 1)) * kBlockWords;
   std::array<Place, kRows> places;
   for (std::size_t row = 0; row < kRows; ++row) {
-    // Bits that no block index reaches.
+    // Uses high bits, which are never part of the block index.
     const auto counter = static_cast<std::size_t>(hash >> (44 + 5 * row) & 31);
     places[row] = {first_word + 2 * row + counter / 16, static_cast<int>(counter % 16) * 4};
   }

@@ -7,7 +7,7 @@
 namespace napkin::algorithms {
 namespace {
 
-// In entry.queue, what the object is; in entry.count, whether it is in the stack.
+// entry.queue holds the kind of the object. entry.count shows whether it is in the stack.
 constexpr std::uint8_t kLir = 0;
 constexpr std::uint8_t kHir = 1;
 

@@ -38,7 +38,7 @@ class LirsPolicy final : public CachePolicy {
   void on_resize(CacheSlot slot, std::uint64_t size) override;
   void evict_one() override;
 
-  /// Of HIR objects; LIR objects are in the stack only.
+  /// The queue of HIR objects. LIR objects are in the stack only.
   Queue& queue_of(CacheSlot) override { return hir_; }
 
   void promote(CacheSlot slot);

@@ -17,7 +17,7 @@ SlruPolicy::SlruPolicy(std::uint64_t capacity, const Options& options) : CachePo
     rest -= limits_.back() < rest ? limits_.back() : rest;
   }
   require(total > 1 - 1e-9 && total < 1 + 1e-9, "SlruPolicy: the shares must sum to 1");
-  limits_.back() += rest;  // what rounding down left over
+  limits_.back() += rest;  // the remainder after rounding down
 }
 
 void SlruPolicy::on_hit(CacheSlot slot) {
@@ -32,7 +32,8 @@ void SlruPolicy::on_hit(CacheSlot slot) {
   demote_overflow(from + 1);
 }
 
-/// From `segment` downwards. The lowest has no limit of its own but the whole cache's.
+/// Demotes the objects beyond each limit, from `segment` downwards. Only the capacity of the cache
+/// limits the lowest segment.
 void SlruPolicy::demote_overflow(std::size_t segment) {
   for (std::size_t i = segment; i > 0; --i) {
     while (segments_[i].bytes() > limits_[i]) {

@@ -80,7 +80,7 @@ CacheSlot WTinyLfuPolicy::main_victim(CacheSlot except) const {
   return protected_.back();
 }
 
-/// From the main part; from the window only if nothing else is left.
+/// Evicts from the main part, or from the window if nothing else is left.
 void WTinyLfuPolicy::evict_one() {
   const CacheSlot main = main_victim(kNoSlot);
   const CacheSlot victim = main != kNoSlot ? main : window_.back();

@@ -8,8 +8,8 @@ namespace napkin::algorithms {
 
 namespace {
 
-/// Until when the holder may use a lease that it requested at `sent`. A lease without end has no
-/// margin either.
+/// The time until which the holder may use a lease that it requested at `sent`. A lease without end
+/// has no margin either.
 Time end_of_use(Time sent, Duration duration, double drift_ratio_max) {
   constexpr double kMarginMax = 0x1.fffffffffffffp62;  // the largest double below 2^63
   if (duration == kNever) {

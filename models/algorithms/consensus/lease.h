@@ -8,7 +8,7 @@
 
 namespace napkin::algorithms {
 
-/// A right that ends by itself. The token is larger than that of every earlier lease.
+/// A right that expires automatically. The token is larger than that of every earlier lease.
 struct Lease {
   NodeId holder{0};
   std::uint64_t token = 0;
@@ -41,9 +41,9 @@ class LeaseGrantor final {
   /// Grants a new lease, or prolongs the one that this node holds (same token). Empty while another
   /// node holds it.
   std::optional<Lease> acquire(NodeId node, Time now);
-  /// Prolongs a lease; empty if it is no longer that one that is in force.
+  /// Prolongs a lease. Empty if this lease is no longer in force.
   std::optional<Lease> renew(const Lease& lease, Time now);
-  /// Gives it back early. Returns false if it was no longer in force.
+  /// Releases a lease early. Returns false if it was no longer in force.
   bool release(const Lease& lease, Time now);
   /// The lease in force, if any.
   [[nodiscard]] std::optional<Lease> current(Time now);

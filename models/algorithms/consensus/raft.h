@@ -19,7 +19,7 @@
 
 namespace napkin::algorithms {
 
-/// What a server must find on its disk after a crash.
+/// The persistent state of a server. It must be on disk after a crash.
 template <class Command, class Image>
 struct BasicRaftState {
   RaftTerm term = 0;
@@ -35,7 +35,8 @@ struct RaftOptions {
   Duration election_timeout_max = 300ms;
   Duration heartbeat_period = 50ms;
   std::size_t entries_per_message = 64;
-  /// Entries that may be on their way to one follower; as many are kept behind a snapshot.
+  /// Maximum number of entries in flight to one follower. The log also keeps this number of entries
+  /// that a snapshot already covers.
   std::size_t entries_in_flight_max = 4096;
   /// A snapshot that is not confirmed within this time is sent again.
   Duration snapshot_timeout = 10s;
@@ -62,9 +63,9 @@ enum class RaftRole : std::uint8_t { kFollower, kCandidate, kLeader };
 ///      take_changed_index() on are enough;
 ///   2. send the messages that the call returned;
 ///   3. apply take_committed() and answer take_reads().
-/// After a crash, construct the server again from the state on its disk. `Command` is what the log
-/// holds, `Image` the content of a snapshot; both are copied often, so large ones are best shared
-/// pointers to constants.
+/// After a crash, construct the server again from the state on its disk. `Command` is the content
+/// of a log entry, and `Image` is the content of a snapshot. Both are copied often, so use shared
+/// pointers to constants for large ones.
 ///
 /// A server that lost its disk must not return under its old name: it may have voted, or have
 /// acknowledged entries that it no longer has. Remove it from the group, wait until that is
@@ -72,8 +73,8 @@ enum class RaftRole : std::uint8_t { kFollower, kCandidate, kLeader };
 /// some (see followers()).
 ///
 /// Beyond figure 2 of the paper: PreVote, leader stickiness, snapshots, changes by one server,
-/// learners, reads by index or lease, transfer of leadership, one question at a time after a
-/// refusal. O(entries) per message, O(servers) per reply.
+/// learners, reads by index or lease, transfer of leadership, one probe at a time after a refusal.
+/// O(entries) per message, O(servers) per reply.
 /// Source: Ongaro and Ousterhout, "In search of an understandable consensus algorithm", USENIX ATC
 /// 2014, extended version; Ongaro, "Consensus: bridging theory and practice", 2014 (the thesis).
 ///
@@ -104,7 +105,7 @@ class BasicRaft final {
   /// Starts the elections and heartbeats that are due. An earlier time counts as the latest one.
   Messages tick(Time now);
 
-  /// When tick() has something to do next.
+  /// The time of the next necessary call of tick().
   [[nodiscard]] Time next_deadline() const {
     return role_ == RaftRole::kCandidate ? std::min(deadline_, asks_again_at_) : deadline_;
   }
@@ -134,8 +135,8 @@ class BasicRaft final {
   /// change is committed.
   std::optional<RaftIndex> change_members(RaftMemberChange change, Time now, Messages* out);
 
-  /// On the leader: hands over to another voter once that has all entries. Given up after
-  /// election_timeout_max. Returns false if it cannot begin.
+  /// On the leader: transfers leadership to another voter once that voter has all entries. The
+  /// transfer is cancelled after election_timeout_max. Returns false if it cannot begin.
   bool transfer_leadership(NodeId to, Time now, Messages* out);
 
   /// Replaces the log up to `index` by `image`, the state machine after that entry. Followers that
@@ -146,8 +147,9 @@ class BasicRaft final {
   /// disk; take it before the entries. Null if there is none. Valid until the next call.
   const Snapshot* take_snapshot();
 
-  /// The entries committed since the last call, oldest first; no-ops included. After a restart from
-  /// the snapshot on, or from the first entry. None while a snapshot has to be taken.
+  /// The entries committed since the last call, oldest first; no-ops included. After a restart,
+  /// they begin after the snapshot, or at the first entry. Empty until the caller has taken a
+  /// pending snapshot.
   std::vector<Entry> take_committed();
 
   /// The reads decided since the last call.
@@ -204,7 +206,7 @@ class BasicRaft final {
   [[nodiscard]] bool is_ignored(const Message& message) const;
   void refuse_outdated(const Message& message, Messages* out);
 
-  // raft_followers.h: what a follower does with entries and snapshots
+  // raft_followers.h: how a follower handles entries and snapshots
   void handle(NodeId from, const AppendRequest& request, Messages* out);
   void handle(NodeId from, const SnapshotRequest& request, Messages* out);
   [[nodiscard]] bool is_plausible(const AppendRequest& request) const;
@@ -249,7 +251,7 @@ class BasicRaft final {
 
   Time now_;
   Time deadline_{0};                // of the election timeout, or of the next heartbeat
-  Time quiet_until_ = Time::min();  // a leader was heard so recently that no other gets a vote
+  Time quiet_until_ = Time::min();  // no votes until then, because a leader was heard recently
   RaftRole role_ = RaftRole::kFollower;
   std::optional<NodeId> leader_;
   RaftIndex commit_index_ = 0;
@@ -259,7 +261,7 @@ class BasicRaft final {
   Campaign campaign_ = Campaign::kTrial;
   std::set<NodeId> votes_;
   Time campaign_since_{0};
-  Time asks_again_at_{0};  // the servers that have not given their votes
+  Time asks_again_at_{0};  // time to request the missing votes again
 
   // As a follower: requests that arrived before the entries that precede theirs.
   std::map<RaftIndex, AppendRequest> early_;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Definitions of BasicRaft: what its owner calls. Included by raft.h.
+// Definitions of BasicRaft: the functions that its owner calls. Included by raft.h.
 
 #include <algorithm>
 #include <type_traits>

@@ -75,8 +75,8 @@ void BasicRaft<Command, Image>::handle(NodeId from, const RaftTransferRequest&, 
   }
 }
 
-/// A voter that is being removed stays needed until that is committed: the others may be unable to
-/// win without its vote, which its longer log denies them (thesis, section 4.2.2).
+/// A voter that is being removed may campaign until the removal is committed. The others may need
+/// its vote to win, but it refuses the vote if its log is longer (thesis, section 4.2.2).
 template <class Command, class Image>
 bool BasicRaft<Command, Image>::may_campaign() const {
   return members().is_voter(self_) || members_at(commit_index_).is_voter(self_);

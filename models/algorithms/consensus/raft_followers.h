@@ -1,6 +1,6 @@
 #pragma once
 
-// Definitions of BasicRaft: what a follower does with entries and snapshots. Included by raft.h.
+// Definitions of BasicRaft: how a follower handles entries and snapshots. Included by raft.h.
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@
 namespace napkin::algorithms {
 
 /// False for entries that no leader can have sent: their terms fall, or exceed the leader's, or
-/// they contradict what is committed.
+/// they contradict committed entries.
 template <class Command, class Image>
 bool BasicRaft<Command, Image>::is_plausible(const AppendRequest& request) const {
   RaftTerm term = request.previous_term;

@@ -58,7 +58,7 @@ void BasicRaft<Command, Image>::send_to_all(Messages* out) {
   advance_commit(out);
 }
 
-/// Sends what the follower was not sent yet, as far as it may be in flight.
+/// Sends new entries to the follower, up to the limit of entries in flight.
 template <class Command, class Image>
 void BasicRaft<Command, Image>::send_new_entries(NodeId to, Messages* out) {
   RaftProgress& follower = followers_.at(to);

@@ -18,7 +18,7 @@ namespace napkin::algorithms {
 using RaftTerm = std::uint64_t;
 /// A position in the log; the first entry has index 1.
 using RaftIndex = std::uint64_t;
-/// No group gets that far: a larger term or index in a message is nonsense.
+/// No group reaches this value, so a larger term or index in a message is invalid.
 inline constexpr std::uint64_t kRaftNumberMax = std::uint64_t{1} << 62U;
 
 /// One command, and the term of the leader that accepted it.
@@ -32,7 +32,7 @@ struct BasicRaftEntry {
   friend bool operator==(const BasicRaftEntry&, const BasicRaftEntry&) = default;
 };
 
-/// The log of one Raft server, with the questions that the protocol asks about it.
+/// The log of one Raft server, with the queries that the protocol needs.
 ///
 /// Entries at the front can be dropped once a snapshot covers them. O(1) per entry. Memory: the
 /// entries that were not dropped. Requirements on indices are checked.
@@ -82,7 +82,7 @@ class BasicRaftLog final {
     return index < dropped_index_ || (index <= last_index() && term_at(index) == term);
   }
 
-  /// True if a log that ends with this index and term is at least as far (section 5.4.1).
+  /// True if a log that ends with this index and term is at least as up to date (section 5.4.1).
   [[nodiscard]] bool is_not_ahead_of(RaftIndex other_last_index, RaftTerm other_last_term) const {
     return std::tuple(last_term(), last_index()) <= std::tuple(other_last_term, other_last_index);
   }
@@ -125,7 +125,7 @@ class BasicRaftLog final {
     return index;
   }
 
-  /// Takes a leader's entries behind `previous` and removes what contradicts them. Returns true if
+  /// Adds a leader's entries after `previous` and removes conflicting entries. Returns true if
   /// anything changed. A late message with fewer entries does not shorten the log (section 5.3).
   /// Requires previous <= last_index().
   bool merge_behind(RaftIndex previous, const std::vector<Entry>& entries) {

@@ -11,7 +11,7 @@
 
 namespace napkin::algorithms {
 
-/// A candidate asks for a vote and says how far its log goes (section 5.2 of the paper).
+/// A candidate requests a vote and reports the end of its log (section 5.2 of the paper).
 struct RaftVoteRequest {
   RaftIndex last_index = 0;
   RaftTerm last_term = 0;

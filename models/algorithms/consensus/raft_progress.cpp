@@ -10,7 +10,7 @@ void RaftProgress::on_entries_sent(RaftIndex last_index) {
 
 void RaftProgress::on_entries_dropped() {
   if (mode_ == Mode::kProbe) {
-    mode_ = Mode::kReplicate;  // a refusal of the next heartbeat begins anew
+    mode_ = Mode::kReplicate;  // a refusal of the next heartbeat starts a new probe
   }
 }
 
@@ -37,10 +37,10 @@ void RaftProgress::on_accepted(RaftIndex match_index, RaftStamp stamp) {
   if (mode_ != Mode::kReplicate) {
     const bool is_answer = stamp.number >= asked_.number;
     if (!is_answer && match_index < probe_index_) {
-      return;  // a reply to an earlier message, which does not answer the question
+      return;  // a reply to an earlier message, not to the probe
     }
     if (is_answer) {
-      next_index_ = match_index_ + 1;  // entries sent before the question may be lost
+      next_index_ = match_index_ + 1;  // entries sent before the probe may be lost
     }
     mode_ = Mode::kReplicate;
   }
@@ -55,7 +55,7 @@ bool RaftProgress::on_refused(RaftIndex retry_index, RaftStamp stamp, Duration s
     return stamp.sent - asked_.sent >= snapshot_timeout;  // the snapshot was probably lost
   }
   if (mode_ == Mode::kProbe && probe_index_ - 1 <= asked_match_) {
-    mode_ = Mode::kLost;  // asked for nothing but what it had acknowledged before
+    mode_ = Mode::kLost;  // the probe required only entries that the server had acknowledged
     return false;
   }
   const RaftIndex last = mode_ == Mode::kProbe ? probe_index_ - 1 : next_index_;

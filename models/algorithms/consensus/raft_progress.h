@@ -8,21 +8,21 @@
 
 namespace napkin::algorithms {
 
-/// What a leader knows about one other server, and what it may send there next.
+/// The leader's view of one other server. It determines the next message to that server.
 ///
 /// While replies come as expected, entries are sent without waiting, up to a limit in flight. After
-/// a refusal the leader asks one question at a time until it finds the place where the logs agree.
+/// a refusal the leader sends one probe at a time until it finds the place where the logs agree.
 /// Source: etcd/raft, "Progress" (StateReplicate, StateProbe, StateSnapshot).
 class RaftProgress final {
  public:
   enum class Mode : std::uint8_t {
     kReplicate,  ///< entries are sent as they come
-    kProbe,      ///< one message is under way that finds out how far the log goes
+    kProbe,      ///< one probe is in flight, to find the place where the logs agree
     kSnapshot,   ///< a snapshot is under way
     kLost,  ///< the server lost entries that it had acknowledged, so its disk is not to be trusted
   };
 
-  /// Assumes that the server has all entries before `next_index`, until it says otherwise.
+  /// Assumes that the server has all entries before `next_index`, until it refuses a message.
   RaftProgress(RaftIndex next_index, Time now) : next_index_(next_index), heard_at_(now) {}
 
   [[nodiscard]] Mode mode() const { return mode_; }
@@ -51,7 +51,7 @@ class RaftProgress final {
   [[nodiscard]] Time heard_at() const { return heard_at_; }
 
   void on_entries_sent(RaftIndex last_index);
-  /// The leader no longer has the entries that its question was about.
+  /// The leader no longer has the entries that its probe refers to.
   void on_entries_dropped();
   void on_probe_sent(RaftStamp stamp);
   /// The snapshot ends with `index`.
@@ -66,8 +66,8 @@ class RaftProgress final {
   Mode mode_ = Mode::kReplicate;
   RaftIndex match_index_ = 0;
   RaftIndex next_index_;
-  RaftIndex probe_index_ = 1;  // the question under way is whether the server has what is before
-  RaftStamp asked_;            // the message with that question, or with the snapshot
+  RaftIndex probe_index_ = 1;  // the probe checks that the server has all entries before this index
+  RaftStamp asked_;            // the message with that probe, or with the snapshot
   RaftIndex asked_match_ = 0;  // match_index_ at that time
   RaftStamp answered_{0, Time::min()};
   Time heard_at_;

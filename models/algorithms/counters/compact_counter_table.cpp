@@ -131,7 +131,7 @@ bool CompactCounterTable::erase(std::uint64_t key) {
     return false;
   }
   std::erase_if(large_, [key](const Large& large) { return large.key == key; });
-  // Followers move back until one is at home already.
+  // Moves the following rows back, up to the first one that is at its home position.
   for (std::size_t next = after(position); keys_[next] != kEmpty && distance(next) > 0;
        next = after(next)) {
     move_row(next, position);

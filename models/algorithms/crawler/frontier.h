@@ -107,7 +107,7 @@ class Frontier final {
   std::vector<BackQueue> back_;
   std::vector<BackIndex> free_back_;
   std::map<std::uint64_t, BackIndex> back_of_host_;
-  DelayQueue<BackIndex> ready_;                // back queues whose host is not being asked
+  DelayQueue<BackIndex> ready_;                // back queues without a fetch in progress
   std::map<std::uint64_t, Waiting> fetching_;  // by host
   std::map<std::uint64_t, Duration> host_delays_;
   std::size_t waiting_count_ = 0;

@@ -134,7 +134,8 @@ std::optional<Duration> parse_delay(std::string_view text) {
 
 }  // namespace
 
-/// Collects the rules of the groups for one crawler, and those for all in case it is not named.
+/// Collects the rules of the groups for one crawler. Also collects the rules for all crawlers,
+/// which apply if no group names this one.
 class RobotsRules::Parser final {
  public:
   explicit Parser(std::string_view product_token) : product_token_(product_token) {}

@@ -17,10 +17,10 @@ namespace napkin::algorithms {
 ///     const FollowerGraph graph(groups, /*seed=*/7);
 ///     for (const std::uint64_t reader : graph.followers(3)) push(reader, post);
 ///
-/// All follower lists stand one after the other in a row that goes round and round through all
-/// users, in a random order. So no list contains a user twice, and all users follow equally many
-/// accounts, up to one. Users who follow one account in common often have more in common, as in
-/// real networks. A few users follow themselves.
+/// The follower lists are consecutive parts of one sequence, which cycles through all users in a
+/// random order. So no list contains a user twice, and all users follow equally many accounts, up
+/// to one. Users who follow one account in common often have more in common, as in real networks. A
+/// few users follow themselves.
 ///
 /// count: O(log groups); a list: O(its length * log groups). 24 bytes for each group. Source:
 /// KeyedPermutation, after J. Black, P. Rogaway, "Ciphers with arbitrary finite domains", 2002.

@@ -14,7 +14,7 @@ struct Cell {
   std::uint64_t row = 0;
 };
 
-/// Longitude comes first, so it has the odd bit of an odd number.
+/// Longitude comes first, so it gets the extra bit if the number of bits is odd.
 std::uint64_t longitude_bits(std::size_t letters) {
   return (5 * letters + 1) / 2;
 }
@@ -23,7 +23,8 @@ std::uint64_t latitude_bits(std::size_t letters) {
   return 5 * letters / 2;
 }
 
-/// In which of 2^bits equal parts of [low, high] a value lies. An edge belongs to the upper part.
+/// The index of the part that contains a value, among 2^bits equal parts of [low, high]. An edge
+/// belongs to the upper part.
 std::uint64_t part_of(double value, double low, double high, std::uint64_t bits) {
   std::uint64_t part = 0;
   for (std::uint64_t i = 0; i < bits; ++i) {

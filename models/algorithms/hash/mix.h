@@ -23,8 +23,8 @@ namespace napkin::algorithms {
   return mix64(x + 0x9e3779b97f4a7c15);
 }
 
-/// A hash of an ordered pair of numbers, for example (node, replica). Unlike mix64, mix64(0) is not
-/// a fixed point of it.
+/// A hash of an ordered pair of numbers, for example (node, replica).
+/// mix64(0) is 0, but mix64(0, 0) is not.
 [[nodiscard]] constexpr std::uint64_t mix64(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t kGoldenRatio = 0x9e3779b97f4a7c15;
   return mix64(mix64(a + kGoldenRatio) + (b + 1) * kGoldenRatio);

@@ -15,7 +15,7 @@ namespace napkin::algorithms {
 /// The variant with 32-bit words and a 32-bit result.
 [[nodiscard]] std::uint32_t murmur3_x86_32(std::string_view bytes, std::uint32_t seed = 0);
 
-/// A 128-bit result: `low` is what the reference calls h1, `high` h2.
+/// A 128-bit result: `low` is h1 in the reference implementation, and `high` is h2.
 struct Hash128 {
   std::uint64_t low = 0;
   std::uint64_t high = 0;

@@ -24,7 +24,7 @@ class TicketServer final {
   struct Options {
     std::int64_t first = 1;   ///< >= 0
     std::int64_t stride = 1;  ///< the number of servers that share the numbers, >= 1
-    std::int64_t block = 1;   ///< numbers promised by one durable write, >= 1
+    std::int64_t block = 1;   ///< numbers reserved by one durable write, >= 1
   };
 
   /// `count` numbers: first, first + stride, ...

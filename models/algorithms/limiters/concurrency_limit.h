@@ -24,7 +24,7 @@ class ConcurrencyLimit {
 
   struct Bounds {
     double initial = 20;  ///< within minimum..maximum
-    double minimum = 1;   ///< >= 1, or nothing could ever prove that the limit may rise
+    double minimum = 1;   ///< >= 1, because the limit can rise only after a call
     double maximum = 1'000;
   };
 

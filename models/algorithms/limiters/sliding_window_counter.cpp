@@ -10,8 +10,9 @@ namespace napkin::algorithms {
 
 namespace {
 
-/// How far into a window floor(before * overlap) falls to `room` or less, before >= 0, room >= 0:
-/// the least e with before * (window - e) < (room + 1) * window. May be the whole window.
+/// The time into a window at which floor(before * overlap) falls to `room` or less: the least e
+/// with before * (window - e) < (room + 1) * window. May be the whole window.
+/// Requires: before >= 0, room >= 0.
 Duration time_into_window(std::int64_t before, std::int64_t room, Duration window) {
   if (before <= room) {
     return Duration{0};

@@ -10,11 +10,11 @@ namespace {
 
 constexpr std::size_t kConfirmationsMax = 3;
 
-/// The longest time over the least one.
+/// The ratio of the maximum time to the minimum time.
 constexpr std::int64_t kLongest = 6;
 
-/// log(confirmations + 1) / log(kConfirmationsMax + 1) in thousandths: how far towards the least
-/// time.
+/// log(confirmations + 1) / log(kConfirmationsMax + 1) in thousandths: the progress from the
+/// maximum time to the minimum time.
 constexpr std::array<std::int64_t, kConfirmationsMax + 1> kShortening{0, 500, 792, 1'000};
 
 }  // namespace

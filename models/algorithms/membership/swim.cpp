@@ -165,7 +165,7 @@ void Swim::ask_helpers(Messages* out) {
   probe_->answers_missing = std::max(1, static_cast<int>(helpers.size()));
 }
 
-/// Members that stand one after the other in the round, which is shuffled.
+/// Chooses consecutive members of the round, which is shuffled.
 std::vector<NodeId> Swim::choose_helpers() {
   std::vector<NodeId> helpers;
   const std::size_t first = round_.empty() ? 0 : random_below(round_.size());

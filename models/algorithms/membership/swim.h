@@ -176,7 +176,7 @@ class Swim final {
   std::uint32_t incarnation_ = 0;
   int slowness_ = 0;
   bool leaving_ = false;
-  bool has_group_ = false;  // others count on this node to pass news on
+  bool has_group_ = false;  // other members rely on this node to spread changes
   MemberList members_;
   RumorQueue rumors_;
   std::vector<MemberUpdate> changes_;

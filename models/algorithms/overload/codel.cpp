@@ -18,7 +18,7 @@ bool CoDel::should_drop(Duration waited, std::size_t left, Time now) {
       return false;
     }
     is_dropping_ = true;
-    // If the queue stood a short time ago, go on with the rate of drops that was needed then.
+    // After a recent standing queue, continues with the drop rate that was needed then.
     const std::uint64_t delta = count_ - last_count_;
     count_ = delta > 1 && now - drop_next_ < multiply_saturating(options_.interval, 16) ? delta : 1;
     last_count_ = count_;

@@ -7,11 +7,11 @@
 
 namespace napkin::algorithms {
 
-/// Keeps a queue from standing: drops work when even the shortest wait within an interval was too
-/// long.
+/// Prevents a standing queue, that is, a queue that never drains: drops work when even the shortest
+/// wait within an interval was too long.
 ///
-/// A burst may wait; a queue that never drains may not. While it stands, drops come faster and
-/// faster (at intervals / sqrt(count)), until the wait falls below the target. Nothing depends on
+/// A short burst causes no drops. With a standing queue, drops come faster and faster
+/// (at intervals / sqrt(count)), until the wait falls below the target. Nothing depends on
 /// the rates of arrival or service. O(1) per piece of work.
 /// Source: Nichols and Jacobson, "Controlling queue delay", ACM Queue 2012; RFC 8289, section 5.
 ///
@@ -24,7 +24,7 @@ namespace napkin::algorithms {
 class CoDel final {
  public:
   struct Options {
-    Duration target = 5ms;      ///< a wait that is acceptable for good
+    Duration target = 5ms;      ///< a wait that is acceptable permanently
     Duration interval = 100ms;  ///< how long a longer wait is accepted; at least a round trip
   };
 
@@ -37,7 +37,7 @@ class CoDel final {
   /// others stay there. The last one is never dropped.
   [[nodiscard]] bool should_drop(Duration waited, std::size_t left, Time now);
 
-  /// True while the queue stands.
+  /// True while there is a standing queue.
   [[nodiscard]] bool is_dropping() const { return is_dropping_; }
 
  private:
@@ -48,9 +48,9 @@ class CoDel final {
   bool is_above_ = false;  // the wait is above the target ...
   Time above_until_{0};    // ... which is accepted until then
   bool is_dropping_ = false;
-  bool has_dropped_ = false;  // the piece before this one
+  bool has_dropped_ = false;  // the previous piece of work was dropped
   Time drop_next_{0};
-  std::uint64_t count_ = 0;  // drops since the queue began to stand
+  std::uint64_t count_ = 0;  // drops since the start of the standing queue
   std::uint64_t last_count_ = 0;
 };
 

@@ -81,7 +81,7 @@ class Payment final {
 
   [[nodiscard]] const std::vector<Change>& history() const { return history_; }
 
-  /// Whether the seller has been paid (less what is refunded).
+  /// Whether the seller has been paid (minus refunds).
   [[nodiscard]] bool is_funded() const;
 
   /// True if no further event can change the payment.

@@ -109,7 +109,7 @@ std::optional<Segments> HashRing::segments() const {
   }
   segments.list.reserve(positions_.size() + 1);
   segments.list.push_back({0, owners_.front()});
-  // A point owns what lies behind the point before it, up to itself.
+  // A point owns the positions after the previous point, up to and including its own.
   for (std::size_t i = 1; i <= positions_.size(); ++i) {
     const std::uint64_t before = positions_[i - 1];
     const bool shares_position = i < positions_.size() && positions_[i] == before;

@@ -32,9 +32,9 @@ void append(std::vector<MoveReport::Range>& ranges, const MoveReport::Range& ran
   ranges.push_back(range);
 }
 
-/// Walks both cuts of the space side by side.
+/// Iterates over both lists of segments together.
 void compare_segments(MoveReport& report, const Segments& before, const Segments& after) {
-  const std::uint64_t end = before.space - 1;  // the last position; of 2^64 too
+  const std::uint64_t end = before.space - 1;  // the last position, also for a space of 2^64
   FlowCounts counts;
   std::size_t b = 0;
   std::size_t a = 0;

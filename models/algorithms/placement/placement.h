@@ -21,7 +21,7 @@ struct Node {
   std::uint32_t rack = 0;
 };
 
-/// For methods that know no weights.
+/// For methods that do not support weights.
 [[nodiscard]] bool have_weight_one(std::span<const Node> nodes);
 
 /// A range of positions with one owner, from `first` to the start of the next segment.
@@ -49,8 +49,8 @@ class Placement {
  public:
   virtual ~Placement() = default;
 
-  /// Adds a node. Throws std::invalid_argument if its id is taken, or its weight is 0 or above what
-  /// the method supports.
+  /// Adds a node. Throws std::invalid_argument if its id is taken, or its weight is 0 or above the
+  /// maximum of the method.
   void add(const Node& node) { add_all({&node, 1}); }
 
   /// Adds several nodes in this order at the cost of one. Use it to build a large placement.

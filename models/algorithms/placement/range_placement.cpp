@@ -31,7 +31,7 @@ void RangePlacement::on_add(std::span<const Node> added) {
   }
 }
 
-/// The lowest of the widest ranges is cut.
+/// The middle of the widest range. Among equally wide ranges, uses the lowest.
 std::uint64_t RangePlacement::middle_of_widest() const {
   std::uint64_t widest_first = 0;
   std::uint64_t widest_gap = 0;  // last - first

@@ -94,7 +94,7 @@ class ConnectionTable final {
 
   Options options_;
   IdSlots users_;
-  std::vector<Entry> entries_;          // by slot; stays filed when its user leaves
+  std::vector<Entry> entries_;          // by slot; stays in the wheel when its user leaves
   std::vector<std::uint32_t> buckets_;  // first slot of each bucket, or kEnd
   std::uint64_t swept_ = 0;             // every tick up to this one has been swept
   Tick latest_ = 0;

@@ -35,7 +35,7 @@ class PresenceTable final {
   /// Notes a heartbeat of `user`. A tick earlier than the latest one counts as the latest.
   void heart_beat(std::uint32_t user, Tick now) { users_.beat(user, Time{now}); }
 
-  /// Logs the user out, who is then offline immediately.
+  /// Logs the user out. The user is offline immediately.
   void leave(std::uint32_t user) { users_.leave(user); }
 
   /// Whether `user` is online at `now`, which is not before the latest online_count().

@@ -43,7 +43,7 @@ class ProducerSequences final {
   /// batch without records, or with a sequence number out of range, is out of order.
   [[nodiscard]] Check check(const Batch& batch) const;
 
-  /// Records that `batch` was written at `base_offset`. Requires: check(batch) says kAppend.
+  /// Records that `batch` was written at `base_offset`. Requires: check(batch) gives kAppend.
   void append(const Batch& batch, std::uint64_t base_offset);
 
   /// Removes an expired producer. A late duplicate of its batches would be appended again.

@@ -61,7 +61,7 @@ std::vector<SortedSet::Entry> SortedSet::by_rank(std::size_t first, std::size_t 
   std::vector<Entry> found;
   const std::size_t count = std::min(count_max, size() - std::min(first, size()));
   found.reserve(count);
-  // The nodes whose own entry, and then right subtree, come next; the nearest one last.
+  // A stack of nodes still to visit: first the entry of a node, then its right subtree.
   std::vector<std::uint32_t> pending;
   std::uint32_t node = root_;
   std::size_t skip = first;

@@ -9,7 +9,8 @@ namespace napkin::algorithms {
 
 namespace {
 
-// The next stamp; carries into the physical part in the (unlikely) event of 2^32 in a nanosecond.
+// The next stamp; carries into the physical part in the unlikely case of 2^32 stamps in a
+// nanosecond.
 HybridTime successor(HybridTime time) {
   if (time.logical == std::numeric_limits<std::uint32_t>::max()) {
     return {add_saturating(time.physical, 1ns), 0};
@@ -23,8 +24,8 @@ HybridLogicalClock::HybridLogicalClock(Duration ahead_max) : ahead_max_(ahead_ma
   require(ahead_max >= 0ns, "hybrid logical clock: ahead_max must not be negative");
 }
 
-// The two rules of the paper are one: the wall clock's reading if that is larger than every stamp
-// known, else the successor of the largest stamp known.
+// Combines the two rules of the paper. The result is the wall clock's reading if that is larger
+// than every stamp known, else the successor of the largest stamp known.
 HybridTime HybridLogicalClock::now(Time wall) {
   latest_ = wall > latest_.physical ? HybridTime{wall, 0} : successor(latest_);
   return latest_;

@@ -61,7 +61,7 @@ double PhiAccrualDetector::interval_mean_ns() const {
 }
 
 double PhiAccrualDetector::interval_deviation_ns() const {
-  // n * sum of squares - square of the sum, in integers: nothing cancels and nothing drifts.
+  // n * sum of squares - square of the sum, in integers: no cancellation and no rounding drift.
   const auto count = static_cast<Wide>(intervals_ns_.size());
   const Wide spread = count * sum_of_squares_ns2_ - sum_ns_ * sum_ns_;
   return std::sqrt(static_cast<double>(spread)) / static_cast<double>(count);

@@ -12,7 +12,7 @@ double nanoseconds(Duration span) {
   return static_cast<double>(span.count());
 }
 
-/// Rounds to the nearest nanosecond; what lies beyond the cap is the cap.
+/// Rounds to the nearest nanosecond and limits the result to the cap.
 Duration capped(double span_ns, Duration cap) {
   return span_ns >= nanoseconds(cap) ? cap : Duration{static_cast<std::int64_t>(span_ns + 0.5)};
 }

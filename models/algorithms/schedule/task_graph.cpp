@@ -50,7 +50,8 @@ void find_tails(const TaskGraph& graph, TaskPlan& plan) {
   }
 }
 
-/// From the task with the longest tail, always on to the successor with the longest.
+/// Starts at the task with the longest tail, and always follows the successor with the longest
+/// tail.
 void find_critical_path(const TaskGraph& graph, TaskPlan& plan) {
   std::vector<Task> candidates(graph.task_count());
   for (Task task = 0; task < graph.task_count(); ++task) {

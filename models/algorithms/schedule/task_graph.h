@@ -60,7 +60,7 @@ struct TaskPlan {
   std::vector<Duration> tail;          // the longest path from the start of a task to the end
   std::vector<TaskGraph::Task> critical_path;  // a longest path: any delay on it delays the end
   std::vector<std::vector<TaskGraph::Task>>
-      stages;                // by number of tasks that must come before, one by one
+      stages;                // by the length of the longest chain of predecessors
   Duration makespan_min{0};  // the length of the critical path
 
   [[nodiscard]] Duration slack(TaskGraph::Task task) const {

@@ -60,7 +60,7 @@ std::vector<std::uint32_t> SimhashIndex::find_all_near(std::uint64_t fingerprint
       }
     }
   }
-  std::ranges::sort(near);  // a fingerprint that agrees in several blocks was met in each
+  std::ranges::sort(near);  // a fingerprint that agrees in several blocks was found in each
   near.erase(std::unique(near.begin(), near.end()), near.end());
   return near;
 }

@@ -65,7 +65,7 @@ class SpaceSaving final {
   IdSlots slots_;
   std::vector<Counter> by_slot_;
   std::vector<std::uint32_t> heap_;    // slots, the least count first
-  std::vector<std::size_t> place_of_;  // by slot, where it stands in the heap
+  std::vector<std::size_t> place_of_;  // by slot: its index in the heap
 };
 
 }  // namespace napkin::algorithms

@@ -16,7 +16,7 @@ namespace napkin::algorithms {
 ///
 /// The first prevents thundering herds, the second stale values: a client that read the database
 /// before a write, and fills the cache after the deletion that followed the write, would leave the
-/// old value there for good. O(log keys) per call; memory for the keys missed within `period`.
+/// old value there permanently. O(log keys) per call; memory for the keys missed within `period`.
 /// Source: Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1.
 ///
 ///     FillLeases leases;
@@ -25,7 +25,8 @@ namespace napkin::algorithms {
 ///     leases.on_delete(key);
 class FillLeases final {
  public:
-  /// A key gives out one token per `period`. Throws std::invalid_argument unless it is positive.
+  /// The cache issues one token per key and `period`. Throws std::invalid_argument unless it is
+  /// positive.
   explicit FillLeases(Duration period = 10s);
 
   /// The token to fill the key with. Empty if another client is filling it: wait a little and read
@@ -36,13 +37,13 @@ class FillLeases final {
   /// the key is deleted.
   bool on_fill(std::uint64_t key, std::uint64_t token, Time now);
 
-  /// The key was deleted because its value has changed: the token that is out is void.
+  /// The key was deleted because its value has changed: the outstanding token becomes invalid.
   void on_delete(std::uint64_t key) { leases_.erase(key); }
 
-  /// When the token that is out ends; `now` if there is none.
+  /// The expiry time of the outstanding token; `now` if there is none.
   [[nodiscard]] Time ends_at(std::uint64_t key, Time now) const;
 
-  /// Tokens that are out.
+  /// Number of outstanding tokens.
   [[nodiscard]] std::size_t size() const { return leases_.size(); }
 
  private:

@@ -10,10 +10,10 @@ namespace napkin::algorithms {
 
 namespace {
 
-constexpr std::size_t kBitsMin = 64;  // a tiny filter would let too much through
+constexpr std::size_t kBitsMin = 64;  // a tiny filter would have too many false positives
 constexpr std::size_t kProbesMax = 30;
 
-// ln 2 x bits per key probes are best; a little less hashing costs little.
+// The optimal number of probes is ln 2 x bits per key. Slightly fewer probes are almost as good.
 std::size_t probes_for(std::size_t bits_per_key) {
   return std::clamp(bits_per_key * 69 / 100, std::size_t{1}, kProbesMax);
 }

@@ -12,7 +12,7 @@ namespace napkin::algorithms {
 ///
 /// With b bits per key the false positive rate is about 0.6185^b: 0.8 % for ten bits. The probes
 /// come from one 64-bit hash by double hashing. Layout as in LevelDB (util/bloom.cc): the bits,
-/// then a byte with the number of probes. O(probes) per question. Source: Kirsch and Mitzenmacher,
+/// then a byte with the number of probes. O(probes) per look-up. Source: Kirsch and Mitzenmacher,
 /// "Less hashing, same performance", ESA 2006.
 ///
 ///     const std::string filter = build_bloom_block(keys, 10);

@@ -77,7 +77,7 @@ BTreeIo BTreeCost::update() const {
 }
 
 // A leaf that splits adds a page, and its parent changes: two more writes per rows_per_leaf inserts
-// (and 1 + 1/fanout + ... of them for the levels above, which is next to nothing).
+// (and 1 + 1/fanout + ... of them for the levels above, which is negligible).
 BTreeIo BTreeCost::insert_random() const {
   BTreeIo io = update();
   io.pages_written += 2.0 / static_cast<double>(rows_per_leaf_);
@@ -97,8 +97,8 @@ double BTreeCost::write_amplification(const BTreeIo& io) const {
   return (page_bytes + io.log_bytes) / static_cast<double>(options_.row_bytes);
 }
 
-// From the root down, while they fit, levels are in the pool; of the first that does not fit, a
-// part is.
+// The pool holds whole levels from the root down, as long as they fit. It holds a part of the first
+// level that does not fit.
 double BTreeCost::inner_pages_read() const {
   std::uint64_t pool_pages = options_.pool_bytes / options_.page_bytes;
   if (pool_pages >= inner_pages_) {

@@ -32,7 +32,7 @@ struct BTreeIo {
 ///
 /// Keys are accessed uniformly at random unless said otherwise. The pool keeps the inner pages and
 /// as many leaves as possible; a dirty leaf is written when it is evicted or at a checkpoint.
-/// O(height) per question. Sources: Comer, "The ubiquitous B-tree", Computing Surveys 11(2), 1979,
+/// O(height) per query. Sources: Comer, "The ubiquitous B-tree", Computing Surveys 11(2), 1979,
 /// section 1; Yao, "On random 2-3 trees", Acta Informatica 9, 1978 (fill); Graefe, "Modern B-tree
 /// techniques", 2011, section 2.
 ///

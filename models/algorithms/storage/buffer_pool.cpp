@@ -43,7 +43,7 @@ BufferPool::Use BufferPool::create(std::uint64_t page) {
   return {.evicts_change = has_evicted_change_};
 }
 
-/// Pages that were never used go first, the last ones of the file before the others.
+/// Evicts pages that were never used first, starting with the last ones of the file.
 void BufferPool::make_room() {
   while (unused_count_ > 0 && used_->size() + unused_count_ >= capacity_) {
     --unused_end_;

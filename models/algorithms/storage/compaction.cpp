@@ -34,8 +34,8 @@ bool overlaps_any(const Tables& tables, const TableInfo& table) {
       tables.begin(), tables.end(), [&](const TableInfo* each) { return overlap(*each, table); });
 }
 
-// Adds the candidates that overlap the chosen ones, and again, until there are no more: in level 0
-// an older version must not stay above a newer one.
+// Adds the candidates that overlap the chosen ones, and repeats this until there are no more. In
+// level 0 an older version must not stay above a newer one.
 void add_overlapping(Tables* chosen, const Tables& candidates) {
   bool has_grown = true;
   while (has_grown) {

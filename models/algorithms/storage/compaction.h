@@ -62,7 +62,7 @@ class LeveledCompaction final {
   [[nodiscard]] const TableInfo* next_in_turn(std::span<const TableInfo> tables, int level) const;
 
   LeveledCompactionOptions options_;
-  std::vector<std::string> cursors_;  // by level: the last key handed down
+  std::vector<std::string> cursors_;  // by level: the last key compacted into the next level
 };
 
 struct TieredCompactionOptions {

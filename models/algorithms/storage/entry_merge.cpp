@@ -66,8 +66,8 @@ std::optional<TableEntryView> EntryMerge::next() {
   return current_;
 }
 
-// A source's view dies when it advances, and `key` may be one of them; but all bytes live as long
-// as their tables.
+// Advancing a source invalidates its view, and `key` may be such a view. But all bytes stay valid
+// as long as their tables.
 void EntryMerge::skip(std::string_view key) {
   for (const auto& source : sources_) {
     if (source->peek().has_value() && source->peek()->key == key) {

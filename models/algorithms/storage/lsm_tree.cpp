@@ -95,7 +95,7 @@ LsmTransfer LsmTree::compact(const CompactionJob& job) {
     }
   }
   NAPKIN_CONTRACT(inputs.size() == job.inputs.size());
-  // A merge in level 0 gives one table: tiers count tables.
+  // A merge in level 0 gives one table, because size-tiered compaction counts tables.
   const std::size_t table_bytes_max =
       job.output_level == 0 ? static_cast<std::size_t>(-1) : options_.table_bytes_max;
   std::vector<std::string> files =
@@ -120,7 +120,7 @@ LsmLookup LsmTree::find(std::string_view key) const {
     const bool is_older =
         newest.has_value() && (table->info.level > 0 || newest->sequence >= table->sequence_max);
     if (is_older) {
-      break;  // and so are all behind it
+      break;  // all following tables are older too
     }
     const auto block = table->sstable->block_for(key);
     if (!block.has_value()) {

@@ -14,7 +14,7 @@ enum class RowIds : std::uint8_t { kOrdered, kRandom };
 /// The places of rows in the order of a storage engine. A place is a number below 2^63, and places
 /// have the order of the rows. Rows that exist from the start are spread evenly below kStartEnd, so
 /// an engine knows where they are without storing them. O(1), 24 bytes. Source: RFC 9562, section
-/// 2.1, says why random ids are slow.
+/// 2.1, explains why random ids are slow.
 ///
 ///     const RowOrder order(10'000'000, RowIds::kOrdered);
 ///     order.place_of(9'999'999) < order.place_of(10'000'000);

@@ -64,7 +64,7 @@ void SortedRuns::fill_levels() {
   }
 }
 
-/// The level above the last one that had a newer version of the row at the start, as a bit.
+/// The level that had the newest version of the row at the start, as a bit.
 std::uint32_t SortedRuns::level_at_start(std::uint64_t place) const {
   double rest = static_cast<double>(mix64(place, 1) >> 11U) * 0x1p-53;
   for (std::uint32_t level = 1; level < last_level_; ++level) {
@@ -101,7 +101,7 @@ bool SortedRuns::contains(const Run& run, std::uint64_t place) const {
 }
 
 /// For a row that is not in the run. The part of the filter for the rows from the start is not
-/// stored; the hash of the question decides instead.
+/// stored; a hash of the place and the run decides instead.
 bool SortedRuns::filter_admits(const Run& run, std::uint64_t place) const {
   const bool has_positives = !run.from_start.empty();
   return !options_.has_filters || (run.filter && run.filter->may_contain(mix64(place))) ||

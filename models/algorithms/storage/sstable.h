@@ -93,7 +93,7 @@ class Sstable final {
 
   [[nodiscard]] std::size_t file_bytes() const { return file_.size(); }
 
-  /// Of an empty table: "".
+  /// "" for an empty table.
   [[nodiscard]] std::string_view smallest_key() const { return smallest_key_; }
 
   [[nodiscard]] std::string_view largest_key() const;

@@ -50,7 +50,7 @@ std::optional<std::uint32_t> BlockSignature::find(Bytes window,
 
 namespace {
 
-/// Collects steps, joining what can be one.
+/// Collects steps and merges neighbouring ones where possible.
 class DeltaWriter final {
  public:
   void add_literal(std::byte byte) { literal_.push_back(byte); }

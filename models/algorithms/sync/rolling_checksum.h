@@ -44,7 +44,7 @@ class RollingChecksum final {
   static std::uint32_t value_of(std::byte byte) { return std::to_integer<std::uint32_t>(byte); }
 
   std::uint32_t size_;
-  std::uint32_t a_ = 0;  // both wrap at 2^32, of which 2^16 divides: the low halves are exact
+  std::uint32_t a_ = 0;  // both wrap at 2^32, a multiple of 2^16, so the low halves are exact
   std::uint32_t b_ = 0;
 };
 

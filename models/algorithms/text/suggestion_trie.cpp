@@ -97,7 +97,7 @@ void SuggestionTrie::set(std::string_view query, std::uint64_t frequency) {
   }
   const bool is_raised = frequency > queries_[index].frequency;
   queries_[index].frequency = frequency;
-  for (auto node = path.rbegin(); node != path.rend(); ++node) {  // successors come from below
+  for (auto node = path.rbegin(); node != path.rend(); ++node) {  // children before their parents
     is_raised ? raise(*node, index) : choose_anew(*node);
   }
 }

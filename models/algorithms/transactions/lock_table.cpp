@@ -96,7 +96,8 @@ std::vector<std::uint64_t> LockTable::blockers(std::uint64_t transaction) const 
 }
 
 std::optional<std::uint64_t> LockTable::deadlock_victim(std::uint64_t waiting) const {
-  // Depth first through those it waits for; `path` leads from `waiting` to the present one.
+  // Depth-first search of the wait-for graph. `path` leads from `waiting` to the current
+  // transaction.
   struct Step {
     std::uint64_t transaction;
     std::vector<std::uint64_t> blockers;

@@ -39,9 +39,9 @@ class LockTable final {
   /// transactions whose requests are granted by that, in order.
   std::vector<std::uint64_t> release_all(std::uint64_t transaction);
 
-  /// If `waiting` waits in a circle, the transaction of the circle to roll back: the one with the
-  /// fewest locks, since it has probably done the least work; of equals, the newest (the one with
-  /// the highest number). Several circles are found one after the other.
+  /// If `waiting` is in a cycle of waiting transactions, returns the one to roll back. This is the
+  /// one with the fewest locks, since it has probably done the least work. Among equals, it is the
+  /// newest (the highest number). Several cycles are found one after the other.
   [[nodiscard]] std::optional<std::uint64_t> deadlock_victim(std::uint64_t waiting) const;
 
   [[nodiscard]] bool is_waiting(std::uint64_t transaction) const;

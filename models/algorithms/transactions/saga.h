@@ -11,7 +11,7 @@ namespace napkin::algorithms {
 ///
 /// Others can see the effects of steps that are undone later. A step whose outcome is unknown (a
 /// timeout) counts as failed, and is compensated too: it may have run. So compensations must also
-/// work if the step never ran, and everything must bear being repeated. Steps from `pivot` on are
+/// work if the step never ran, and every call must be safe to repeat. Steps from `pivot` on are
 /// not undone but repeated until they succeed. O(1) per call; a saga is copied to disk as it is,
 /// and goes on after a crash with the call that was under way.
 /// Source: Garcia-Molina and Salem, "Sagas", SIGMOD 1987; for the pivot, Richardson, "Microservices
@@ -24,7 +24,7 @@ class Saga final {
  public:
   struct Options {
     std::size_t steps = 1;
-    /// The first step that cannot fail for good; `steps` or more if every step can.
+    /// The first step that cannot fail permanently; `steps` or more if every step can.
     std::size_t pivot = SIZE_MAX;
 
     friend bool operator==(const Options&, const Options&) = default;
@@ -56,7 +56,7 @@ class Saga final {
 
   [[nodiscard]] State state() const { return state_; }
 
-  /// How often the present call has failed so far. For back-off, and for calling a person.
+  /// Number of failures of the current call so far. Use it for back-off, and to alert an operator.
   [[nodiscard]] std::uint32_t failures() const { return failures_; }
 
   friend bool operator==(const Saga&, const Saga&) = default;

@@ -177,7 +177,7 @@ std::optional<CommitParticipant::State> CommitParticipant::receive(const CommitM
   const State state = is_committed ? State::kCommitted : State::kAborted;
   if (known == log_.end()) {
     if (!is_committed) {
-      finish(message.transaction, message.from, state);  // the question may still be on its way
+      finish(message.transaction, message.from, state);  // the kPrepare may still arrive
     }
     return std::nullopt;
   }

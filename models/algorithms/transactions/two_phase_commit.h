@@ -12,16 +12,16 @@
 
 namespace napkin::algorithms {
 
-/// What the two sides of a commit send each other. May be lost, repeated, or overtaken by others.
+/// A message between a coordinator and a participant. May be lost, repeated, or reordered.
 struct CommitMessage {
   enum class Kind : std::uint8_t {
     kPrepare,      ///< coordinator: can you commit?
-    kVoteYes,      ///< participant: yes, whatever happens to me
+    kVoteYes,      ///< participant: yes, even after a crash
     kVoteNo,       ///< participant: no, and I have rolled back
     kCommit,       ///< coordinator: the decision
     kAbort,        ///< coordinator: the decision
     kAcknowledge,  ///< participant: I have committed
-    kInquire,      ///< participant: I voted yes; what was decided?
+    kInquire,      ///< participant: I voted yes and need the decision
   };
 
   Kind kind = Kind::kPrepare;
@@ -64,8 +64,8 @@ class CommitCoordinator final {
     bool is_committed = false;
   };
 
-  /// `log` is what was on disk before a crash. Throws std::invalid_argument unless the times in
-  /// `options` are positive.
+  /// `log` is the state on disk from before a crash. Throws std::invalid_argument unless the times
+  /// in `options` are positive.
   CommitCoordinator(NodeId self, CommitOptions options, Time now, Log log = {});
 
   /// Asks the participants to prepare. Requires a new transaction and at least one participant.
@@ -73,7 +73,7 @@ class CommitCoordinator final {
   Messages receive(const CommitMessage& message, Time now);
   /// Aborts transactions whose votes are late, and repeats decisions without an acknowledgement.
   Messages tick(Time now);
-  /// When tick() has something to do next; Time::max() if nothing is under way.
+  /// The time of the next necessary call of tick(); Time::max() if nothing is under way.
   [[nodiscard]] Time next_deadline() const;
 
   /// The decisions since the last call. Report them once log() is on disk.
@@ -125,20 +125,21 @@ class CommitParticipant final {
   /// By transaction.
   using Log = std::map<std::uint64_t, Record>;
 
-  /// `log` is what was on disk before a crash. Throws std::invalid_argument unless the times in
-  /// `options` are positive.
+  /// `log` is the state on disk from before a crash. Throws std::invalid_argument unless the times
+  /// in `options` are positive.
   CommitParticipant(NodeId self, CommitOptions options, Time now, Log log = {});
 
   /// True if this transaction is unknown, so that the owner has to find out whether it can commit.
   [[nodiscard]] bool is_new(std::uint64_t transaction) const { return !log_.contains(transaction); }
 
-  /// The answer to a kPrepare. A repeated question gets the same answer, whatever `can_commit` is.
+  /// The answer to a kPrepare. A repeated kPrepare gets the same answer, regardless of
+  /// `can_commit`.
   CommitMessage vote(const CommitMessage& prepare, bool can_commit, Time now);
-  /// Takes a decision. Returns the new state if the owner now has to commit or to roll back.
+  /// Receives a decision. Returns the new state if the owner now has to commit or to roll back.
   std::optional<State> receive(const CommitMessage& message, Time now, Messages* out);
   /// Asks for decisions that are late.
   Messages tick(Time now);
-  /// When tick() has something to do next; Time::max() if nothing is in doubt.
+  /// The time of the next necessary call of tick(); Time::max() if nothing is in doubt.
   [[nodiscard]] Time next_deadline() const;
 
   /// Must be on disk before the messages that a call returned are sent.

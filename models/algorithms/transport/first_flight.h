@@ -4,7 +4,7 @@
 
 namespace napkin::algorithms {
 
-/// What TCP sends of a request before it has an acknowledgement.
+/// The part of a request that TCP sends before it has an acknowledgement.
 ///
 /// The program writes the request in several parts, such as header and body. Nagle's algorithm
 /// holds a segment that is not full while an earlier such segment is not acknowledged. The receiver
@@ -23,7 +23,8 @@ struct FirstFlight {
   std::uint32_t sent = 0;  ///< bytes that leave at once
   std::uint32_t held = 0;  ///< bytes that wait for the acknowledgement; 0: no wait
 
-  /// Of a request of `bytes` in `writes` equal parts, on a connection without other traffic.
+  /// The first flight of a request of `bytes` in `writes` equal parts, on a connection without
+  /// other traffic.
   /// Requires: writes >= 1.
   [[nodiscard]] static constexpr FirstFlight of(std::uint32_t bytes, std::uint32_t writes) {
     const std::uint32_t first_part = bytes / writes;

@@ -11,7 +11,7 @@
 
 namespace napkin::components {
 
-/// The configuration that the servers of a cache and their callers share: who keeps which keys.
+/// The configuration that the servers of a cache and their callers share: the servers of each key.
 struct CacheMap {
   static constexpr std::int64_t kCopiesMax = 8;
 

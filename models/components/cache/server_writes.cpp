@@ -77,8 +77,8 @@ Task<void> CacheServer::write_back(Request request) {
   unwritten_.erase(request.key);
 }
 
-/// Ends the leases of other reads and writes of the key, so that the cache keeps no value of
-/// theirs.
+/// Ends the leases of other reads and writes of the key, so that the cache does not keep their
+/// values.
 CacheServer::Lease CacheServer::take_lease_for_write(std::uint64_t key) {
   if (!leases_) {
     return std::nullopt;

@@ -39,7 +39,7 @@ class HeldCache final : public Structure {
 
   [[nodiscard]] CacheCounts counts() const { return memory_.counts(); }
 
-  /// A cold cache: a copy of a cache may lack objects.
+  /// Returns an empty cache, because a copy of a cache may lack objects.
   [[nodiscard]] std::unique_ptr<Structure> copy() const override {
     return std::make_unique<HeldCache>(keys_);
   }

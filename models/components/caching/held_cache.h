@@ -21,7 +21,7 @@ void declare(Declaration<HeldCacheKeys>& keys);
 /// the store has no such key.
 enum class HeldCacheOperation : std::uint8_t { kGet, kPut, kDelete, kPutMissing };
 
-/// In the reply to a get: the cache knows that the key does not exist, so reading it is no use.
+/// In the reply to a get: the cache knows that the key does not exist, so no read is needed.
 inline constexpr std::uint64_t kKnownToBeMissing = 1;
 
 /// All counts except hits and misses. Requires: the structure is a held cache.

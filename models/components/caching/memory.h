@@ -54,8 +54,8 @@ class CacheMemory {
 
   void put(std::uint64_t key, const CachedObject& object, Time expires_at);
 
-  /// The time when an object expires that is stored now. `ttl_jitter` needs `uniform`, a random
-  /// number from 0 to 1.
+  /// The expiry time of an object that is stored now. `ttl_jitter` needs `uniform`, a random number
+  /// from 0 to 1.
   [[nodiscard]] Time expiry_of(const CachedObject& object, Time now, double uniform) const;
 
   void erase(std::uint64_t key) { objects_->erase(key); }

@@ -22,14 +22,14 @@ constexpr std::size_t kBatch = 64;
 
 }  // namespace
 
-/// What a node asks another one during a comparison.
+/// A request to another node during a comparison.
 struct AntiEntropy::Question {
   enum class Kind : std::uint8_t {
     kRoot,     ///< build a tree of our common keys, and reply with its root
     kHashes,   ///< of these nodes of the tree
     kEntries,  ///< the keys and versions of these buckets
     kCopies,   ///< the present versions of these keys, with their values
-    kEnd,      ///< forget the tree
+    kEnd,      ///< delete the tree
   };
 
   Kind kind = Kind::kRoot;
@@ -363,7 +363,7 @@ AntiEntropy::Snapshot AntiEntropy::snapshot(algorithms::NodeId peer, bool with_f
   const KeyCopies& copies = parts_.copies;
   for (std::uint32_t slot = 0; slot < copies.slots(); ++slot) {
     if (!with_first_rows || copies.key_at(slot) >= copies.rows()) {
-      // Without the keys that exist at the start, a key that still has its first version is none.
+      // Without `with_first_rows`, a key that still has its first version counts as absent.
       const std::uint64_t version = copies.version_of(copies.key_at(slot));
       add(copies.key_at(slot), version == kFirstVersion && !with_first_rows ? 0 : version);
     }

@@ -27,7 +27,7 @@ namespace napkin::components {
 /// for each comparison, so writes do not have to update them.
 class AntiEntropy {
  public:
-  /// What it works with, on its own host. All of it must outlive it.
+  /// The parts of the node that it uses. All of them must outlive it.
   struct Parts {
     Host& host;
     std::uint32_t self = 0;  ///< number of the node
@@ -44,7 +44,7 @@ class AntiEntropy {
   /// Answers a question of another node.
   Task<Reply> answer(const Request& request);
 
-  /// The host has crashed. `disk_lost`: so were all copies.
+  /// The host has crashed. With `disk_lost`, all copies are lost.
   void forget(bool disk_lost);
 
   // For reports, summed over the comparisons that this node began.
@@ -99,7 +99,7 @@ class AntiEntropy {
 
   Parts parts_;
   RandomStream costs_;
-  Duration patience_;                             // how long it waits for an answer
+  Duration patience_;                             // timeout for an answer
   std::map<algorithms::NodeId, Snapshot> shown_;  // to nodes that compare their copies with these
   algorithms::NodeId last_{0};                    // compared with
   Time lost_at_{kTimeMax};                        // of the disk, until it is full again

@@ -49,7 +49,7 @@ class AvoidedNodes {
     return true;
   }
 
-  /// The caller has restarted, and knows nothing.
+  /// Clears the state after a restart of the caller.
   void forget() {
     nodes_.assign(nodes_.size(), {});
     doubted_ = 0;

@@ -8,7 +8,7 @@
 namespace napkin::components {
 
 /// Measures how long the nodes of a store need to notice that one of them has crashed. The nodes
-/// report to it, and never learn anything from it.
+/// report to it, and never read from it.
 class DetectionTimes {
  public:
   void crashed(std::uint32_t node, Time now) { since(node) = now; }

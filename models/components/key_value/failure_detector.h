@@ -10,7 +10,7 @@
 
 namespace napkin::components {
 
-/// How the nodes of a store find out which of them are up.
+/// The method by which the nodes of a store detect failures.
 enum class MembershipMethod : std::uint8_t {
   kCalls,       ///< only from the failed calls of each node
   kSwim,        ///< each node pings one other in each period, and news spreads with the pings
@@ -43,7 +43,7 @@ class FailureDetector {
 
   /// A new node has joined the store.
   virtual void add(std::uint32_t node, Time now) = 0;
-  /// Does what is due. Call it at `next_deadline`.
+  /// Performs the actions that are due. Call it at `next_deadline`.
   [[nodiscard]] virtual std::vector<Message> tick(Time now) = 0;
   [[nodiscard]] virtual std::vector<Message> receive(const Content& message, Time now) = 0;
   [[nodiscard]] virtual Time next_deadline() const = 0;

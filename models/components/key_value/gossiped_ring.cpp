@@ -75,7 +75,7 @@ Task<void> GossipedRing::spread() {
   }
 }
 
-/// A node that has left still gets the news, so that it learns that others have joined.
+/// A node that has left still gets updates, so that it learns that others have joined.
 Endpoint& GossipedRing::random_peer() {
   std::vector<MemberUpdate> others = members_.all();
   std::erase_if(others, [this](const MemberUpdate& one) { return one.node == NodeId{self_}; });
@@ -101,8 +101,8 @@ std::uint32_t GossipedRing::count_bytes() {
   return static_cast<std::uint32_t>(bytes);
 }
 
-/// Rises with all news. So a merged ring is newer than both rings that it comes from. Two different
-/// rings can have the same epoch.
+/// The epoch rises with every update. So a merged ring is newer than both rings that it comes from.
+/// Two different rings can have the same epoch.
 std::uint64_t GossipedRing::epoch() const {
   std::uint64_t epoch = 1;
   for (const MemberUpdate& member : members_.all()) {

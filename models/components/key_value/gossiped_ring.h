@@ -15,8 +15,8 @@ namespace napkin::components {
 
 /// The ring of a store as one of its nodes knows it, if no control group decides about it.
 ///
-/// A node that joins or leaves says so in its own list of members. In each period, every node
-/// exchanges its list with a random other one, and both keep the latest news about each member. So
+/// A node that joins or leaves records this in its own list of members. In each period, every node
+/// exchanges its list with a random other one, and both keep the latest state of each member. So
 /// after some periods, all nodes have the same ring. Until then, their rings differ.
 ///
 /// Source: DeCandia et al., "Dynamo", SOSP 2007, section 4.8.1.

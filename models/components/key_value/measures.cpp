@@ -1,4 +1,4 @@
-// What a key-value store reports about itself.
+// The measures of a key-value store.
 
 #include <algorithm>
 #include <functional>
@@ -111,7 +111,7 @@ static auto of_node(Count count) {
   };
 }
 
-/// The measures of what nodes do in the background.
+/// The measures of the background work of the nodes.
 void KeyValue::declare_background(Measures<KeyValue>& measures) {
   measures
       .ratio("detection_time",

@@ -22,8 +22,8 @@ namespace napkin::components {
 
 /// A node of a key-value store: its copies, and the requests that it coordinates.
 ///
-/// It knows of the other nodes only what messages told it: the ring, and which of them are down.
-/// Keys, hints and the ring are on its disk.
+/// It learns the ring, and which nodes are down, only from messages. Keys, hints and the ring are
+/// on its disk.
 class KeyValueNode final : public KeyedServer, private HostListener {
  public:
   /// The configuration of a node. The options and the observer must outlive it.
@@ -104,7 +104,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
     bool is_near = false;  ///< only those in this region count
   };
 
-  /// The copies of a coordinated write, and what it waits for.
+  /// The copies of a coordinated write, and the replies that it waits for.
   struct Round {
     std::optional<Gather> counted;
     std::optional<Gather> others;  ///< in other regions, if these do not count
@@ -115,7 +115,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
     bool is_owner = false;                              ///< and answers reads of the key
   };
 
-  /// What a read should return at least.
+  /// The oldest data that a read may return.
   struct Expected {
     std::uint64_t version = 0;
     structures::List siblings;  ///< with vector clocks

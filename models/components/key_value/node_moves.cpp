@@ -145,7 +145,7 @@ Task<void> KeyValueNode::hand_over_keys() {
   moved_all_.notify();
 }
 
-/// Uses the ring that follows from the news of other nodes.
+/// Adopts the ring that results from the updates of other nodes.
 Task<void> KeyValueNode::follow_gossip() {
   while (true) {
     adopt(Content::of(co_await gossip_->next()));

@@ -37,7 +37,7 @@ class KeyValueNode::OpenWrite {
     node_.setup_.observer.acknowledged(report_, since_, node_.host().kernel().now());
   }
 
-  /// It ends at this time, when nothing is left to do.
+  /// Sets the time at which the write ends, when no work is left.
   void end_at(Time end) { end_ = end; }
 
  private:
@@ -306,8 +306,8 @@ Reply KeyValueNode::answer(const Request& request,
           .version = version};
 }
 
-/// Makes sure that every later read finds this version: so many copies have it that no R others are
-/// left. False if too few confirm it in time.
+/// Ensures that every later read finds this version: fewer than R copies lack it afterwards.
+/// Returns false if too few copies confirm it in time.
 ///
 /// Source: Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", Journal
 /// of the ACM 42(1), 1995.

@@ -39,7 +39,7 @@ struct KeyValueOptions {
   /// When a read brings outdated copies up to date.
   enum class ReadRepair : std::uint8_t { kAfterAnswer, kBeforeAnswer, kNever };
 
-  /// What `violations` counts.
+  /// The consistency level that `violations` checks.
   enum class Promise : std::uint8_t {
     kAuto,          ///< reads that the other keys rule out
     kRegular,       ///< a read returns the last write that ended before it, or a concurrent one
@@ -49,7 +49,7 @@ struct KeyValueOptions {
   /// The authority on the nodes of the ring.
   enum class Topology : std::uint8_t { kControlGroup, kGossip };
 
-  /// What happens to writes of a key that do not know of each other.
+  /// The handling of concurrent writes to a key.
   enum class Versions : std::uint8_t {
     kLastWriter,   ///< the one with the latest time stamp stays
     kVectorClock,  ///< all of them stay, as siblings, until a client has read and replaced them
@@ -96,11 +96,11 @@ struct KeyValueOptions {
   /// The number of copies of each key, N.
   [[nodiscard]] int total_copies() const;
 
-  /// What users can rely on; kAuto: nothing.
+  /// The guarantee that users can rely on; kAuto: none.
   [[nodiscard]] Promise promised() const;
 
-  /// How many nodes a change of the ring can do without. More of them may have the only copies of a
-  /// write, or break the promise with an old ring, because together they have a quorum.
+  /// The maximum number of nodes that a change of the ring can leave out. More nodes may have the
+  /// only copies of a write. They may also form a quorum with an old ring, and break the promise.
   [[nodiscard]] std::int64_t outdated_max() const;
 };
 

@@ -14,8 +14,8 @@
 
 namespace napkin::components {
 
-/// Which nodes of a store seem to be up, as one of them sees it: from its own failed calls, and
-/// from the protocol of the key `membership`.
+/// One node's view of which nodes of the store are up. It comes from the node's own failed calls,
+/// and from the protocol of the key `membership`.
 class PeerView {
  public:
   /// All arguments must outlive it. Node `self` runs on `host`.
@@ -36,7 +36,7 @@ class PeerView {
   /// A call to this node has ended, see AvoidedNodes::learn.
   void learn(std::uint32_t node, Status status);
 
-  /// False if the success of a call tells nothing new.
+  /// False if a successful call would not change the view.
   [[nodiscard]] bool doubts_any() const { return avoided_.doubts_any(); }
 
   /// A message of the protocol.

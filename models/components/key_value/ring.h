@@ -17,7 +17,7 @@ namespace napkin::components {
 /// Nodes and callers know the newest ring that a message brought them. While nodes are added or
 /// removed, some know it earlier than others.
 struct KeyValueRing {
-  /// How far a change has come. At any time, two nodes whose rings differ by one stage have enough
+  /// The stage of a change. At any time, two nodes whose rings differ by one stage have enough
   /// owners of a key in common.
   enum class Stage : std::uint8_t {
     kSettled,  ///< no change

@@ -11,11 +11,11 @@ using algorithms::NodeId;
 
 namespace {
 
-/// Until a message to a node is repeated, because the node may have died without a trace and be
-/// back. It answers at once, or when it has copied its keys.
+/// Timeouts after which a message to a node is repeated, because the node may have crashed
+/// unnoticed and restarted. A node answers at once, or when it has copied its keys.
 constexpr Duration kPatience = 1s;
 constexpr Duration kPatienceWithCopies = 10s;
-/// Between a refused message and the next attempt.
+/// The delay between a refused message and the next attempt.
 constexpr Duration kPause = 1s;
 /// On the wire, for each member of a ring.
 constexpr std::size_t kMemberBytes = 64;
@@ -93,7 +93,7 @@ Task<void> RingChanges::carry_out() {
   }
 }
 
-/// Tells the nodes the present ring.
+/// Sends the present ring to the nodes.
 Request RingChanges::adoption() const {
   return {.operation = operations_.adopt,
           .bytes = static_cast<std::uint32_t>(ring().members.size() * kMemberBytes),
@@ -170,7 +170,7 @@ Task<bool> RingChanges::go_on_without(Nodes silent, Time asked) {
   co_return true;
 }
 
-/// Tells the absent nodes the present ring. Those that answer may take part in the next change.
+/// Sends the present ring to the absent nodes. Those that answer may take part in the next change.
 Task<void> RingChanges::readmit() {
   const Nodes absent = ring().absent;
   const Nodes silent = co_await ask(absent, adoption());
@@ -201,7 +201,7 @@ bool RingChanges::is_as_ordered() const {
   return ring().count == order_.nodes && ring().nodes == choose(ring().absent);
 }
 
-/// The first stage of a change, or again this stage with other nodes.
+/// The first stage of a change, or a repetition of this stage with other nodes.
 KeyValueRing RingChanges::begun(const Nodes& absent) const {
   const KeyValueRing& now = ring();
   KeyValueRing next = rings_.ring(choose(absent), now.epoch + 1);

@@ -12,7 +12,7 @@
 
 namespace napkin::components {
 
-/// The nodes that the operator of a store wants on its ring, and what became of that order.
+/// The nodes that the operator of a store wants on its ring, and the result of that order.
 struct RingOrder {
   std::size_t nodes = 0;  ///< the first ones
   Content known{};        ///< for reports: the newest KeyValueRing that all nodes have
@@ -20,9 +20,9 @@ struct RingOrder {
 
 /// The ring of a key-value store, as its control group has decided it.
 ///
-/// Every stage of a change is an entry in the log of the group. The leader tells all nodes about
-/// the stage, again and again, until each of them has carried it out. Then it decides the next one.
-/// So a change goes on after the crash of any host.
+/// Every stage of a change is an entry in the log of the group. The leader sends the stage to all
+/// nodes repeatedly, until each of them has carried it out. Then it decides the next one. So a
+/// change continues after the crash of any host.
 ///
 /// A node that is down delays a change until `dead_after`. Then the group decides to go on without
 /// it: its keys get copies on other nodes, from those that have them. When it is back, it first

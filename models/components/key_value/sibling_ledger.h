@@ -21,8 +21,8 @@ namespace napkin::components {
 
 /// Finds acknowledged writes that are lost in a store with vector clocks.
 ///
-/// A write is lost if no owner of the key has its version, nor that of a client who had read it.
-/// The ledger follows what the clients have read. It knows nothing of the clocks, so it can check
+/// A write is lost if no owner of the key has its version, or the version of a client that had read
+/// it. The ledger tracks the reads of the clients. It does not use the clocks, so it can check
 /// them.
 ///
 /// A write that an acknowledged one replaces is forgotten. So memory grows with the siblings of a

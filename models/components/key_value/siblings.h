@@ -50,8 +50,8 @@ struct SiblingWrite {
   std::uint64_t version = 0;  ///< of the write: no other write of the key has it
 };
 
-/// Adds a write to the present siblings on the node that coordinates it. It replaces those that its
-/// client has read, as the content of the request says, and no others.
+/// Adds a write to the present siblings on the node that coordinates it. It replaces only the
+/// siblings that its client has read. The content of the request lists them.
 ///
 /// `coordinator` needs a new identity if it has lost its disk, because the write gets the next
 /// number of this node.

@@ -6,9 +6,9 @@ namespace napkin::components {
 
 namespace {
 
-/// Any number of faults that keep disks right, and clocks unless the store has vector clocks; or
-/// one lost disk, of which other nodes have copies. Nodes may join meanwhile, unless all of them
-/// must hear of it by gossip.
+/// The store tolerates any number of faults that do not affect disks or clocks. With vector clocks,
+/// it also tolerates clock faults. Alternatively, it tolerates one lost disk, of which other nodes
+/// have copies. Nodes may join meanwhile, unless the ring spreads by gossip.
 std::vector<Tolerance> tolerances_of(const KeyValueOptions& options) {
   const bool has_control = options.topology == KeyValueOptions::Topology::kControlGroup;
   const std::vector<std::string> joins(has_control ? 1 : 0, "add: {{to: {}, nodes: 1}}");

@@ -23,20 +23,20 @@ struct ReportedWrite {
   std::uint64_t version = 0;
 };
 
-/// Follows all writes of a key-value store, to count those that are lost or at risk, and if there
-/// is a history, adds the versions to it. The nodes report to it, and never learn anything from it.
+/// Tracks all writes of a key-value store, to count those that are lost or at risk. Adds the
+/// versions to the history, if there is one. The nodes report to it, and never read from it.
 class WriteObserver {
  public:
   enum class Kind : std::uint8_t {
     kValues,    ///< the last writer wins
-    kSiblings,  ///< a write replaces what its client has read
+    kSiblings,  ///< a write replaces the versions that its client has read
     kLog,       ///< no write replaces another one
   };
 
   /// Each key has this number of `copies`.
   WriteObserver(Kind kind, std::size_t copies) : kind_(kind), log_(copies) {}
 
-  /// Tells `history` which version each call wrote or read.
+  /// Records in `history` which version each call wrote or read.
   void report_to(StoreHistory& history) { history_ = &history; }
 
   /// Null if none is recorded.
@@ -62,7 +62,7 @@ class WriteObserver {
     return kind_ == Kind::kValues ? values_.newest(key) : 0;
   }
 
-  /// With siblings: the acknowledged writes that a read must return, or what replaces them.
+  /// With siblings: the acknowledged writes that a read must return, unless they were replaced.
   [[nodiscard]] structures::List acknowledged_siblings(std::uint64_t key) const {
     return kind_ == Kind::kSiblings ? siblings_.newest(key) : structures::List();
   }
@@ -112,7 +112,7 @@ class WriteObserver {
   /// Writes with siblings.
   struct SiblingWrites {
     std::int64_t all = 0;
-    std::int64_t blind = 0;  ///< they replace nothing, because they do not say what they have read
+    std::int64_t blind = 0;  ///< they replace nothing, because they name no versions that they read
   };
 
   [[nodiscard]] const SiblingWrites& siblings_written() const { return siblings_written_; }

@@ -24,7 +24,7 @@ algorithms::DeliveryQueue::Options retries_of(const ConsumerKeys& keys) {
           .retry_delays = {keys.retry_delay}};
 }
 
-/// Counts a message as lost whose publisher has its reply already, unless the message is stored.
+/// Counts a message as lost if it is not stored although its publisher already has the reply.
 class EarlyReply {
  public:
   explicit EarlyReply(MessageBook& book) : book_(&book) {}
@@ -219,7 +219,7 @@ void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
   }
 }
 
-/// Ends without a trace when another broker leads the partition.
+/// Ends silently when another broker leads the partition.
 Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
   while (leads_in(partition, term)) {

@@ -16,10 +16,10 @@ namespace napkin::components {
 /// One server of a queue: its copies of partitions, and the delivery of the messages of those that
 /// it leads.
 ///
-/// It knows its own state and what messages told it. The control host decides which broker leads a
-/// partition, see QueueControl. Followers fetch the log from the leader. With `acknowledge: all`, a
-/// publisher gets its reply when all in-sync replicas have the message. Consumers get a message at
-/// the same time, whatever the publisher waits for.
+/// It knows only its own state and the messages that it received. The control host decides which
+/// broker leads a partition, see QueueControl. Followers fetch the log from the leader. With
+/// `acknowledge: all`, a publisher gets its reply when all in-sync replicas have the message.
+/// Consumers get a message at that time, regardless of `acknowledge`.
 class MessageQueue::Broker final : public Endpoint, private HostListener {
  public:
   Broker(MessageQueue& queue, Host& host, std::uint32_t number);
@@ -33,7 +33,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   [[nodiscard]] std::uint32_t number() const { return number_; }
 
-  /// Where it receives the messages of the control host and of other brokers.
+  /// The endpoint for the messages of the control host and of other brokers.
   [[nodiscard]] Endpoint& port() { return port_; }
 
   void restart_statistics() { counts_ = {}; }

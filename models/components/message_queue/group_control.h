@@ -20,7 +20,7 @@ struct GroupKeys {
   Duration commit_every{0};
   algorithms::ConsumerGroup::Strategy assign = algorithms::ConsumerGroup::Strategy::kRange;
 
-  /// A member sends its heartbeats in this rhythm.
+  /// The interval between the heartbeats of a member.
   [[nodiscard]] Duration heartbeat_period() const { return session_timeout / 15; }
 };
 
@@ -60,7 +60,7 @@ struct GroupPlace {
 /// If a member joins, leaves or is silent, the partitions are assigned again. All members stop
 /// reading first, and none of them reads until the last one has stopped. A member that restarts
 /// within its session timeout gets its partitions back, and the others go on. Source: eager
-/// rebalancing and static members (KIP-345) of Kafka. Like QueueControl, it forgets nothing.
+/// rebalancing and static members (KIP-345) of Kafka. Like QueueControl, it never loses its state.
 class GroupControl final : public Endpoint, private HostListener {
  public:
   /// `groups` has the keys of each consumer; nothing for one without a group.
@@ -69,7 +69,7 @@ class GroupControl final : public Endpoint, private HostListener {
                const std::vector<std::optional<GroupKeys>>& groups);
 
   /// join: replies with the place of the member when the others have stopped. heartbeat: a conflict
-  /// asks the member to stop and to join again. leave: the member has stopped for good.
+  /// asks the member to stop and to join again. leave: the member has stopped permanently.
   Task<Reply> handle(const Request& request, Packet& packet) override;
 
   [[nodiscard]] const GroupOperations& operations() const { return operations_; }

@@ -122,7 +122,7 @@ Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t gen
     ReadQuestion question{.partition = partition, .consumer = consumer_, .generation = generation};
     if (const auto position = positions_.find(partition); position != positions_.end()) {
       if (keys().group->commit_every == Duration::zero()) {
-        co_await commit(partition);  // what an earlier commit has missed
+        co_await commit(partition);  // the offset that an earlier commit has missed
       }
       question.from = position->second.next;
       question.terms = position->second.terms;

@@ -14,7 +14,7 @@
 
 namespace napkin::components {
 
-/// The question of a member to the leader of a partition: are there more messages?
+/// The request of a member to the leader of a partition for more messages.
 struct ReadQuestion {
   std::uint32_t partition = 0;
   std::size_t consumer = 0;

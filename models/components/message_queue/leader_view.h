@@ -8,8 +8,8 @@
 
 namespace napkin::components {
 
-/// What the publishers of a queue believe about the leaders of its partitions. Only the outcome of
-/// calls changes it, as in a client library with a list of brokers.
+/// The publishers' view of the leaders of a queue's partitions. Only the outcome of calls changes
+/// it, as in a client library with a list of brokers.
 ///
 /// A broker that is not the leader replies with all decisions that it knows. Publishers avoid a
 /// broker that did not answer, and ask another one that has the partition.

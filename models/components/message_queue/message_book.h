@@ -20,8 +20,8 @@ struct Message {
   std::uint64_t number = 0;  ///< given by its publisher, see RequestNumber; 0: none
 };
 
-/// The account of all messages of a queue, for its results: what waits, what was lost, and what was
-/// delivered more than once. Brokers report to it. They never read it.
+/// The account of all messages of a queue, for its results. It counts messages that wait, were
+/// lost, or were delivered more than once. Brokers report to it. They never read it.
 class MessageBook {
  public:
   /// `work` has a recorder for each consumer group. It measures the work from the request that
@@ -34,7 +34,7 @@ class MessageBook {
 
   /// The leader of `term` stores a message. Sets its id.
   void open(std::size_t partition, std::uint64_t term, Message& message);
-  /// The publisher was told that the queue has the message.
+  /// The queue has acknowledged the message to the publisher.
   void accept(std::size_t partition, const Message& message);
   /// The message leaves for a worker of a consumer group.
   void sent(std::size_t partition, const Message& message, std::size_t consumer);
@@ -51,7 +51,7 @@ class MessageBook {
   /// later leader has it.
   void cut(std::size_t partition, const Message& message);
 
-  /// The publisher was told that the queue has a message, which was not stored.
+  /// The queue has acknowledged a message to the publisher, but has not stored it.
   void lose_unstored() { ++unstored_; }
 
   /// The leader of `term` has only the messages `ids`, in ascending order. All others are gone,

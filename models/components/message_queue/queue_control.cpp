@@ -61,7 +61,7 @@ Task<Reply> QueueControl::handle(const Request& request, Packet&) {
   co_return Reply{.content = decisions_};
 }
 
-/// A report that does not know the latest decision has no effect: its sender will repeat it.
+/// A report based on an outdated decision has no effect. Its sender will repeat it.
 void QueueControl::agree(std::uint32_t broker, const BrokerReport::Led& led) {
   PartitionState& partition = partitions_[led.partition];
   if (partition.leader == layout_.member_on(led.partition, broker) &&
@@ -72,8 +72,8 @@ void QueueControl::agree(std::uint32_t broker, const BrokerReport::Led& led) {
   }
 }
 
-/// Counts periods instead of comparing times: after its own pause, the control host must not take
-/// heartbeats that wait in its queue for missing ones.
+/// Counts periods instead of comparing times. After its own pause, the control host must not count
+/// the heartbeats in its queue as missing.
 Task<void> QueueControl::watch() {
   while (true) {
     co_await host().sleep(times_.period);

@@ -10,8 +10,8 @@
 
 namespace napkin::components {
 
-/// Where the copies of the partitions are: member 0 of partition 5 is on broker 5, member 1 on
-/// broker 6, and so on. Member 0 is the first leader.
+/// The placement of the copies of the partitions: member 0 of partition 5 is on broker 5, member 1
+/// on broker 6, and so on. Member 0 is the first leader.
 struct QueueLayout {
   std::uint32_t brokers = 1;
   std::uint32_t partitions = 1;
@@ -21,7 +21,7 @@ struct QueueLayout {
     return (partition + member) % brokers;
   }
 
-  /// Another broker than those of the partition has a number of `replicas` or more.
+  /// Returns `replicas` or more if the broker has no copy of the partition.
   [[nodiscard]] std::uint32_t member_on(std::uint32_t partition, std::uint32_t broker) const {
     return (broker + brokers - partition % brokers) % brokers;
   }

@@ -1,4 +1,4 @@
-// The work of a broker with other brokers: who leads a partition, and the copies of its log.
+// The work of a broker with other brokers: leadership of partitions, and replication of their logs.
 #include <algorithm>
 
 #include "models/components/message_queue/broker.h"
@@ -22,7 +22,7 @@ constexpr Duration kFetchRetry = 50ms;
 /// Messages in one answer.
 constexpr std::size_t kMessagesMax = 1000;
 
-/// The question of a follower: has the leader more than this?
+/// The request of a follower for the messages after its own last one.
 struct FetchQuestion {
   std::uint32_t partition = 0;
   std::uint32_t member = 0;
@@ -186,7 +186,7 @@ Task<bool> MessageQueue::Broker::wait_for_replicas(Partition& partition,
   co_return false;
 }
 
-/// Answers a follower. Its question also tells how far it is.
+/// Answers a follower. The request also reports the follower's progress.
 Task<Reply> MessageQueue::Broker::supply(const Request& request) {
   const FetchQuestion question = request.content.as<FetchQuestion>();
   Partition& partition = this->partition(question.partition);
@@ -218,8 +218,8 @@ Task<Reply> MessageQueue::Broker::supply(const Request& request) {
   co_return Reply{.bytes = bytes, .content = Content::of(std::move(piece))};
 }
 
-/// Follows the leader of one term: compares the logs, then fetches what is missing. A later term
-/// may have begun before this process runs.
+/// Follows the leader of one term: compares the logs, then fetches the missing messages. A later
+/// term may have begun before this process runs.
 Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, Term term) {
   if (partition.term != term) {
     co_return;
@@ -289,7 +289,7 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
     std::fill(partition->generations.begin(), partition->generations.end(), 0);
     partition->log.crash(disk == DiskFate::kLost);
     if (queue_.layout_.replicas == 1) {
-      partition->log.lead(partition->term);  // no other broker has what is gone
+      partition->log.lead(partition->term);  // no other broker has the lost messages
     }
   }
 }

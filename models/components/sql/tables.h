@@ -47,8 +47,8 @@ struct TableOperationInfo {
                                          const TableList& tables,
                                          std::size_t table);
 
-/// The rows of one shard. Rows that exist from the start are a rule. Only changed ones need memory,
-/// about 40 bytes each.
+/// The rows of one shard. Rows that exist from the start are computed, not stored. Only changed
+/// ones need memory, about 40 bytes each.
 class Tables final : public structures::Structure,
                      public structures::Movable,
                      public structures::Digested {

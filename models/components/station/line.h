@@ -10,7 +10,7 @@
 
 namespace napkin::components {
 
-/// Which request is served next.
+/// The order in which requests are served.
 enum class Discipline : std::uint8_t {
   kFifo,
   kLifo,

@@ -22,9 +22,9 @@ void declare(Declaration<BTreeKeys>& keys);
 /// Keeps rows in the leaves of a B+tree, as InnoDB does. The pages that were used last are in the
 /// buffer pool; another one must be read first. A change goes to the page in memory and to the log.
 ///
-/// Processes in the background write changed pages, the oldest change first, so that the log before
-/// it can be reused. If the log is full nevertheless, changes wait. Each page is written twice, to
-/// repair a page that a crash has cut. The inner pages are always in the pool.
+/// Background processes write changed pages, the oldest change first, so that the log before it can
+/// be reused. If the log is still full, changes wait. Each page is written twice, to repair a page
+/// that a crash left partly written. The inner pages are always in the pool.
 class BTreeEngine final : public StorageEngine {
  public:
   BTreeEngine(Host& host, const StoredTable& table, const BTreeKeys& keys);

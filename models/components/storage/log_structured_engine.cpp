@@ -15,7 +15,7 @@ constexpr std::uint64_t kBlockBytes = 4096;
 /// Level 1 has four memtables, and each further level ten times as much as the one above it.
 constexpr std::uint64_t kMemtablesInLevel1 = 4;
 
-/// With as many runs in level 0, changes wait for the compaction.
+/// With this many runs in level 0, changes wait for the compaction.
 constexpr std::size_t kNewRunsMax = 12;
 
 }  // namespace

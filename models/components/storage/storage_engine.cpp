@@ -6,8 +6,8 @@ namespace napkin::components {
 
 namespace {
 
-/// Long transfers move so much at a time that the disk spends four fifths of the time on it, and
-/// the rest on the way to it.
+/// The size of one part of a long transfer. The disk spends four fifths of the time on transferring
+/// a part, and the rest on its access latency.
 std::uint64_t part_bytes_of(const Host& host) {
   constexpr double kLeast = 65'536;
   const std::optional<DiskOptions>& disk = host.options().disk || host.machine() == nullptr

@@ -36,8 +36,8 @@ struct EngineCounts {
 /// and makes it wait for them. The values of the rows are elsewhere. Rows that exist from the start
 /// need no memory.
 ///
-/// The write-ahead log is the matter of the server. After a crash, the engine first reads the part
-/// of the log whose changes were only in memory.
+/// The server is responsible for the write-ahead log. After a crash, the engine first reads the
+/// part of the log whose changes were only in memory.
 class StorageEngine : private HostListener {
  public:
   /// A row of a key; `further` is 0 for the first one, see RowOrder.
@@ -87,7 +87,7 @@ class StorageEngine : private HostListener {
 
   [[nodiscard]] Task<void> until_ready();
 
-  /// Reads what is needed after a crash.
+  /// Reads the data that the recovery after a crash needs.
   [[nodiscard]] virtual Task<void> recover() = 0;
 
   EngineCounts counts_;

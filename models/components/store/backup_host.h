@@ -9,9 +9,9 @@
 
 namespace napkin::components {
 
-/// How a member loads a backup, the `value` of the messages. Their `user` is the number of the
-/// restore, because they may arrive again later. All members go through a stage before
-/// any of them begins the next one, so that a new primary has the data of the backup.
+/// The stages in which a member loads a backup, sent as the `value` of the messages. Their `user`
+/// is the number of the restore, because they may arrive again later. All members finish a stage
+/// before any of them begins the next one, so that a new primary has the data of the backup.
 enum class BackupStage : std::uint8_t {
   kPart,   ///< a part of the data arrives; the member serves no request any more
   kAdopt,  ///< its log and its data are those of the content, or those of the start without one

@@ -7,8 +7,9 @@ namespace {
 /// How long a caller avoids a member that did not answer.
 constexpr Duration kPatience = 1s;
 
-/// The time between two attempts to find another primary than a silent one. With heartbeats, the
-/// next primary is found 1.05 times `fail_over_after` after a fault; callers should follow soon.
+/// The interval between attempts to find another primary while the known one is silent. With
+/// heartbeats, the next primary is found 1.05 times `fail_over_after` after a fault. Callers should
+/// follow soon.
 constexpr Duration kTryEvery = 100ms;
 
 constexpr std::uint32_t bit(std::size_t member) {

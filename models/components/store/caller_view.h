@@ -16,9 +16,9 @@ class Host;
 
 namespace napkin::components {
 
-/// What a caller of a store believes about its shards: which member is the primary, and which
-/// members do not answer. Only the outcome of its own calls changes it, as in a client library with
-/// a list of servers.
+/// A caller's view of the shards of a store: which member is the primary, and which members do not
+/// answer. Only the outcome of its own calls changes it, as in a client library with a list of
+/// servers.
 ///
 /// A member that is not the primary rejects calls for it at once. Its reply names the primary that
 /// the member knows; without one, the caller tries the next member. A known primary that does not

@@ -73,7 +73,7 @@ std::vector<std::string> ControlGroup::roles() {
   return roles;
 }
 
-/// Two hosts can believe to lead. The later term is right.
+/// Two hosts can both act as the leader. The one with the later term counts.
 std::vector<Host*> ControlGroup::find_hosts(std::span<const AddressStep> steps) const {
   std::vector<Host*> found;
   if (steps.size() > 1 && steps[1].name == kLeader) {

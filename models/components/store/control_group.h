@@ -14,7 +14,7 @@
 namespace napkin::components {
 
 /// The control group of a store, `rows.control[0]` to `rows.control[2]`: it builds the hosts, and
-/// reports what they decided. See ControlHost.
+/// reports their decisions. See ControlHost.
 class ControlGroup {
  public:
   /// Hosts without a topic. `store` must outlive it.
@@ -33,7 +33,7 @@ class ControlGroup {
   /// A further shard has been added to the list.
   void add_shard();
 
-  /// What follows the name of the store in the addresses of the hosts, see InstanceStep::roles.
+  /// The part of the hosts' addresses after the name of the store, see InstanceStep::roles.
   [[nodiscard]] static std::vector<std::string> roles();
 
   /// The hosts that such a part of an address names.

@@ -12,7 +12,7 @@ namespace napkin::components {
 
 class ControlHost;
 
-/// A matter that the control group of a store decides: the primaries, the shard map, ... Each host
+/// A topic that the control group of a store decides: the primaries, the shard map, ... Each host
 /// of the group has an object of its own, which knows only the committed entries of its topic and
 /// the messages that the host receives.
 ///
@@ -70,7 +70,7 @@ class ControlHost final : public Endpoint, private RaftServer::StateMachine {
   /// The number of hosts in each group: it survives the loss of one.
   static constexpr std::uint32_t kHosts = 3;
 
-  /// Whether it believes to be the leader. `confirm` makes sure.
+  /// True if this host considers itself the leader. `confirm` verifies it.
   [[nodiscard]] bool leads() const { return raft_.leads(); }
 
   /// False after the loss of its disk, until the others have admitted it again.

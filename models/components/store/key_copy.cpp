@@ -1,4 +1,4 @@
-// How keys get from one shard to another.
+// The copying of keys from one shard to another.
 #include <algorithm>
 
 #include "models/algorithms/hash/mix.h"
@@ -15,7 +15,7 @@ namespace {
 
 constexpr Duration kCopyTimeout = 1s;
 
-/// Between a failed attempt and the next one.
+/// The delay between a failed attempt and the next one.
 constexpr Duration kRetryAfter = 20ms;
 
 /// How often a shard that has all changes asks for further ones.
@@ -136,8 +136,8 @@ Task<Reply> KeyMover::fetch(KeyFlow flow) {
 }
 
 /// The rows of a shard that is split are on this host already: another member keeps them for the
-/// present owner. When that one changes them no more, they become part of the log of this shard.
-/// That member may be a replica, which learns later than its primary what is committed.
+/// present owner. When the owner stops changing them, they become part of the log of this shard.
+/// That member may be a replica, which learns of commits later than its primary.
 Task<Reply> KeyMover::take_over(KeyFlow flow, Content content) {
   const auto& batch = content.as<KeyBatch>();
   StoreMember& neighbour = *neighbours_.at(flow.from);
@@ -277,8 +277,8 @@ Task<bool> KeyMover::import(std::size_t from, CopyProgress progress, std::vector
   co_return reply.ok();
 }
 
-/// The copy keeps to its share of the bandwidth. Once it is complete, or if writes wait for it, it
-/// does not.
+/// Limits the copy to its share of the bandwidth. The limit does not apply once the copy is
+/// complete, or while writes wait for it.
 Duration KeyMover::pause_after(const KeyFlow& flow, const KeyBatch& batch) const {
   if (batch.is_complete) {
     return kFollowEvery;
@@ -300,7 +300,7 @@ std::int64_t KeyMover::count_foreign_keys(const ShardMap& map) const {
   return count;
 }
 
-/// After a move, or after its end without success.
+/// Runs after a move has succeeded or failed.
 Task<void> KeyMover::remove_foreign_keys() {
   const std::uint64_t epoch = map().epoch;
   const algorithms::LogPosition end = member_.log().end;

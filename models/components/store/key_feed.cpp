@@ -6,7 +6,7 @@ namespace napkin::components {
 
 namespace {
 
-/// Of a message. A large one would delay the requests of clients.
+/// The size of a message. A large one would delay the requests of clients.
 constexpr double kBatchBytes = 65'536;
 
 /// Keys that are looked at for one message, also if they do not move.

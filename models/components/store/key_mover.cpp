@@ -1,5 +1,5 @@
-// What a member knows about the shards, and which requests it serves. See key_copy.cpp for the copy
-// of the keys.
+// A member's view of the shards, and the choice of the requests that it serves. See key_copy.cpp
+// for the copy of the keys.
 #include "models/components/store/key_mover.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace napkin::components {
 
 namespace {
 
-/// How often a member looks whether it has become the primary.
+/// The interval at which a member checks whether it has become the primary.
 constexpr Duration kLook = 100ms;
 
 constexpr Duration kMoveTimeout = 1s;

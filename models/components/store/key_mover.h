@@ -45,7 +45,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   /// `map` is a ShardMap. The other arguments must outlive it.
   KeyMover(StoreMember& member, const MoverSetup& setup, Content map);
 
-  /// Tells it that a member of another shard is on its host, see MovePlan::splits.
+  /// Registers a member of another shard that is on the same host, see MovePlan::splits.
   void add_neighbour(StoreMember& member) { neighbours_[member.shard()] = &member; }
 
   [[nodiscard]] StoreMember& member() const { return member_; }
@@ -88,7 +88,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   [[nodiscard]] bool has_carried_out() const;
   [[nodiscard]] bool knows_map() const;
 
-  /// What happens to a request.
+  /// The decision about a request.
   enum class Verdict : std::uint8_t { kServe, kWait, kReject };
 
   /// `asked`: reads must return all changes from before this time.

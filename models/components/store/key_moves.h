@@ -29,7 +29,7 @@ class KeyMoves {
   /// Orders a move to another placement. Its shards exist already.
   void begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan);
 
-  /// Orders the way back.
+  /// Orders a rollback.
   void roll_back() { ++order_.number, order_.next = nullptr; }
 
   /// The newest map that the control group has decided, for reports.

@@ -91,7 +91,8 @@ struct LogPiece {
   }
 };
 
-/// What a new primary tells a replica, or one that has lost records: the terms of its log.
+/// The terms of a primary's log. A replica gets them from a new primary, or after it has lost
+/// records.
 struct LogHistory {
   std::uint64_t term = 0;
   algorithms::LogPosition end;

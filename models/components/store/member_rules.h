@@ -11,7 +11,7 @@
 
 namespace napkin::components {
 
-/// What an operation of a store means to the members of its shards.
+/// The properties of a store operation that the members of its shards need.
 struct StoreOperation {
   Law work;                ///< CPU time on the server that answers
   bool changes = true;     ///< the log gets a record of it; otherwise it only reads

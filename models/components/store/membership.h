@@ -46,7 +46,7 @@ struct MemberReport {
   bool leads = false;
 };
 
-/// The rhythm of failure detection. A primary is replaced when `fail_over_after` has passed since
+/// The timing of failure detection. A primary is replaced when `fail_over_after` has passed since
 /// its first missing heartbeat. It stops earlier on its own, because it only acts while the leader
 /// of the control group has answered a heartbeat within `lease()`.
 struct HeartbeatTimes {

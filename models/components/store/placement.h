@@ -50,8 +50,8 @@ class KeyPlacement {
   /// The number of members.
   [[nodiscard]] std::size_t members() const { return placement_->size(); }
 
-  /// The algorithm below it. It knows positions: the hashes of the keys, or with `range` the keys
-  /// themselves, stretched to 64 bits.
+  /// The underlying algorithm. It works on positions: the hashes of the keys, or with `range` the
+  /// keys themselves, scaled to 64 bits.
   [[nodiscard]] const algorithms::Placement& by_hash() const { return *placement_; }
 
  private:

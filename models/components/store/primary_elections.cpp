@@ -109,8 +109,8 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
   co_return Reply{.content = Content::of(shard.decision)};
 }
 
-/// Counts periods instead of comparing times: after its own pause, the leader must not take
-/// heartbeats that wait in its queue for missing ones.
+/// Counts periods instead of comparing times. After its own pause, the leader must not count the
+/// heartbeats in its queue as missing.
 Task<void> PrimaryElections::watch() {
   while (true) {
     co_await control().host().sleep(times_.period);
@@ -166,7 +166,7 @@ Task<void> PrimaryElections::elect(std::size_t number) {
   shard.elects = false;
 }
 
-/// Waits for those that sent their last heartbeat in time.
+/// Waits for the members that sent their last heartbeat in time.
 Task<std::vector<MemberReport>> PrimaryElections::ask_members(std::size_t number, Leadership term) {
   Host& host = control().host();
   const std::vector<Endpoint*>& members = addresses_[number].members;

@@ -176,7 +176,7 @@ Task<bool> RaftServer::confirm() {
   co_return index&& applied_ >= *index;
 }
 
-/// What must happen after each call of the algorithm.
+/// The follow-up work after each call of the algorithm.
 void RaftServer::proceed(Raft::Messages messages) {
   if (host_.disk() == nullptr) {
     send(messages);

@@ -68,7 +68,7 @@ class RaftServer final : private HostListener {
   /// Handles a message of the group. Returns nothing if the request is something else.
   std::optional<Reply> receive(const Request& request);
 
-  /// Whether it believes to be the leader. Another server may have replaced it meanwhile.
+  /// True if it considers itself the leader. Another server may have replaced it meanwhile.
   [[nodiscard]] bool leads() const;
 
   /// False after the loss of its disk, until the others have admitted it again.

@@ -11,9 +11,9 @@
 namespace napkin::components {
 
 /// The write-ahead log of a server. The server appends each change, waits until its disk has the
-/// record, and only then tells a client. A crash removes the other records.
+/// record, and only then replies to the client. A crash removes the other records.
 ///
-/// The log knows the positions of its records. Their content is the matter of the server.
+/// The log stores the positions of its records. The server is responsible for their content.
 struct ServerLog {
   using Position = algorithms::LogPosition;
 

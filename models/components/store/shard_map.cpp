@@ -54,8 +54,8 @@ std::size_t ShardMap::reader(std::uint64_t key) const {
   return has_switched ? next->owner(key) : current->owner(key);
 }
 
-/// A caller may know a newer map than the next owner, so that one always answers. An old owner only
-/// tells the caller who has replaced it.
+/// A caller may know a newer map than the next owner, so the next owner always answers. An old
+/// owner only refers the caller to its successor.
 bool ShardMap::may_read(std::uint64_t key, std::size_t shard) const {
   return reader(key) == shard ||
          (stage != Stage::kSettled && stage != Stage::kKeep && next->owner(key) == shard);

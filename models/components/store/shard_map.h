@@ -11,7 +11,7 @@
 
 namespace napkin::components {
 
-/// How an operator wants the rows of a store to move.
+/// The operator's plan for moving the rows of a store.
 struct MovePlan {
   std::uint64_t order = 0;  ///< its number among all orders of the operator
   /// A shard gets keys of only one other shard, and its members are on the same hosts. So the hosts
@@ -33,7 +33,7 @@ struct KeyFlow {
   double share = 0;
 };
 
-/// Which shard owns which key, as one party knows it. A map with a larger epoch is newer.
+/// One party's view of the shard that owns each key. A map with a larger epoch is newer.
 ///
 /// While rows move, the map has two placements. The shard of a key in `current` accepts its writes,
 /// and its shard in `next` copies them. When the copy is complete, writes stop for a moment, and
@@ -99,9 +99,8 @@ struct ShardMap {
 /// The stage after the present one. Requires: rows move, and the stage is complete.
 [[nodiscard]] ShardMap advance(const ShardMap& map);
 
-/// The way back. Before the switch of the writes, the next shards drop what they have copied.
-/// Later, the old shards become the owners again as soon as they have all changes. Requires: rows
-/// move.
+/// Starts a rollback. Before the switch of the writes, the next shards drop the copied rows. Later,
+/// the old shards become the owners again as soon as they have all changes. Requires: rows move.
 [[nodiscard]] ShardMap roll_back(const ShardMap& map);
 
 }  // namespace napkin::components

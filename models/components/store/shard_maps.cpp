@@ -124,8 +124,8 @@ Task<void> ShardMaps::remind() {
   }
 }
 
-/// Tells all members the present stage. Returns when the primary of each shard has carried it out,
-/// or after a time-out.
+/// Sends the present stage to all members. Returns when the primary of each shard has carried it
+/// out, or after a timeout.
 Task<void> ShardMaps::tell_all() {
   const std::uint64_t epoch = map().epoch;
   Host& host = control().host();

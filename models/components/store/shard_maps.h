@@ -21,10 +21,10 @@ struct MoveOrder {
 
 /// The shard map of a store, as the control group has decided it.
 ///
-/// Every stage of a move is an entry in the log of the group. The leader tells all members about
-/// the stage, again and again, until the primary of each shard has done its part. Then it decides
-/// the next one. So a move goes on after the crash of any host. Replicas that were cut off get the
-/// last stage later.
+/// Every stage of a move is an entry in the log of the group. The leader sends the stage to all
+/// members repeatedly, until the primary of each shard has done its part. Then it decides the next
+/// one. So a move continues after the crash of any host. Replicas that were cut off get the last
+/// stage later.
 class ShardMaps final : public ControlTopic {
  public:
   /// `first` is a ShardMap. The other arguments must outlive it.

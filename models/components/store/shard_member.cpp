@@ -15,7 +15,7 @@ constexpr Duration kApplyRetry = 100us;
 
 constexpr std::uint32_t kHeartbeatBytes = 100;
 
-/// After as many heartbeats without an answer, a member looks for another leader of the control
+/// After this many heartbeats without an answer, a member looks for another leader of the control
 /// group.
 constexpr int kPatience = 3;
 
@@ -230,8 +230,8 @@ Task<Reply> ShardMember::store(const Request& request) {
   co_return term_ == piece.term ? progress() : refusal();
 }
 
-/// Removes what the new primary does not have. Within one term, the log only grows. If the data
-/// already contains some of it, the reply is "not found": the member needs a copy.
+/// Removes the records that the new primary does not have. Within one term, the log only grows. If
+/// the data already contains some of them, the reply is "not found": the member needs a copy.
 Reply ShardMember::join(const LogHistory& history) {
   follow({.term = history.term});
   if (history.term < term_ || !takes_part()) {
@@ -272,7 +272,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
   co_return progress();
 }
 
-/// How far it is: `value` is on disk, `version` is applied.
+/// The progress of this member: `value` is on disk, `version` is applied.
 Reply ShardMember::progress() const {
   return {.value = log_.durable.records, .version = log_.applied.records};
 }

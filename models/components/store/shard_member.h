@@ -15,10 +15,10 @@ namespace napkin::components {
 
 /// A server of a replicated store: the primary of its shard, or a replica.
 ///
-/// It knows its own state and what messages told it. The control group decides which member is the
-/// primary, see PrimaryElections. A primary appends changes to its log and ships the log to the
-/// replicas. It acknowledges a change only if no other member can have become the primary
-/// meanwhile.
+/// It knows only its own state and the messages that it received. The control group decides which
+/// member is the primary, see PrimaryElections. A primary appends changes to its log and ships the
+/// log to the replicas. It acknowledges a change only if no other member can have become the
+/// primary meanwhile.
 ///
 /// The log may have content: the commands of a structure, which each member applies to its own
 /// copy. Otherwise it consists of positions, and costs no memory.

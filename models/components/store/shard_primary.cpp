@@ -288,7 +288,7 @@ Task<void> ShardMember::supply(Member replica) {
   }
 }
 
-/// Compares the logs, then sends what is missing: the end of the log, or a copy of the data.
+/// Compares the logs, then sends the missing part: the end of the log, or a copy of the data.
 Task<void> ShardMember::connect(Member replica) {
   const std::uint64_t term = term_;
   const Request request{

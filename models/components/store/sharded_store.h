@@ -25,9 +25,9 @@ class StoreMember;
 
 /// A component with keys sharded over groups of servers, each with a primary and replicas.
 ///
-/// The members know only what messages told them, see ShardMember. ControlGroup replaces a primary
-/// that is silent by the replica with the most advanced log. Acknowledged changes that this one has
-/// not received are lost, and counted. The component builds the members, routes requests by the
+/// The members get their information only from messages, see ShardMember. ControlGroup replaces a
+/// silent primary by the replica with the most advanced log. Acknowledged changes that this replica
+/// has not received are lost, and counted. The component builds the members, routes requests by the
 /// view of the callers, and reports.
 class ShardedStore : public structures::StructureServers, public RecordedStore {
  public:

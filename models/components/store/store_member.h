@@ -17,7 +17,7 @@
 
 namespace napkin::components {
 
-/// The times in which something was the case, for reports.
+/// The periods in which a condition was true, for reports.
 struct Periods {
   std::optional<Time> since{};  ///< of the period that has not ended
   std::optional<Time> first{};
@@ -103,7 +103,7 @@ class StoreMember : public KeyedServer {
 
   [[nodiscard]] const std::vector<Acknowledged>& acknowledged() const { return acknowledged_; }
 
-  /// When it was the primary, should have waited for replicas, and did not.
+  /// The periods in which it was the primary and did not wait for the required replicas.
   [[nodiscard]] const Periods& alone() const { return alone_; }
 
   /// The last term in which it was the primary; 0 if it never was.
@@ -143,7 +143,7 @@ class StoreMember : public KeyedServer {
   [[nodiscard]] structures::Command command_of(const Request& request);
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);
-  /// It tells a client that the change at this position of its log is done.
+  /// Records that it has acknowledged the change at this position of its log to a client.
   void note_acknowledged(Position position);
 
   const MemberRules& rules_;

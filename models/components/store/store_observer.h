@@ -19,10 +19,10 @@ struct PrimaryLosses {
   std::int64_t count = 0;
 };
 
-/// What the members of a store report. They never learn anything from it.
+/// Collects the reports of the members of a store. They never read from it.
 ///
-/// It tells a history which write of a key each call wrote or read, or which operations a structure
-/// executed; nothing without a history.
+/// It records in a history which write of a key each call wrote or read, or which operations a
+/// structure executed. Without a history, it records none of this.
 class StoreObserver {
  public:
   /// `store` must outlive it.

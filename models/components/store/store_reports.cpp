@@ -1,4 +1,4 @@
-// What a store reports about its members. It looks at all of them, but decides nothing.
+// The reports of a store about its members. This code reads all of them, but decides nothing.
 #include <algorithm>
 #include <map>
 #include <set>

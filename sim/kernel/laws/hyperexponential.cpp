@@ -36,7 +36,7 @@ Law hyperexponential_from_mean_and_cv(double mean, double cv) {
   require(cv >= 1 && cv <= 1e6, kHyperexponential, "cv", cv, "1 (exponential) to 1e6");
   const double squared = cv * cv;
   const double often = (1 + std::sqrt((squared - 1) / (squared + 1))) / 2;
-  const double seldom = 1 / (squared + 1) / (2 * often);  // 1 - often, with its own digits
+  const double seldom = 1 / (squared + 1) / (2 * often);  // 1 - often, without cancellation
   return hyperexponential({often, seldom}, {mean / (2 * often), mean / (2 * seldom)});
 }
 

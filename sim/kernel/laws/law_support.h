@@ -56,7 +56,7 @@ void require_positive(std::string_view law, std::string_view parameter, double v
 /// entries, and one of zeros only.
 void require_weights(std::string_view law, const std::vector<double>& weights, std::size_t length);
 
-/// Refuses all but two percentiles above 0 that grow in level and value.
+/// Requires exactly two percentiles above 0 that grow in level and value; refuses all others.
 void require_growing(std::string_view law, Percentile low, Percentile high);
 
 /// The form of a law through two percentiles, the lower level first. Refuses any other number of

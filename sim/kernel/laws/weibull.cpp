@@ -51,7 +51,8 @@ class Weibull final : public Distribution {
   double power_;
 };
 
-/// The shape of a given cv, which falls as the shape grows: halving its logarithm 60 times.
+/// Finds the shape for a given cv by 60 bisections on a logarithmic scale. The cv falls as the
+/// shape grows.
 double shape_of_cv(double cv) {
   double low = 0.05;
   double high = 1000;

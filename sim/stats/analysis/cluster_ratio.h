@@ -33,7 +33,7 @@ struct ClusterRatio {
   [[nodiscard]] Reach reach(double confidence, double times_wider = 1) const;
 };
 
-/// `clusters` are sorted by replication, then by time, with `stretches` clusters per replication.
+/// `clusters` are sorted by replication, then by time, with the given number per replication.
 /// Requires: at least one cluster. The ratio is 0 if all sizes are 0. With fewer than three
 /// clusters only the ratio is computed.
 ///

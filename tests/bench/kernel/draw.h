@@ -6,7 +6,7 @@
 namespace napkin::bench {
 
 /// The random delays of a benchmark. Every row, bare loops and peers included, draws from the same
-/// stream, so that rows differ in what they do with the numbers only.
+/// stream, so that rows differ only in how they use the numbers.
 class Draw {
  public:
   explicit Draw(Duration mean, const char* purpose = "delay")

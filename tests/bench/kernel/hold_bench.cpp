@@ -18,8 +18,8 @@ struct KeepAll {
   static void warm(const Entry&) {}
 };
 
-/// What an entry of a bare loop points at: without it nothing would happen, and the loop would not
-/// touch what any simulation has to.
+/// The target of an entry in a bare loop. Without it, the loop would do no work and would skip
+/// memory accesses that every simulation needs.
 struct Happening {
   std::uint64_t (*next_ns)(Happening&);
   Draw* draw;
@@ -31,7 +31,7 @@ std::uint64_t draw_next(Happening& happening) {
   return happening.draw->next_ns();
 }
 
-/// The bound: no kernel, but the queue, and a call of what comes next.
+/// The lower bound: no kernel, only the queue and a call of the next event.
 template <typename Push, typename Pop>
 void run_bare(benchmark::State& state, Push push, Pop pop) {
   Draw draw(1s);

@@ -6,8 +6,8 @@
 
 namespace napkin::bench {
 
-/// Times `run(count)` once, on a warm state: what is reported is nanoseconds per event. The number
-/// of events is fixed, because setting up a million of them again for each guess takes longer.
+/// Times `run(count)` once, on a warm state, and reports nanoseconds per event. The number of
+/// events is fixed, because a new setup of a million events for each trial count takes longer.
 template <typename Run>
 void run_events(benchmark::State& state, Run&& run) {
   const auto count = static_cast<std::int64_t>(state.max_iterations);
@@ -23,7 +23,7 @@ struct Row {
   void (*run)(benchmark::State&);
 };
 
-/// How many events to time with `pending` of them in the queue.
+/// The number of events to time with `pending` events in the queue.
 inline std::int64_t events_for(std::int64_t pending) {
   return pending >= 1'000'000 ? 2'000'000 : 1'000'000;
 }

@@ -23,7 +23,7 @@ std::vector<std::uint64_t> room_for_sojourns() {
   return sojourns;
 }
 
-/// No events at all: a customer waits for what the one before still needs.
+/// Uses no events: a customer waits for the remaining time of the previous customer.
 void lindley(benchmark::State& state) {
   Draws draws;
   std::vector<std::uint64_t> sojourns = room_for_sojourns();
@@ -39,7 +39,8 @@ void lindley(benchmark::State& state) {
   benchmark::DoNotOptimize(sojourns.data());
 }
 
-/// The bound: the only two pending events are two variables, the line is a ring of arrival times.
+/// The lower bound: two variables hold the only two pending events, and the queue is a ring buffer
+/// of arrival times.
 class TwoEventLoop {
  public:
   void run(std::int64_t customers) {
@@ -87,8 +88,8 @@ void two_event_loop(benchmark::State& state) {
   benchmark::DoNotOptimize(loop.sojourns().data());
 }
 
-/// Ours, with all that a user gets: a process per customer, the station's counts and time averages,
-/// a histogram of sojourn times.
+/// Our kernel with all its features: a process per customer, the station's counts and time
+/// averages, a histogram of sojourn times.
 class Shop final : public Event {
  public:
   Shop() { kernel_.schedule_in(draws_.gap.next(), *this); }

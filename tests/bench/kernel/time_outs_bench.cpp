@@ -11,8 +11,8 @@ namespace {
 
 constexpr auto kTimeOut = Duration{30s};
 
-/// The bound: the bare ladder and a record per client, with a function to call and the order of its
-/// live time-out.
+/// The lower bound: the bare ladder and one record per client. A record has a callback and the
+/// order of the active timeout.
 class BareClients {
  public:
   explicit BareClients(std::size_t count) : count_(count) {
@@ -78,7 +78,7 @@ struct World {
   Draw draw{1s};
 };
 
-/// Ours: the reply is a scheduled event, the time-out an armed one.
+/// Our kernel: the reply is a scheduled event, and the timeout is an armed timer.
 class Client final : public Event {
  public:
   void start(World& world) {
@@ -132,7 +132,8 @@ void armed(benchmark::State& state) {
   world.kernel.discard_pending();
 }
 
-/// Long enough that the first time-outs come up, 30 requests of each client later, while warming.
+/// Enough requests that the first timeouts become due during the warm-up, after 30 requests of each
+/// client.
 std::int64_t requests_for(std::int64_t clients) {
   return clients >= 100'000 ? 14'000'000 : 1'000'000;
 }

@@ -26,7 +26,7 @@ using ns3::Simulator;
 constexpr auto kTimeOut = Duration{30s};
 constexpr std::int64_t kCustomers = 1'000'000;
 
-/// ns-3's simulator is a global: a benchmark begins it with a scheduler and ends it.
+/// ns-3's simulator is a global: a benchmark starts it with a scheduler and destroys it at the end.
 class Session {
  public:
   explicit Session(const std::string& scheduler) {
@@ -45,7 +45,7 @@ class Session {
     Simulator::Run();
   }
 
-  /// One of those to be counted has happened; stops after the last one.
+  /// Counts one event. Stops the simulator after the last one.
   void count_down() {
     if (--left_ == 0) {
       Simulator::Stop();
@@ -87,7 +87,7 @@ void hold(benchmark::State& state, const std::string& scheduler) {
   run_events(state, [&](std::int64_t count) { world.session.run(count); });
 }
 
-/// M/M/1 by callbacks: the line is a deque of arrival times.
+/// M/M/1 with callbacks: the queue is a deque of arrival times.
 class Shop {
  public:
   explicit Shop(const std::string& scheduler) : session_(scheduler) {
@@ -172,7 +172,7 @@ void register_scheduler(const std::string& scheduler) {
   using benchmark::RegisterBenchmark;
   const auto name_of = [&](const char* what) { return std::string(what) + "/ns3_" + scheduler; };
   for (const std::int64_t pending : {100, 10'000, 1'000'000}) {
-    // The calendar scheduler does not come to an end with a million.
+    // The calendar scheduler does not finish with a million pending events.
     if (pending < 1'000'000 || scheduler != "Calendar") {
       RegisterBenchmark(name_of("hold").c_str(), hold, scheduler)
           ->Arg(pending)

@@ -1,4 +1,4 @@
-// What is done again and again (a hit, a look-up, a decision) takes no memory.
+// Frequent operations (a hit, a lookup, a decision) do not allocate memory.
 
 #include <chrono>
 #include <cstdint>

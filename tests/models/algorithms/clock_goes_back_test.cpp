@@ -1,5 +1,5 @@
-// Clocks of machines are corrected, and then go back. The algorithms here use the latest reading
-// instead: they answer as if the clock had stood still until it catches up.
+// A correction can set the clock of a machine back. These algorithms then use the latest reading so
+// far. They behave as if the clock had stopped until it catches up.
 
 #include <algorithm>
 #include <chrono>

@@ -39,7 +39,7 @@ class FaultyNetwork {
     is_blocked_ = std::move(is_blocked);
   }
 
-  /// Separates these nodes from the others; none: heals the partition.
+  /// Separates these nodes from the others. An empty set heals the partition.
   void cut_off(std::set<NodeId> island) {
     block([island = std::move(island)](NodeId from, NodeId to) {
       return island.contains(from) != island.contains(to);
@@ -60,7 +60,8 @@ class FaultyNetwork {
     }
   }
 
-  /// Calls `event` at `time`, or at once if that is over. Events of one time keep their order.
+  /// Calls `event` at `time`, or at once if that time has passed. Events with the same time keep
+  /// their order.
   void at(Time time, std::function<void()> event) {
     events_.emplace(std::pair(std::max(time, now_), ++sequence_), std::move(event));
   }

@@ -1,4 +1,4 @@
-// What another machine sends must never end the process: it is refused with a value.
+// Input from another machine must never abort the process. A return value reports invalid input.
 
 #include <cstdint>
 #include <limits>

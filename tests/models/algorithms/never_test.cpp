@@ -1,5 +1,5 @@
 // A span without end (kNever, or any span that reaches beyond the range of Time) must never count
-// as elapsed, and times before the caller's origin are as good as others.
+// as elapsed. Times before the caller's origin are valid, too.
 
 #include <limits>
 #include <vector>
@@ -170,7 +170,7 @@ TEST(Never, AnAllowanceForAllTimeIsGivenOnce) {
   for (const auto name : limiter_names()) {
     const auto limiter = make_limiter(name, {.rate = {1, kNever}, .burst = 1});
     ASSERT_TRUE(limiter->take(0s).admitted) << name;
-    if (name != "leaking_bucket") {  // which has room for one call that waits
+    if (name != "leaking_bucket") {  // it has room for one waiting call
       const Decision second = limiter->take(100'000h);
       EXPECT_FALSE(second.admitted) << name;
       EXPECT_GT(second.retry_after, 1'000'000h) << name;

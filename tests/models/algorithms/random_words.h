@@ -13,7 +13,7 @@ class RandomWords {
 
   std::uint64_t next() { return mix64(state_ += 0x9e3779b97f4a7c15); }
 
-  /// Below `bound`, near enough to uniform for a test.
+  /// A number below `bound`. It is close enough to uniform for a test.
   std::uint64_t below(std::uint64_t bound) { return next() % bound; }
 
   /// In [0, 1).

@@ -1,4 +1,4 @@
-// Budgets: what ends a run that costs too much, and changes nothing before that.
+// Budgets end a run that costs too much, and have no effect before that.
 #include <functional>
 #include <string>
 
@@ -18,7 +18,7 @@ components:
   a: {kind: service, replicas: 4, on: {get: [{work: 100us}]}}
 )";
 
-/// What a machine says of itself when it is asked.
+/// Runs a scenario with `machine` as the source of the reported resource use.
 RunResult run_on(const std::string& text, const std::function<MachineUse()>& machine) {
   Diagnostics diagnostics;
   const ScenarioPlan plan = plan_of(text, diagnostics);

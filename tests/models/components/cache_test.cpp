@@ -32,7 +32,7 @@ TEST(Cache, KeepsNoMoreThanItsCapacity) {
   // Least recently used, rows drawn evenly: a tenth of the rows are there.
   const Outcome outcome = read_through("capacity: 10");
   EXPECT_EQ(outcome.value("cache[0]", "objects"), 10);
-  // 2,004 trials, p = 0.1: a standard deviation of 0.0067; 3.3 of them.
+  // 2,004 trials, p = 0.1: a standard deviation of 0.0067. The tolerance is 3.3 sigma.
   EXPECT_NEAR(outcome.value("hit_ratio(cache)"), 0.1, 0.023);
 }
 
@@ -78,7 +78,7 @@ expect: ["hit_ratio(cache, 15s..20s) > 0%", "hit_ratio(cache, 20s..21s) > 0%",
 TEST(Cache, TheNextServerTakesTheKeysOfADeadOne) {
   const Outcome outcome = read_through("replicas: 3, capacity: 1k, eject_for: 60s",
                                        "[{at: 10.003s, kill: \"cache[1]\"}]");
-  EXPECT_EQ(outcome.failed("get"), 1);  // the one that noticed
+  EXPECT_EQ(outcome.failed("get"), 1);  // the request that detected the fault
   const double others = outcome.value("cache[0]", "objects") + outcome.value("cache[2]", "objects");
   EXPECT_EQ(others, 100);
 }
@@ -124,7 +124,7 @@ run: {duration: 10s}
   EXPECT_GT(outcome.failed("get", "overloaded"), 4900);
 }
 
-/// What a service gets that looks aside: it asks the cache, then the store, and puts what it found.
+/// A cache-aside service: it reads the cache, then the store, and caches the value that it found.
 const char* const kAside = R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: api.get, users: 100}

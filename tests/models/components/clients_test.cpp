@@ -16,7 +16,8 @@ run: {)" + run_keys +
 }
 
 TEST(Clients, ArriveAtThePoissonRate) {
-  // 20,000 expected with a standard deviation of 141; 3.3 of them, a 99.9 % interval.
+  // 20,000 expected with a standard deviation of 141. The tolerance is 3.3 sigma, a 99.9 %
+  // interval.
   const Outcome outcome = users("arrivals: {poisson: 1k/s}");
   EXPECT_NEAR(static_cast<double>(outcome.arrived("get")), 20'000, 466);
 }

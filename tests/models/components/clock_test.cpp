@@ -3,8 +3,8 @@
 namespace napkin::components {
 namespace {
 
-/// Keys whose last acknowledged write is gone: of `keys`, written to a hundred times a second until
-/// 10 s, on two nodes that both hold all of them. The larger time stamp wins.
+/// The number of keys whose last acknowledged write is lost. There are `keys` keys and a hundred
+/// writes a second until 10 s. Both of two nodes hold all keys. The larger time stamp wins.
 double lost(int keys, const std::string& timeline) {
   const Outcome outcome = run(R"(
 components:
@@ -26,17 +26,17 @@ TEST(Clock, RightClocksLoseNothing) {
 TEST(Clock, WhatWasWrittenInTheFutureIsNotOverwritten) {
   EXPECT_EQ(lost(1, "  - {at: 3s, step_clock: \"kv[0]\", by: 1h, for: 2s}\n"), 1);
   EXPECT_EQ(lost(10, "  - {at: 3s, step_clock: \"kv[0]\", by: 1h, for: 2s}\n"), 10);
-  // Overtaken by true time before the end of the writes.
+  // The true time passes the wrong time stamps before the writes end.
   EXPECT_EQ(lost(20, "  - {at: 3s, step_clock: \"kv[0]\", by: 2s, for: 2s}\n"), 0);
 }
 
 TEST(Clock, WhatIsWrittenInThePastOverwritesNothing) {
   EXPECT_EQ(lost(1, "  - {at: 8s, step_clock: kv, by: -1h}\n"), 1);
   EXPECT_EQ(lost(20, "  - {at: 8s, step_clock: kv, by: -1h}\n"), 20);
-  EXPECT_EQ(lost(20, "  - {at: 8s, step_clock: kv, by: -1s}\n"), 0);  // made up for at 9 s
+  EXPECT_EQ(lost(20, "  - {at: 8s, step_clock: kv, by: -1s}\n"), 0);  // caught up at 9 s
 }
 
-// A tenth fast, it is a second ahead after ten. Every second key had its last write elsewhere.
+// A clock that is 10% fast is 1 s ahead after 10 s. Every second key had its last write elsewhere.
 TEST(Clock, OneThatDriftsAheadWinsOverTheOther) {
   const double fast = lost(40, "  - {at: 0s, drift_clock: \"kv[0]\", drift_ppm: 100000}\n");
   EXPECT_GT(fast, 5);

@@ -21,7 +21,7 @@ std::string read_file(const fs::path& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// What stands after `kKind = "`, up to the quote; empty without one.
+/// The text after `kKind = "`, up to the next quote; empty if there is none.
 std::string kind_in(const std::string& text) {
   const std::string mark = "kKind = \"";
   const std::size_t found = text.find(mark);

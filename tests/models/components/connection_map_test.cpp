@@ -23,7 +23,7 @@ std::vector<std::uint64_t> users_on(const ConnectionMap& map, std::uint32_t serv
   return users;
 }
 
-/// With many and with few of all users on line: an array, and a table.
+/// Runs with many and with few users online, which covers both the array and the table.
 class ConnectionMapTest : public ::testing::TestWithParam<std::uint64_t> {
  protected:
   ConnectionMap map_{1000, GetParam()};

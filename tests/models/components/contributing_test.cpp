@@ -82,7 +82,8 @@ class Walk {
     return std::system(command.c_str());
   }
 
-  /// This program with the library: the linker would have put the same objects into one file.
+  /// This program with the library loaded. The linker would have put the same objects into one
+  /// file.
   [[nodiscard]] int run_tests() const {
     const std::string command = "LD_PRELOAD='" + (folder_ / "coin.so").string() + "' '" +
                                 fs::read_symlink("/proc/self/exe").string() +

@@ -39,7 +39,7 @@ TEST(Devices, HaveAStateOfTheirOwn) {
 }
 
 TEST(Devices, KeepTheStateOfAKindThatKeysCannotShare) {
-  // In a ledger, a transaction concerns several accounts; each user has books of their own.
+  // In a ledger, a transaction concerns several accounts; each user has a separate ledger.
   const Outcome outcome = run(R"(
 components:
   phones:

@@ -1,4 +1,4 @@
-// Where requests spend their time, which component is to blame, and since when it is overloaded.
+// The breakdown of request latency, the responsible component, and the start of its overload.
 
 #include <map>
 #include <string>

@@ -77,7 +77,7 @@ expect:
   EXPECT_EQ(outcome.component("api.west").instances.size(), 1);
   EXPECT_EQ(outcome.arrived_at("api.west[0]", "get"), 100);
   EXPECT_EQ(outcome.completed("get"), 200);
-  EXPECT_LT(outcome.max_ms("get"), 2);       // nobody leaves the region
+  EXPECT_LT(outcome.max_ms("get"), 2);       // no request leaves the region
   EXPECT_EQ(outcome.completed("visit"), 9);  // goes to the first of them; one is under way
   for (const ExpectationResult& expectation : outcome.result.expectations) {
     EXPECT_EQ(expectation.verdict, Verdict::kMet) << expectation.text;

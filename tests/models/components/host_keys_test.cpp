@@ -40,20 +40,22 @@ TEST(Cores, AreSharedByAll) {
 TEST(Cores, TurnAwayOrDropTheOldest) {
   const Outcome reject = burst("queue: 5");
   EXPECT_EQ(reject.failed("get", "overloaded"), 40 - 9);
-  EXPECT_NEAR(reject.max_ms("get"), 0.5 + 60, 0.1);  // who comes when there is room waits for five
+  EXPECT_NEAR(reject.max_ms("get"), 0.5 + 60, 0.1);  // an admitted request waits for five
   const Outcome drop = burst("queue: 5, overflow: drop_oldest");
   EXPECT_EQ(drop.failed("get", "overloaded"), 40 - 9);
   EXPECT_NEAR(drop.max_ms("get"), 0.5 + 51, 0.1);  // the last five follow one another
 }
 
 TEST(Cores, MoreAreBroughtInWhenTheQueueIsFull) {
-  // Of the first six one is served and five wait; with the seventh comes the second core, ...
+  // Of the first six requests, one is served and five wait. The seventh adds the second core, and
+  // so on.
   const Outcome outcome = burst("queue: 5, cores_max: 4");
   EXPECT_GT(outcome.completed("get"), burst("queue: 5").completed("get"));
   EXPECT_EQ(burst("queue: 5, cores_max: 12").failed("get"), 0);
 }
 
-/// Requests of two kinds to one core that is busy for 90 % of the time: a mean wait of each.
+/// Requests of two kinds to one core that is busy for 90 % of the time. Returns the mean wait of
+/// each kind.
 std::pair<double, double> mean_ms_of_two(const std::string& order) {
   const Outcome outcome = run(R"(
 components:
@@ -76,7 +78,7 @@ TEST(Cores, ServeTheUrgentFirst) {
   const auto [urgent, other] = mean_ms_of_two("priority");
   EXPECT_NEAR(urgent, 10.5 + 4.5 / 0.82, 0.8);
   EXPECT_NEAR(other, 10.5 + 4.5 / (0.82 * 0.1), 14);
-  // Preemptive resume: the urgent see nobody else: R1 = 0.18 * 5 ms.
+  // Preemptive resume: other requests do not delay the urgent ones: R1 = 0.18 * 5 ms.
   const auto [first, second] = mean_ms_of_two("preemptive");
   EXPECT_NEAR(first, 10.5 + 0.9 / 0.82, 0.2);
   EXPECT_NEAR(second, 0.5 + 10 / 0.82 + 4.5 / (0.82 * 0.1), 14);
@@ -120,7 +122,7 @@ TEST(Connections, ALineFormsForThem) {
 TEST(Connections, OneMoreTakesTimeToOpen) {
   EXPECT_NEAR(connect("{max: 100, open: 3ms}").min_ms("get"), 0.5 + 13, 0.1);
   EXPECT_NEAR(connect("{max: 100, min: 1, open: 3ms}").min_ms("get"), 0.5 + 10, 0.1);
-  // One is enough for a while: it is handed from one to the next, never opened again.
+  // One connection is enough for a while: it passes from request to request and is never reopened.
   EXPECT_NEAR(connect("{max: 1, open: 3ms}").max_ms("get"), 0.5 + 3 + 40 * 10 - 39, 0.1);
 }
 

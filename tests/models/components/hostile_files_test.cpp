@@ -1,5 +1,5 @@
-// The scenarios of tests/data/hostile: each is refused where its mistake stands, or accepted for
-// the reason that expected.tsv gives; what is accepted can be run.
+// The scenarios of tests/data/hostile. Each one is refused at the position of its mistake, or
+// accepted for the reason in expected.tsv. Every accepted scenario can be run.
 #include <cctype>
 #include <ctime>
 #include <filesystem>
@@ -22,14 +22,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Of processor time: a busy machine does not count.
+// Processor time, so that other load on the machine has no effect.
 constexpr double kSecondsMax = kUnderAddressSanitizer ? 4 : 0.2;
 constexpr long kKibibytesMax = 64L * 1024;
 
 struct Expected {
   std::string name;
   bool refused = false;
-  std::string place;  // "3:7"; empty for a file without anything to point at
+  std::string place;  // "3:7"; empty for a file without a position
   std::string words;  // in its message; or why it is accepted
   std::string text;   // of a short scenario without version and name; empty: see the file `name`
 };
@@ -72,7 +72,7 @@ long kibibytes_at_most() {
   return usage.ru_maxrss;
 }
 
-/// As much of a run as a scenario that means harm deserves.
+/// Runs a hostile scenario briefly, with small budgets.
 RunResult run_a_moment(ScenarioPlan& plan) {
   plan.keys.run.budget.events = 20'000;
   plan.keys.run.budget.instant = 5'000;

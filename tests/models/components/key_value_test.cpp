@@ -22,7 +22,7 @@ timeline: )" +
 TEST(KeyValue, AWriteTakesItsOwnWorkAndThatOfItsQuorum) {
   // W = 1: the coordinator is a home, and its own copy is enough.
   EXPECT_NEAR(puts("nodes: 3, n: 3, w: 1").mean_ms("put"), 0.5 + 1, 0.01);
-  // W = 2 and 3: there, 1 ms, and back.
+  // W = 2 and 3: a round trip and 1 ms of work.
   EXPECT_NEAR(puts("nodes: 3, n: 3, w: 2").mean_ms("put"), 0.5 + 0.5 + 1, 0.01);
   EXPECT_NEAR(puts("nodes: 3, n: 3, w: 3").mean_ms("put"), 0.5 + 0.5 + 1, 0.01);
 }
@@ -137,11 +137,11 @@ TEST(KeyValue, MissedWritesBeyondTheLimitAreCounted) {
 }
 
 TEST(KeyValue, ALostDiskLosesWhatNobodyElseHas) {
-  // W = 1 while both others are away: what was written then is on one disk.
+  // W = 1 while both others are down: the writes of that time are on one disk only.
   const Outcome outcome = puts("nodes: 3, n: 3, w: 1",
                                "[{at: 5s, kill: \"kv[1]\"}, {at: 5s, kill: \"kv[2]\"}, "
                                "{at: 8s, kill: \"kv[0]\", disk_lost: true}]");
-  // 300 writes, some of which went to the dead and failed.
+  // 300 writes, some of which went to the dead nodes and failed.
   EXPECT_GT(outcome.value("lost(kv)"), 200);
   EXPECT_LE(outcome.value("lost(kv)"), 300);
   EXPECT_EQ(outcome.value("lost(kv)"), outcome.operation("put").completions.total(5s, 8s));
@@ -199,7 +199,7 @@ TEST(KeyValue, InALogEveryWriteCounts) {
   const Outcome outcome = overwrite_while_at_risk("unsettled");
   const std::int64_t alone = outcome.operation("put").completions.total(5s, 8s);
   EXPECT_GE(outcome.value("lost(kv)"), static_cast<double>(alone) - 64 * 2);  // handed over in time
-  EXPECT_LE(outcome.value("lost(kv)"), static_cast<double>(alone) + 101);     // passed over for 1 s
+  EXPECT_LE(outcome.value("lost(kv)"), static_cast<double>(alone) + 101);     // avoided for 1 s
 }
 
 TEST(KeyValue, InALogWritesAtTheSameTimeCountOneByOne) {

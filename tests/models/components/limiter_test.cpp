@@ -41,7 +41,7 @@ run: {duration: 20s}
 }
 
 TEST(Throttle, ClientsHoldBackWhatWouldBeRefused) {
-  // Twice of what is accepted still reaches the backend: k = 2 of 100/s, where 500/s are offered.
+  // The backend still gets twice the accepted rate: k = 2 times 100/s, of 500/s offered.
   const Outcome outcome = run(R"(
 components:
   users:

@@ -26,7 +26,7 @@ TEST(Load, RampsUpAndStays) {
   const Outcome outcome =
       run_load("arrivals: {ramp: {from: 0/s, to: 1000/s, over: 20s, at: 10s}}", "40s");
   EXPECT_EQ(arrived_between(outcome, 0s, 10s), 0);
-  // Poisson counts: the root of what is expected; four of them.
+  // The standard deviation of a Poisson count is the root of its mean. The tolerance is 4 sigma.
   EXPECT_NEAR(arrived_between(outcome, 10s, 20s), 2500, 200);
   EXPECT_NEAR(arrived_between(outcome, 20s, 30s), 7500, 350);
   EXPECT_NEAR(arrived_between(outcome, 30s, 40s), 10000, 400);

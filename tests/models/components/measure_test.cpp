@@ -5,8 +5,8 @@ namespace {
 
 using testing::HasSubstr;
 
-/// What an expectation finds of a run with ten requests a second on two instances, thirty from 4 s
-/// to 6 s, and a few connections.
+/// The value that an expectation measures in a run with ten requests a second on two instances,
+/// thirty from 4 s to 6 s, and a few connections.
 ExpectationResult measured(const std::string& measure, const std::string& warm_up = "0s") {
   const Outcome outcome = run(R"(
 components:
@@ -27,7 +27,7 @@ TEST(Measure, TheHighestThroughputIsThatOfTheBestSecond) {
   EXPECT_EQ(measured("max_throughput(get) == 0/s").value, 30);
   EXPECT_EQ(measured("max_throughput(get, before 4s) == 0/s").value, 10);
   EXPECT_EQ(measured("max_throughput(get) == 0/s", "7s").value,
-            10);  // what came before was the warm-up
+            10);  // the time before is the warm-up
   EXPECT_EQ(measured("max_throughput(get) == 0/s", "9.5s").verdict, Verdict::kInconclusive);
 }
 
@@ -115,8 +115,8 @@ expect: [p99(send) < 100ms, mean(send) > 50ms, attempts(users) == 1]
   }
 }
 
-/// What an expectation finds of two regions: `west` answers 100 reads a second in 2 ms each, and
-/// refuses the 50 writes.
+/// The value that an expectation measures in two regions: `west` answers 100 reads a second in 2 ms
+/// each, and refuses the 50 writes.
 std::optional<double> measured_of_parts(const std::string& measure) {
   const Outcome outcome = run(R"(
 regions: {east: {}, west: {}}
@@ -161,7 +161,7 @@ TEST(Measure, ARegionIsAllThatStandsThereButItsUsers) {
   EXPECT_EQ(measured_of_parts("error_rate(east) == 0%"), std::nullopt);
 }
 
-/// Judges objectives on 100 requests a second to a service with these steps.
+/// Evaluates objectives on 100 requests a second to a service with these steps.
 std::vector<ExpectationResult> judged(const std::string& service, const std::string& objectives) {
   return run(R"(
 components:

@@ -60,7 +60,8 @@ TEST(Queue, GrowsWhileItsConsumersAreTooSlow) {
   const Outcome outcome = publish("consumers: [{call: worker.handle}]", "[{wait: 20ms}]");
   EXPECT_NEAR(outcome.value("mail[0]", "delivered"), 486, 2);
   EXPECT_NEAR(outcome.value("mail[0]", "length"), 1000 - 486, 2);
-  // Partitions are served fairly or not: the oldest message is at least as old as the middle one.
+  // Whether or not partitions are served fairly, the oldest message is at least as old as the
+  // middle one.
   EXPECT_GT(outcome.value("lag(mail)"), 4e9);
 }
 
@@ -117,7 +118,8 @@ run: {duration: 10.5s}
 }
 
 TEST(Queue, AMessageThatFailsHoldsUpItsPartitionOnly) {
-  // In order, the others of the partition wait while the worker is away; nothing is lost.
+  // With ordered delivery, the other messages of the partition wait while the worker is down.
+  // Nothing is lost.
   const Outcome outcome =
       publish("consumers: [{call: worker.handle, workers: 8, attempts: 100, retry_delay: 100ms}]",
               "[{wait: 1ms}]",
@@ -132,7 +134,7 @@ TEST(Queue, ACrashOfTheBrokerKeepsWhatIsOnDisk) {
                                   "[{wait: 20ms}]",
                                   "[{at: 5.001s, kill: \"mail[0]\", for: 1s}]");
   EXPECT_EQ(outcome.value("lost(mail)"), 0);
-  // What was being delivered is delivered again.
+  // Messages in flight are delivered again.
   EXPECT_EQ(outcome.value("duplicated(mail)"), 1);
   EXPECT_GT(outcome.failed("publish"), 98);
   EXPECT_EQ(outcome.value("mail[0]", "published"),
@@ -200,7 +202,8 @@ TEST(Queue, AFullPartitionMayDropTheOldestInstead) {
   EXPECT_NEAR(outcome.value("lag(mail)"), 0.5e9, 0.02e9);
 }
 
-/// Messages out of order leave places of dropped ones between them. The last ones still wait.
+/// With unordered delivery, dropped messages leave gaps between the others. The last messages still
+/// wait.
 TEST(Queue, DropsNoMessageThatAWorkerHas) {
   const Outcome outcome = publish(
       "partitions: 1, length: 2, when_full: drop_oldest, "

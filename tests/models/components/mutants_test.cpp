@@ -1,7 +1,7 @@
-// Every key of every scenario that we ship, damaged in every way: left out, misspelled, given
-// twice, of another type, with a wrong unit, negative, huge. A mutant is refused with its key and
-// its line, or it is another valid scenario for a reason that is listed here.
-// The tests take one mutant in 29; scripts/mutants takes all, and prints more of them.
+// Damages every key of every scenario that we ship in every way: left out, misspelled, given twice,
+// of another type, with a wrong unit, negative, huge. A mutant must be refused with its key and
+// line, or be valid for a reason that is listed here. The tests take one mutant in 29;
+// scripts/mutants takes all, and prints more of them.
 #include <algorithm>
 #include <cstdlib>
 #include <ctime>
@@ -60,14 +60,14 @@ std::string parent_of(const std::string& path) {
   return parent.substr(parent.rfind('.') == std::string::npos ? 0 : parent.rfind('.') + 1);
 }
 
-/// Keys that the author of a scenario invents: any other name is as good.
+/// Keys that the author of a scenario invents: any other name is valid, too.
 bool is_invented(const std::string& path) {
   static const std::vector<std::string> kMaps = {
       "params", "workload", "regions", "machines", "components", "on", "classes", "set", "tables"};
   return std::find(kMaps.begin(), kMaps.end(), parent_of(path)) != kMaps.end();
 }
 
-/// Why a value of another type may be valid; empty when it may not.
+/// The reason why a value of another type may be valid; empty if there is none.
 std::string reason_for_type(const Mutant& mutant, bool extends) {
   static const std::vector<std::string> kSwitches = {"cancel",
                                                      "conflicts",
@@ -107,8 +107,8 @@ std::string reason_for_type(const Mutant& mutant, bool extends) {
   return mutant.change == "is true" && is_switch ? "a switch that is on" : "";
 }
 
-/// Why a mutant may be another valid scenario; empty when it may not. `extends`: the scenario has a
-/// base.
+/// The reason why a mutant may be a valid scenario; empty if there is none. `extends`: the scenario
+/// has a base.
 std::string reason_to_accept(const Mutant& mutant, bool extends) {
   static const std::vector<std::string> kTexts = {
       "name", "about", "says", "from", "as", "record_wait_as"};
@@ -147,9 +147,9 @@ std::string name_before(const Mutant& mutant) {
   return dot == std::string::npos ? mutant.path : mutant.path.substr(dot + 1);
 }
 
-/// A message counts when it stands at the line of the key (or of what lies in it, or of the map
-/// that misses it) and says its name, old or new. What an author has named himself and left out or
-/// renamed is missed where it is used: there the message has to say the name.
+/// A message counts if it contains the old or new name of the key and points to the line of the
+/// key, of its content, or of the map that lacks it. If an author-defined name is dropped or
+/// renamed, the error occurs where the name is used. That message must contain the name.
 bool names_key_and_line(const Mutant& mutant, const Diagnostics& diagnostics) {
   const std::string before = name_before(mutant);
   const bool missed_elsewhere = is_invented(mutant.path) && (mutant.damage == Damage::kRenamed ||
@@ -202,7 +202,7 @@ void judge(const Mutant& mutant, const fs::path& file, bool extends, Tally& tall
     return;
   }
   ++tally.accepted[reason];
-  // What a huge value would cost shows when it is built.
+  // The cost of a huge value appears only when the simulation is built.
   if (mutant.damage == Damage::kHuge && bytes_needed(plan) < kBuiltBytesMax) {
     const Simulation simulation(plan, {.seed = 1, .go_on = {}});
     ++tally.built;
@@ -250,7 +250,7 @@ TEST(Loading, TheLargestScenarioTakesAMoment) {
       *std::max_element(files.begin(), files.end(), [](const fs::path& one, const fs::path& other) {
         return fs::file_size(one) < fs::file_size(other);
       });
-  // Processor time, the best of ten: a busy machine does not count.
+  // Processor time, the best of ten, so that other load on the machine has no effect.
   double seconds = 1;
   for (int attempt = 0; attempt < 10; ++attempt) {
     const std::clock_t start = std::clock();

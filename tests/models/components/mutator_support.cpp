@@ -9,16 +9,16 @@ namespace napkin::components {
 
 namespace {
 
-/// What becomes of the key at a path while the tree is written.
+/// The change to the key at a path while the tree is written.
 struct Change {
   std::string path;
   bool dropped = false;
   bool doubled = false;
-  std::optional<std::string> name{};   ///< instead of the key
-  std::optional<std::string> value{};  ///< instead of the value, as YAML on the same line
+  std::optional<std::string> name{};   ///< replaces the key
+  std::optional<std::string> value{};  ///< replaces the value, as YAML on the same line
 };
 
-/// Writes a tree in block style, and remembers where the changed key came to stand.
+/// Writes a tree in block style, and records the position of the changed key.
 class Writer {
  public:
   explicit Writer(const Change& change) : change_(change) {}
@@ -44,7 +44,7 @@ class Writer {
     return text + "\"";
   }
 
-  /// Text that was folded over several lines needs quotes once it stands on one.
+  /// Text that was folded over several lines needs quotes when it is written on one line.
   static bool needs_quotes(const Node& node) {
     return !node.quoted() && node.text().find_first_of(":#{}[],&*!|>'\"%@`\n") != std::string::npos;
   }

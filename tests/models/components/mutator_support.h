@@ -8,7 +8,7 @@
 
 namespace napkin::components {
 
-/// What is done to one key of a scenario.
+/// The kind of damage to one key of a scenario.
 enum class Damage {
   kDropped,
   kRenamed,
@@ -23,10 +23,10 @@ enum class Damage {
 struct Mutant {
   Damage damage = Damage::kDropped;
   std::string path;      ///< "components.api.replicas", "timeline[0].at"
-  std::string key;       ///< the key it is about, "replicas"
+  std::string key;       ///< the damaged key, "replicas"
   std::string text;      ///< the scenario, every key on a line of its own
   std::size_t line = 0;  ///< of the key in the text; of the map around it when it was dropped
-  std::size_t parent_line = 0;  ///< of the key that the map around it is the value of; 1 at the top
+  std::size_t parent_line = 0;  ///< of the key of the enclosing map; 1 at the top
   std::string change;           ///< "5ms -> -5ms"
 };
 

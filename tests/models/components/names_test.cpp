@@ -1,5 +1,5 @@
 // Names in the timeline, in objectives, claims and links: each refers to something that exists, or
-// is a mistake at its place.
+// is reported as a mistake at its position.
 #include "tests/models/components/scenario_run.h"
 
 namespace napkin::components {

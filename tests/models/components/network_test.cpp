@@ -3,7 +3,7 @@
 namespace napkin::components {
 namespace {
 
-/// A thousand requests of 1,000 bytes, 10 ms apart, over a line as `regions` describes it.
+/// A thousand requests of 1,000 bytes, 10 ms apart, over a link as `regions` describes it.
 Outcome over(const std::string& regions, const std::string& api = "") {
   return run(regions + R"(
 components:
@@ -62,7 +62,7 @@ TEST(Network, TakesTheTimeOfItsDistance) {
 TEST(Network, ALineSendsOneMessageAfterTheOther) {
   // 8,000 bits at 1 Mbps there, the reply of 64 bytes back.
   EXPECT_NEAR(across("latency: 10ms, bandwidth: 1Mbps").mean_ms("get"), 1 + 20 + 8 + 0.512, 0.02);
-  // At half of that the line is asked for more than it carries: what waits grows by 6 ms a request.
+  // At half of that bandwidth, the link is overloaded: the backlog grows by 6 ms per request.
   EXPECT_GT(across("latency: 10ms, bandwidth: 500kbps").max_ms("get"), 3000);
 }
 

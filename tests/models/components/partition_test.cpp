@@ -19,7 +19,7 @@ timeline: )" +
              timeline + "\n");
 }
 
-/// Requests that found no answer, of those sent every 100 ms.
+/// Requests that got no answer, of those sent every 100 ms.
 std::int64_t unanswered(const std::string& timeline) {
   return with_faults(timeline).failed("get", "time_out");
 }
@@ -57,7 +57,7 @@ TEST(Partition, OneWayAcrossRegionsLosesRequestsOrReplies) {
   EXPECT_EQ(arrived(replies), 100);
 }
 
-// The request of 3 s is under way when it begins; that of 5 s when it ends.
+// The request of 3 s is in flight when the partition begins, and that of 5 s when it ends.
 TEST(Partition, LosesWhatIsSentWhileItStands) {
   EXPECT_EQ(unanswered("[{at: 3.02s, partition: [users, api], for: 2s, one_way: true}]"), 20);
   EXPECT_EQ(unanswered("[{at: 3.02s, partition: [west, east], for: 2s, one_way: true}]"), 20);
@@ -72,7 +72,7 @@ TEST(Partition, EndsAloneWhenAnotherOneStillStands) {
   }
 }
 
-// The role has moved meanwhile: the old primary would stay cut off for ever.
+// The role has moved meanwhile: the old primary would stay cut off permanently.
 TEST(Partition, EndsForTheHostsItBeganWith) {
   const Outcome outcome = run(R"(
 components:

@@ -44,7 +44,7 @@ TEST(Pause, ANodeThatStandsStillIsNotPromotedWhileAnotherOneCanBe) {
   EXPECT_NEAR(until_promotion("3", "db.shard[0].node[2]"), 10.5, 0.5);
 }
 
-// A worker whom the paused broker holds works for nobody; everything is delivered in the end.
+// A worker that the paused broker holds stays idle. All messages are delivered in the end.
 TEST(Pause, ABrokerHandsOutNothing) {
   const auto deliver = [](const std::string& timeline) {
     return run(R"(

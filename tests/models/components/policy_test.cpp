@@ -3,7 +3,7 @@
 namespace napkin::components {
 namespace {
 
-/// One request a second with a policy, to a service that does as `steps` say.
+/// One request a second with a policy, to a service that runs `steps`.
 Outcome call_with(const std::string& policy,
                   const std::string& steps,
                   const std::string& more = "") {
@@ -38,7 +38,7 @@ components:
   api: {kind: service, on: {get: [{fail: unavailable}]}}
 run: {duration: 10.5s}
 )");
-  EXPECT_EQ(outcome.completed("get"), 9);  // that of 10 s is still at it
+  EXPECT_EQ(outcome.completed("get"), 9);  // the request of 10 s is still running
   EXPECT_NEAR(outcome.mean_ms("get"), 0.5 + 4 * 0.5 + 100 + 200 + 400, 0.8);
   EXPECT_EQ(outcome.arrived_at("api[0]", "get"), 9 * 4 + 3);  // at 10.0, 10.1 and 10.3 s
 }
@@ -120,7 +120,8 @@ TEST(Policy, AThrottleHoldsForLoneCallsAndForThoseAtTheSameTime) {
 
 TEST(Policy, EveryKindOfJitterBlursInItsOwnWay) {
   const double calls = 0.5 + 4 * 0.5;
-  // Of waits of 10, 20 and 40 ms: anything up to them; from half of them on.
+  // The waits are 10, 20 and 40 ms. Full jitter draws from zero up to these values, equal jitter
+  // from half of them.
   const Outcome full = retried("jitter: full");
   EXPECT_NEAR(full.mean_ms("get"), calls + 35, 3.1);  // 3.3 sigma: 13.2 / sqrt(199)
   EXPECT_LT(full.min_ms("get"), calls + 20);
@@ -283,8 +284,8 @@ run: {duration: 10.05s}
 }
 
 TEST(Policy, ADeadlineIsHandedOn) {
-  // The user's deadline of 50 ms holds for the call that the service makes, whose own time-out is
-  // a second: it ends with the user's, and its steps that follow are done at once.
+  // The user's deadline of 50 ms also applies to the call of the service, whose own timeout is a
+  // second. This call ends at the user's deadline, and the following steps run at once.
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: front.get, deadline: 50ms}

@@ -5,7 +5,7 @@ namespace {
 
 using testing::HasSubstr;
 
-/// A push a hundred times a second, to one of 1,000 users, of whom `connected` are on line.
+/// A push a hundred times a second, to one of 1,000 users, of which `connected` are online.
 Outcome push(const std::string& connected,
              const std::string& timeline = "[]",
              const std::string& keys = "") {
@@ -85,7 +85,7 @@ TEST(PushService, UsersOfADeadServerConnectToTheOthers) {
 }
 
 TEST(PushService, AServerComesBackEmpty) {
-  // Nobody reconnects for 10 s; the server is back after 1 s, and knows nobody.
+  // No user reconnects for 10 s. The server is back after 1 s, without connections.
   const Outcome outcome =
       push("1000", "[{at: 5s, kill: \"push[1]\", for: 1s}]", ", reconnect_after: 10s");
   EXPECT_NEAR(outcome.value("push[1]", "wasted"), 9 * 25, 50);
@@ -157,7 +157,7 @@ timeline: )" +
 TEST(ChannelService, SendsOneMessageToEachMember) {
   const Outcome outcome = publish();
   EXPECT_EQ(outcome.completed("publish"), 200);
-  // Five drawn of a thousand are five different ones but once in a hundred.
+  // Five users drawn from a thousand are all different in 99 of 100 cases.
   EXPECT_NEAR(static_cast<double>(outcome.completed("deliver")), 1000, 15);
   EXPECT_NEAR(
       outcome.value("channels[0]", "subscriptions") + outcome.value("channels[1]", "subscriptions"),

@@ -62,8 +62,7 @@ timeline: [{at: 4.8s, kill: mail, power_fails: true, for: 1s}]
 }
 
 TEST(QueueWithReplicas, APublisherWaitsForAllReplicasInSync) {
-  // A message reaches a follower with the answer to its question, and the next question confirms
-  // it.
+  // A message reaches a follower with the reply to its fetch, and the next fetch confirms it.
   const std::string quiet = "[]";
   const Outcome leader = replicate("acknowledge: leader, publish: 100us", quiet);
   const Outcome all = replicate("acknowledge: all, publish: 100us", quiet);
@@ -72,7 +71,7 @@ TEST(QueueWithReplicas, APublisherWaitsForAllReplicasInSync) {
 }
 
 TEST(QueueWithReplicas, ASlowReplicaLeavesTheInSyncSet) {
-  // From 2 s on, one follower hears nothing. Publishers wait for it until the others go on.
+  // From 2 s on, one follower receives nothing. Publishers wait for it until the others go on.
   const std::string cut = "[{at: 2s, isolate: \"mail[1]\", for: 30s}]";
   const Outcome two = replicate("acknowledge: all, in_sync_min: 2", cut);
   EXPECT_EQ(two.failed("publish"), 0);

@@ -36,7 +36,7 @@ ScenarioTree load(const std::string& file) {
 void expect_promises(const ScenarioPlan& plan) {
   const Outcome outcome = run(plan, plan.keys.run.seed);
   for (const ExpectationResult& objective : outcome.result.expectations) {
-    const bool is_event = objective.comparison.empty();  // whose host did not exist
+    const bool is_event = objective.comparison.empty();  // an event whose host did not exist
     const bool was_measured = objective.value || objective.failed;
     EXPECT_TRUE(is_event || !was_measured || objective.verdict == Verdict::kMet) << objective.text;
   }

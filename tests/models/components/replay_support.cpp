@@ -9,7 +9,7 @@
 
 namespace napkin {
 
-/// What a replay needs of packets, which nobody else may do with them.
+/// Gives a replay access to the private parts of packets. No other code may access them.
 class PacketReplay {
  public:
   [[nodiscard]] static bool is_request(const Packet& packet) {
@@ -97,7 +97,7 @@ std::string in_words(const Packet& packet, Time arrival) {
                      reply.version);
 }
 
-/// Writes down the messages of one host, and lets all pass.
+/// Records the messages of one host, and lets all messages pass.
 class Recorder final : public Tap {
  public:
   Recorder(std::string address, Journal& journal)
@@ -135,7 +135,7 @@ class Recorder final : public Tap {
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> calls_;  // index in `sent`
 };
 
-/// Loses all messages, compares those of one host with the journal, and answers its calls.
+/// Drops all messages, compares those of one host with the journal, and answers its calls.
 class Player final : public Tap {
  public:
   Player(std::string address, const Journal& journal)

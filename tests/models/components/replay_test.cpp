@@ -1,4 +1,4 @@
-// Nodes of a store know only what messages told them, whatever happens to them or to others.
+// Nodes of a store learn about each other only through messages, under any fault.
 #include "tests/models/components/replay.h"
 
 #include <string>

@@ -19,7 +19,7 @@ inline void add_to_hash(const Tally& tally, const Histogram& latency) {
   add_to_hash(latency.mean());
 }
 
-/// What clients, cores and disks notice, and what the components measure.
+/// Hashes the statistics of clients, cores and disks, and the measures of the components.
 inline void add_to_hash(const RunResult& result) {
   for (const OperationResult& operation : result.operations) {
     add_to_hash(operation.tally, operation.latency);

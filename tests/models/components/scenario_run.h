@@ -19,7 +19,7 @@ namespace napkin::components {
 /// A message within a region takes this time there and back, in ms.
 inline constexpr double kHop = 0.5;
 
-/// The one of a list that has a name; throws std::out_of_range without one.
+/// The element of a list with this name. Throws std::out_of_range if there is none.
 template <class Item>
 const Item& find_named(const std::vector<Item>& list,
                        std::string_view name,
@@ -32,7 +32,7 @@ const Item& find_named(const std::vector<Item>& list,
   throw std::out_of_range("there is no " + std::string(name));
 }
 
-/// What a scenario came to, in the words that a test reads.
+/// The result of a scenario, with accessors for tests.
 struct Outcome {
   RunResult result;
 
@@ -86,7 +86,7 @@ struct Outcome {
     throw std::out_of_range("there is no " + std::string(address));
   }
 
-  /// What arrived at an instance, of one operation.
+  /// The number of requests for one operation that arrived at an instance.
   [[nodiscard]] std::int64_t arrived_at(std::string_view address, std::string_view name) const {
     for (const InstanceOperation& one : instance(address).operations) {
       if (one.name == name) {
@@ -96,7 +96,7 @@ struct Outcome {
     return 0;
   }
 
-  /// A value that an instance reports of itself.
+  /// A value that an instance reports about itself.
   [[nodiscard]] double value(std::string_view address, std::string_view name) const {
     return find_named(instance(address).values, name, &NamedValue::name).value;
   }
@@ -116,7 +116,7 @@ struct Outcome {
     return static_cast<double>(one.busy_time.count()) / 1e6;
   }
 
-  /// Of all instances of a component.
+  /// The same for all instances of a component.
   [[nodiscard]] double busy_ms(std::string_view name, std::string_view resource) const {
     double sum = 0;
     for (const InstanceResult& instance : component(name).instances) {

@@ -156,7 +156,7 @@ TEST(Service, LeavesTheChoiceToTheCaller) {
 }
 
 TEST(Service, MessagesWithoutReplyDoNotCountAsConnections) {
-  // With least_connections an instance that got a message would else be avoided for ever.
+  // Otherwise, least_connections would permanently avoid an instance that got a message.
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: front.send}
@@ -216,7 +216,8 @@ timeline: [{at: 5s, kill: "api[1]"}]
   EXPECT_GE(outcome.failed("send"), 1);
 }
 
-// Whatever the machine balances by, a row is on one shard, and only its primary takes writes.
+// With any balancing policy of the machine, a row is on one shard, and only its primary takes
+// writes.
 TEST(Balancer, LeavesTheChoiceToWhoPlacesRequestsByKey) {
   const Outcome outcome = run(R"(
 components:

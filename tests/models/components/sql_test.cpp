@@ -156,8 +156,8 @@ TEST(Sql, AReplicaTakesOverAtOnceFromAPrimaryThatComesBackWithoutItsDisk) {
   EXPECT_EQ(outcome.value("lost(db)"), 0);
 }
 
-// The replica is cut off for two seconds before the primary dies: what was written meanwhile and
-// acknowledged is on the primary alone.
+// The replica is cut off for two seconds before the primary dies: the writes acknowledged in that
+// time are only on the primary.
 const char* const kCutOffThenKill =
     "[{at: 5.005s, isolate: \"db.shard[0].node[1]\"}, {at: 6.9s, heal: true}, "
     "{at: 6.905s, kill: \"db.shard[0].primary\"}]";
@@ -175,7 +175,7 @@ TEST(Sql, WithoutACutAsynchronousReplicationLosesHardlyAnything) {
 }
 
 TEST(Sql, SemiSynchronousReplicationLosesWhatItAcknowledgedAlone) {
-  // It waits a second, and goes on alone: what was acknowledged from then on is lost.
+  // The primary waits a second, and continues alone. Writes acknowledged from then on are lost.
   const Outcome outcome = write_with("replicas: 2, replication: semi_sync", kCutOffThenKill);
   EXPECT_NEAR(outcome.value("lost(db)"), 189, 2);
   const Outcome patient = write_with(
@@ -211,7 +211,7 @@ TEST(Sql, AReplicaCatchesUpAfterItsRestart) {
 
 TEST(Sql, AnOldPrimaryComesBackAsAReplicaWithItsLog) {
   // Node 0 dies, node 1 takes over, node 0 comes back, node 1 dies: nothing is lost, and node 0
-  // need not apply anew what it wrote itself.
+  // need not apply its own writes again.
   const Outcome outcome = write_with("replicas: 2, replication: semi_sync",
                                      "[{at: 4.005s, kill: \"db.shard[0].node[0]\", for: 5s}, "
                                      "{at: 12.005s, kill: \"db.shard[0].node[1]\"}]");

@@ -37,14 +37,15 @@ run: {duration: 250s, warm_up: 10s}
 }
 
 TEST(Station, TurnsAwayWhoFindsTheLineFull) {
-  // One in service for 30 ms, one waiting: of three that come in that time, one finds room.
+  // One request is in service for 30 ms, and one waits. Of three that arrive in that time, one is
+  // admitted.
   const Outcome outcome = run(station("service: 30ms, queue: 1"));
   EXPECT_NEAR(outcome.value("refused(server)"), 2.0 / 3, 0.01);
   EXPECT_EQ(outcome.failed("serve"), outcome.failed("serve", "overloaded"));
 }
 
 TEST(Station, WhoLosesPatienceLeavesTheLine) {
-  // Two a second are served; everybody else waits for 100 ms and goes.
+  // Two requests a second are served. All others wait for 100 ms and leave.
   const Outcome outcome = run(station("service: 500ms, patience: 100ms, record_wait_as: wait"));
   EXPECT_GT(outcome.failed("serve", "time_out"), 900);
   EXPECT_NEAR(outcome.max_ms("wait"), 100, 0.2);
@@ -56,7 +57,8 @@ TEST(Station, TheNeededCopiesCountAndTheOthersLeave) {
   const Outcome outcome =
       run(station("stations: 5, copies: 3, need: 2, service: {uniform: {low: 1ms, high: 2ms}}"));
   EXPECT_EQ(outcome.completed("serve"), 1000);
-  // The second of three uniform draws on [1, 2]: mean 1.5, sd 0.224; 4 of 0.224/sqrt(1000).
+  // The second of three uniform draws on [1, 2]: mean 1.5, sd 0.224. The tolerance is 4 x
+  // 0.224/sqrt(1000).
   EXPECT_NEAR(outcome.mean_ms("serve"), 1.5, 0.03);
   EXPECT_EQ(outcome.value("inside(server)") < 0.5, true);
 }
@@ -65,7 +67,7 @@ TEST(Station, WithoutCancelEveryCopyIsServed) {
   const std::string keys = "stations: 2, copies: 2, need: 1, service: {exponential: 2ms}";
   const double with = run(station(keys)).value("inside(server)");
   const double without = run(station(keys + ", cancel: false")).value("inside(server)");
-  // At each station a copy for E[min] = 1 ms, or for E = 2 ms, 100 times a second.
+  // Each station serves a copy 100 times a second, for E[min] = 1 ms or for E = 2 ms.
   EXPECT_NEAR(with, 0.1, 0.015);
   EXPECT_NEAR(without, 0.2, 0.03);
 }

@@ -177,7 +177,7 @@ run: {duration: 1500ms}
   EXPECT_EQ(outcome.value("inboxes.shard[0]", "items"), 9);
 }
 
-/// Some nodes do not own the key, and tell the caller who does.
+/// Some nodes do not own the key, and return its owners to the caller.
 TEST(StepCalls, DoNotTakeWhatAStoreTellsItsCallersForAList) {
   const Outcome outcome = run(R"(
 components:

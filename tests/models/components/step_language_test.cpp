@@ -5,8 +5,8 @@ namespace {
 
 using testing::HasSubstr;
 
-/// A hundred requests to a service that runs `steps`. What it calls has a `get` of 100 ms, a `put`
-/// of 20 ms, and failures of several kinds. User 7 asks for key 40.
+/// A hundred requests to a service that runs `steps`. The called service has a `get` of 100 ms, a
+/// `put` of 20 ms, and failures of several kinds. User 7 asks for key 40.
 Outcome run_language(const std::string& steps) {
   return run(R"(
 components:
@@ -102,7 +102,7 @@ TEST(StepLanguage, ForEachAtOnceTakesAsLongAsItsRounds) {
 }
 
 TEST(StepLanguage, ForEachOfTakesTheNumbersThatAreGiven) {
-  // Each of the four keys goes to the replica that its hash says, the same one every time.
+  // Each of the four keys goes to the replica that its hash selects, the same one every time.
   const Outcome outcome = run_language(
       "[{for_each_of: [1, key, key + 1], as: part, at_once: 3, steps: [{call: parts.get, key: "
       "part}]}]");
@@ -118,7 +118,7 @@ TEST(StepLanguage, ACallTakesItsKeyFromALaw) {
   const Outcome outcome = run_language(
       "[{repeat: 20, steps: [{call: parts.get, key: {uniform: {low: 0, high: 1000}}}]}]");
   for (const char* const address : {"parts[0]", "parts[1]", "parts[2]", "parts[3]"}) {
-    EXPECT_GT(outcome.arrived_at(address, "get"), 300) << address;  // 500 are due to each
+    EXPECT_GT(outcome.arrived_at(address, "get"), 300) << address;  // 500 expected for each
   }
 }
 
@@ -177,7 +177,7 @@ TEST(StepLanguage, ABlockThatIsTriedInVainFails) {
 }
 
 TEST(StepLanguage, ABlockIsCutOffAtItsDeadline) {
-  // Whatever it is at: work, a pause, a call, parts that run at the same time.
+  // Applies to every activity: work, a pause, a call, parts that run at the same time.
   for (const char* const inside : {"{work: 100ms}",
                                    "{wait: 100ms}",
                                    "{call: slow.get}",
@@ -235,7 +235,7 @@ run: {duration: 10.05s}
 timeline: [{at: 2s, kill: api, for: 1s}, {at: 5s, pause: api, for: 1s}]
 )");
   EXPECT_NEAR(
-      static_cast<double>(outcome.completed("send")), 800, 10);  // of 1,000, two seconds without
+      static_cast<double>(outcome.completed("send")), 800, 10);  // of 1,000, minus two seconds
 }
 
 TEST(StepLanguage, TwoCallsOfOneOperationDrawDifferentNumbers) {
@@ -248,8 +248,9 @@ components:
     {call: dead.get, retry: {retries: 1, base: 1s}, ignore_failure: true}]}]}}
 run: {duration: 102s}
 )");
-  // Two waits, each evenly spread up to 1 s: the longer one lasts 2/3 s on average, with a standard
-  // deviation of 236 ms; 1,010 of them: 7.4 ms, four of these. Equal waits would make 500 ms.
+  // Two waits, each uniform up to 1 s. The longer one has a mean of 2/3 s and a standard deviation
+  // of 236 ms. For 1,010 samples, the standard error is 7.4 ms; the tolerance is four times that.
+  // Equal waits would give 500 ms.
   EXPECT_NEAR(outcome.mean_ms("send"), 667 + 3 * kRoundTrip, 30);
 }
 

@@ -3,7 +3,7 @@
 namespace napkin::components {
 namespace {
 
-/// Ten requests a second to a service that runs `steps`; what it calls has `get` and `put`.
+/// Ten requests a second to a service that runs `steps`. The called service has `get` and `put`.
 Outcome run_steps(const std::string& steps, const std::string& more = "") {
   return run(R"(
 components:
@@ -100,7 +100,7 @@ components:
     {share: 20%, steps: [{fail: rate_limited}]}, {share: 80%, steps: [{wait: 1ms}]}]}]}}
 run: {duration: 10s}
 )");
-  // 9,999 trials, p = 0.2: 2,000 with a standard deviation of 40; four of them.
+  // 9,999 trials, p = 0.2: 2,000 with a standard deviation of 40. The tolerance is 4 sigma.
   EXPECT_NEAR(static_cast<double>(outcome.failed("send", "rate_limited")), 2000, 160);
 }
 
@@ -113,7 +113,7 @@ components:
     {share: 20%, steps: [{wait: 1ms}]}]}]}}
 run: {duration: 10s}
 )");
-  // 9,999 trials: the standard deviations are 50 and 46; four of them.
+  // 9,999 trials: the standard deviations are 50 and 46. The tolerance is 4 sigma.
   EXPECT_NEAR(static_cast<double>(outcome.failed("send", "rate_limited")), 5000, 200);
   EXPECT_NEAR(static_cast<double>(outcome.failed("send", "overloaded")), 3000, 184);
 }

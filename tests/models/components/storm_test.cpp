@@ -1,5 +1,5 @@
-// Storms and overloads: whatever a scenario makes of itself, its run ends, soon and within its
-// budgets, and the result names who is to blame.
+// Storms and overloads: every run ends soon and within its budgets, and the result names the
+// responsible component.
 #include <ctime>
 #include <string>
 #include <vector>
@@ -11,18 +11,18 @@ namespace {
 
 using ::testing::HasSubstr;
 
-// No time passes on the way: the network is instant, and cards have all the bandwidth there is.
+// Messages take no time: the network has no latency, and network cards have unlimited bandwidth.
 const std::string kInstantNetwork = "regions: {here: {same_zone: {latency: 0s}}}\n";
 const std::string kInstant = "cores: 4, bandwidth: 100000Gbps";
-// A hundredth of the usual budgets, so that the whole table takes moments.
+// A hundredth of the usual budgets, so that the whole table runs quickly.
 const std::string kTightRun =
     "run: {duration: 60s, budget: {instant: 20k, pending: 20k, events: 3M, memory: 1GiB}}\n";
 
 struct Trouble {
   std::string name;
   std::string scenario;
-  std::string cause;   // in the reason why it ended; empty: it runs to its end
-  std::string guilty;  // in the same reason, or the address of an overload
+  std::string cause;   // part of the reason for the end; empty: it runs to its end
+  std::string guilty;  // part of the same reason, or the address of an overload
 };
 
 std::string service(const std::string& name, const std::string& steps) {
@@ -33,7 +33,7 @@ std::string users(const std::string& how) {
   return "components:\n  users: {kind: clients, " + how + "}\n";
 }
 
-// What goes round for ever when chance will have it so, and chance always does.
+// Wraps a step in a random branch with a share of 100%, so that a loop through it never ends.
 std::string always(const std::string& step) {
   return "{branch: [{share: 100%, steps: [" + step + "]}]}";
 }
@@ -277,7 +277,7 @@ TEST_P(Storm, EndsByItselfAndNamesTheGuilty) {
   EXPECT_FALSE(outcome.result.complete);
   EXPECT_THAT(outcome.result.incomplete_reason, HasSubstr(GetParam().cause));
   EXPECT_THAT(outcome.result.incomplete_reason, HasSubstr(GetParam().guilty));
-  // A build with sanitizers on a busy machine included.
+  // The limit also allows for a build with sanitizers on a busy machine.
   EXPECT_LT(seconds, 20) << outcome.result.incomplete_reason;
 }
 
@@ -312,7 +312,7 @@ run: {duration: 200s, warm_up: 20s}
   ASSERT_EQ(outcome.result.overloads.size(), 1U);
   const Overload& overload = outcome.result.overloads.front();
   // 130 a second where 100 can be served. Over the 180 s that are measured, both counts have a
-  // standard deviation of less than 1 %; three of both.
+  // standard deviation of less than 1 %. The tolerance is 3 sigma for both.
   EXPECT_NEAR(overload.load, 1.3, 0.06);
   EXPECT_NEAR(overload.arrivals_per_second, 130, 4);
   EXPECT_NEAR(overload.capacity_per_second, 100, 4);

@@ -1,4 +1,4 @@
-// What structures promise about the results of their calls.
+// The guarantees of structures for the results of their calls.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"

@@ -16,7 +16,7 @@ RunResult study(const std::string& text, int threads = 1, std::uint64_t seed = 1
   return run_study(plan, {.seed = seed, .threads = threads});
 }
 
-/// A single server at load 0.5 unless said otherwise, with exponential work of `work`.
+/// A single server at load 0.5 by default, with exponential work of `work`.
 std::string single_server(const std::string& run, const std::string& work = "1ms") {
   return R"(
 components:
@@ -107,7 +107,7 @@ TEST(Study, AddsReplicationsUntilTheValueIsKnown) {
   const Estimate& mean = *result.operations[0].find_estimate("mean");
   ASSERT_TRUE(mean.has_interval());
   EXPECT_LE((*mean.highest - *mean.lowest) / 2, 0.03 * *mean.value);
-  // M/M/1: 1 ms / (1 - 0.5), and two calls' way of 250 us.
+  // M/M/1: 1 ms / (1 - 0.5), and two messages of 250 us each.
   EXPECT_NEAR(*mean.value, 2.5e6, 0.06 * 2.5e6);
   EXPECT_THAT(result.stopping_rule, testing::HasSubstr("known within"));
 }

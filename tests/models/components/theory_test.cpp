@@ -53,7 +53,8 @@ run: {duration: 60s, warm_up: 2s}
   EXPECT_NEAR(find_line(outcome, "utilisation(db)")->predicted, 100 * 1.7 * 0.003, 1e-9);
   EXPECT_NEAR(find_line(outcome, "utilisation(web)")->predicted, 100 * 0.005 / 4, 1e-9);
   EXPECT_NEAR(find_line(outcome, "mean time at db")->predicted, 3e6 / 0.49, 1);
-  // Half of the web server's time is spent at the database, about which its own queue says nothing.
+  // Half of the web server's time is spent at the database. Its own queue does not predict that
+  // time.
   EXPECT_EQ(find_line(outcome, "mean time at web"), nullptr);
 }
 

@@ -50,14 +50,15 @@ components:
 run: {duration: 20000s, trace: false}
 timeline: [{mtbf: {exponential: 20s}, mttr: {exponential: 5s}, kill: api}]
 )");
-  // MTBF / (MTBF + MTTR) = 0.8. Over T the up time of such a process varies with
-  // 2 a b / ((a + b)^3 T), a = 1/20s and b = 1/5s: a standard deviation of 0.8%; three of them.
+  // MTBF / (MTBF + MTTR) = 0.8. Over T the up time of such a process varies with 2 a b / ((a + b)^3
+  // T), a = 1/20s and b = 1/5s: a standard deviation of 0.8%. The tolerance is 3 sigma.
   EXPECT_NEAR(1 - failed_share(outcome, 0s, 20000s), 0.8, 0.024);
 }
 
 TEST(TimelineLanguage, EachOfSeveralHostsFailsOnItsOwn) {
-  // Whoever finds one of the two down tries the other: both are down 20% of 20% of the time. As
-  // above, with half the time between changes and 4% instead of 20%: 0.3%; three of them.
+  // A caller that finds one instance down tries the other. Both are down 20% of 20% of the time. As
+  // above, with half the time between changes and 4% instead of 20%: 0.3%. The tolerance is 3
+  // sigma.
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {poisson: 5/s}, calls: api.get,
@@ -72,7 +73,8 @@ timeline: [{mtbf: {exponential: 20s}, mttr: {exponential: 5s}, kill: "api[*]"}]
 }
 
 TEST(TimelineLanguage, RandomTimesBelongToTheirEntry) {
-  // Another entry before it does not shift them... only its place in the list names its stream.
+  // Another entry does not shift the failures. The random stream of an entry depends only on its
+  // index in the list.
   const std::string failures = "{mtbf: {exponential: 2s}, for: 500ms, kill: \"api[0]\"}";
   const Outcome alone = run_during("[" + failures + "]");
   const Outcome with = run_during("[" + failures + ", {at: 1s, slow: \"api[1]\", speed: 50%}]");
@@ -82,7 +84,7 @@ TEST(TimelineLanguage, RandomTimesBelongToTheirEntry) {
 
 TEST(TimelineLanguage, ANetworkCardLosesMessages) {
   // A fifth of the requests to one of two instances is lost, and a fifth of its replies: 1 - 0.8^2
-  // of half of them. 200 requests, a standard deviation of 2.7%; three of them.
+  // of half of them. 200 requests, a standard deviation of 2.7%. The tolerance is 3 sigma.
   const Outcome outcome =
       run_during("[{at: 10s, degrade: [\"api[0]\"], loss: 20%, for: 20s}]", "40.05s");
   EXPECT_EQ(failed_share(outcome, 0s, 10s), 0);
@@ -153,10 +155,11 @@ timeline:
     std::string text = scenario;
     text.replace(text.find("TARGET"), 6, target);
     const Outcome outcome = run(text);
-    // Each serves 50/s: all of 90/s at first, nearly; 50/s with one replica only.
+    // Each replica serves 50/s. At first nearly all of 90/s is served, and 50/s with only one
+    // replica.
     EXPECT_NEAR(static_cast<double>(outcome.arrived_at("api[3]", "get")), 30 * 22.5, 12) << target;
     EXPECT_NEAR(static_cast<double>(outcome.completed("get")), 40 * 90 + 20 * 50, 30) << target;
-    EXPECT_EQ(outcome.failed("get"), 0) << target;  // who leaves ends what it is at
+    EXPECT_EQ(outcome.failed("get"), 0) << target;  // a leaving replica finishes its work
   }
 }
 
@@ -197,7 +200,7 @@ timeline:
   EXPECT_EQ(joined.value("lost(kv)"), 0);
   EXPECT_EQ(joined.component("kv").layout, "6 nodes");
   EXPECT_GT(joined.arrived_at("kv[5]", "get"), 500);
-  // Two of six nodes: a third of the three copies of 1,000 keys is new, each told by three homes.
+  // Two of six nodes: a third of the three copies of 1,000 keys is new, each sent by three homes.
   EXPECT_NEAR(moved(joined), 1000 * 3, 900);
 
   const Outcome left = changed("6", "remove: {from: kv, nodes: 2}");

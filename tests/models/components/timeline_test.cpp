@@ -114,7 +114,7 @@ TEST(Timeline, SaysNothingOfWhatWouldHaveComeAfterTheEnd) {
   EXPECT_EQ(outcome.result.timeline[1].text, "resume api");
 }
 
-/// The verdict over one expectation of a run where a fifth of the requests fail.
+/// The verdict on one expectation of a run where a fifth of the requests fail.
 ExpectationResult judged(const std::string& expectation) {
   const Outcome outcome = run(R"(
 components:
@@ -151,7 +151,7 @@ TEST(Expectations, AreInconclusiveWithoutSamples) {
   EXPECT_EQ(judged("p99(deliver, 5s..9s) < 1s").reason, "no samples");
 }
 
-/// Equal but for what the run as a whole counts.
+/// Expects equal results, except for the counts of the run as a whole.
 void expect_equal_parts(const Outcome& one, const Outcome& other) {
   EXPECT_EQ(one.result.operations, other.result.operations);
   EXPECT_EQ(one.result.traces, other.result.traces);

@@ -19,7 +19,7 @@ TEST(Codes, KeepTheCodeOfAKnownUrl) {
 }
 
 TEST(Codes, GiveEachUrlItsOwnCodeInSpiteOfCollisions) {
-  // 62^2 = 3,844 codes: most of the later URLs meet a taken one.
+  // 62^2 = 3,844 codes: most of the later URLs collide with a used code.
   Tried codes("codes", "{length: 2}");
   std::set<std::uint64_t> given;
   for (std::uint64_t url = 0; url < 3000; ++url) {

@@ -40,7 +40,7 @@ TEST(Frontier, GivesOutAPageAgainIfItsCrawlerDied) {
   frontier.call("add", {.key = page_of(1, 5)});
   frontier.call("next", {.now = Time(0)});
   EXPECT_EQ(frontier.call("next", {.now = 29s}).status, Status::kNotFound);
-  frontier.call("next", {.now = 30s});  // its host rests
+  frontier.call("next", {.now = 30s});  // the delay of its host begins
   EXPECT_EQ(frontier.call("next", {.now = 31s}).value, page_of(1, 5));
 }
 

@@ -24,7 +24,7 @@ Tried make(const std::string& kind) {
   return Tried(kind, keys == required_keys().end() ? "{}" : keys->second);
 }
 
-/// A command that often meets a key again.
+/// A command with a key that often repeats.
 Command command_at(std::uint64_t step) {
   const std::uint64_t bits = algorithms::mix64(step, 1);
   return {.key = bits % 20,

@@ -36,7 +36,7 @@ std::vector<std::vector<std::string>> rows_of(const std::string& bytes) {
       cell += character;
     }
   }
-  rows.pop_back();  // what follows the last line end
+  rows.pop_back();  // the text after the last line end
   return rows;
 }
 

@@ -174,7 +174,7 @@ TEST(Quantity, IsFormattedInTheUsualUnit) {
 RC_GTEST_PROP(Quantity, WholeKindsReadBackWhatTheyPrint, ()) {
   const auto kind =
       *rc::gen::element(QuantityKind::kDuration, QuantityKind::kBytes, QuantityKind::kCount);
-  // Above 10^18 a count without round thousands has more digits than are read.
+  // Above 10^18, a count that is not a multiple of 1,000 has more digits than the parser reads.
   const auto whole =
       *rc::gen::inRange<std::int64_t>(-999'999'999'999'999'999, 999'999'999'999'999'999);
   const Quantity quantity{kind, static_cast<double>(whole), whole};
@@ -194,7 +194,8 @@ RC_GTEST_PROP(Quantity, RealKindsReadBackWhatTheyPrint, ()) {
   const double value = static_cast<double>(digits) / divisor;
   const Parsed<Quantity> read = parse_quantity(format_quantity({kind, value, 0}), kind);
   RC_ASSERT(read.has_value());
-  // The printed form is exact where 18 digits can be; else off by a rounding of the unit.
+  // The printed form is exact if 18 digits are enough. Otherwise it has the rounding error of the
+  // unit.
   RC_ASSERT(std::abs(read->value - value) <=
             std::abs(value) * 4 * std::numeric_limits<double>::epsilon());
 }

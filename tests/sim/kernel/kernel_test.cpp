@@ -269,7 +269,7 @@ TEST_F(KernelTest, PassesOnWhatAnEventThrows) {
   kernel_.schedule_at(1s, event(1, [] { throw std::runtime_error("broken"); }));
   kernel_.schedule_at(2s, event(2));
   EXPECT_THROW(kernel_.run(), std::runtime_error);
-  kernel_.run();  // goes on behind it
+  kernel_.run();  // continues after the failed event
   EXPECT_THAT(log_, ElementsAre(1, 2));
 }
 

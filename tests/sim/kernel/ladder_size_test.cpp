@@ -1,4 +1,4 @@
-// A ladder is a heap while it holds little: what happens where it changes over.
+// A ladder is a heap while it has few entries. These tests cover the switch between the two forms.
 #include <cstdint>
 #include <set>
 #include <utility>
@@ -23,7 +23,7 @@ struct Cancelled {
   static void warm(const Entry&) {}
 };
 
-/// A ladder and an ordered set that are told the same.
+/// A ladder and an ordered set that receive the same operations.
 class LadderSize : public testing::Test {
  protected:
   void push(std::uint64_t delay) {
@@ -32,7 +32,7 @@ class LadderSize : public testing::Test {
     ++order_;
   }
 
-  /// The first that is not dead, as the kernel takes it: the heap hands out dead ones, too.
+  /// Pops the first live entry, as the kernel does. The heap also returns dead entries.
   void pop_and_compare() {
     Entry first{};
     do {

@@ -26,7 +26,7 @@ struct NothingIsDead {
   static void warm(const Entry&) {}
 };
 
-/// Dead are the entries whose order was cancelled.
+/// An entry is dead if its order was cancelled.
 struct Cancelled {
   std::set<std::uint64_t> orders;
 
@@ -79,7 +79,7 @@ std::vector<NamedDelay> delays() {
 
 class LadderOrder : public ::testing::TestWithParam<std::tuple<std::size_t, std::uint64_t>> {};
 
-// HOLD: always N pending; each entry that comes up schedules another one.
+// HOLD: always N pending; each entry that is popped schedules another one.
 TEST_P(LadderOrder, IsThatOfTheHeap) {
   const Delay delay = delays()[std::get<0>(GetParam())].delay;
   const std::uint64_t pending = std::get<1>(GetParam());
@@ -117,7 +117,7 @@ INSTANTIATE_TEST_SUITE_P(AllDelays,
                                   std::to_string(std::get<1>(test.param));
                          });
 
-/// A ladder and a heap that are told the same.
+/// A ladder and a heap that receive the same operations.
 class Pair {
  public:
   void push_in(std::uint64_t delay) {
@@ -137,10 +137,11 @@ class Pair {
 
   [[nodiscard]] std::size_t size() const { return heap_.size(); }
 
-  /// When the last entry came, or up to when there was none.
+  /// The time of the last popped entry, or the limit of the last pop that found none.
   [[nodiscard]] std::uint64_t now() const { return now_; }
 
-  /// Takes what is due by `span` from now, at most `count` entries. False when they disagree.
+  /// Pops at most `count` entries that are due within `span`. False if the ladder and the heap
+  /// disagree.
   bool pop_until(std::uint64_t span, int count) {
     const std::uint64_t limit = now_ + span;
     for (; count > 0; --count) {
@@ -181,7 +182,7 @@ class Pair {
   std::uint64_t order_ = 0;
 };
 
-// Any magnitude is equally likely: the errors hide where a digit of the time changes.
+// Any magnitude is equally likely, because errors tend to occur where a digit of the time changes.
 std::uint64_t any_span() {
   const int bits = *rc::gen::inRange(0, 40);
   return *rc::gen::inRange<std::uint64_t>(0, (std::uint64_t{1} << bits) + 1);
@@ -227,13 +228,13 @@ TEST(Ladder, KeepsOrderWhenABurstFallsIntoASortedBottom) {
 
 struct Bursts {
   std::size_t pending = 0;      ///< entries beside those of a burst, anywhere in two seconds
-  std::uint64_t within_ns = 0;  ///< how soon those of a burst come
+  std::uint64_t within_ns = 0;  ///< the maximum delay of the entries of a burst
 };
 
 class LadderBursts : public ::testing::TestWithParam<Bursts> {};
 
-// The bottom holds what is left of one bucket before those that were brought behind it; then so
-// much comes between that all go back on the rungs.
+// The bottom holds the rest of one bucket, followed by entries that were added after it. Then so
+// many entries are inserted between them that all move back to the rungs.
 TEST_P(LadderBursts, KeepOrderInABottomThatWasFilledUp) {
   RandomStream random(11, "ladder", "bursts");
   Pair pair;
@@ -251,7 +252,7 @@ TEST_P(LadderBursts, KeepOrderInABottomThatWasFilledUp) {
   }
 }
 
-// Buckets that are sorted whole, and such that are spread over the rung below first.
+// Covers buckets that are sorted as a whole, and buckets that are first spread over the rung below.
 INSTANTIATE_TEST_SUITE_P(Buckets,
                          LadderBursts,
                          ::testing::Values(Bursts{.pending = 2000, .within_ns = 30'000'000},
@@ -284,12 +285,12 @@ TEST(Ladder, SweepDropsTheDeadOfEveryBucket) {
     ladder.push({order * order, order, 0});
   }
   Entry first{};
-  ASSERT_TRUE(ladder.pop(kEver, first));  // some lie in the sorted bottom now
+  ASSERT_TRUE(ladder.pop(kEver, first));  // some are in the sorted bottom now
   for (std::uint64_t order = 1; order < 1000; order += 2) {
     cancelled.orders.insert(order);
   }
   ladder.sweep();
-  EXPECT_LT(ladder.size(), 520U);  // those of the bottom are left to who pops them
+  EXPECT_LT(ladder.size(), 520U);  // dead entries in the bottom stay until they are popped
   std::uint64_t expected = 2;
   while (ladder.pop(kEver, first)) {
     if (!cancelled.is_dead(first)) {

@@ -1,4 +1,4 @@
-// What a ladder says of entries before their turn: so that what they need can be fetched meanwhile.
+// A ladder announces entries before they are due, so that their data can be prefetched.
 #include <cstdint>
 #include <unordered_map>
 
@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t kEver = ~std::uint64_t{0} >> 1U;
 constexpr std::uint64_t kPopsAhead = 12;
 
-/// Writes down at which pop it was first told of each entry.
+/// Records the pop at which each entry was first announced.
 struct Told {
   static bool comes_up(const Entry&) { return true; }
 
@@ -30,9 +30,9 @@ struct Told {
 
 class LadderWarm : public testing::TestWithParam<std::uint64_t> {};
 
-// HOLD: always so many pending, each within two seconds. A bucket ends every few dozen pops; the
-// first entries of the next must not be news then, save where a large bucket had to be spread
-// first.
+// HOLD: a constant number of pending entries, each due within two seconds. A bucket ends every few
+// dozen pops. The first entries of the next bucket must be announced by then, unless a large bucket
+// had to be spread first.
 TEST_P(LadderWarm, TellsOfNearlyEveryEntryADozenPopsBeforeItsTurn) {
   constexpr std::uint64_t kPops = 50'000;
   Told told;

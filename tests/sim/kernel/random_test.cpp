@@ -101,7 +101,7 @@ TEST(RandomStream, StaysInsideTheOpenUnitInterval) {
     ASSERT_LT(u, 1.0);
     sum += u;
   }
-  // The mean has standard deviation sqrt(1 / 12 / n) = 0.0009; four of them (p = 6e-5).
+  // The mean has standard deviation sqrt(1 / 12 / n) = 0.0009. The tolerance is 4 sigma (p = 6e-5).
   EXPECT_NEAR(sum / kDraws, 0.5, 0.0037);
 }
 
@@ -131,7 +131,7 @@ TEST(RandomStream, HasNoBiasForABoundNearTheWordSize) {
     ASSERT_LT(value, kBound);
     divisible += value % 3 == 0 ? 1 : 0;
   }
-  // Binomial(30,000, 1/3) has standard deviation 81.6; four of them.
+  // Binomial(30,000, 1/3) has standard deviation 81.6. The tolerance is 4 sigma.
   EXPECT_NEAR(divisible, kDraws / 3, 327);
 }
 
@@ -147,7 +147,7 @@ TEST(RandomStream, TakesTheChanceAsOftenAsItsProbabilitySays) {
     ASSERT_FALSE(stream.chance(0));
     ASSERT_TRUE(stream.chance(1));
   }
-  // Binomial(100,000, 0.3) has standard deviation 145; four of them.
+  // Binomial(100,000, 0.3) has standard deviation 145. The tolerance is 4 sigma.
   EXPECT_NEAR(hits, 30'000, 580);
 }
 

@@ -8,10 +8,10 @@
 
 namespace napkin::testing {
 
-/// What happened, in order.
+/// The numbers of the events, in the order in which they ran.
 using Log = std::vector<int>;
 
-/// An event that writes its number down, and then does what else it is told.
+/// An event that logs its number, and then runs an optional callback.
 class RecordedEvent final : public Event {
  public:
   RecordedEvent(Log& log, int number, std::function<void()> then = {})

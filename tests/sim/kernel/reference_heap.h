@@ -10,7 +10,7 @@
 
 namespace napkin::testing {
 
-/// The pending-event set in its plainest form, a 4-ary heap: what the ladder is compared with.
+/// The simplest pending-event set, a 4-ary heap. It is the reference for the ladder.
 class ReferenceHeap {
  public:
   [[nodiscard]] std::size_t size() const { return entries_.size(); }

@@ -17,7 +17,7 @@ long double normal_cdf_exactly(long double x) {
   return std::erfc(-x / std::sqrt(2.0L)) / 2;
 }
 
-// One Newton step from our answer, in a longer mantissa, tells how far off it is.
+// One Newton step from our answer, in a longer mantissa, gives its error.
 double inverse_normal_error(double p) {
   const auto x = static_cast<long double>(inverse_normal(p));
   const long double density = std::exp(-x * x / 2) / std::sqrt(2 * 3.14159265358979323846L);

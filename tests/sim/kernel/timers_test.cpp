@@ -46,7 +46,7 @@ TEST_F(Timers, ASlotThatIsArmedForSoonerFiresThen) {
   EXPECT_THAT(log_, ElementsAre(2, 3));
 }
 
-// Its place among equal times is that of when it was armed, not of the entry that it inherits.
+// Among equal times, a timer is ordered by when it was armed, not by the entry that it reuses.
 TEST_F(Timers, ASlotThatIsArmedForTheSameTimeTakesItsTurn) {
   const TimerId first = kernel_.arm(1s, event(1));
   kernel_.schedule_at(1s, event(2));
@@ -90,7 +90,7 @@ TEST_F(Timers, ManyInARowCostOneEntry) {
   EXPECT_EQ(kernel_.pending(), 0U);
 }
 
-/// A kernel, and what it shall do by the book: every armed timer by time and order.
+/// A kernel and a model of its expected behaviour: all armed timers, sorted by time and order.
 class Book {
  public:
   void arm(Duration delay) {
@@ -108,7 +108,7 @@ class Book {
     expected_[{when, number}] = number;
   }
 
-  /// One of those ever armed, fired or not.
+  /// Disarms one of the timers that were ever armed, even if it has already fired.
   void disarm(std::uint64_t choice) {
     if (!armed_.empty()) {
       const auto& [place, timer] = armed_[choice % armed_.size()];

@@ -27,7 +27,7 @@ RC_GTEST_PROP(Tombstones, AreASet, ()) {
   Tombstones tombstones;
   std::set<std::uint64_t> reference;
   const int steps = *rc::gen::inRange(1, 300);
-  // Few values, so that they are met again; high bits as of another region.
+  // Few values, so that they repeat. The high bits are those of another region.
   const std::uint64_t region = *rc::gen::element<std::uint64_t>(0, 1, 0xFFFE) << 48;
   for (int step = 0; step < steps; ++step) {
     const std::uint64_t order = region | *rc::gen::inRange<std::uint64_t>(0, 80);

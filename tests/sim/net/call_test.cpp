@@ -66,7 +66,7 @@ TEST_F(CallTest, EndsAtItsDeadline) {
   call_at(0s, api, {.deadline = 5ms});
   run_until(1s);
   EXPECT_THAT(ended(), ElementsAre(Ended{Status::kTimeout, 5ms}));
-  // It was done all the same; the late reply finds nobody.
+  // The server still did the work. No caller waits for the late reply.
   EXPECT_EQ(api.counts().front().by_status[0], 1);
 }
 
@@ -156,7 +156,7 @@ TEST_F(CallTest, APostIsServedAndNobodyWaits) {
   EXPECT_EQ(region_.messages().arrived, 1);
 }
 
-/// Chooses what it is told to, and notes the outcomes.
+/// Routes to a fixed endpoint, and records the outcomes.
 class FixedTarget final : public Target {
  public:
   FixedTarget(Region& region, Endpoint* choice) : region_(region), choice_(choice) {}
@@ -209,7 +209,7 @@ TEST_F(CallTest, AMessageThatIsOnlyCountedNeedsNoEvent) {
   post(*client_, counter, {});
   run_until(2ms);
   EXPECT_EQ(region_.kernel().events(), events);
-  post(*client_, counter, {});  // arrives too late to be counted before
+  post(*client_, counter, {});  // arrives too late to be counted in advance
   run_until(3ms);
   EXPECT_GT(region_.kernel().events(), events);
   EXPECT_THAT(counter.arrivals, ::testing::ElementsAre(250us, 1250us, 2250us));

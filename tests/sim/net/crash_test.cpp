@@ -63,7 +63,7 @@ TEST_F(CrashTest, ItsOwnCallsDieWithIt) {
   crash_at(5ms, *client_);
   run_until(1s);
   EXPECT_THAT(ended(), IsEmpty());
-  EXPECT_EQ(api.counts().front().by_status[0], 1);  // served for nothing
+  EXPECT_EQ(api.counts().front().by_status[0], 1);  // served, but the reply is unused
   EXPECT_EQ(region_.calls().open_calls(), 0U);
 }
 
@@ -175,7 +175,7 @@ TEST_F(PauseTest, AReplyHeldBeforeTheTimeOutWins) {
 TEST_F(PauseTest, MayBeKilledWhilePaused) {
   Worker& api = server("api", 10ms);
   call_at(0s, api);    // in service
-  call_at(10ms, api);  // waits at the door
+  call_at(10ms, api);  // waits in the queue
   pause_between(5ms, 1s, api.host());
   at(100ms, [&] { api.host().crash(); });
   run_until(2s);

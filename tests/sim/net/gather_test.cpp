@@ -17,7 +17,8 @@ class GatherTest : public NetTest {
     }
   }
 
-  /// Asks all three for `needed` successes until `deadline`; notes when it went on.
+  /// Calls all three and waits for `needed` successes until `deadline`. Records when the wait
+  /// ended.
   Task<void> ask(std::size_t needed, Time deadline) {
     Gather replies(*client_, 3);
     for (Worker* const replica : replicas_) {
@@ -175,7 +176,7 @@ TEST_F(GatherTest, MayEndWhenAllRepliesAreKnown) {
 TEST(Gather, NotesRepliesThatDoNotEndTheWait) {
   class Test final : public GatherTest {
    public:
-    /// What a process sees that waits for some successes, and then for all calls.
+    /// The observations of a process that waits for some successes, and then for all calls.
     std::vector<std::int64_t> seen(Duration busy, std::size_t needed, Time deadline, Time calm) {
       add_replicas();
       replicas_[1]->status = Status::kConflict;

@@ -36,7 +36,7 @@ class Store final : public Endpoint {
       host().kernel(), "connections", {.minimum = 1, .maximum = 3, .open_cost = 500us}};
 };
 
-/// Asks all stores, goes on with a majority, and works in the background as long as it is up.
+/// Asks all stores, continues with a majority, and works in the background as long as it is up.
 class Front final : public Endpoint, public HostListener {
  public:
   Front(Host& host, std::string address, std::vector<Endpoint*> stores)
@@ -74,7 +74,7 @@ class Front final : public Endpoint, public HostListener {
   std::vector<Endpoint*> stores_;
 };
 
-/// Clients, two fronts and three stores, on lines that lose, double and reorder.
+/// Clients, two fronts and three stores, on links that lose, duplicate and reorder messages.
 class SmallWorld {
  public:
   explicit SmallWorld(std::uint64_t seed) : world_(seed), chance_(seed, "test", "kills") {
@@ -149,7 +149,7 @@ class SmallWorld {
     }
   }
 
-  /// Turns a host, clients excepted, from one state into another.
+  /// Changes the state of a random host, but never of a client.
   void strike() {
     Region& region = *world_.regions().front();
     Host& host = *region.hosts()[chance_.below(5)];
@@ -220,7 +220,7 @@ TEST_P(KillEverywhere, NothingBreaksLeaksOrIsLostFromTheBooks) {
   EXPECT_EQ(FramePool::in_use(), frames_before);
 }
 
-// So dense that hosts are struck at every stage of a call.
+// Faults are so frequent that they hit hosts at every stage of a call.
 TEST_P(KillEverywhere, AlsoWhenMisfortunesFollowEachOther) {
   const long frames_before = FramePool::in_use();
   {

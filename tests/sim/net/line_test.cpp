@@ -64,7 +64,7 @@ TEST_F(LineTest, ASlowLinkAddsToItsLatency) {
   EXPECT_THAT(ended(), ElementsAre(Ended{Status::kOk, 10500us}));
 }
 
-/// A region whose lines within a zone are bad in one way.
+/// A region whose links within a zone have one kind of defect.
 class BadLine : public NetTest {
  protected:
   Region& bad_region(const LinkOptions& line) {
@@ -78,7 +78,7 @@ class BadLine : public NetTest {
 
   ~BadLine() override { stop(); }
 
-  /// So many calls, one each millisecond, with a time-out of a second.
+  /// Makes the given number of calls, one each millisecond, with a timeout of a second.
   void call_often(int count) {
     const auto ask =
         [](Host& host, Worker& server, int number, std::vector<Status>& results) -> Task<void> {

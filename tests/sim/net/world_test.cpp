@@ -96,7 +96,7 @@ TEST(World, ClocksOfQuietRegionsGoOn) {
   world.stop();
 }
 
-/// Asks every `events`; ends the run after so many questions.
+/// A watch that is called every `events` events. It ends the run after `questions_max` calls.
 class CountingWatch final : public World::Watch {
  public:
   CountingWatch(std::uint64_t events, int questions_max)
@@ -224,7 +224,7 @@ TEST(World, RunsUpToAndIncludingItsLimit) {
   EXPECT_EQ(world.horizon(), 1s + 1ns);
 }
 
-// The other region would have run the instant of arrival, were it not handed over first.
+// Without the early hand-over, the other region would already have run the instant of arrival.
 TEST(World, HandsOverWhatWasSentBetweenTwoRuns) {
   World world(1);
   Region& east = world.add_region({.name = "east"});
@@ -241,7 +241,7 @@ TEST(World, HandsOverWhatWasSentBetweenTwoRuns) {
   world.stop();
 }
 
-/// Knows nobody.
+/// A target without endpoints.
 class NoOne final : public Target {
  public:
   explicit NoOne(Region& region) : region_(region) {}

@@ -51,7 +51,7 @@ double latency_at(const Requests& requests, double quantile) {
 }
 
 void expect_near(const Requests& requests, double quantile, double lowest, double highest) {
-  constexpr double kRange = 1.0625;  // a range of latencies is at most so wide
+  constexpr double kRange = 1.0625;  // a range of latencies is at most this wide
   const double from = latency_at(requests, lowest) / kRange;
   const double to = latency_at(requests, highest) * kRange;
   const RequestSample sample = sample_of(requests);

@@ -1,5 +1,5 @@
-// Files that mean harm. Whatever is in a file, reading it ends, soon and within bounds, with a tree
-// or with mistakes; and what is told of it is safe to print.
+// Hostile files. Reading any file must end soon and within bounds, with a tree or with mistakes.
+// All messages about it must be safe to print.
 #include <algorithm>
 #include <cstdlib>
 #include <ctime>
@@ -156,7 +156,7 @@ TEST(Hostile, EveryFileEndsSoonAndWithinBounds) {
 }
 
 TEST(Hostile, NothingOfAMistakenFileIsLost) {
-  // What is no YAML, and what passes a limit, never becomes a scenario in silence.
+  // Invalid YAML, or a file that exceeds a limit, never becomes a scenario without a diagnostic.
   for (const auto& [name, text] : structures()) {
     Diagnostics diagnostics;
     const ScenarioTree tree =
@@ -165,7 +165,7 @@ TEST(Hostile, NothingOfAMistakenFileIsLost) {
   }
 }
 
-// Text that is nearly YAML: the characters that mean something, in any order.
+// Text that is nearly YAML: its special characters, in any order.
 rc::Gen<std::string> yaml_like() {
   const auto part = rc::gen::element<std::string>("a",
                                                   "b",

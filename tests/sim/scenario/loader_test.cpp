@@ -193,7 +193,8 @@ TEST(Loader, ReadsAFile) {
   EXPECT_EQ(node.at("a").mark().origin(), Origin::kBase);
 }
 
-// A stranger chooses what a scenario extends: the messages must not show a file with passwords.
+// An untrusted author chooses the file that a scenario extends. So the messages must not show the
+// content of a file with passwords.
 TEST(Loader, DoesNotQuoteABaseThatIsNoScenario) {
   const ScratchFolder scratch;
   const std::filesystem::path path = scratch.path() / "secrets.yaml";

@@ -30,7 +30,7 @@ class PoolTest : public ::testing::Test {
     return *pool_;
   }
 
-  /// `name` asks at `when`, and keeps what it gets for `hold`.
+  /// `name` requests a resource at `when`, and keeps it for `hold`.
   void user(const std::string& name, Time when, Duration hold, Duration timeout = Pool::kForever) {
     auto& group = groups_[name] = std::make_unique<TaskGroup>(kernel_);
     group->start(use(name, when, hold, timeout));
@@ -83,7 +83,7 @@ TEST_F(PoolTest, NobodyOvertakesWhoWaits) {
   pool({.minimum = 1, .maximum = 1});
   user("a", 0ms, 10ms);
   user("b", 1ms, 10ms);
-  user("c", 10ms, 10ms);  // asks at the instant at which a gives back
+  user("c", 10ms, 10ms);  // asks at the instant at which a releases
   run();
   EXPECT_THAT(granted_, ElementsAre(Pair("a", 0ms), Pair("b", 10ms), Pair("c", 20ms)));
 }

@@ -78,7 +78,7 @@ TEST_F(PreemptiveStationTest, OfEqualsInterruptsTheLastThatCame) {
   customer(core, "x", 2ms, 3ms, 1);
   customer(core, "y", 3ms, 20ms, 1);
   run();
-  // b gives way to x, then a to y; a came before b and goes on before it.
+  // x preempts b, then y preempts a. a arrived before b, so it resumes first.
   EXPECT_THAT(served(),
               ElementsAre(Pair("x", 5ms), Pair("a", 12ms), Pair("b", 21ms), Pair("y", 23ms)));
 }

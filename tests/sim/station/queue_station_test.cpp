@@ -219,7 +219,8 @@ TEST_F(QueueStationTest, StandsStillAtSpeedZero) {
   desk.set_speed(1);
   run();
   EXPECT_THAT(served(), ElementsAre(Pair("a", 1005ms), Pair("b", 1015ms)));
-  // Busy is only who works; what is not worked on waits.
+  // A server counts as busy only while it works. A customer that makes no progress counts as
+  // waiting.
   EXPECT_EQ(desk.busy().integral(1015ms), Duration{20ms}.count());
   EXPECT_EQ(desk.standstill().integral(1015ms), Duration{995ms}.count());
   EXPECT_EQ(desk.queue().integral(1015ms), Duration{995ms + 999ms}.count());

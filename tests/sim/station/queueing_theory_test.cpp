@@ -123,21 +123,20 @@ TEST(QueueingTheory, ConstantServiceByOneServer) {
   expect_theory(sojourn<QueueStation>({}, 0.7, Law::constant(kMeanWork)), 1 + 0.7 / 0.6);
 }
 
-// Processor sharing: 1 / (1 - rho) whatever the law of the work.
+// Processor sharing: 1 / (1 - rho) for any distribution of the work.
 TEST(QueueingTheory, ProcessorSharing) {
   const Law exponential = Law::exponential(kMeanWork);
   expect_theory(sojourn<SharedStation>({}, 0.7, exponential), 1 / 0.3);
   expect_theory(sojourn<SharedStation>({}, 0.7, Law::constant(kMeanWork)), 1 / 0.3);
 }
 
-// M/M/3 with processor sharing has the queue of M/M/3.
+// M/M/3 with processor sharing has the same queue length as M/M/3.
 TEST(QueueingTheory, ProcessorSharingByThreeServers) {
   const Law work = Law::exponential(kMeanWork);
   expect_theory(sojourn<SharedStation>({.servers = 3}, 2.1, work), 1.54705);
 }
 
-// On the same arrivals and the same work. Shortest remaining first is the best there is (Schrage
-// 1968).
+// On the same arrivals and the same work. Shortest remaining first is optimal (Schrage 1968).
 TEST(QueueingTheory, ShortestRemainingFirstIsFasterInTheMean) {
   const Law work = Law::exponential(kMeanWork);
   const Estimate first_come = sojourn<QueueStation>({}, 0.8, work);

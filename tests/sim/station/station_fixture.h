@@ -46,7 +46,7 @@ class StationTest : public ::testing::Test {
 
   void kill(const std::string& name) { groups_.at(name)->kill_all(); }
 
-  /// When each left, served; in the order in which they left.
+  /// The served customers with their departure times, in the order of departure.
   [[nodiscard]] const std::vector<std::pair<std::string, Duration>>& served() const {
     return served_;
   }
@@ -57,7 +57,7 @@ class StationTest : public ::testing::Test {
     return visits_.at(name).outcome;
   }
 
-  /// The books of the station agree with each other; Little's law holds exactly.
+  /// Checks that the statistics of the station are consistent, and that Little's law holds exactly.
   void audit(const Station& station) const {
     const Station::Counts& counts = station.counts();
     EXPECT_EQ(counts.arrived,

@@ -24,7 +24,8 @@ Histogram histogram_of(const std::vector<std::int64_t>& values, int precision_di
   return histogram;
 }
 
-// Any magnitude from one to 63 bits is equally likely, for the errors hide at the powers of two.
+// Any magnitude from one to 63 bits is equally likely, because errors tend to occur at the powers
+// of two.
 std::vector<std::int64_t> values_of_all_magnitudes() {
   return *rc::gen::container<std::vector<std::int64_t>>(
       rc::gen::apply([](std::int64_t bits, int shift) { return (bits & kLargest) >> shift; },
@@ -210,7 +211,7 @@ RC_GTEST_PROP(Histogram, BecomesCoarseWithTheValuesOfACoarseOne, ()) {
   RC_ASSERT(fine == histogram_of(values, 2));
 }
 
-// A few values are a list, many an array; neither can be told from the other.
+// A few values are stored as a list, many as an array. Both forms behave the same.
 RC_GTEST_PROP(Histogram, IsTheSameWhenCompact, ()) {
   const std::vector<std::int64_t> values = values_of_all_magnitudes();
   const std::vector<std::int64_t> more = values_of_all_magnitudes();

@@ -39,7 +39,7 @@ TEST(OperationWindows, StandSideBySide) {
   EXPECT_EQ(windows[1].rate(), 6.0);
 }
 
-// Only what kept coming has widened its windows.
+// Only the series that kept getting values have widened their windows.
 TEST(OperationWindows, HaveTheWidthOfTheWidestSeries) {
   OperationResult operation = operation_in_four_windows();
   for (int second = 0; second < 8; ++second) {

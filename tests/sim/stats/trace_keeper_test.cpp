@@ -72,7 +72,7 @@ TEST(TraceKeeper, SamplesEvenlyOverTheRun) {
   for (std::uint64_t id = 1; id <= 100'000; ++id) {
     keeper.keep(trace_of(id, 5ms));
   }
-  // 100 of 100,000, so 50 +- 5 per half; four deviations.
+  // 100 of 100,000, so 50 +- 5 per half. The tolerance is 4 sigma.
   const std::vector<std::uint64_t> ids = ids_of(keeper);
   ASSERT_THAT(ids, SizeIs(100));
   const auto first_half =

@@ -1,5 +1,4 @@
-// A swarm that finds nothing proves nothing. Here it must find defects that are planted in the
-// stores, one at a time.
+// Checks that the swarm can find defects. The defects are planted in the stores, one at a time.
 #include <cstdlib>
 
 #include <fmt/format.h>

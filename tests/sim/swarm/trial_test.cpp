@@ -8,7 +8,7 @@
 namespace napkin::components {
 namespace {
 
-/// The times in which replicas apply a write that a hundred trials draw.
+/// The apply times of replicas that a hundred trials draw.
 std::set<std::string> apply_times(const std::string& writes_per_second) {
   const ScenarioTree tree = tree_of(R"(
 components:

@@ -80,7 +80,7 @@ TEST(PeakLatency, RisesAtOnceAndFallsSlowly) {
   EXPECT_EQ(server.latency_ns, 10e6);
   latency.learn(server, 0s, 100ms);
   EXPECT_EQ(server.latency_ns, 100e6);
-  latency.learn(server, 10s, 10ms);  // a decay later: 1/e of the old, the rest of the new
+  latency.learn(server, 10s, 10ms);  // after one decay time: the old value has weight 1/e
   EXPECT_NEAR(server.latency_ns, 10e6 + 90e6 * std::exp(-1.0), 1.0);
 }
 

@@ -33,7 +33,7 @@ TEST(MaglevChoice, MovesFewConnectionsOfTheOtherServersWhenOneFails) {
     ASSERT_NE(after, 3U);
     moved += before[entry] != 3 && after != before[entry] ? 1 : 0;
   }
-  EXPECT_GT(moved, 0);      // the price of the exact balance
+  EXPECT_GT(moved, 0);      // the cost of the exact balance
   EXPECT_LT(moved, 3'300);  // 5%
 }
 

@@ -50,7 +50,8 @@ TEST(RoundRobin, SurvivesAListThatShrinks) {
   EXPECT_EQ(picks(balancer, servers, 3), "aba");
 }
 
-// Against its definition, the first one after the last that is up, while servers come and go.
+// Compares with the definition while servers join and leave: the choice is the first server that is
+// up after the previous choice.
 TEST(RoundRobin, TakesTheNextOneThatIsUp) {
   std::mt19937_64 random(71);
   RoundRobin balancer;
@@ -71,7 +72,7 @@ TEST(RoundRobin, TakesTheNextOneThatIsUp) {
     if (expected) {
       next = *expected + 1;
     } else if (next == 0) {
-      next = servers.size();  // all were asked in vain: one that joins now is asked first
+      next = servers.size();  // no server was eligible: a new server is tried first
     }
   }
 }
@@ -100,8 +101,8 @@ TEST(SmoothWeightedRoundRobin, OneServerTakesEverything) {
   EXPECT_EQ(picks(balancer, servers, 3), "aaa");
 }
 
-// In a round of as many calls as the weights sum to, each server gets its weight exactly; and it is
-// smooth: after any k calls of the round nobody is a whole number of servers away from k x share.
+// A round has as many calls as the sum of the weights. In a round, each server gets exactly its
+// weight. After any k calls, its count differs from k x share by less than the number of servers.
 TEST(SmoothWeightedRoundRobin, IsExactInEachRoundAndSpreadOut) {
   std::mt19937_64 random(67);
   for (int round = 0; round < 300; ++round) {

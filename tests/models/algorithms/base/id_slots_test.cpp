@@ -112,8 +112,8 @@ TEST(IdSlots, SpreadsTheIdsThatARingGaveToOneServer) {
     }
   }
   ASSERT_GT(slots.size(), 10'000U);
-  // Linear probing at a load of 0.75: 200 places are beyond what an even hash needs. With the hash
-  // that chose the server, it was thousands.
+  // Linear probing at a load of 0.75 needs fewer than 200 probes with a uniform hash. With the hash
+  // that chose the server, it needed thousands.
   EXPECT_LT(slots.longest_search(), 200U);
 }
 

@@ -7,8 +7,8 @@
 #include "models/algorithms/cache/frequency_sketch.h"
 #include "tests/models/algorithms/cache/policy_models.h"
 
-// The models of those policies that remember what they evicted, or judge who may come in; see
-// policy_models.h for the others.
+// Models of the policies that remember evicted keys or have an admission rule. See policy_models.h
+// for the others.
 namespace napkin::algorithms::testing {
 
 struct TwoQueueModel {
@@ -95,7 +95,7 @@ struct ArcModel {
 
   void replace(bool in_b2) {
     if (t1.size() + t2.size() < capacity) {
-      return;  // only after an erase, which the paper does not know
+      return;  // only after an erase, which the paper does not cover
     }
     if (!t1.empty() && (size(t1) > p || (in_b2 && size(t1) >= p) || t2.empty())) {
       b1.push_front(pop_oldest(t1));

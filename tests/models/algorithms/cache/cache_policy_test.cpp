@@ -26,7 +26,7 @@ namespace {
 using ::testing::ElementsAre;
 using testing::RandomWords;
 
-/// 100,000 requests and invalidations, skewed, with phases: the same hits, one by one.
+/// Checks that 100,000 skewed requests and invalidations, in phases, give exactly the same hits.
 template <class Model>
 void expect_agreement(std::string_view name, std::size_t capacity) {
   const auto policy = make_cache_policy(name, capacity);
@@ -108,7 +108,7 @@ TEST(CachePolicy, LirsAgreesWithItsModel) {
   expect_agreement<testing::LirsModel>("lirs");
 }
 
-// Below four objects the shares round to nothing, where ours keeps at least one.
+// Below four objects, the model's shares round to zero, while our policy keeps at least one object.
 TEST(CachePolicy, TwoQueueAgreesWithItsModel) {
   expect_agreement<testing::TwoQueueModel>("2q", 4);
   expect_agreement<testing::TwoQueueModel>("2q", 40);
@@ -167,7 +167,8 @@ TEST(CachePolicy, AScanEmptiesLruButNotTheScanResistant) {
   }
 }
 
-// "Sieve is simpler than LRU", figure 3: objects A (visited) ... the spared stay in their place.
+// "Sieve is simpler than LRU", figure 3: objects A (visited) ... objects that are not evicted keep
+// their position.
 TEST(CachePolicy, SieveSparesTheVisitedInPlace) {
   const auto sieve = make_cache_policy("sieve", 3);
   EXPECT_THAT(victims_of(*sieve, {1, 2, 3, 1, 4, 5, 6, 7}), ElementsAre(2, 3, 4, 5));
@@ -182,7 +183,7 @@ TEST(CachePolicy, ClockWithMoreBitsSparesAnObjectAsOftenAsItWasUsed) {
 TEST(CachePolicy, ArcMovesItsTargetWithTheGhostsAskedFor) {
   ArcPolicy arc(4);
   for (const CacheKey key : {1U, 1U, 2U, 3U, 4U, 5U}) {
-    arc.access(key);  // 5 sends 2, seen once, to the ghosts
+    arc.access(key);  // key 5 moves key 2, seen once, to the ghost list
   }
   EXPECT_EQ(arc.recency_target(), 0.0);
   EXPECT_FALSE(arc.access(2));
@@ -200,7 +201,8 @@ TEST(Belady, HitsNothingWithoutRoomAndEverythingButFirstsWithPlenty) {
 
 class EveryCachePolicy : public ::testing::TestWithParam<std::string_view> {};
 
-// What holds for all: sizes are accounted, the budget is kept, what the listener says is true.
+// Invariants of all policies: sizes are counted correctly, the budget is kept, and the listener
+// gets correct notifications.
 TEST_P(EveryCachePolicy, KeepsItsBooksWithObjectsOfAnySize) {
   for (const std::uint64_t capacity : {0U, 1U, 7U, 1000U}) {
     const auto policy = make_cache_policy(GetParam(), capacity);

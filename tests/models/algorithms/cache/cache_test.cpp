@@ -93,7 +93,7 @@ TEST(Cache, AnOverwrittenValueOfAnotherSizeIsNotEvicted) {
   EXPECT_THAT(evicted, ElementsAre(2));
 }
 
-// Perfect-LFU remembers every key, also of what expired: the favourite beats the newcomer again.
+// Perfect-LFU also remembers expired keys, so the frequent key evicts the new one again.
 TEST(Cache, PerfectLfuRemembersHowOftenAnExpiredValueWasUsed) {
   Cache<std::string> cache(make_cache_policy("perfect_lfu", 1));
   cache.put(1, "favourite", {.expires_at = 1s});
@@ -143,7 +143,7 @@ TEST(MakeCachePolicy, RefusesAnUnknownNameAndListsTheKnown) {
 
 class EveryPolicy : public ::testing::TestWithParam<std::string_view> {};
 
-// A cache may forget, but must never answer with another value than the last one put.
+// A cache may drop a value, but must never return any value other than the last one put.
 TEST_P(EveryPolicy, NeverServesAWrongStaleOrExpiredValue) {
   struct Truth {
     std::string value;
@@ -189,12 +189,12 @@ TEST_P(EveryPolicy, NeverServesAWrongStaleOrExpiredValue) {
   EXPECT_GT(evictions, 1'000U);
 }
 
-// A value that is used all the time survives a scan under every policy that knows uses, whether or
+// A value that is used all the time survives a scan under every policy that tracks uses, whether or
 // not its size changes when it is overwritten.
 TEST_P(EveryPolicy, AValueThatChangesItsSizeKeepsItsStanding) {
   const auto survives = [](std::uint64_t new_size) {
     Cache<int> cache(make_cache_policy(GetParam(), 1'000));
-    for (CacheKey key = 1; key <= 110; ++key) {  // some are evicted: the favourite is known to all
+    for (CacheKey key = 1; key <= 110; ++key) {  // some are evicted; all policies track the hot key
       cache.put(key, 0, {.size = 9});
     }
     if (cache.get(1) == nullptr) {

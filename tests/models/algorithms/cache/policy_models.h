@@ -7,8 +7,8 @@
 #include <set>
 #include <vector>
 
-// Each policy as its paper's prose has it, for objects of size 1: searched from end to end, in as
-// few lines as will do. The newest is at the front of every line.
+// Minimal models of the policies as their papers describe them, for objects of size 1. They use
+// linear search. The newest key is at the front of every list.
 namespace napkin::algorithms::testing {
 
 using Key = std::uint64_t;
@@ -30,7 +30,7 @@ class Line {
 
   [[nodiscard]] std::size_t size() const { return oldest_first_.size(); }
 
-  /// The key's place, or size().
+  /// The index of the key, or size().
   [[nodiscard]] std::size_t find(Key key) const {
     const Key* const keys = oldest_first_.data();
     const std::size_t end = oldest_first_.size();
@@ -188,7 +188,7 @@ struct LfuModel {
   void erase(Key key) { uses.erase(key); }
 };
 
-/// Counts every key it ever saw; who is invalidated starts anew.
+/// Counts the uses of every key that it has seen. An invalidation resets the count of the key.
 struct PerfectLfuModel {
   std::size_t capacity;
   std::map<Key, LfuModel::Use> seen{};

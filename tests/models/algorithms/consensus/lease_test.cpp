@@ -77,8 +77,9 @@ TEST(FencingGuard, RefusesWhoseLeaseWasReplaced) {
   EXPECT_FALSE(guard.admit(1));
 }
 
-// Nodes whose clocks run up to 1 % fast or slow and start anywhere ask, renew, crash and forget;
-// answers are late. At no moment do two believe that they may act.
+// Nodes request and renew leases, crash and lose their state. Their clocks start at any time and
+// run up to 1 % fast or slow. Answers arrive late. Two nodes must never both believe that they may
+// act.
 TEST(Lease, IsHeldByOneWhateverTheClocks) {
   std::mt19937_64 random(16);
   for (int round = 0; round < 500; ++round) {

@@ -180,7 +180,7 @@ void RaftCluster::check_log_matching() const {
   }
 }
 
-// What a server has to do after each call: save, send, apply, answer.
+// The duties of a server after each call: save, send, apply, answer.
 void RaftCluster::after_step(NodeId name, const Raft::Messages& messages) {
   Server& server = running_[name];
   if (server.raft->state_version() != server.saved_version) {

@@ -18,8 +18,9 @@ namespace napkin::algorithms {
 /// A whole Raft group over a faulty network, with servers that crash at any moment. A disk holds
 /// exactly the states that state_version() asked to save.
 ///
-/// Checked all along, as gtest failures: election safety, leader completeness, state machine safety
-/// (figure 3 of the paper), snapshots that equal the history, and linearizable reads.
+/// Continuously checks these properties, and reports violations as gtest failures: election safety,
+/// leader completeness, state machine safety (figure 3 of the paper), snapshots that equal the
+/// history, and linearizable reads.
 class RaftCluster {
  public:
   RaftCluster(std::uint32_t servers, std::uint64_t seed, RaftOptions options = {});
@@ -29,7 +30,7 @@ class RaftCluster {
   void crash(NodeId server) { running_.erase(server); }
 
   void start(NodeId server);
-  /// Starts a server without a disk that the group does not know yet. Returns its name.
+  /// Starts a server that has no disk and is not yet known to the group. Returns its name.
   NodeId start_newcomer();
   /// Starts a server under its old name after its disk was lost, which is forbidden.
   void start_without_disk(NodeId server);
@@ -86,7 +87,7 @@ class RaftCluster {
     Time armed{0};  // when tick() is called next
     std::uint64_t saved_version = 0;
     std::size_t applied = 0;
-    std::map<std::uint64_t, std::size_t> reads_began;  // by ticket: what had been seen by then
+    std::map<std::uint64_t, std::size_t> reads_began;  // by ticket: `seen_` at the start
     std::vector<RaftRead> reads_confirmed;
   };
 

@@ -1,4 +1,4 @@
-// What goes beyond figure 2 of the paper: members, snapshots, reads, and messages without sense.
+// Features beyond figure 2 of the paper: membership, snapshots, reads, and invalid messages.
 
 #include <cstdint>
 #include <map>
@@ -108,13 +108,13 @@ TEST(RaftReads, NeedAMajorityAgainAfterATransferBegan) {
   leader.receive(accepted_by_b(out, 1, 1), now);
   leader.read(now, &out);
   EXPECT_THAT(leader.take_reads(), SizeIs(1)) << "the lease is in force";
-  // B may win an election at any time from now on, whatever it heard of A.
+  // From now on, B may win an election at any time, regardless of earlier messages from A.
   EXPECT_TRUE(leader.transfer_leadership(kB, now, &out));
   leader.read(now, &out);
   EXPECT_THAT(leader.take_reads(), IsEmpty());
 }
 
-// It may have answered a heartbeat just before, and so have prolonged a lease.
+// The follower may have answered a heartbeat just before its restart, which extended a lease.
 TEST(RaftReads, KeepTheLeaseThoughAFollowerRestarts) {
   Raft restarted(kA, kServers, {.lease_drift_max = 0.0}, 1, 1s, {1, {}, {}});
   const RaftMessage request{kC, kA, 2, RaftVoteRequest{9, 1}};
@@ -122,7 +122,8 @@ TEST(RaftReads, KeepTheLeaseThoughAFollowerRestarts) {
   EXPECT_THAT(restarted.receive(request, 1s + 150ms), SizeIs(1));
 }
 
-// An entry that arrived before its predecessor waits for it, but not for that of another leader.
+// An entry that arrives before its predecessor is buffered. It must not be appended to a
+// predecessor from another leader.
 TEST(RaftFollower, ForgetsEarlyEntriesOfTheLastLeader) {
   const auto append = [](NodeId from, RaftTerm term, RaftIndex previous) {
     return RaftMessage{
@@ -161,7 +162,8 @@ TEST(RaftMembership, LetsAServerCampaignUntilItsRemovalIsCommitted) {
   EXPECT_THAT(removed.tick(9s), IsEmpty());
 }
 
-// Figure 13, step 6. The entries behind the snapshot may be committed, by this server's reply.
+// Figure 13, step 6. The entries after the snapshot may be committed because of this server's
+// reply.
 TEST(RaftSnapshots, LeaveEntriesBehindThemInPlace) {
   RaftLog log;
   for (int entry = 0; entry < 5; ++entry) {
@@ -175,7 +177,7 @@ TEST(RaftSnapshots, LeaveEntriesBehindThemInPlace) {
   EXPECT_THAT(follower.take_committed(), SizeIs(3));
 }
 
-// The question under way was about entries that a snapshot has replaced since.
+// The probe in flight refers to entries that a snapshot has since replaced.
 TEST(RaftSnapshots, AreSentToAFollowerThatWasAskedForOlderEntries) {
   Raft leader = leader_with({.entries_in_flight_max = 1});
   leader.receive({kC, kA, 1, RaftAppendReply{false, 0, 1}}, 1s);
@@ -220,7 +222,7 @@ TEST(RaftMembership, ChangesOneMemberAtATime) {
   EXPECT_EQ(leader.change_members({Kind::kPromote, d}, 1s, &out), std::nullopt);
 }
 
-// Whatever comes over the network, the process goes on.
+// No message from the network may abort the process.
 TEST(Raft, SurvivesAnyMessage) {
   std::mt19937_64 random(3);
   const auto number = [&random] {

@@ -185,7 +185,8 @@ TEST(RaftGroup, BringsAFollowerUpToDateWithASnapshot) {
   EXPECT_EQ(group.counts().restored, 2U);
 }
 
-// The server acknowledged entries that it no longer has. Neither side may go on asking for ever.
+// The server acknowledged entries that it no longer has. Neither side may repeat its requests
+// endlessly.
 TEST(RaftGroup, SendsNoEntriesToAServerThatReturnsWithoutItsDisk) {
   RaftCluster group(3, 4);
   const NodeId leader = elected(&group);
@@ -280,7 +281,7 @@ TEST(RaftGroup, ReadsWithoutMessagesWhileTheLeaseLasts) {
   }
   EXPECT_EQ(group.counts().reads, 1'000U);
   EXPECT_EQ(group.counts().messages, before);
-  // Cut off, the leader stops to answer after 150 ms less the drift of 10%, before it steps down.
+  // An isolated leader stops answering after 150 ms minus the drift of 10%, before it steps down.
   group.network().cut_off({leader});
   group.run_for(140ms);
   EXPECT_EQ(group.server(leader).role(), RaftRole::kLeader);

@@ -81,7 +81,7 @@ TEST(RaftLog, SlicesWithinItsBounds) {
   EXPECT_EQ(log.slice(1, 0).size(), 0U);
 }
 
-// The rule as the paper's figure 2 words it, an entry at a time.
+// The rule from figure 2 of the paper, applied to one entry at a time.
 std::vector<RaftTerm> merged_by_the_rule(std::vector<RaftTerm> log,
                                          std::size_t previous,
                                          const std::vector<RaftTerm>& entries) {

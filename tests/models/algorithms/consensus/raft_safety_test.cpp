@@ -1,4 +1,4 @@
-// Raft groups under random faults. RaftCluster checks the properties of the protocol all along.
+// Raft groups under random faults. RaftCluster checks the properties of the protocol continuously.
 
 #include <cstdint>
 #include <set>
@@ -35,7 +35,7 @@ void disturb(RaftCluster* group) {
       group->network().cut_off(island);
       break;
     }
-    case 4:  // one way: heard, but deaf
+    case 4:  // one-way fault: it can send, but not receive
       group->network().block([server](NodeId, NodeId to) { return to == server; });
       break;
     case 5:
@@ -115,7 +115,7 @@ TEST_P(RaftSafety, HoldsUnderEveryFaultAndRecovers) {
 
 INSTANTIATE_TEST_SUITE_P(GroupSizes, RaftSafety, ::testing::Values(1, 2, 3, 5));
 
-// An operator who replaces servers at random: newcomers learn, get a vote, and others have to go.
+// Replaces servers at random: new servers catch up and become voters, and others are removed.
 void change_a_member(RaftCluster* group) {
   const NodeId leader = group->leader().value_or(NodeId{1});
   if (!group->is_running(leader)) {

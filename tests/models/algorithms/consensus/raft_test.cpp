@@ -30,8 +30,8 @@ RaftMessage vote_request(NodeId from, RaftTerm term, RaftIndex last_index, RaftT
   return {from, kA, term, RaftVoteRequest{last_index, last_term}};
 }
 
-/// Server A as the leader of the next term, by the votes of B: one in the trial, which the first
-/// term of all does without, and one in the election.
+/// Server A as the leader of the next term. B grants one vote in the pre-vote and one in the
+/// election. The very first term has no pre-vote.
 Raft leader_with(std::set<NodeId> servers, RaftState state = {}) {
   Raft leader = server_with(std::move(servers), std::move(state));
   leader.tick(1s);
@@ -231,7 +231,7 @@ TEST(Raft, GivesNoVoteWhileItHearsALeader) {
   EXPECT_TRUE(granted(server.receive(vote_request(kC, 2, 9, 1), 1s + 150ms)));
 }
 
-// What is not saved is not there after a crash.
+// A crash loses all state that was not saved.
 TEST(Raft, AsksToSaveEntriesTermsAndVotes) {
   Raft server = server_with(kServers);
   auto version = server.state_version();

@@ -76,8 +76,8 @@ TEST(CompactCounterTable, SpreadsTheKeysOfOneServer) {
       counts.add(key, 0, 1);
     }
   }
-  // At a load of up to 7/8 the longest search of an even hash is of some dozens of positions. With
-  // the hash that chose the server, it was tens of thousands.
+  // At a load of up to 7/8, the longest search with a uniform hash visits some dozens of positions.
+  // With the hash that chose the server, it visited tens of thousands.
   EXPECT_LT(counts.longest_search(), 200U);
 }
 

@@ -66,7 +66,7 @@ TEST(ReplicatedCounter, ReplicasAgreeOnceTheyHaveHeardOfEachOther) {
       total += delta;
     }
   }
-  for (int round = 0; round < 2; ++round) {  // repeated news counts once
+  for (int round = 0; round < 2; ++round) {  // a repeated update counts once
     for (std::size_t i = 0; i < kReplicas; ++i) {
       for (std::size_t j = 0; j < kReplicas; ++j) {
         replicas[j].merge(replicas[i]);

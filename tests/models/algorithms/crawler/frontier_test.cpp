@@ -121,7 +121,7 @@ TEST(Frontier, FetchesEachPagePolitelyAndLosesNoneInACrash) {
       allowed_again[page.host] = now + std::max<Duration>(kDelay, 2 * fetch_time);
       done.insert(page.url);
     }
-    if (i % 20'000 == 19'999) {  // a crash: what was being fetched is fetched again
+    if (i % 20'000 == 19'999) {  // a crash: unfinished fetches are repeated
       const auto saved = frontier.checkpoint();
       ASSERT_EQ(saved.size(), added - done.size());
       frontier = Frontier(options);

@@ -106,7 +106,7 @@ TEST(Robots, AnEscapedStarOrDollarMatchesTheCharacter) {
   EXPECT_TRUE(robots_pattern_matches("/a-%2A", "/a-*"));
 }
 
-// RFC 9309, section 2.2.4: what is not in the standard must not part the lines of a group.
+// RFC 9309, section 2.2.4: non-standard lines must not split a group.
 TEST(Robots, OtherRecordsDoNotEndAGroup) {
   constexpr std::string_view kText =
       "User-agent: foobot\nCrawl-delay: 2\nSitemap: http://h/map.xml\nFoo: bar\n"
@@ -140,7 +140,7 @@ TEST(Robots, MatchesThePatternExamplesOfTheDocumentation) {
   EXPECT_FALSE(robots_pattern_matches("/fish*.php", "/Fish.PHP"));
 }
 
-/// The obvious matcher: tries every way.
+/// The obvious matcher: tries every possible match.
 bool matches_somehow(std::string_view pattern, std::string_view path) {
   if (pattern.empty()) {
     return true;

@@ -75,7 +75,7 @@ TEST(Url, ResolvesTheNormalExamplesOfRfc3986) {
 }
 
 TEST(Url, ResolvesTheAbnormalExamplesOfRfc3986) {
-  // Section 5.4.2; the last as a strict parser does.
+  // Section 5.4.2. The last example has the result of a strict parser.
   const std::vector<std::pair<std::string_view, std::string_view>> examples{
       {"../../../g", "http://a/g"},
       {"../../../../g", "http://a/g"},

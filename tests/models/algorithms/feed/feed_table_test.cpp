@@ -88,7 +88,7 @@ TEST_P(FeedTableModel, AgreesWithSetsOverRandomOperations) {
 INSTANTIATE_TEST_SUITE_P(Bounds, FeedTableModel, ::testing::Values(1U, 3U, 50U));
 
 TEST(FeedTable, ARemovalFromAFullListMakesRoomForOneThatWasHidden) {
-  // The list may hold more than it shows; what it shows is the newest in any case.
+  // The list may hold more entries than it returns. It always returns the newest ones.
   FeedTable feeds({.posts_max = 4});
   for (std::uint64_t post = 1; post <= 5; ++post) {
     feeds.push(kAnn, post);

@@ -64,7 +64,7 @@ TEST(HybridFeed, NobodyElseSeesThePost) {
   EXPECT_THAT(newest(feed, 8, {}), IsEmpty());
 }
 
-/// Whatever is pushed and whatever pulled, a reader sees the newest posts of those followed.
+/// With any mix of push and pull, a reader sees the newest posts of the followed authors.
 class HybridFeedModel : public ::testing::TestWithParam<std::size_t> {};
 
 TEST_P(HybridFeedModel, AgreesWithSortingAllPostsOfThoseFollowed) {
@@ -79,7 +79,7 @@ TEST_P(HybridFeedModel, AgreesWithSortingAllPostsOfThoseFollowed) {
   std::vector<Ids> followed(kUsers);
   for (std::uint64_t author = 0; author < kAuthors; ++author) {
     for (std::uint64_t user = 0; user < kUsers; ++user) {
-      if (random() % kAuthors < author) {  // from nobody to nearly all
+      if (random() % kAuthors < author) {  // from no users to nearly all
         followers[author].push_back(user);
         followed[user].push_back(author);
       }

@@ -55,7 +55,7 @@ TEST(Geohash, DecodesACell) {
 
 TEST(Geohash, RefusesWhatIsNone) {
   EXPECT_EQ(geohash_decode(""), std::nullopt);
-  EXPECT_EQ(geohash_decode("ezs42a"), std::nullopt);  // there is no a
+  EXPECT_EQ(geohash_decode("ezs42a"), std::nullopt);  // "a" is not a valid digit
   EXPECT_EQ(geohash_decode("0123456789012"), std::nullopt);
   EXPECT_THROW(static_cast<void>(geohash_encode({91, 0}, 5)), std::invalid_argument);
   EXPECT_THROW(static_cast<void>(geohash_encode({0, 0}, 0)), std::invalid_argument);

@@ -18,7 +18,7 @@ using ClockBack = Snowflake::ClockBack;
 
 constexpr Time kStart = SnowflakeLayout::kTwitterEpoch + 24h;
 
-// A tweet of 28 June 2022, 16:07:40.105 UTC, that Wikipedia's "Snowflake ID" takes apart.
+// A tweet of 28 June 2022, 16:07:40.105 UTC, that Wikipedia's "Snowflake ID" decodes.
 TEST(Snowflake, TakesAPublishedTweetApart) {
   const Snowflake::Parts parts = Snowflake::parts(1'541'815'603'606'036'480, SnowflakeLayout{});
   EXPECT_EQ(parts.time, 1'656'432'460'105ms);
@@ -134,8 +134,8 @@ TEST(Snowflake, FitsLayoutsOfAnyShape) {
 
 class SnowflakeUnderABadClock : public ::testing::TestWithParam<ClockBack> {};
 
-// Four machines, each with a clock that jitters and steps back: nothing is ever issued twice, each
-// machine's ids grow, and a caller that waits as told is served.
+// Four machines have clocks that jitter and step back. No id is issued twice, and the ids of each
+// machine increase. A caller gets an id after it has waited for the returned time.
 TEST_P(SnowflakeUnderABadClock, IssuesEveryIdOnceAndInOrder) {
   const SnowflakeLayout layout{
       .timestamp_bits = 55, .datacenter_bits = 1, .machine_bits = 1, .sequence_bits = 4};

@@ -36,7 +36,7 @@ TEST(StrideSequence, NeverGoesBackOnARestart) {
   EXPECT_EQ(ids.next(), 16);
 }
 
-// The weakness: a third primary that joins two without a stop repeats their ids.
+// The weakness: if a third primary joins two others without a restart, it repeats their ids.
 TEST(StrideSequence, RepeatsItselfWhenAPrimaryJoinsWithoutARestart) {
   StrideSequence old_first = StrideSequence::of_primary(1, 2);
   StrideSequence third = StrideSequence::of_primary(3, 3);

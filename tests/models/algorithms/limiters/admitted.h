@@ -4,7 +4,7 @@
 
 namespace napkin::algorithms {
 
-/// How many of `calls` calls at one instant pass.
+/// The number of admitted calls among `calls` calls at one instant.
 inline int admitted(Limiter& limiter, Time now, int calls) {
   int count = 0;
   for (int i = 0; i < calls; ++i) {

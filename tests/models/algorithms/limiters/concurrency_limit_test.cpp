@@ -91,7 +91,7 @@ TEST(AimdLimit, SwingsJustBelowTheLoadThatTimesOut) {
 TEST(GradientLimit, FollowsItsFormula) {
   GradientLimit limit({.bounds = {.initial = 20}, .smoothing = 0.2, .long_window = 1'000'000'000});
   for (int i = 0; i < 10; ++i) {
-    ASSERT_TRUE(limit.try_start());  // alone in flight: only the average learns
+    ASSERT_TRUE(limit.try_start());  // the only call: just the average is updated
     limit.on_finish(10ms, Outcome::kSuccess);
   }
   EXPECT_EQ(limit.limit(), 20);
@@ -103,8 +103,9 @@ TEST(GradientLimit, FollowsItsFormula) {
   EXPECT_EQ(limit.limit(), 19);
 }
 
-// It stands still where limit x gradient + queue = limit. With a long average that still remembers
-// the idle server, gradient = 1.5 x 10 ms / (10 ms x limit / 50) = 75 / limit: the limit is 75 + 4.
+// The limit is stable where limit x gradient + queue = limit. With a long average that still
+// remembers the idle server, gradient = 1.5 x 10 ms / (10 ms x limit / 50) = 75 / limit: the limit
+// is 75 + 4.
 TEST(GradientLimit, StopsWhereLatencyLeavesItsTolerance) {
   GradientLimit limit({.bounds = {.initial = 5}, .long_window = 1'000'000'000});
   run_closed_loop(limit, 50, 500, 1h);

@@ -20,8 +20,8 @@ TEST(Gcra, LetsABurstThroughAndThenTheRate) {
   EXPECT_TRUE(limiter.take(100ms).admitted);
 }
 
-// ITU-T I.371, virtual scheduling: increment 10, tolerance 5. Arrivals and what the standard's flow
-// chart makes of them.
+// ITU-T I.371, virtual scheduling: increment 10, tolerance 5. Arrivals and their results according
+// to the standard's flow chart.
 TEST(Gcra, FollowsTheStandardsFlowChart) {
   struct Row {
     std::int64_t arrival;

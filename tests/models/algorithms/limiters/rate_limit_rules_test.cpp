@@ -89,7 +89,7 @@ TEST(RateLimitRules, LetTheTightestOfSeveralRulesSpeak) {
   EXPECT_FALSE(refused.admitted);
   EXPECT_EQ(refused.retry_after, 60s);
   EXPECT_EQ(refused.rule, 1U);
-  // The other rule was charged all the same.
+  // The other rule was charged anyway.
   EXPECT_EQ(take(rules, "api", user).remaining, 6);
 }
 

@@ -11,8 +11,8 @@
 namespace napkin::algorithms {
 namespace {
 
-// A. Xu's picture: a bucket of 4, refilled with 4 each minute. Of 1 call at 1:00:00, 3 at
-// 1:00:05 and 1 at 1:00:20 the last is refused; at 1:01:00 the bucket is full again.
+// A. Xu's figure: a bucket of 4, refilled with 4 each minute. Of 1 call at 1:00:00, 3 at 1:00:05
+// and 1 at 1:00:20 the last is refused; at 1:01:00 the bucket is full again.
 TEST(TokenBucket, FollowsTheBooksExample) {
   TokenBucket bucket({.capacity = 4, .rate = {4, 60s}, .refill = TokenBucket::Refill::kBatches});
   EXPECT_EQ(bucket.remaining(3600s), 4);
@@ -47,8 +47,8 @@ TEST(TokenBucket, DoesNotDriftWhenTheRateDoesNotDivideTheSecond) {
   for (Time now{}; now < 1000s; now += 1ms) {
     count += bucket.take(now).admitted ? 1 : 0;
   }
-  // One each 333.33 ms is taken at the next whole millisecond, where the fraction is lost to the
-  // full bucket: 334 ms apart.
+  // A token arrives every 333.33 ms and is taken at the next whole millisecond. The bucket is full
+  // until then, so the fraction is lost and the calls are 334 ms apart.
   EXPECT_EQ(count, 1'000'000 / 334 + 1);
   TokenBucket deep({.capacity = 10'000, .rate = {3, 1s}});
   EXPECT_EQ(admitted(deep, 0s, 10'000), 10'000);
@@ -70,7 +70,7 @@ TEST(TokenBucket, HoldsAtTheEdgesOfItsRange) {
   EXPECT_EQ(slow.take(0s, kMost).retry_after, Duration::max());
 }
 
-// One token is per ticks, and each nanosecond adds count ticks.
+// One token consists of `per` ticks, and each nanosecond adds `count` ticks.
 TEST(TokenBucket, BehavesAsALevelThatRisesEachNanosecond) {
   std::mt19937_64 random(17);
   for (int round = 0; round < 20; ++round) {
@@ -120,7 +120,7 @@ TEST(TokenBucket, RefilledInBatchesBehavesAsATimerThatAddsThem) {
   expect_a_timer_that_adds(4, 100);
 }
 
-// A full bucket does not stop the timer, be it of one token at a time.
+// A full bucket does not stop the timer, even if the timer adds only one token at a time.
 TEST(TokenBucket, RefilledByOneTokenPerTickKeepsToTheTicksWhenFull) {
   expect_a_timer_that_adds(1, 20);
 }

@@ -68,7 +68,7 @@ TEST(HeartbeatGossip, SeesARestartAtOnce) {
   reborn.beat(15s);
   gossip.receive(reborn.table(15s), 15s);
   EXPECT_TRUE(gossip.is_up(kB, 15s));
-  gossip.receive(member.table(15s), 16s);  // late news of the former life
+  gossip.receive(member.table(15s), 16s);  // a late update from before the restart
   reborn.beat(24s);
   gossip.receive(reborn.table(24s), 24s);
   EXPECT_TRUE(gossip.is_up(kB, 33s));
@@ -90,7 +90,7 @@ TEST(HeartbeatGossip, CountsAMemberKnownBeforehandUntilItIsMissed) {
   EXPECT_THAT(gossip.up(10s), ElementsAre());
 }
 
-// Against a list of when each counter rose, over any tables in any order.
+// Compares with a list of the times at which each counter rose, for any tables in any order.
 TEST(HeartbeatGossip, AgreesWithAListOfWhenCountersRose) {
   std::mt19937_64 random(32);
   HeartbeatGossip gossip(kA, 10s);
@@ -126,8 +126,9 @@ TEST(HeartbeatGossip, AgreesWithAListOfWhenCountersRose) {
   }
 }
 
-// Thirty nodes, fan-out two, a period of one second. Nobody alive is taken for dead, and the death
-// of five is known to all after down_after plus the few rounds that the last counter travels.
+// Thirty nodes, a fan-out of two, and a period of one second. No live node is declared dead. All
+// nodes detect the failure of five after down_after plus the few rounds that spread the last
+// counter.
 TEST(HeartbeatGossip, SpreadsLifeAndDeathThroughTheCluster) {
   constexpr std::uint32_t kNodes = 30;
   std::mt19937_64 random(31);

@@ -67,7 +67,8 @@ TEST(MemberList, ForgetsAMemberThatWasErased) {
   EXPECT_TRUE(list.apply(alive(kA, 0)));
 }
 
-// Two lists hear the same claims in different orders; each claim is compared with the largest one.
+// Two lists receive the same claims in different orders; each claim is compared with the largest
+// one.
 TEST(MemberList, AgreesWhateverTheOrderOfTheClaims) {
   std::mt19937_64 random(21);
   for (int round = 0; round < 1'000; ++round) {
@@ -126,7 +127,7 @@ TEST(RumorQueue, ReplacesAnOldClaimAndStartsOver) {
   EXPECT_EQ(rumors.size(), 1U);
 }
 
-// Against a plain list that is sorted for every message.
+// Compares with a plain list that is sorted for every message.
 TEST(RumorQueue, AgreesWithAListThatIsSortedEachTime) {
   struct Told {
     std::size_t times;

@@ -35,7 +35,8 @@ class Cluster {
     }
   }
 
-  /// Starts (or restarts, knowing nothing) a node that joins by node 0, or by node 1 if it is 0.
+  /// Starts a node, or restarts it without state. It joins through node 0; node 0 joins through
+  /// node 1.
   void boot(NodeId node) {
     down_.erase(node);
     nodes_[node] = std::make_unique<Swim>(node, SwimOptions{}, network_.random()());
@@ -57,7 +58,7 @@ class Cluster {
 
   [[nodiscard]] Swim& node(NodeId node) { return *nodes_.at(node); }
 
-  /// How many of the living believe this of a node.
+  /// The number of live nodes that have this view of a node.
   [[nodiscard]] std::size_t believers(NodeId about, MemberState state) const {
     std::size_t count = 0;
     for (const auto& [node, swim] : nodes_) {
@@ -69,7 +70,7 @@ class Cluster {
 
  private:
   void ask_to_join(NodeId node) {
-    if (nodes_[node]->members().members_count() == 0) {  // nobody has answered yet
+    if (nodes_[node]->members().members_count() == 0) {  // no node has answered yet
       send(nodes_[node]->join(node == NodeId{0} ? kA : NodeId{0}, now()));
       network_.at(now() + 1s, [this, node] { ask_to_join(node); });
     }
@@ -109,7 +110,7 @@ TEST(SwimCluster, EverybodyLearnsOfEverybodyWhoJoins) {
   }
 }
 
-// Not a single death in ten minutes in which a tenth of the messages is lost.
+// No node is declared dead in ten minutes in which a tenth of the messages is lost.
 TEST(SwimCluster, BuriesNobodyAliveThoughMessagesAreLost) {
   Cluster cluster(12, 0.1, 2);
   cluster.run_until(600s);
@@ -134,7 +135,7 @@ TEST(SwimCluster, EverybodyLearnsOfADeathInBoundedTime) {
   }
 }
 
-// Section 3.2: with everybody pinging at random, the first suspicion comes after e/(e-1) = 1.58
+// Section 3.2: if all members ping at random, the first suspicion comes after e/(e-1) = 1.58
 // periods on average. The end of the period in which the ping is missed adds up to one period.
 TEST(SwimCluster, DetectsADeathAfterTwoPeriodsOnAverage) {
   double seconds = 0;
@@ -154,7 +155,7 @@ TEST(SwimCluster, DetectsADeathAfterTwoPeriodsOnAverage) {
   EXPECT_LT(seconds / kRounds, 2.6);
 }
 
-// The load per member: a ping and an ack per period (and what loss adds), whatever the size.
+// The load per member: a ping and an ack per period (more with message loss), for any cluster size.
 TEST(SwimCluster, SendsTwoMessagesPerMemberAndPeriod) {
   for (const std::uint32_t nodes : {5U, 40U}) {
     Cluster cluster(nodes, 0.0, 3);
@@ -166,7 +167,7 @@ TEST(SwimCluster, SendsTwoMessagesPerMemberAndPeriod) {
   }
 }
 
-// Whatever befell it, a cluster that is left in peace comes to believe what is true: 100,000
+// After the faults end, the views of all members converge to the true state. The test sends 100,000
 // messages between crashes, restarts and partitions.
 TEST(SwimCluster, AgreesOnTheTruthAfterAnyFaults) {
   constexpr std::uint32_t kNodes = 8;
@@ -203,7 +204,8 @@ TEST(SwimCluster, AgreesOnTheTruthAfterAnyFaults) {
   }
 }
 
-// SWIM, section 4.1: news needs O(log n) periods. It must not wait behind rumors of what all know.
+// SWIM, section 4.1: an update needs O(log n) periods. It must not wait behind rumors that all
+// members already know.
 TEST(SwimCluster, NewsOfAnEarlyDeathSpreadsWithinTenPeriods) {
   Cluster cluster(150);
   cluster.run_until(5s);
@@ -222,7 +224,7 @@ TEST(SwimCluster, TakesARestartedNodeBack) {
   cluster.kill(kC);
   cluster.run_until(80s);
   ASSERT_EQ(cluster.believers(kC, MemberState::kDead), 9U);
-  cluster.boot(kC);  // with incarnation 0, though the others remember it dead
+  cluster.boot(kC);  // with incarnation 0, though the others list it as dead
   cluster.run_until(100s);
   EXPECT_EQ(cluster.believers(kC, MemberState::kAlive), 9U);
   EXPECT_GT(cluster.node(kC).incarnation(), 0U);

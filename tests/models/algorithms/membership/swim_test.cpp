@@ -131,7 +131,7 @@ TEST(Swim, GossipsOnlyAboutChanges) {
   EXPECT_THAT(newcomer.tick(0s)[0].updates, SizeIs(2)) << "itself, and kB, which it met";
 }
 
-// In a simulator the seed of the run is what every member gets.
+// In a simulator, all members get the same seed: that of the run.
 TEST(Swim, MembersWithOneSeedPingDifferentTargets) {
   std::set<NodeId> targets;
   for (std::uint32_t self = 0; self < 20; ++self) {
@@ -151,7 +151,7 @@ TEST(Swim, ForgetsTheDeadAfterAWhile) {
   node.receive(ping(kC, kA, {{kB, MemberState::kDead, 0}}), 10s);
   ASSERT_EQ(node.members().find(kB)->state, MemberState::kDead);
   std::vector<MemberUpdate> told;
-  for (int join = 0; join < 20; ++join) {  // until the rumor of the death has run dry
+  for (int join = 0; join < 20; ++join) {  // until the rumor of the death no longer spreads
     told = node.receive({SwimKind::kJoin, NodeId{9}, kA, kA, 1, {}}, 11s)[0].updates;
   }
   EXPECT_THAT(told, ::testing::Contains(MemberUpdate{kC, MemberState::kAlive, 0}));
@@ -177,7 +177,7 @@ TEST(Swim, AHelperSaysThatItGotNoAnswerEither) {
   EXPECT_EQ(nack->sequence, 42U);
 }
 
-// Lifeguard: helpers that do not answer point to a problem of this node, which then takes its time.
+// Lifeguard: if helpers do not answer, this node may have a problem itself, so it waits longer.
 TEST(Swim, ANodeThatHearsNobodyBecomesSlow) {
   const auto slowness_after = [](bool helpers_answer) {
     Swim node(kA, {}, 1);

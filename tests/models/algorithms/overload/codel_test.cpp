@@ -13,7 +13,7 @@
 namespace napkin::algorithms {
 namespace {
 
-/// The pseudo-code of RFC 8289, section 5, as it stands there.
+/// The pseudo-code of RFC 8289, section 5, unchanged.
 class ReferenceQueue {
  public:
   std::deque<Time> queue;

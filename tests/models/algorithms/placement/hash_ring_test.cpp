@@ -25,7 +25,7 @@ HashRing ring_of(std::uint32_t nodes, std::uint32_t virtual_nodes) {
   return ring;
 }
 
-/// The ring as one draws it on a board: an ordered map from position to node.
+/// The ring in its simplest form: an ordered map from position to node.
 class BoardRing {
  public:
   void add(const Node& node, std::uint32_t virtual_nodes) {

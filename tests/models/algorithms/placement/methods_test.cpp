@@ -53,10 +53,10 @@ TEST(Jump, TheLastNodeTakesThePlaceOfOneThatLeaves) {
   const MoveReport last = moves_on_leave(placement, NodeId{9});
   EXPECT_NEAR(last.moved, 0.1, 0.01);
   const MoveReport first = moves_on_leave(placement, NodeId{0});
-  EXPECT_NEAR(first.moved, 0.19, 0.01);  // 0.1 of the leaver's and 0.9 of the last one's 0.1
+  EXPECT_NEAR(first.moved, 0.19, 0.01);  // the removed node's 0.1, plus 0.9 of the last node's 0.1
 }
 
-// Two nodes with one and the same order take its entries in turn.
+// Two nodes with the same permutation take its entries in turn.
 TEST(Maglev, PermutesAsInThePaper) {
   const auto rows = vectors_of("maglev_permutation");
   ASSERT_EQ(rows.size(), 1U);

@@ -158,7 +158,7 @@ TEST_P(EveryPlacement, AddingAllAtOnceIsAddingThemInOrder) {
     const std::uint64_t hash = random.next();
     same += at_once->owner(hash) == one_by_one->owner(hash) ? 1 : 0;
   }
-  // Slots handed out at once need not pass through other hands first.
+  // Assigning all slots at once may give other owners than adding the nodes one by one.
   if (GetParam() != "redis_slots") {
     EXPECT_EQ(same, 2000U);
   }
@@ -233,7 +233,7 @@ INSTANTIATE_TEST_SUITE_P(ByName,
                          ::testing::ValuesIn(placement_names().begin(), placement_names().end()),
                          [](const auto& info) { return std::string(info.param); });
 
-// Methods in which a join takes keys only for the newcomer, whatever the members.
+// Methods in which a join moves keys only to the new node, for any set of members.
 class EveryMonotonePlacement : public ::testing::TestWithParam<std::string_view> {};
 
 TEST_P(EveryMonotonePlacement, AJoinTakesKeysOnlyForTheNewcomer) {

@@ -45,8 +45,8 @@ TEST(Modulo, IsTheRemainderAmongTheNodesInOrder) {
   }
 }
 
-// The keys of bucket b with n buckets are those that were there with n - 1, less those that jumped
-// to the new one: so a key's bucket is the last of 0, 1 ... n - 1 that it jumped to.
+// With n buckets, bucket b has its keys from n - 1 buckets, except those that jumped to the new
+// bucket. So a key's bucket is the last of 0, 1 ... n - 1 that it jumped to.
 TEST(Jump, EveryStepIsAJumpToTheNewBucketOrNone) {
   RandomWords random(22);
   for (int i = 0; i < 5'000; ++i) {
@@ -83,7 +83,8 @@ TEST(Rendezvous, IsTheHighestOfAllScores) {
 }
 
 /// The ring of servers of equal weight as an ordered map: 40 digests each, of which each gives four
-/// points. (How weights are rounded is libmemcached's affair; its own tables are tested elsewhere.)
+/// points. (The rounding of weights is specific to libmemcached. Its own tables are tested
+/// elsewhere.)
 std::map<std::uint32_t, NodeId> continuum_of(const Placement& placement) {
   std::map<std::uint32_t, NodeId> continuum;
   for (const Node& node : placement.nodes()) {

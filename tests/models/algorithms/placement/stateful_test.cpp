@@ -272,7 +272,7 @@ TEST(BoundedLoads, NeverLoadsANodeAboveItsLimit) {
     const std::uint64_t skewed = random.below(random.below(50) + 1);  // a few hot keys
     const NodeId node = balancer.acquire(mix64(skewed));
     held.push_back(node);
-    // Before it was counted, the total was one less: the limit of that moment.
+    // The limit applies to the total before this request, which was one less.
     ASSERT_LE(balancer.load(node),
               static_cast<std::uint64_t>(1.25 * static_cast<double>(held.size()) / 10 + 1));
     ASSERT_EQ(balancer.total_load(), held.size());

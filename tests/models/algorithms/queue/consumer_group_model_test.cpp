@@ -1,5 +1,5 @@
-// A consumer group against its definition, under members that come, go, fall silent and lie about
-// their generation, and topics that change their size.
+// Compares a consumer group with its definition. Members join, leave, stop responding and report
+// wrong generations. Topics change their size.
 
 #include <algorithm>
 #include <cstdint>
@@ -35,7 +35,7 @@ Owners owners_of(const GroupAssignment& assignment) {
   return owners;
 }
 
-/// Plain maps; who reads what is not foretold but judged.
+/// A model with plain maps. It validates the assignment of partitions, but does not predict it.
 class GroupModel {
  public:
   explicit GroupModel(Strategy strategy)
@@ -149,7 +149,7 @@ class GroupModel {
               known == offsets_.end() ? std::nullopt : std::optional(known->second));
   }
 
-  /// Each partition of a topic that somebody reads has one reader, who asked for the topic.
+  /// Each partition of a subscribed topic has one reader, and this reader subscribes to the topic.
   void expect_a_new_generation() {
     ++generation_;
     const Owners next = owners_of(group_.assignment());

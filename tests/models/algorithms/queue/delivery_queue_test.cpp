@@ -120,7 +120,7 @@ TEST(DeliveryQueue, EveryMessageEndsAcknowledgedOrDead) {
       done.insert(delivery->message);
     } else if (choice < 8) {
       ASSERT_TRUE(queue.fail(delivery->receipt, now));
-    }  // otherwise the consumer dies with it
+    }  // otherwise the consumer crashes while it holds the message
   }
   EXPECT_GT(queue.dead_letters().size(), published / 50);
   for (const DeadLetter& letter : queue.dead_letters()) {

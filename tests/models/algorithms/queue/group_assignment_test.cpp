@@ -90,7 +90,7 @@ TEST(GroupAssignment, ConsumersBeyondThePartitionsAreIdle) {
   }
 }
 
-/// The most even loads there are, by trying every assignment: the smallest sum of squares.
+/// The most even loads possible, found by trying every assignment: the smallest sum of squares.
 std::size_t best_sum_of_squares(const Partitions& partitions,
                                 const std::vector<GroupMember>& members) {
   std::vector<std::size_t> loads(members.size());

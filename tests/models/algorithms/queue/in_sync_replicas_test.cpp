@@ -86,7 +86,8 @@ TEST(InSyncReplicas, AReturningFollowerJoinsWithTheCommittedLog) {
 }
 
 TEST(InSyncReplicas, ANewLeaderLetsNobodyInWithoutTheLogItTookOver) {
-  // It knows of no commit yet, but any record it took over may have been committed.
+  // The new leader knows of no commit yet, but any record that it took over may have been
+  // committed.
   InSyncReplicas replicas(2, {1, 3}, {}, {.log_end = 50, .in_sync = {2, 3}}, 0s);
   replicas.on_fetch(1, 20, 1s);
   EXPECT_THAT(replicas.in_sync(), ElementsAre(2, 3));

@@ -75,8 +75,8 @@ TEST(LeaderEpochs, AForkIsCutWhereItBegan) {
   EXPECT_EQ(a.common_end(2, b, 2), 1U);
 }
 
-/// A replicated partition in a world where replicas crash, restart and lag, run against the promise
-/// that what was acknowledged by all in-sync replicas stays, as long as elections are clean.
+/// A replicated partition whose replicas crash, restart and lag. Checks that records acknowledged
+/// by all in-sync replicas are never lost, as long as elections are clean.
 class ReplicatedLog {
  public:
   explicit ReplicatedLog(std::uint64_t seed) : random_(seed) { elect(); }
@@ -119,7 +119,7 @@ class ReplicatedLog {
     std::vector<std::uint64_t> log;
     LeaderEpochs epochs;
     bool is_alive = true;
-    std::uint64_t follows_epoch = 0;  // the leadership whose log its own agrees with
+    std::uint64_t follows_epoch = 0;  // the epoch of the leader whose log it matches
   };
 
   void write() {
@@ -205,7 +205,7 @@ class ReplicatedLog {
     publish();
   }
 
-  /// Tells the controller who is in sync, and the producers what is acknowledged.
+  /// Reports the in-sync replicas to the controller, and acknowledges records to the producers.
   void publish() {
     in_sync_ = leadership_->in_sync();
     const auto& log = replicas_[*leader_].log;
@@ -248,8 +248,8 @@ TEST(LeaderEpochs, NoAcknowledgedRecordIsLostOverManyCrashes) {
     cuts += log.cut_count();
     EXPECT_GT(log.epoch(), 10U) << "seed " << seed;
   }
-  EXPECT_GT(acknowledged, 1'000U);  // the promise was made, and
-  EXPECT_GT(cuts, 100U);            // logs did fork
+  EXPECT_GT(acknowledged, 1'000U);  // records were acknowledged, and
+  EXPECT_GT(cuts, 100U);            // logs diverged
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ TEST(RoundRobinPartitioner, TakesTheOneAfterTheLastWhateverTheirNumber) {
   }
 }
 
-// Record by record against the bytes of the batch so far, while partitions come and go.
+// Compares each record with the bytes of the batch so far, while partitions are added and removed.
 TEST(StickyPartitioner, ChangesThePartitionOnlyWithTheBatch) {
   StickyPartitioner partitioner({.batch_bytes = 1'000});
   RandomWords random(4);

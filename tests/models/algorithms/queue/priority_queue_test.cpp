@@ -58,8 +58,7 @@ class PriorityQueueModel : public ::testing::TestWithParam<std::chrono::nanoseco
 
 TEST_P(PriorityQueueModel, AgreesWithASortedSetOverRandomOperations) {
   PriorityQueue<int> queue({.level_count = 5, .level_worth = GetParam()});
-  // The key by which an arrival is served: its time, put back by its level; then the order of
-  // arrival.
+  // The sort key of an arrival: its time plus a delay for its level, then the order of arrival.
   std::set<std::tuple<double, int>> model;
   std::mt19937_64 random(2);
   std::chrono::nanoseconds now{0};
@@ -79,7 +78,7 @@ TEST_P(PriorityQueueModel, AgreesWithASortedSetOverRandomOperations) {
   }
 }
 
-// The last one is beyond the length of the run, hence strict.
+// The last value exceeds the length of the run, so priorities are strict.
 INSTANTIATE_TEST_SUITE_P(Worths, PriorityQueueModel, ::testing::Values(0ns, 3ns, 50ns, 1s));
 
 }  // namespace

@@ -56,7 +56,7 @@ TEST(ProducerSequences, CountsOnFromZeroAfterTheLastNumber) {
 
 TEST(ProducerSequences, WritesEachRecordOnceWhateverTheNetworkRepeats) {
   // Producers with five batches in flight over a network that loses requests and replies. Each
-  // resends what is not acknowledged, oldest first.
+  // resends its unacknowledged batches, oldest first.
   constexpr std::uint64_t kProducers = 10;
   ProducerSequences sequences;
   std::vector<std::vector<std::uint32_t>> written(kProducers);

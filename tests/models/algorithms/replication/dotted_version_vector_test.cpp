@@ -46,7 +46,7 @@ TEST(DottedVersionVectorSet, AWriteThatHasSeenAllLeavesOneValue) {
   EXPECT_THAT(key.values(), ElementsAre("v3"));
 }
 
-// The client read v1 from B and writes v2 through A, which has never heard of v1.
+// The client read v1 from B and writes v2 through A, which has never received v1.
 TEST(DottedVersionVectorSet, RemembersAContextFromAnotherReplica) {
   Set at_b;
   at_b.update({}, kB, "v1");
@@ -76,7 +76,7 @@ TEST(DottedVersionVectorSet, DiscardIsADeletionOfWhatWasSeen) {
   EXPECT_THAT(key.values(), ElementsAre("v2"));
 }
 
-// The model: all dots ever seen, and the values of those alive.
+// The model: all dots ever seen, and the values of the live dots.
 struct Model {
   std::set<Dot> seen;
   std::map<Dot, std::string> alive;
@@ -101,7 +101,8 @@ struct Model {
   }
 };
 
-// Three replicas; clients read anywhere, wait, and write anywhere with what they read then.
+// Three replicas. Clients read from any replica, wait, and write to any replica with the context of
+// that read.
 TEST(DottedVersionVectorSet, BehavesAsSetsOfSeenAndLivingWrites) {
   std::mt19937_64 random(13);
   for (int round = 0; round < 1'000; ++round) {

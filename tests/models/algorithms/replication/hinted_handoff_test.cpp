@@ -94,7 +94,7 @@ TEST(HintLog, OfNoCapacityTakesNothing) {
 TEST(HintLog, StopsWhenTheTargetHasBeenDownForTheWindow) {
   Hints hints({.window = 3h});
   hints.on_down(kB, 1h);
-  hints.on_down(kB, 2h);  // told again: the first time counts
+  hints.on_down(kB, 2h);  // a repeated report: the first time counts
   EXPECT_EQ(hints.store(kB, 4h, "last"), HintOutcome::kStored);
   EXPECT_EQ(hints.store(kB, 4h + 1ns, "later"), HintOutcome::kTooLate);
 }

@@ -62,9 +62,9 @@ TEST(HybridLogicalClock, CarriesAFullLogicalPartIntoThePhysicalOne) {
   EXPECT_EQ(clock.receive({10ns, full}, 0ns), (HybridTime{11ns, 0}));
 }
 
-// Nodes with skewed clocks that step back now and then exchange messages. Lamport's condition, and
-// the paper's theorems 2 and 3: the physical part is a reading that somebody's clock has shown, not
-// behind the node's own.
+// Nodes exchange messages. Their clocks are skewed and sometimes step back. Checks Lamport's
+// condition and the paper's theorems 2 and 3: the physical part is a reading of some node's clock,
+// and is not behind the node's own clock.
 TEST(HybridLogicalClock, OrdersCauseBeforeEffectAndStaysCloseToTime) {
   std::mt19937_64 random(14);
   constexpr std::size_t kNodes = 5;

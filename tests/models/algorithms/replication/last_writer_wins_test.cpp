@@ -100,7 +100,7 @@ TEST(LastWriterWins, MergesInAnyOrderAndGrouping) {
   }
 }
 
-// Replicas that got the same writes, each in its own order and some twice, agree.
+// Replicas agree after they get the same writes, in any order and with duplicates.
 TEST(LastWriterWinsMap, ConvergesWhateverTheOrderOfArrival) {
   std::mt19937_64 random(4);
   for (int round = 0; round < 500; ++round) {

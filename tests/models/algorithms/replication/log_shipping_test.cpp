@@ -176,8 +176,9 @@ TEST(ReplicaLog, BecomesThePrimarysLogWhenPromoted) {
   EXPECT_EQ(log.append(12), at(12));
 }
 
-// A primary, three replicas, a network that delays, repeats and loses; then the primary dies and
-// the candidate takes over. With one acknowledgement, no write that a client was told of is lost.
+// A primary and three replicas on a network that delays, repeats and loses messages. Then the
+// primary dies and the candidate takes over. With one acknowledgement, no write that was confirmed
+// to a client is lost.
 class Cluster {
  public:
   Cluster(ReplicationMode mode, std::uint64_t seed)
@@ -198,7 +199,7 @@ class Cluster {
         log_.mark_durable(log_.end());
         acknowledged_ = shipping_.committed(log_.durable());
         break;
-      case 2: {  // a batch from wherever the replica was thought to be, perhaps long ago
+      case 2: {  // a batch from an assumed position of the replica, which may be outdated
         const LogPosition from{random_() % (shipping_.progress(node).received.records + 1)};
         const auto batch = log_.read_after(from, random_() % 4);
         shipping_.on_sent(node, std::max(shipping_.progress(node).sent, from + batch.size()));
@@ -227,7 +228,7 @@ class Cluster {
   std::uint64_t lost_in_failover() {
     const auto candidate = shipping_.failover_candidate();
     Replica& replica = replicas_.at(*candidate);
-    replica.crash();  // the worst: the candidate restarts as well
+    replica.crash();  // worst case: the candidate restarts as well
     const std::uint64_t lost = acknowledged_ - replica.received();
     EXPECT_LE(lost, shipping_.lost_if_promoted(*candidate));
     return lost;

@@ -79,7 +79,7 @@ TEST(VectorClock, IsNotMadeOlderByAnOldMerge) {
   EXPECT_THAT(clock.versions().entries(), ElementsAre(Dot{kX, 2}));
 }
 
-// What trimming risks: too much trimming, and a descendant is taken for a conflict.
+// The risk of trimming: after too much of it, a descendant looks like a conflict.
 TEST(VectorClock, MayTakeADescendantForAConflictOnceTrimmed) {
   const VectorClock ancestor = descendant({}, kX, 1s);
   VectorClock later = descendant(ancestor, kY, 2s);
@@ -88,7 +88,7 @@ TEST(VectorClock, MayTakeADescendantForAConflictOnceTrimmed) {
   EXPECT_EQ(later.compare(ancestor), Causality::kConcurrent);
 }
 
-// Four coordinators by turns, three entries: no write may be taken for an older one.
+// Four coordinators take turns, and a clock has three entries. No write may look like an older one.
 TEST(VectorClock, ATrimmedNodeNeverRepeatsACounter) {
   Cart cart;
   std::vector<VectorClock> history;

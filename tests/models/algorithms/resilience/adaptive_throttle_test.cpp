@@ -72,7 +72,7 @@ TEST(AdaptiveThrottle, ForgetsWhatLeftTheWindow) {
   EXPECT_EQ(throttle.rejection_probability(120s), 0.0);
 }
 
-// Against the equation over a list of all that happened in the last ten slots of the window.
+// Compares with the equation, applied to a list of all events in the last ten slots of the window.
 TEST(AdaptiveThrottle, AgreesWithCountingWhatTheWindowHolds) {
   constexpr double kFactor = 1.5;
   AdaptiveThrottle throttle({.k = kFactor, .window = 10s});

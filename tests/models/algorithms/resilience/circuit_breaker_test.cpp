@@ -32,7 +32,7 @@ void succeed(CircuitBreaker& breaker, Time now, int times = 1) {
 TEST(CircuitBreaker, StaysClosedBelowTheLimit) {
   CircuitBreaker breaker({.failures_max = 3});
   fail(breaker, 0s, 2);
-  succeed(breaker, 0s);  // resets the row
+  succeed(breaker, 0s);  // resets the count of consecutive failures
   fail(breaker, 0s, 2);
   EXPECT_EQ(breaker.state(0s), State::kClosed);
   EXPECT_EQ(breaker.times_opened(), 0);
@@ -147,7 +147,7 @@ TEST(CircuitBreaker, ForgetsFailuresThatLeftTheWindow) {
   EXPECT_EQ(breaker.state(11s), State::kOpen);
 }
 
-/// The same machine as a list of everything that happened since the latest change of state.
+/// A model of the same state machine: a list of all events since the latest change of state.
 class ReferenceBreaker {
  public:
   explicit ReferenceBreaker(const CircuitBreaker::Options& options) : options_(options) {}

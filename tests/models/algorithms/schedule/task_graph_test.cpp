@@ -74,7 +74,7 @@ TEST(TaskPlan, ACircleIsFoundAndRefused) {
   EXPECT_THROW(static_cast<void>(plan_tasks(alone)), std::invalid_argument);
 }
 
-// In linear time; with the square of it this would take a minute.
+// Needs linear time. With quadratic time, this test would take a minute.
 TEST(TaskPlan, ALongChainIsSearchedForCirclesInATick) {
   TaskGraph chain;
   chain.add_task(1s);

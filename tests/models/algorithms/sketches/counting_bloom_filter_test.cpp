@@ -65,7 +65,7 @@ TEST(CountingBloomFilter, NeverLosesAnItemUnderRandomTraffic) {
       wrong += filter.may_contain(other) ? 1 : 0;
     }
   }
-  // 1%, of a population that wanders by about 2 sqrt(1000) items.
+  // 1% of a population that varies by about 2 sqrt(1000) items.
   EXPECT_NEAR(wrong / static_cast<double>(asked), 0.01, 0.004);
 }
 

@@ -38,7 +38,7 @@ TEST(Simhash, LetsTheHeavierFeatureDecide) {
   const std::vector<Feature> against = {{.hash = 0xff00, .weight = 2},
                                         {.hash = 0x0f00, .weight = -3}};
   EXPECT_EQ(simhash(against),
-            ~std::uint64_t{0x0f00});  // +1 for bits in neither, 5 in the first only, -1
+            ~std::uint64_t{0x0f00});  // +1 for bits in neither, 5 in the first only, -1 in both
 }
 
 TEST(Simhash, ChangesLittleWhenTheTextDoes) {
@@ -98,12 +98,12 @@ TEST(SimhashIndex, OfDistanceZeroFindsEqualsOnly) {
   EXPECT_EQ(index.find_near(4), std::nullopt);
 }
 
-// 20,000 look-ups for each distance, against looking at every fingerprint.
+// 20,000 look-ups for each distance, compared with a scan of all fingerprints.
 void expect_what_a_scan_finds(int distance, std::mt19937_64& random) {
   SimhashIndex index(distance);
   std::vector<std::uint64_t> fingerprints;
   for (int i = 0; i < 500; ++i) {
-    // Half of them near an earlier one, or the distance would never be tried.
+    // Half of them are near an earlier one. Otherwise the distance would never be tested.
     std::uint64_t fingerprint = random();
     if (i > 0 && random() % 2 == 0) {
       fingerprint = fingerprints[random() % fingerprints.size()];

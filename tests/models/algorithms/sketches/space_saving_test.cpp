@@ -92,14 +92,14 @@ TEST(SpaceSaving, FindsTheHottestKeysOfASkewedStream) {
   }
 }
 
-// The table as an obvious list: the least of all counters is looked for each time.
+// The model is a plain list that is searched for the smallest counter each time.
 TEST(SpaceSaving, KeepsTheSameMultisetOfCountsAsAList) {
   SpaceSaving sketch(20);
   std::map<std::uint64_t, std::uint64_t> counts;
   std::mt19937_64 random(223);
   for (int step = 0; step < 100'000; ++step) {
-    // Each key comes once or is among the lasting few, so that which of equal counters goes does
-    // not matter to the counts.
+    // Each key either occurs once or is one of a few frequent keys. So the counts do not depend on
+    // which of several equal counters is evicted.
     const std::uint64_t key =
         random() % 3 == 0 ? random() % 5 : 1'000 + static_cast<std::uint64_t>(step);
     sketch.add(key);

@@ -29,7 +29,7 @@ TEST(RequestCoalescer, LetsTheFirstRequestFetchForAll) {
   EXPECT_EQ(fetches.size(), 2U);
 }
 
-// The time by which a reader acts early is exponential with a mean of beta * renewal_took.
+// A reader renews early by an exponential time with a mean of beta * renewal_took.
 TEST(EarlyExpiry, RenewsWithTheProbabilityOfThePaper) {
   std::mt19937_64 random(1);
   for (const double beta : {1.0, 2.0}) {
@@ -42,7 +42,7 @@ TEST(EarlyExpiry, RenewsWithTheProbabilityOfThePaper) {
         due += expiry.is_due(10s - left, 10s, 100ms, uniform) ? 1 : 0;
       }
       const double expected = natural_exp(-static_cast<double>(left / 1ms) / (100.0 * beta));
-      // Standard deviation below 0.0016; four of them.
+      // The standard deviation is below 0.0016. The tolerance is four times that.
       EXPECT_NEAR(static_cast<double>(due) / kReads, expected, 0.0064);
     }
   }
@@ -67,7 +67,7 @@ TEST(FillLeases, LetOneClientFillAKey) {
   EXPECT_TRUE(leases.on_miss(1, 9s).has_value());
 }
 
-// Without leases the old value would stay in the cache for good.
+// Without leases the old value would stay in the cache permanently.
 TEST(FillLeases, RefuseAValueThatWasReadBeforeADeletion) {
   FillLeases leases;
   const auto before_the_write = leases.on_miss(1, 0s);

@@ -14,7 +14,7 @@
 namespace napkin::algorithms {
 namespace {
 
-// Pages of 100 rows and 100 children, for arithmetic in the head.
+// Pages of 100 rows and 100 children, to keep the arithmetic simple.
 BTreeOptions round_options() {
   return {.page_bytes = 2'128,
           .key_bytes = 14,
@@ -83,7 +83,7 @@ TEST(BTreeCost, WithInnoDbPagesIsFourLevelsForABillionRows) {
   EXPECT_EQ(BTreeCost({.row_bytes = 100}, 50'000'000).height(), 3);
 }
 
-// A real B+tree's leaves, no more: sorted pages that split in the middle when they are full.
+// Only the leaves of a real B+tree: sorted pages that split in the middle when they are full.
 class Leaves {
  public:
   explicit Leaves(std::size_t capacity) : capacity_(capacity) { pages_[0] = {}; }

@@ -41,7 +41,7 @@ TEST(LeafMap, RandomInsertsKeepLeavesAtTwoThirds) {
   EXPECT_NEAR(static_cast<double>(kRows) / static_cast<double>(leaves.pages()) / 80, 0.693, 0.04);
 }
 
-// The rows from the start are a rule, and the tree must grow as if they had been inserted.
+// The initial rows are computed, not stored. The tree must grow as if they had been inserted.
 TEST(LeafMap, RowsFromTheStartAreLikeInsertedOnes) {
   const RowOrder order(kRows, RowIds::kRandom);
   LeafMap leaves({.rows = kRows, .rows_per_leaf = 80, .ids = RowIds::kRandom});

@@ -107,7 +107,7 @@ TEST(LsmTree, ListsARangeOverAllItsParts) {
   EXPECT_GT(cost.blocks, 0U);
 }
 
-// The write-ahead log and the tree agree on positions: what was not flushed is replayed.
+// The write-ahead log and the tree agree on positions: unflushed writes are replayed.
 TEST(LsmTree, LosesNoLoggedWriteInACrash) {
   WriteAheadLog<TableEntry> log;
   LsmTree tree(leveled_options());
@@ -185,8 +185,8 @@ TEST(LsmTree, WithTiersBehavesAsAMap) {
   compare_with_a_map(LsmTree(tiered_options()), 63);
 }
 
-// What the choice of compaction is about, by numbers: levels rewrite more, read less and waste less
-// space. With the usual settings (four tables, tenfold growth), on a tree of three levels.
+// The trade-off of compaction in numbers: levels rewrite more, read less and waste less space. Uses
+// the usual settings (four tables, tenfold growth) on a tree of three levels.
 TEST(LsmTree, TradesRewritingAgainstReading) {
   struct Costs {
     double write_amplification;
@@ -195,7 +195,7 @@ TEST(LsmTree, TradesRewritingAgainstReading) {
   };
 
   const auto costs_of = [](LsmOptions options) {
-    options.sstable.bloom_bits_per_key = 0;  // to see every table that has to be asked
+    options.sstable.bloom_bits_per_key = 0;  // to see every table that has to be read
     LsmTree tree(options);
     std::mt19937_64 random(64);
     Costs mean{0, 0, 0};

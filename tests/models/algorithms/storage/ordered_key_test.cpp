@@ -68,7 +68,7 @@ RC_GTEST_PROP(OrderedKey,
   RC_ASSERT(reader.at_end());
 }
 
-// Short texts over three bytes, zero among them: the pairs that random strings seldom are.
+// Short texts from three byte values, including zero. Random strings rarely give such pairs.
 TEST(OrderedKey, SortsShortTextsAsTheTextsSort) {
   std::mt19937_64 random(51);
   const auto short_text = [&] {

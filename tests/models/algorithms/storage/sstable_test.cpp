@@ -73,8 +73,8 @@ TEST(Sstable, ReadsAtMostOneBlockPerLookUp) {
   EXPECT_TRUE(table.find_in(*block, numbered_key(100)).has_value());
 }
 
-// Ten bits per key let 0.82 % of absent keys through in theory; seven probes at bits and sizes in
-// whole numbers come close to it.
+// In theory, ten bits per key give 0.82 % false positives. Seven probes, with bits and sizes
+// rounded to whole numbers, come close to that.
 TEST(Sstable, SparesTheReadForMostAbsentKeys) {
   const Sstable table(file_of(even_entries(20'000)));
   int reads = 0;

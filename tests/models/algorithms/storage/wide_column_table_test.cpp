@@ -185,7 +185,7 @@ TEST(WideColumnTable, ShowsTheLatestOfAllMutationsWhateverTheirOrder) {
   }
 }
 
-// Ranges against a plain scan of a sorted list.
+// Compares ranges with a plain scan of a sorted list.
 TEST(WideColumnTable, AnswersRangesAsAScanDoes) {
   std::mt19937_64 random(53);
   WideColumnTable table;

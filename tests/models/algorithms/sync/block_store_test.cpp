@@ -26,7 +26,7 @@ BlockName block(std::uint8_t content) {
   return name;
 }
 
-/// Uploads what is missing, and commits.
+/// Uploads the missing blocks, and commits.
 Commit save(BlockStore& store, std::uint64_t file, std::uint64_t based_on, const Blocks& blocks) {
   for (const BlockName& each : store.missing(blocks)) {
     store.add_block(each);

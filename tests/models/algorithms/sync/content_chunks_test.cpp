@@ -82,7 +82,7 @@ TEST(ContentChunker, TheAverageLengthIsAboutAsAskedFor) {
   const auto chunks = ContentChunker({.bytes_average = 4'096}).split(file);
   const double average = static_cast<double>(file.size()) / static_cast<double>(chunks.size());
   EXPECT_GT(average, 4'096 * 0.9);
-  EXPECT_LT(average, 4'096 * 1.3);  // the minimum skipped adds to it
+  EXPECT_LT(average, 4'096 * 1.3);  // the skipped minimum size adds to it
 }
 
 TEST(ContentChunker, NearlyAllChunksSurviveAnInsertion) {

@@ -87,7 +87,7 @@ Bytes random_bytes(std::mt19937_64& random, std::size_t count, std::uint64_t alp
   return bytes;
 }
 
-/// Inserts, deletes, overwrites or moves a stretch.
+/// Inserts, deletes, overwrites or moves a range of bytes.
 Bytes edited(Bytes file, std::mt19937_64& random) {
   const std::size_t at = random() % (file.size() + 1);
   const std::size_t length = std::min<std::size_t>(random() % 20, file.size() - at);

@@ -85,8 +85,8 @@ TEST(LockTable, ForgetsKeysWithoutLocks) {
   EXPECT_EQ(locks.size(), 0U);
 }
 
-// Random transactions take random locks. Readers and writers never meet, and somebody can always go
-// on: a deadlock that is not found would stop everything.
+// Random transactions take random locks. Readers and writers never share a lock, and some
+// transaction can always proceed. An undetected deadlock would stop all of them.
 TEST(LockTable, NeverStandsStillAndNeverMixesReadersAndWriters) {
   std::mt19937_64 random(5);
   LockTable locks;

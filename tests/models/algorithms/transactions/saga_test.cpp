@@ -10,8 +10,8 @@ namespace {
 
 using Result = Saga::Result;
 
-/// The calls of a saga whose calls end as `results` says: d done, f failed, u unknown; then done.
-/// A step is a digit, its compensation the digit behind a minus.
+/// The calls of a saga with the given `results`: d done, f failed, u unknown. Later calls are done.
+/// A step is a digit, and its compensation is the same digit after a minus sign.
 std::string calls_of(Saga saga, std::string results) {
   std::string calls;
   while (const auto call = saga.next()) {

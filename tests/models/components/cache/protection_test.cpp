@@ -1,4 +1,4 @@
-// What protects the store behind a cache: leases, early renewal, jitter, cached nulls.
+// Protection of the store behind a cache: leases, early renewal, jitter, cached nulls.
 #include "tests/models/components/scenario_run.h"
 
 namespace napkin::components {
@@ -42,7 +42,7 @@ TEST(CacheProtection, AnEarlyRenewalLetsNobodyWait) {
 }
 
 TEST(CacheProtection, TheNextReaderGetsTheLeaseOfOneWhoIsGone) {
-  // Nobody puts a value, so each reader keeps the others waiting until the lease ends.
+  // No reader puts a value, so each reader blocks the others until its lease ends.
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: cache.get, users: 1, timeout: 100s}

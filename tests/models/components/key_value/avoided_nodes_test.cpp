@@ -28,7 +28,7 @@ TEST(AvoidedNodes, SeveralCallsInARowWithoutAnAnswerAre) {
   EXPECT_TRUE(nodes.avoids(1, 1999ms));
   EXPECT_FALSE(nodes.avoids(1, 2s));
   EXPECT_FALSE(nodes.avoids(0, 1s));
-  // Without an answer since, one more call is enough.
+  // If the node has not answered since then, one more failed call is enough.
   EXPECT_TRUE(nodes.learn(1, Status::kTimeout, 3s, kSecond));
   nodes.learn(1, Status::kNotFound, 5s, kSecond);
   EXPECT_FALSE(nodes.learn(1, Status::kTimeout, 6s, kSecond));

@@ -1,5 +1,5 @@
-// What the nodes of a key-value store do besides their requests: they watch each other, compare
-// their copies, and stand in for each other.
+// Background work of the nodes of a key-value store: they monitor each other, compare their copies,
+// and stand in for each other.
 
 #include "tests/models/components/scenario_run.h"
 
@@ -36,7 +36,7 @@ timeline: [{at: 10.1s, kill: "kv[3]", power_fails: true, for: 20s}]
   EXPECT_GE(seconds("swim"), 0.9);
   EXPECT_LE(seconds("swim"), 8);
   EXPECT_NEAR(seconds("all_to_all"), 3, 1);       // three heartbeats are missing
-  EXPECT_NEAR(seconds("heartbeats"), 11 + 1, 3);  // 3 + 2 x 4 periods, and the way by gossip
+  EXPECT_NEAR(seconds("heartbeats"), 11 + 1, 3);  // 3 + 2 x 4 periods, plus the gossip delay
 }
 
 TEST(KeyValueMembership, SwimNeedsLessTrafficThanHeartbeatsToAll) {
@@ -219,7 +219,7 @@ TEST(KeyValueQuorum, StandInsHandTheirCopiesOver) {
   const Outcome outcome = writes("nodes: 6, quorum: sloppy, hint_rate: 1k/s", down);
   EXPECT_EQ(outcome.value("at_risk(kv)"), 0);
   EXPECT_EQ(outcome.value("lost(kv)"), 0);
-  // Only a write that tries whether a node is up again may fail.
+  // Only a write that tests whether a node is up again may fail.
   EXPECT_LT(outcome.operation("put").failures.total(7s, 10s), 20);
 }
 

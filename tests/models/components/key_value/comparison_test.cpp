@@ -1,4 +1,4 @@
-// What nodes exchange when they compare their copies: nothing that both have.
+// Nodes that compare their copies do not exchange the copies that both have.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"

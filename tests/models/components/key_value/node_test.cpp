@@ -208,12 +208,12 @@ TEST_F(KeyValueNodeTest, AnOldRingDoesNotReplaceANewerOne) {
   EXPECT_NE(nodes_[0]->copies().version_of(7), 0U);
   EXPECT_NE(nodes_[1]->copies().version_of(7), 0U);
   EXPECT_EQ(nodes_[2]->copies().version_of(7),
-            0U);  // it does not own the key any more, and says so
+            0U);  // it does not own the key any more, and reports that
   const Reply reply = ask(2, {.operation = kOperations.get, .key = 7});
   EXPECT_EQ(reply.content.as<KeyValueRing>().epoch, 5U);
 }
 
-/// The ring went on without a node, which does not know it.
+/// A node was removed from the ring, and does not know it.
 TEST_F(KeyValueNodeTest, ANodeThatWasLeftOutHasNoQuorum) {
   nodes_[0]->adopt(ring(2, {NodeId{2}}));
   nodes_[1]->adopt(ring(2, {NodeId{2}}));

@@ -109,7 +109,7 @@ TEST(KeyValueRegions, ALocalQuorumWaitsForMostCopiesOfTheRegion) {
   EXPECT_EQ(near.value("at_risk(kv)"), 0);  // the other region gets all writes, too
   const Outcome all = in_two_regions(six + "r: 4, w: 4");
   EXPECT_GT(all.min_ms("put_west"), 60);
-  // With two of the three copies of the region away, the others do not help.
+  // If two of the three copies in the region are down, the other copies do not help.
   const std::string kill = R"([{at: 5s, kill: "kv[1]"}, {at: 5s, kill: "kv[3]"}])";
   const std::string few = "regions: {east: 3, west: 3}, copies: {east: 3, west: 3}, ";
   EXPECT_EQ(in_two_regions(few + "r: local, w: local", kill)

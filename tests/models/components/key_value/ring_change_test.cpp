@@ -46,7 +46,7 @@ TEST(KeyValueRingChange, RemovedNodesLeaveTheirKeysToTheOthers) {
 TEST(KeyValueRingChange, GoesOnAfterARestartOfAnyHost) {
   // The nodes begin to copy one second after the change begins.
   for (const char* const when : {"6.0005s", "6.5s", "7.002s", "7.005s"}) {
-    // An old node, a new node, and all hosts with that of the operator.
+    // An old node, a new node, and all hosts including that of the operator.
     for (const char* const host : {"\"kv[0]\"", "\"kv[4]\"", "here"}) {
       SCOPED_TRACE(std::string(when) + " " + host);
       expect_complete(after_writes("  - {at: 6s, add: {to: kv, nodes: 2}}\n  - {at: " +
@@ -99,7 +99,7 @@ TEST(KeyValueRingChange, ByGossipAllOwnersOfAKeyMayLeaveAtOnce) {
                                "topology: gossip, n: 2, r: 1, w: 1"));
 }
 
-/// Nodes join on both sides of a broken line, while both sides write and read the same keys.
+/// Nodes join on both sides of a broken link, while both sides write and read the same keys.
 double violations_of(const std::string& topology) {
   return run(R"(
 regions: {east: {}, west: {}}
@@ -141,7 +141,7 @@ TEST(KeyValueRingChange, GoesOnWithoutANodeThatIsDownForLong) {
     const std::string dead = "  - {at: " + std::string(when) + ", kill: \"kv[0]\"}\n";
     const std::string add = "  - {at: 6s, add: {to: kv, nodes: 2}}\n";
     expect_complete(after_writes(dead + add, "dead_after: 2s"));
-    // The operator gives the node up.
+    // The operator removes the node.
     const Outcome removed = after_writes(
         dead + add + "  - {at: 15s, remove: {from: kv, nodes: 1}}\n", "dead_after: 2s");
     expect_complete(removed);
@@ -256,7 +256,7 @@ TEST(KeyValueRingChange, WaitsForDeadNodesIfTheOthersAreNotEnough) {
   const std::string more_dead = dead + "  - {at: 6s, kill: \"kv[1]\"}\n";
   const std::string remove = "  - {at: 7s, remove: {from: kv, nodes: 1}}\n";
   EXPECT_THAT(after_writes(more_dead + remove, "dead_after: 2s").result.warnings, unfinished);
-  // Both copies of a write may be on the dead nodes, and the operator has given up only one.
+  // Both copies of a write may be on the dead nodes, and the operator has removed only one.
   const std::string six = "  - {at: 500ms, add: {to: kv, nodes: 2}}\n";
   EXPECT_THAT(after_writes(six + more_dead + remove, "dead_after: 2s").result.warnings, unfinished);
   expect_complete(after_writes(six + more_dead + remove + remove, "dead_after: 2s"));

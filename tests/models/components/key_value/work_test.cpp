@@ -1,5 +1,5 @@
-// What requests cost the nodes of a key-value store without random numbers: each read and write
-// takes 1 ms for each copy.
+// The cost of requests for the nodes of a key-value store, without random numbers. Each read and
+// write takes 1 ms for each copy.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"

@@ -1,5 +1,5 @@
-// What brokers with copies of each partition do, without random numbers: the work of their disks,
-// and the messages that consumers get after a fault.
+// Brokers with copies of each partition, without random numbers: the work of their disks, and the
+// messages that consumers get after a fault.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"
@@ -71,7 +71,7 @@ TEST(Brokers, RememberAfterAFaultWhatEachConsumerHas) {
   }
 }
 
-/// The old leader does not hear of the next one until its link to the control host is back.
+/// The old leader does not learn of the next one until its link to the control host is back.
 TEST(Brokers, ALeaderWithoutTheControlHostLosesNothingAndKeepsNothing) {
   for (const char* const keys : {"flush_every: 200ms", "in_sync_min: 2, retention: 2s"}) {
     const Outcome outcome = send_messages(

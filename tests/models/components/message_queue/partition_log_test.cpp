@@ -46,7 +46,7 @@ TEST_F(PartitionLogWithAGap, AFollowerHasTheSameLog) {
   PartitionLog follower(0, {}, book_);
   follower.store(log_.piece(0, 2));
   EXPECT_EQ(follower.end(), 2U);
-  follower.store(log_.piece(1, 2));  // the answer to a repeated question
+  follower.store(log_.piece(1, 2));  // the reply to a repeated fetch
   EXPECT_EQ(follower.end(), 3U);
   EXPECT_FALSE(follower.find(2).has_value());
   EXPECT_TRUE(follower.find(3).has_value());

@@ -1,4 +1,4 @@
-// Fail-over of a relational database: how it notices that a primary is gone, and what becomes of
+// Fail-over of a relational database: how it notices that a primary is gone, and what happens to
 // the writes.
 #include "tests/models/components/scenario_run.h"
 
@@ -27,7 +27,7 @@ std::int64_t failures(const Outcome& outcome, Duration from, Duration to) {
 
 const char* const kSafe = "replicas: 2, replication: semi_sync, acknowledge_timeout: 100s";
 
-// Whatever happens to the primary at 5 s, the replica takes over after 3 s, and the clients find it
+// After any fault of the primary at 5 s, the replica takes over after 3 s, and the clients find it
 // within another second. After 15 s, the old primary is a replica.
 TEST(SqlFailOver, ADeadAPausedAndAnIsolatedPrimaryAreReplaced) {
   for (const char* const fault : {R"(kill: "db.shard[0].primary")",
@@ -59,7 +59,7 @@ const char* const kSplit =
         {at: 5.005s, partition: ["db.shard[0].node[0]", db.control], for: 10s}])";
 
 TEST(SqlFailOver, AnUnawarePrimaryStopsBeforeAnotherOneBegins) {
-  // An asynchronous primary acknowledges alone what it writes for 3 s, and nothing afterwards.
+  // An asynchronous primary acknowledges writes on its own for 3 s, and none afterwards.
   const Outcome outcome = write_to("replicas: 2", kSplit);
   EXPECT_NEAR(outcome.value("lost(db)"), 300, 16);
   EXPECT_EQ(failures(outcome, 10s, 30s), 0);

@@ -1,4 +1,4 @@
-// What the settings of a relational database promise about reads and writes of one row.
+// The guarantees of each setting of a relational database for reads and writes of one row.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"
@@ -43,8 +43,8 @@ TEST(SqlHistory, OnlyReplicationBeforeTheReplyKeepsThePromiseInAFailOver) {
             0);
 }
 
-// Clients reach the old primary, but its replica and the control group do not. Its writes wait in
-// vain.
+// Clients reach the old primary, but its replica and the control group do not. Its writes are never
+// confirmed.
 TEST(SqlHistory, AReadReturnsNoWriteThatTheReplicasDoNotHave) {
   for (const char* const mode : {"semi_sync", "sync"}) {
     EXPECT_EQ(

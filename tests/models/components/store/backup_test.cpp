@@ -54,7 +54,7 @@ TEST(Backup, ReplicasGetTheSameRows) {
   EXPECT_LT(outcome.value("lag(db)"), 1e9);
 }
 
-// The price of an article is 7. Somebody changes it after the backup.
+// The price of an article is 7. It is changed after the backup.
 TEST(Backup, ReadersSeeTheOldRows) {
   const Outcome outcome = run(R"(
 components:
@@ -79,7 +79,7 @@ timeline:
 }
 
 // The new primary has no commands from before the backup, and writes come before its replicas have
-// told it how far they are.
+// reported their positions.
 TEST(Backup, IsFollowedByWritesAtOnce) {
   const Outcome outcome = run(R"(
 components:

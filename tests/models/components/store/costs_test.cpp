@@ -1,5 +1,5 @@
-// What a write costs without random numbers: the latency, the work of each server, and the messages
-// between them follow from the settings.
+// The cost of a write without random numbers: the latency, the work of each server, and the
+// messages between them follow from the settings.
 #include <fmt/format.h>
 
 #include "tests/models/components/scenario_run.h"

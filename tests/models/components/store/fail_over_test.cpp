@@ -1,4 +1,5 @@
-// How soon clients can write again after a fault of a primary, and where they write meanwhile.
+// The time until clients can write again after a fault of a primary, and the target of their writes
+// meanwhile.
 #include <fmt/format.h>
 
 #include "sim/run/history_recorder.h"

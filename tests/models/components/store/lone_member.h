@@ -23,7 +23,7 @@ struct Unrecorded final : RecordedStore {
 /// One member of a shard. The test stands for the other members, the control group and the clients.
 class LoneMember : public testing::Test {
  protected:
-  /// `others` is an endpoint on `stranger()`, which receives what the member sends.
+  /// `others` is an endpoint on `stranger()`, which receives the member's messages.
   template <class Member = ShardMember, class Others>
   void start(std::optional<Others>& others, std::uint32_t number, std::optional<DiskOptions> disk) {
     Host::Options machine;

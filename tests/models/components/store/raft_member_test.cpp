@@ -104,8 +104,8 @@ TEST(RaftMember, RejectsWritesWithoutAFreeCore) {
   EXPECT_EQ(outcome.value("lost(db)"), 0);
 }
 
-// The old primary reaches neither the control group nor its replicas. Callers lose one primary
-// after the other from sight.
+// The old primary reaches neither the control group nor its replicas. Callers lose contact with one
+// primary after the other.
 Outcome split(const std::string& keys) {
   return run(fmt::format(R"(
 components:

@@ -35,7 +35,7 @@ TEST(StoreRecovery, ASynchronousPrimaryGoesOnAtOnceWithoutADeadReplica) {
   EXPECT_EQ(outcome.busy_ms(outcome.instance("db.shard[0].node[1]"), "cores"), 300);
 }
 
-/// Without power, the replica refuses nothing: it is silent.
+/// Without power, the replica does not refuse requests. It does not answer at all.
 TEST(StoreRecovery, ASynchronousWriteIsInDoubtWhileAReplicaIsSilent) {
   const Outcome outcome =
       write_rows("replication: sync",

@@ -1,4 +1,4 @@
-// Structures with replicas: what becomes of their data in a fail-over.
+// Structures with replicas: the state of their data in a fail-over.
 #include <set>
 
 #include <fmt/format.h>

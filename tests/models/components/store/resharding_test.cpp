@@ -66,7 +66,7 @@ TEST(Resharding, GoesBackFromEachStage) {
   }
 }
 
-// Each crash strikes another stage. Every old shard also gets rows from the other one.
+// Each crash hits another stage. Every old shard also gets rows from the other one.
 TEST(Resharding, SurvivesTheCrashOfAnyHostInEachStage) {
   for (const char* const host : {"db.shard[0].primary", "db.control.leader"}) {
     for (int time = 1005; time < 3000; time += 250) {

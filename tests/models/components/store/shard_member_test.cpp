@@ -141,7 +141,7 @@ class ReplicaWithControl : public Replica {
     players_[1]->leads = true;
   }
 
-  ~ReplicaWithControl() override { world_.stop(); }  // before the players go
+  ~ReplicaWithControl() override { world_.stop(); }  // before the players are destroyed
 
   /// The heartbeats that each of them gets within a second, at 20 a second.
   std::array<int, 3> heartbeats_in_a_second() {

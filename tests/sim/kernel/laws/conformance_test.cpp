@@ -1,4 +1,5 @@
-// Every law against its own cdf, mean, variance and quantiles, and against the bits it drew before.
+// Checks every law against its own cdf, mean, variance and quantiles, and against the recorded bits
+// of earlier draws.
 #include <algorithm>
 #include <bit>
 #include <cmath>
@@ -178,8 +179,8 @@ struct ChiSquare {
 
 constexpr double kCellShare = 1.0 / 40;
 
-/// Cells are the drawn values, neighbours joined until each is due 1/40 of the draws: more cells
-/// would hide one wrong probability in the noise of the others.
+/// The cells are the drawn values. Neighbours are merged until each cell expects 1/40 of the draws.
+/// More cells would hide one wrong probability in the noise of the others.
 ChiSquare chi_square(std::vector<double> values, const Law& law) {
   std::sort(values.begin(), values.end());
   const auto count = static_cast<double>(values.size());
@@ -239,8 +240,8 @@ TEST_P(LawConformance, DrawsHaveTheMeanAndTheVariance) {
   EXPECT_LT(std::fabs(squares / kDraws - variance), 4 * error) << "variance " << variance;
 }
 
-// The integral of the quantiles by the midpoint rule, with points gathered at both ends: free of
-// chance.
+// The integral of the quantiles by the midpoint rule, with more points at both ends. It uses no
+// random numbers.
 TEST_P(LawConformance, QuantilesHaveTheMeanAndTheVariance) {
   const Law& law = GetParam().law;
   if (GetParam().tail == Tail::kHeavy || GetParam().name == "TruncatedSteps") {
@@ -292,7 +293,7 @@ TEST_P(LawConformance, DrawsTheSameBitsOnEveryMachine) {
   EXPECT_EQ(hash, GetParam().golden) << "GOLDEN " << GetParam().name << " " << hash;
 }
 
-// Common random numbers pull all of these laws in one direction.
+// With common random numbers, all of these laws move in the same direction.
 TEST(LawsByInversion, DrawTheQuantileOfOneUniformNumber) {
   const std::set<std::string> by_inversion{"Uniform",
                                            "Exponential",

@@ -1,4 +1,4 @@
-// Whatever numbers a scenario holds: a law either refuses them or draws numbers.
+// For any parameters in a scenario, a law either refuses them or draws valid numbers.
 #include <array>
 #include <cmath>
 #include <limits>

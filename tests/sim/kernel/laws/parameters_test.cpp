@@ -1,4 +1,5 @@
-// What people know of a law, turned into parameters: percentiles, mean and cv; and what is refused.
+// Conversion of percentiles, or of mean and cv, into the parameters of a law. Also covers invalid
+// input.
 #include <cmath>
 #include <limits>
 #include <string>
@@ -259,7 +260,8 @@ TEST(Truncated, StaysBetweenItsBounds) {
   }
 }
 
-// Exponential beyond a bound is the bound and an exponential: the memoryless law.
+// An exponential value beyond a bound is the bound plus an exponential value: the law is
+// memoryless.
 TEST(Truncated, KnowsTheMomentsOfTheMemorylessLaw) {
   const Law law = laws::truncated(laws::exponential(2), 3, std::numeric_limits<double>::max());
   expect_relative(law.mean(), 5, 1e-6);
