@@ -26,7 +26,7 @@ struct Extent {
 /// The `params:` of a scenario, which a sweep may vary. Replaces names in braces by their values:
 ///
 ///     params: {peak: 5, cost: {p50: 2ms, p99: 20ms}}
-///     rate:     "{peak * 100/s}"     an expression, see expression.h
+///     rate:     "{peak * 100/s}"     an expression, see formula.h
 ///     hit_cost: "{cost}"             a value alone may stand for a whole map or list
 ///     about:    "{peak} times {{"    within a text; {{ stands for a brace
 ///

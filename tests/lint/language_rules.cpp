@@ -34,6 +34,9 @@ constexpr UnclearWord kWords[] = {
     {"how-manieth", "write \"index\""},
 };
 
+// A comment that begins with one of these has a clause as its subject, or treats code as a person.
+constexpr std::string_view kOpenings[] = {"// What ", "// Who ", "// Tells ", "// Says "};
+
 // The comments and strings of a line of C++; all of a line of a script or a page. In lower case.
 std::string prose_of(const SourceFile& file, std::size_t line) {
   const bool is_cpp = file.is_header() || file.path().ends_with(".cpp");
@@ -52,11 +55,16 @@ std::string prose_of(const SourceFile& file, std::size_t line) {
 
 std::vector<Violation> check_language(const SourceFile& file) {
   std::vector<Violation> found;
-  if (file.below("tests")) {
+  if (file.below("tests/lint")) {
     return found;
   }
   for (std::size_t i = 0; i < file.lines().size(); ++i) {
     const std::string prose = prose_of(file, i);
+    for (const std::string_view opening : kOpenings) {
+      if (file.lines()[i].find(opening) != std::string::npos) {
+        found.push_back({file.path(), i + 1, "unclear beginning; name the thing or the action"});
+      }
+    }
     for (const UnclearWord& unclear : kWords) {
       if (find_word(prose, unclear.word) != std::string_view::npos) {
         std::string message = "unclear word \"";

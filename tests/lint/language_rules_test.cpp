@@ -29,8 +29,13 @@ TEST(LanguageRules, IgnoreNamesInCodeAndPartsOfWords) {
   EXPECT_THAT(planted(check_language, "sim/run/x.cpp", "Deed deed;  // indeed\n"), IsEmpty());
 }
 
-TEST(LanguageRules, IgnoreTests) {
-  EXPECT_THAT(planted(check_language, "tests/sim/x_test.cpp", "// nobody\n"), IsEmpty());
+TEST(LanguageRules, FindCommentsThatBeginWithAClause) {
+  EXPECT_THAT(planted(check_language, "sim/net/x.h", "/// What a host knows.\n"),
+              ElementsAre(HasSubstr("1: unclear beginning")));
+}
+
+TEST(LanguageRules, ApplyToTests) {
+  EXPECT_THAT(planted(check_language, "tests/sim/x_test.cpp", "// nobody\n"), testing::SizeIs(1));
 }
 
 }  // namespace

@@ -17,8 +17,8 @@ namespace napkin::lint {
 /// `#pragma once`, and file names are in snake case.
 [[nodiscard]] std::vector<Violation> check_words(const SourceFile& file);
 
-/// Comments and messages use nouns and established terms instead of vague pronouns. Tests
-/// are exempt. Also reads scripts and Markdown.
+/// Comments and messages use nouns and established terms instead of vague pronouns. The
+/// house rules themselves are exempt. Also reads scripts and Markdown.
 [[nodiscard]] std::vector<Violation> check_language(const SourceFile& file);
 
 /// Every header of an algorithm names its source, gives its cost and shows an example.

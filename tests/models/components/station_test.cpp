@@ -53,7 +53,6 @@ TEST(Station, WhoLosesPatienceLeavesTheLine) {
 }
 
 TEST(Station, TheNeededCopiesCountAndTheOthersLeave) {
-  // Three copies of 1 ms, 2 ms ... apart from each other: all the same here, so the time of one.
   const Outcome outcome =
       run(station("stations: 5, copies: 3, need: 2, service: {uniform: {low: 1ms, high: 2ms}}"));
   EXPECT_EQ(outcome.completed("serve"), 1000);

@@ -92,7 +92,7 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{"a: &x 1", ":1:4", "anchors (&)"},
         Mistake{"a: &x [1]\nb: *x", ":2:4", "aliases (*)"},
         Mistake{"a: &a [*a]", ":1:8", "aliases (*)"},
-        Mistake{"a: *nobody", ":1:4", "aliases (*)"},
+        Mistake{"a: *unknown", ":1:4", "aliases (*)"},
         Mistake{"a: !!str 1", ":1:4", "tags (!)"},
         Mistake{"a: !!python/object/apply:os.system [x]", ":1:4", "tags (!)"},
         Mistake{"%YAML 1.2\n---\na: 1\n--- \nb: 1", ":4:1", "a second document"},

@@ -263,7 +263,7 @@ TEST_P(EveryCachePolicy, RemembersABoundedNumberOfGhosts) {
     policy->access(key % 7 == 0 ? key % 50 : key);
   }
   if (GetParam() == "perfect_lfu") {
-    EXPECT_GT(policy->slots(), 17'000U) << "it is perfect because it forgets nobody";
+    EXPECT_GT(policy->slots(), 17'000U) << "it is perfect because it forgets no key";
   } else {
     EXPECT_LE(policy->slots(), 201U);
   }

@@ -228,7 +228,7 @@ TEST(RaftGroup, LetsALeaderRemoveItselfAndGoesOnAtOnce) {
   EXPECT_FALSE(group.server(*next).members().contains(leader));
   const RaftTerm term = group.server(*next).term();
   group.run_for(5s);
-  EXPECT_EQ(group.server(*next).term(), term) << "the removed server disturbs nobody";
+  EXPECT_EQ(group.server(*next).term(), term) << "the removed server causes no election";
 }
 
 TEST(RaftGroup, TransfersLeadershipWithoutWaitingForATimeout) {

@@ -240,7 +240,7 @@ TEST(SlotRing, FromTwoToThreeMachinesAThirdMoves) {
   const MoveReport report = moves_on_join(ring, {.id = NodeId{2}});
   EXPECT_TRUE(report.exact);
   EXPECT_NEAR(report.moved, 1.0 / 3, 1e-12);
-  EXPECT_EQ(report.ranges.size(), 2U) << "one stretch from each";
+  EXPECT_EQ(report.ranges.size(), 2U) << "one range from each";
   EXPECT_EQ(report.flows.size(), 2U);
   EXPECT_NEAR(report.flows[0].share, report.flows[1].share, 1e-12);
 }

@@ -283,7 +283,7 @@ TEST(BoundedLoads, GoesToTheOwnerWhileThatHasRoom) {
   BoundedLoads balancer = balancer_of(10, 2.0);
   const NodeId owner = balancer.placement().owner(42);
   EXPECT_EQ(balancer.acquire(42), owner);
-  EXPECT_NE(balancer.acquire(42), owner) << "with two in all, nobody may carry both";
+  EXPECT_NE(balancer.acquire(42), owner) << "with two in all, no node may carry both";
   EXPECT_EQ(balancer.limit(owner), 1U);
 }
 

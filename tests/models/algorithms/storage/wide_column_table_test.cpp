@@ -59,7 +59,7 @@ TEST(WideColumnTable, AnswersWhoIsFriendWithWhom) {
   EXPECT_EQ(table.get("ada", "bob"), "2019");
   EXPECT_EQ(table.get("bob", "ada"), "2019");
   EXPECT_EQ(table.get("bob", "cleo"), std::nullopt);
-  EXPECT_EQ(table.get("nobody", "ada"), std::nullopt);
+  EXPECT_EQ(table.get("unknown", "ada"), std::nullopt);
 }
 
 TEST(WideColumnTable, KeepsColumnsSorted) {
@@ -75,7 +75,7 @@ TEST(WideColumnTable, AnswersRangesInBothDirections) {
   EXPECT_THAT(table.query("ada", {.from = "e", .to = "c"}), IsEmpty());
   EXPECT_THAT(table.query("ada", {.from = "c", .to = "c"}), IsEmpty());
   EXPECT_THAT(table.query("ada", {.limit = 0}), IsEmpty());
-  EXPECT_THAT(table.query("nobody", {}), IsEmpty());
+  EXPECT_THAT(table.query("unknown", {}), IsEmpty());
 }
 
 // A news feed: column key (time descending, author), so the newest come first.

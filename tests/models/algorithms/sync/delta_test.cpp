@@ -12,6 +12,8 @@
 
 #include <gtest/gtest.h>
 
+#include "models/algorithms/sync/rolling_checksum.h"
+
 namespace napkin::algorithms {
 namespace {
 
@@ -71,10 +73,9 @@ TEST(Delta, AgainstTheWrongFileIsRefused) {
 }
 
 TEST(Delta, AWeakMatchAloneIsNotTaken) {
-  // "ad" + "cb" swaps give the same sums: a and b of "bcbc..." can collide, the strong hash
-  // decides.
-  const Bytes before = bytes_of("adbc");  // a: 97+100+98+99, b: 4*97+3*100+2*98+99 = 983
-  const Bytes after = bytes_of("bbcb");
+  const Bytes before = bytes_of("abba");
+  const Bytes after = bytes_of("baab");
+  ASSERT_EQ(RollingChecksum(before).value(), RollingChecksum(after).value());
   const Delta delta = delta_between(before, after, 4);
   EXPECT_EQ(apply_delta(before, delta), after);
 }
