@@ -16,7 +16,7 @@ constexpr int kRoundsMax = 5;
 constexpr Duration kLengths[] = {1ms, 10ms, 100ms, 500ms, 1s, 2s};
 
 /// A start is rounded to one of these units, if possible to the first.
-constexpr Duration kUnits[] = {1s, 100ms, 10ms};
+constexpr Duration kRoundUnits[] = {1s, 100ms, 10ms};
 
 /// A number in the scenario, such as the 5 of `components.db.nodes`.
 struct NumberAt {
@@ -128,7 +128,7 @@ bool Shrinker::simplify_times() {
         break;
       }
     }
-    for (const Duration unit : kUnits) {
+    for (const Duration unit : kRoundUnits) {
       if (try_with(index, [unit](TrialEvent& event) {
             event.at = std::max(unit, (event.at + unit / 2) / unit * unit);
           })) {
