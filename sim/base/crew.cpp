@@ -2,6 +2,22 @@
 
 namespace napkin {
 
+namespace {
+
+/// Waits until `value` is no longer `old`, and returns the new value. Waking a thread takes longer
+/// than most of these waits, so the thread first polls for about a millisecond. Meanwhile it yields
+/// its core to any other thread that needs one.
+std::uint32_t next_value(const std::atomic<std::uint32_t>& value, std::uint32_t old) {
+  constexpr int kPolls = 2000;
+  for (int poll = 0; poll < kPolls && value == old; ++poll) {
+    std::this_thread::yield();
+  }
+  value.wait(old);
+  return value;
+}
+
+}  // namespace
+
 Crew::Crew(std::size_t size) {
   for (std::size_t member = 1; member < size; ++member) {
     helpers_.emplace_back([this, member] { help(member); });
@@ -15,30 +31,27 @@ Crew::~Crew() {
 void Crew::run(const std::function<void(std::size_t)>& job) {
   begin(&job);
   job(0);
-  std::unique_lock lock(mutex_);
-  changed_.wait(lock, [this] { return busy_ == 0; });
+  for (std::uint32_t busy = busy_; busy > 0;) {
+    busy = next_value(busy_, busy);
+  }
 }
 
 void Crew::begin(const std::function<void(std::size_t)>* job) {
-  const std::lock_guard lock(mutex_);
   job_ = job;
-  busy_ = helpers_.size();
+  busy_ = static_cast<std::uint32_t>(helpers_.size());
   ++jobs_;
-  changed_.notify_all();
+  jobs_.notify_all();
 }
 
 void Crew::help(std::size_t member) {
-  for (std::uint64_t done = 0;; ++done) {
-    std::unique_lock lock(mutex_);
-    changed_.wait(lock, [&] { return jobs_ > done; });
+  for (std::uint32_t jobs = 0;;) {
+    jobs = next_value(jobs_, jobs);
     if (job_ == nullptr) {
       return;
     }
-    lock.unlock();
     (*job_)(member);
-    lock.lock();
     if (--busy_ == 0) {
-      changed_.notify_all();
+      busy_.notify_all();
     }
   }
 }

@@ -1,12 +1,11 @@
 #pragma once
 
-#include <condition_variable>  // condition_variable
-#include <cstddef>             // size_t
-#include <cstdint>             // uint64_t
-#include <functional>          // function
-#include <mutex>               // mutex
-#include <thread>              // jthread
-#include <vector>              // vector
+#include <atomic>      // atomic
+#include <cstddef>     // size_t
+#include <cstdint>     // uint32_t
+#include <functional>  // function
+#include <thread>      // jthread
+#include <vector>      // vector
 
 namespace napkin {
 
@@ -33,10 +32,9 @@ class Crew {
   void begin(const std::function<void(std::size_t)>* job);
   void help(std::size_t member);
 
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::uint64_t jobs_ = 0;                                 // begun so far
-  std::size_t busy_ = 0;                                   // helpers that do the present job
+  // The operating system can wait for a change of 32 bits directly.
+  std::atomic<std::uint32_t> jobs_ = 0;                    // begun so far
+  std::atomic<std::uint32_t> busy_ = 0;                    // helpers that do the present job
   const std::function<void(std::size_t)>* job_ = nullptr;  // null: the helpers leave
   std::vector<std::jthread> helpers_;
 };

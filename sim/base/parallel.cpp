@@ -4,10 +4,9 @@
 #include <exception>
 #include <mutex>
 #include <optional>
-#include <thread>
-#include <vector>
 
 #include "sim/base/assert.h"
+#include "sim/base/crew.h"
 
 namespace napkin {
 
@@ -60,23 +59,16 @@ void run_in_parallel(std::size_t count,
                      const std::function<bool(std::size_t)>& go_on) {
   NAPKIN_ASSERT(threads >= 1);
   Queue queue(count, go_on);
-  const auto work = [&] {
-    while (const std::optional<std::size_t> job = queue.take()) {
-      try {
+  Crew(std::clamp<std::size_t>(count, 1, static_cast<std::size_t>(threads))).run([&](std::size_t) {
+    std::optional<std::size_t> job;
+    try {
+      while ((job = queue.take())) {
         run(*job);
-      } catch (...) {
-        queue.fail(*job, std::current_exception());
       }
+    } catch (...) {
+      queue.fail(job.value_or(count), std::current_exception());
     }
-  };
-  {
-    std::vector<std::jthread> helpers;
-    const std::size_t wanted = std::min(count, static_cast<std::size_t>(threads));
-    for (std::size_t helper = 1; helper < wanted; ++helper) {
-      helpers.emplace_back(work);
-    }
-    work();
-  }
+  });
   queue.rethrow();
 }
 

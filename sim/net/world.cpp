@@ -119,11 +119,12 @@ bool World::run_window(Time limit, Watch* watch) {
   return true;
 }
 
-/// The regions change threads from time to time. The memory of a message stays with the thread that
-/// received it, so a region that only sends would always need more.
+/// The memory of a message stays with the thread that received it, so a region that only sends
+/// would always need more. Therefore the regions change threads after many messages. They change
+/// rarely, because each change mixes the memory of the threads, which then compete for cache lines.
 bool World::run_window_on_threads(Time limit, Watch* watch) {
-  constexpr std::size_t kWindowsBetweenChanges = 64;
-  const std::size_t change = windows_++ / kWindowsBetweenChanges;
+  constexpr std::size_t kMessagesBetweenChanges = 1 << 16;
+  const std::size_t change = messages_ / kMessagesBetweenChanges;
   crew_->run([&](std::size_t member) {
     for (std::size_t index = 0; index < regions_.size(); ++index) {
       if ((group_of_region_[index] + change) % crew_->size() == member) {
@@ -175,6 +176,7 @@ void World::exchange_messages() {
       Kernel& destination = regions_[static_cast<std::size_t>(message.to)]->kernel();
       destination.accept(message.arrival, message.order, *message.packet);
     }
+    messages_ += region->outbox().size();
     region->outbox().clear();
   }
 }

@@ -101,7 +101,7 @@ class World {
   std::vector<std::size_t> group_of_region_;  // regions of one group share a thread
   std::vector<std::exception_ptr> failures_;  // by region, of the present window
   std::unique_ptr<Crew> crew_;                // null: one thread
-  std::size_t windows_ = 0;
+  std::size_t messages_ = 0;                  // between regions, so far
 };
 
 }  // namespace napkin

@@ -175,30 +175,36 @@ def judge_chat(rounds):
     return 1 if "MISSED" in (speed, memory) else 0
 
 
-def time_replications(threads, folder):
-    """Seconds by the clock for sixteen replications of M/M/1 on so many threads."""
-    scenario = ROOT / "scenarios" / "queueing" / "mm1.yaml"
-    command = [BUILD / "napkin", "run", scenario, "-j", str(threads), "--quiet", "--force"]
-    command += ["--set", "run.duration=2000s", "--set", "run.replications=16", "--out", folder]
-    start = time.monotonic()
-    subprocess.run(command, capture_output=True, check=True)
-    return time.monotonic() - start
+def speed_up(title, goal, rounds, scenario, *settings):
+    """Judges how many times as fast a scenario runs on two threads as on one."""
+
+    def seconds(threads, folder):
+        command = [BUILD / "napkin", "run", ROOT / scenario, "-j", str(threads), "--quiet", "--force"]
+        command += [word for setting in settings for word in ("--set", setting)]
+        start = time.monotonic()
+        subprocess.run(command + ["--out", folder + "/result"], capture_output=True, check=True)
+        return time.monotonic() - start
+
+    ratios = []
+    with tempfile.TemporaryDirectory() as folder:
+        for number in range(rounds):
+            ratios.append(seconds(1, folder) / seconds(2, folder))
+            print(f"round {number + 1} of {rounds}", file=sys.stderr)
+    median = statistics.median(ratios)
+    verdict = "met" if median >= goal else "MISSED"
+    print(f"{title}, start to end with results written, two threads beside one:")
+    print("  of each round: " + ", ".join(f"{one:.2f}" for one in ratios))
+    print(f"  {median:.2f} times as fast   >= {goal}   {verdict}")
+    return 0 if verdict == "met" else 1
 
 
 def judge_replications(rounds):
-    efficiencies = []
-    with tempfile.TemporaryDirectory() as folder:
-        result = os.path.join(folder, "result")
-        for number in range(rounds):
-            alone, together = (time_replications(threads, result) for threads in (1, 2))
-            efficiencies.append(alone / (2 * together))
-            print(f"round {number + 1} of {rounds}", file=sys.stderr)
-    efficiency = statistics.median(efficiencies)
-    verdict = "met" if efficiency >= 0.95 else "MISSED"
-    print("16 replications of M/M/1, start to end with results written, two threads beside one:")
-    print("  of each round: " + ", ".join(f"{one:.3f}" for one in efficiencies))
-    print(f"  efficiency {efficiency:.3f}   >= 0.95   {verdict}")
-    return 0 if verdict == "met" else 1
+    settings = ("run.duration=2000s", "run.replications=16")
+    return speed_up("16 replications of M/M/1", 1.9, rounds, "scenarios/queueing/mm1.yaml", *settings)
+
+
+def judge_regions(rounds):
+    return speed_up("Two busy regions", 1.6, rounds, "tests/bench/regions.yaml")
 
 
 # The programs with goals of their own, and their rows that count.
@@ -263,6 +269,7 @@ PARTS = {
     "chat": judge_chat,
     "structures": judge_structures,
     "replications": judge_replications,
+    "regions": judge_regions,
     "algorithms": lambda rounds: judge_algorithms([algorithm_round() for _ in range(rounds)]),
 }
 
