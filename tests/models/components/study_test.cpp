@@ -34,6 +34,19 @@ TEST(Study, IsTheSameOnAnyNumberOfThreads) {
   EXPECT_EQ(one, study(text, 8));
 }
 
+TEST(Study, IsTheSameIfRegionsChangeTheirThreads) {
+  // They change threads after every 65,536 messages between them.
+  const std::string text = R"(
+regions: {east: {}, west: {}}
+links: [{between: [east, west], latency: 30ms}]
+components:
+  users: {kind: clients, region: east, arrivals: {poisson: 10k/s}, calls: api.get}
+  api: {kind: service, region: west, on: {get: [{wait: 1ms}]}}
+run: {duration: 8s}
+)";
+  EXPECT_EQ(study(text, 1), study(text, 2));
+}
+
 TEST(Study, PoolsReplicationsThatDiffer) {
   const RunResult alone = study(single_server("{duration: 2s}"));
   const RunResult pooled = study(single_server("{duration: 2s, replications: 4}"));
