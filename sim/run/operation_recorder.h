@@ -55,8 +55,6 @@ class OperationRecorder {
   /// Whether the spans of requests are collected.
   void set_tracing(bool on) { tracing_ = on; }
 
-  [[nodiscard]] bool tracing() const { return tracing_; }
-
   /// Keeps the traces of all requests instead of some. Call it before the first one.
   void keep_all_traces();
 

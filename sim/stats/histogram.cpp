@@ -161,11 +161,6 @@ std::int64_t Histogram::value_at_quantile(double quantile) const {
   return maximum_;
 }
 
-double Histogram::quantile_rank(std::int64_t value) const {
-  return empty() ? 0.0
-                 : static_cast<double>(count_at_or_below(value)) / static_cast<double>(count_);
-}
-
 std::int64_t Histogram::count_at_or_below(std::int64_t value) const {
   if (value < 0) {
     return 0;

@@ -86,9 +86,6 @@ class Histogram {
   /// as in HdrHistogram. `quantile` is clamped to 0..1; at 0 the result is min(). 0 when empty.
   [[nodiscard]] std::int64_t value_at_quantile(double quantile) const;
 
-  /// The share of values in the bucket of `value` or below it, 0..1; 0 when empty.
-  [[nodiscard]] double quantile_rank(std::int64_t value) const;
-
   /// The number of values in the bucket of `value` or below it.
   [[nodiscard]] std::int64_t count_at_or_below(std::int64_t value) const;
 

@@ -114,10 +114,10 @@ TEST(Histogram, ClampsQuantiles) {
 
 TEST(Histogram, RanksValues) {
   const Histogram histogram = histogram_of({10, 20, 30, 40});
-  EXPECT_EQ(histogram.quantile_rank(-5), 0.0);
-  EXPECT_EQ(histogram.quantile_rank(9), 0.0);
-  EXPECT_EQ(histogram.quantile_rank(20), 0.5);
-  EXPECT_EQ(histogram.quantile_rank(kLargest), 1.0);
+  EXPECT_EQ(histogram.count_at_or_below(-5), 0);
+  EXPECT_EQ(histogram.count_at_or_below(9), 0);
+  EXPECT_EQ(histogram.count_at_or_below(20), 2);
+  EXPECT_EQ(histogram.count_at_or_below(kLargest), 4);
 }
 
 TEST(Histogram, KnowsItsMeanAndDeviation) {
