@@ -1,12 +1,16 @@
 #include "cli/run_program.h"
 
+#include <cstddef>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <functional>
 #include <new>
 
 #include <malloc.h>
 #include <poll.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "cli/command.h"
@@ -25,6 +29,25 @@ bool is_closed_pipe(int descriptor) {
   return poll(&state, 1, 0) > 0 && (state.revents & POLLERR) != 0;
 }
 
+/// Gives the first 768 MiB of the heap large pages. A simulation reads its memory in random order,
+/// and small pages make the translation of addresses slow: `chat/peak` takes 6% more time with
+/// them. Does nothing under `ulimit -v`, where other threads may need the address space. Call it
+/// after `keep_freed_memory`, which keeps the reserved space in the heap.
+void use_large_pages() {
+#ifdef __GLIBC__
+  if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur != RLIM_INFINITY) {
+    return;
+  }
+  constexpr int kUsualPadding = 128 << 10;
+  mallopt(M_TOP_PAD, 768 << 20);  // the next growth of the heap reserves this much
+  char* const begin = static_cast<char*>(sbrk(0));
+  void* const volatile block = std::malloc(1 << 20);  // volatile: the compiler must not remove it
+  madvise(begin, static_cast<std::size_t>(static_cast<char*>(sbrk(0)) - begin), MADV_HUGEPAGE);
+  std::free(block);
+  mallopt(M_TOP_PAD, kUsualPadding);
+#endif
+}
+
 /// The next run needs the memory of the previous one again. Without this, glibc returns it to the
 /// system after each of many short runs; getting it back took up to half of their time.
 void keep_freed_memory() {
@@ -36,6 +59,7 @@ void keep_freed_memory() {
 
 int run(int argc, char** argv) {
   keep_freed_memory();
+  use_large_pages();
   const std::function<int()> action = read_command_line(program(), argc, argv);
   Interrupt::install();
   const int status = action();

@@ -58,7 +58,7 @@ void Packet::run() {
 void Packet::prefetch() const {
   fetch(reinterpret_cast<const char*>(this) + 64, 128);
   if (stage_ != Stage::kReply) {
-    fetch(to_.server, to_.server == nullptr ? 0 : 128);  // another region chooses it on arrival
+    fetch(to_.server, to_.server == nullptr ? 0 : 384);  // another region chooses it on arrival
   } else {
     prefetch_caller();
   }
@@ -67,8 +67,8 @@ void Packet::prefetch() const {
 void Packet::prefetch_caller() const {
   fetch(&caller_, 128);
   caller_.region().calls().prefetch(call_);
-  fetch(waiting_.call, 128);
-  fetch(waiting_.frame, 64);
+  fetch(waiting_.call, 192);
+  fetch(waiting_.frame, 256);
 }
 
 /// True if `host` is paused. The packet arrives again when the host resumes.

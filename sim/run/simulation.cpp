@@ -20,8 +20,8 @@ namespace {
 constexpr std::uint64_t kEventsPerStep = 50'000;
 constexpr Duration kFirstStep = 1us;
 
-// The minimum number of steps.
-constexpr int kProgressSteps = 4000;
+// The minimum number of steps. Regions on threads wait for each other after each step.
+constexpr int kProgressSteps = 200;
 
 }  // namespace
 
