@@ -13,7 +13,6 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/loader.h"
-#include "sim/scenario/yaml_text.h"
 #include "tests/models/components/mutator_support.h"
 #include "tests/models/components/scenario_run.h"
 #include "tests/source_folder.h"
@@ -265,6 +264,18 @@ TEST(Loading, TheLargestScenarioTakesAMoment) {
 #endif
 }
 
+/// The copy may add quotes, but it must keep those of the original.
+bool is_copy_of(const Node& original, const Node& copy) {
+  const auto is_same_entry = [](const NodeEntry& one, const NodeEntry& other) {
+    return one.key == other.key && is_copy_of(one.value, other.value);
+  };
+  return shape_of(original) == shape_of(copy) &&
+         (original.is_null() || original.text() == copy.text()) &&
+         (!original.quoted() || copy.quoted()) &&
+         std::ranges::equal(original.items(), copy.items(), is_copy_of) &&
+         std::ranges::equal(original.entries(), copy.entries(), is_same_entry);
+}
+
 TEST(Mutants, ComeFromAFaithfulCopy) {
   for (const fs::path& file : shipped_scenarios()) {
     Diagnostics diagnostics;
@@ -272,7 +283,7 @@ TEST(Mutants, ComeFromAFaithfulCopy) {
     const auto copy = std::make_shared<Source>(Source{"copy.yaml", written(root)});
     const Node again = load_text(copy, diagnostics);
     EXPECT_TRUE(diagnostics.empty()) << render(diagnostics);
-    EXPECT_EQ(yaml_text(again), yaml_text(root)) << file;
+    EXPECT_TRUE(is_copy_of(root, again)) << file;
   }
 }
 

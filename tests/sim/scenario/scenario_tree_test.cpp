@@ -160,7 +160,7 @@ TEST(Setting, ReachesAnyLeaf) {
   EXPECT_EQ(yaml_text(loaded.tree.root),
             "{run: {seed: 7}, timeline: [{at: 1s}, {at: 3s}], components: {api: {replicas: 5, "
             "cost: {p50: 1ms, p99: "
-            "2ms}}}, expect: [lost(x) == 0]}");
+            "2ms}}}, expect: [\"lost(x) == 0\"]}");
   const Mark& mark = loaded.tree.root.at("run").at("seed").mark();
   EXPECT_EQ(mark.origin(), Origin::kSetting);
   EXPECT_EQ(mark.file(), "--set run.seed");
