@@ -1,5 +1,7 @@
 #include "sim/base/crew.h"
 
+#include <exception>
+
 namespace napkin {
 
 namespace {
@@ -19,8 +21,12 @@ std::uint32_t next_value(const std::atomic<std::uint32_t>& value, std::uint32_t 
 }  // namespace
 
 Crew::Crew(std::size_t size) {
-  for (std::size_t member = 1; member < size; ++member) {
-    helpers_.emplace_back([this, member] { help(member); });
+  try {
+    for (std::size_t member = 1; member < size; ++member) {
+      helpers_.emplace_back([this, member] { help(member); });
+    }
+  } catch (const std::exception&) {
+    return;  // no thread or no memory is left; the others do the work
   }
 }
 

@@ -16,7 +16,8 @@ namespace napkin {
 ///     crew.run([&](std::size_t member) { parts[member].advance(); });
 class Crew {
  public:
-  /// Requires: size >= 1. The calling thread is one of them.
+  /// Requires: size >= 1. The calling thread is one of them. The crew is smaller if the operating
+  /// system refuses a thread.
   explicit Crew(std::size_t size);
   ~Crew();
   Crew(const Crew&) = delete;

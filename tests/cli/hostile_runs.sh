@@ -64,5 +64,10 @@ grep -q 'File too large' err || fail "no reason: $(cat err)"
 
 "$napkin" run good.yaml --out twice >/dev/null && grep -q '"sha256": "[0-9a-f]\{64\}"' twice/result.json ||
   fail "the digest of the scenario is missing"
+
+# The address space is too small for the stacks of all threads.
+(ulimit -v 400000 && exec timeout 20 "$napkin" run good.yaml -j 64 --set run.replications=64 --out many) >out 2>err
+[ $? -ne 124 ] || fail "napkin hangs if it cannot start a thread"
+
 set -o pipefail
 "$napkin" help clients 2>err | head -1 >/dev/null || fail "a closed pipe is an error: $(cat err)"
