@@ -7,12 +7,11 @@ namespace napkin {
 namespace {
 
 /// Waits until `value` is no longer `old`, and returns the new value. Waking a thread takes longer
-/// than most of these waits, so the thread first polls for about a millisecond. Meanwhile it yields
-/// its core to any other thread that needs one.
+/// than most of these waits, so the thread first polls for about 0.1 ms. It must not yield instead:
+/// on a busy machine it would lose a whole time slice for each job.
 std::uint32_t next_value(const std::atomic<std::uint32_t>& value, std::uint32_t old) {
-  constexpr int kPolls = 2000;
+  constexpr int kPolls = 250'000;
   for (int poll = 0; poll < kPolls && value == old; ++poll) {
-    std::this_thread::yield();
   }
   value.wait(old);
   return value;

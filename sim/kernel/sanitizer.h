@@ -2,21 +2,27 @@
 
 namespace napkin {
 
-#if defined(__SANITIZE_ADDRESS__)
-#define NAPKIN_UNDER_ADDRESS_SANITIZER true
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define NAPKIN_UNDER_ADDRESS_SANITIZER true
-#endif
-#endif
-#ifndef NAPKIN_UNDER_ADDRESS_SANITIZER
-#define NAPKIN_UNDER_ADDRESS_SANITIZER false
+// clang has __has_feature, and g++ defines a macro for each sanitizer.
+#ifdef __has_feature
+#define NAPKIN_HAS_FEATURE(name) __has_feature(name)
+#else
+#define NAPKIN_HAS_FEATURE(name) 0
 #endif
 
 /// True in builds with the address sanitizer, which may include checks that are too slow for
 /// others.
-inline constexpr bool kUnderAddressSanitizer = NAPKIN_UNDER_ADDRESS_SANITIZER;
+#if defined(__SANITIZE_ADDRESS__) || NAPKIN_HAS_FEATURE(address_sanitizer)
+inline constexpr bool kUnderAddressSanitizer = true;
+#else
+inline constexpr bool kUnderAddressSanitizer = false;
+#endif
 
-#undef NAPKIN_UNDER_ADDRESS_SANITIZER
+#if defined(__SANITIZE_THREAD__) || NAPKIN_HAS_FEATURE(thread_sanitizer)
+inline constexpr bool kUnderThreadSanitizer = true;
+#else
+inline constexpr bool kUnderThreadSanitizer = false;
+#endif
+
+#undef NAPKIN_HAS_FEATURE
 
 }  // namespace napkin

@@ -36,7 +36,7 @@ void World::keep_together(const Region& one, const Region& other) {
   std::ranges::replace(group_of_region_, joined, kept);
 }
 
-void World::use_threads(int threads) {
+void World::use_threads(int threads, std::uint64_t events_min) {
   NAPKIN_ASSERT(crew_ == nullptr);
   const std::set<std::size_t> groups(group_of_region_.begin(), group_of_region_.end());
   const std::size_t size = std::min(groups.size(), static_cast<std::size_t>(threads));
@@ -46,6 +46,7 @@ void World::use_threads(int threads) {
   for (std::size_t& group : group_of_region_) {  // numbers without gaps share the work evenly
     group = static_cast<std::size_t>(std::distance(groups.begin(), groups.find(group)));
   }
+  events_min_ = events_min;
   failures_.resize(regions_.size());
   crew_ = std::make_unique<Crew>(size);
 }
@@ -97,8 +98,17 @@ Time World::idle_until() const {
   return earliest;
 }
 
+/// Uses the average since the start, which changes slowly: each change mixes the memory of threads.
+bool World::is_busy() const {
+  std::uint64_t busiest = 0;
+  for (const auto& region : regions_) {
+    busiest = std::max(busiest, region->kernel().events());
+  }
+  return events() - busiest >= events_min_ * static_cast<std::uint64_t>(horizon_ / look_ahead_);
+}
+
 bool World::run_window(Time limit, Watch* watch) {
-  if (crew_ != nullptr) {
+  if (crew_ != nullptr && is_busy()) {
     return run_window_on_threads(limit, watch);
   }
   for (const auto& region : regions_) {

@@ -43,8 +43,10 @@ class World {
   void keep_together(const Region& one, const Region& other);
 
   /// Runs regions at the same time, on up to `threads` threads. Their number does not change the
-  /// events. Call it once, when all regions exist.
-  void use_threads(int threads);
+  /// events. Call it once, when all regions exist. The threads wait for each other after each
+  /// window. So they start only if the other regions than the busiest one have at least
+  /// `events_min` events in an average window.
+  void use_threads(int threads, std::uint64_t events_min = 0);
 
   /// All events before this time have been run.
   [[nodiscard]] Time horizon() const { return horizon_; }
@@ -88,6 +90,7 @@ class World {
   void exchange_messages();
   [[nodiscard]] Time idle_until() const;
   void skip_to(Time start);
+  [[nodiscard]] bool is_busy() const;
   bool run_window(Time limit, Watch* watch);
   bool run_window_on_threads(Time limit, Watch* watch);
   void run_alone(Region& region, Time limit, Watch* watch);
@@ -101,7 +104,8 @@ class World {
   std::vector<std::size_t> group_of_region_;  // regions of one group share a thread
   std::vector<std::exception_ptr> failures_;  // by region, of the present window
   std::unique_ptr<Crew> crew_;                // null: one thread
-  std::size_t messages_ = 0;                  // between regions, so far
+  std::uint64_t events_min_ = 0;
+  std::size_t messages_ = 0;  // between regions, so far
 };
 
 }  // namespace napkin

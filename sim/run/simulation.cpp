@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "sim/analysis/theory.h"
+#include "sim/kernel/sanitizer.h"
 #include "sim/run/audit.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
@@ -22,6 +23,10 @@ constexpr Duration kFirstStep = 1us;
 
 // The minimum number of steps. Regions on threads wait for each other after each step.
 constexpr int kProgressSteps = 200;
+
+// Regions with fewer events in a window are faster on one thread. The thread sanitizer must see all
+// regions on threads.
+constexpr std::uint64_t kEventsForThreads = kUnderThreadSanitizer ? 0 : 500;
 
 }  // namespace
 
@@ -111,7 +116,7 @@ void Simulation::build_components() {
     }
   }
   // A budget ends the run at the same event for any number of threads.
-  world_.use_threads(plan_.keys.run.budget.events ? 1 : options_.threads);
+  world_.use_threads(plan_.keys.run.budget.events ? 1 : options_.threads, kEventsForThreads);
 }
 
 RunResult Simulation::run() {

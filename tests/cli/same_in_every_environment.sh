@@ -31,9 +31,10 @@ cd "$scratch/far/away" || fail "there is no folder"
 same "another folder" "$napkin" run first/failover.yaml
 same "more addresses" env FILLER="$(printf '%09000d' 0)" "$napkin" run "$scenario"
 
-# Regions that share no component run on threads of their own.
+# Busy regions that share no component run on threads of their own.
 for threads in 1 2; do
-  "$napkin" run "$source/scenarios/regions/two_regions.yaml" --quiet -j $threads --out "$scratch/$threads" >/dev/null
+  "$napkin" run "$source/tests/bench/regions.yaml" --set run.duration=1s --quiet -j $threads \
+    --out "$scratch/$threads" >/dev/null
 done
 cmp "$scratch/1/result.json" "$scratch/2/result.json" || fail "the number of threads changes the result"
 

@@ -40,9 +40,9 @@ TEST(Study, IsTheSameIfRegionsChangeTheirThreads) {
 regions: {east: {}, west: {}}
 links: [{between: [east, west], latency: 30ms}]
 components:
-  users: {kind: clients, region: east, arrivals: {poisson: 10k/s}, calls: api.get}
+  users: {kind: clients, region: east, arrivals: {poisson: 40k/s}, calls: api.get}
   api: {kind: service, region: west, on: {get: [{wait: 1ms}]}}
-run: {duration: 8s}
+run: {duration: 2s}
 )";
   EXPECT_EQ(study(text, 1), study(text, 2));
 }

@@ -1,7 +1,9 @@
 #include "sim/net/world.h"
 
+#include <array>
 #include <optional>
 #include <stdexcept>
+#include <thread>
 
 #include "tests/sim/net/net_fixture.h"
 
@@ -159,6 +161,26 @@ TEST(World, ThreadsDoNotChangeARun) {
   regions.run_in_steps(1s, 123us);
   EXPECT_TRUE(regions.world().run_until(2s, watch));
   EXPECT_EQ(regions.fingerprint(), fingerprint_of(1, 2s));
+}
+
+TEST(World, RegionsWithFewEventsStayOnTheCallingThread) {
+  const auto threads_used = [](std::uint64_t events_min) {
+    TwoRegions regions(1);
+    regions.world().use_threads(2, events_min);
+    std::array<std::thread::id, 2> ids;
+    for (std::size_t index = 0; index < ids.size(); ++index) {
+      Host& host =
+          regions.world().regions()[index]->add_host({.name = "probe", .cores = {}, .access = {}});
+      host.tasks().start([](Host& probe, std::thread::id& id) -> Task<void> {
+        co_await probe.sleep(1s);
+        id = std::this_thread::get_id();
+      }(host, ids[index]));
+    }
+    regions.world().run_until(2s);
+    return ids[0] == ids[1] ? 1 : 2;
+  };
+  EXPECT_EQ(threads_used(0), 2);
+  EXPECT_EQ(threads_used(1'000'000), 1);
 }
 
 TEST(World, TheFirstRegionThatFailsOnAThreadEndsTheRun) {
