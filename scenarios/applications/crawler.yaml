@@ -102,7 +102,7 @@ claims:
 #     repeated(frontier)  472
 # 5. What if a crawler gave up when a server of the frontier is down? It would have to fetch the pages again.
 #     napkin check scenarios/applications/crawler.yaml --set 'components.crawlers.on.fetch[5].retry.retries=0'
-#     repeated(frontier)  232
+#     repeated(frontier)  240
 # 6. What if pages were fetched in the order in which they were found? Then a quarter as many are from the thousandth of
 #    the hosts with the best PageRank.
 #     napkin check scenarios/applications/crawler.yaml --set 'expect=[important(frontier) > 5k]'

@@ -76,4 +76,4 @@ claims:
 #     rate(channel_push.push, 0s..10s)  205/s
 # 3. Is the channel useful if half of the members are online? Not much. It saves every other message.
 #     napkin check scenarios/applications/group_messages.yaml --set params.online=250
-#     rate(channel_push.push, 0s..10s)  5.12k/s
+#     rate(channel_push.push, 0s..10s)  4.88k/s

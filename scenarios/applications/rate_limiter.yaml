@@ -70,7 +70,7 @@ claims:
 #     most_in_span(window)  153
 # 2. What does a smaller bucket change? It still allows 100 a second, but a burst of at most 100.
 #     napkin check scenarios/applications/rate_limiter.yaml --set components.tokens.burst=100
-#     most_in_span(tokens)  721
+#     most_in_span(tokens)  752
 # 3. The leaking bucket sends requests at a constant rate. What is the price? With 1,000 requests in
 #    the queue, a new one waits for ten seconds.
 #     napkin check scenarios/applications/rate_limiter.yaml --set 'expect=[max(leak.pass) < 20s]'

@@ -111,7 +111,7 @@ claims:
 #     napkin check scenarios/applications/video.yaml --set 'timeline=[]' \
 #       --set 'components.scheduler.on.encode[1].parallel[0].for_each=4' \
 #       --set 'components.scheduler.on.encode[1].parallel[0].steps[0].value=20'
-#     max(encode, before 2min)  43.7s
+#     max(encode, before 2min)  68.7s
 # 3. What if there were no queue, and the author waited for the encoders?
 #     napkin check scenarios/applications/video.yaml --set components.authors.timeout=3min \
 #       --set 'components.api.on.upload[1]={call: scheduler.encode, timeout: 3min}'

@@ -83,5 +83,5 @@ claims:
 # 3. When do copies cost as much as joins? When about 25 users a second change their names.
 #     napkin check scenarios/data/joins.yaml --set params.renames=25/s \
 #       --set 'expect=["utilisation(copies, 0s..8s) < 90%", "utilisation(users, 0s..8s) < 90%"]'
-#     utilisation(copies, 0s..8s)  61.7%
+#     utilisation(copies, 0s..8s)  59.4%
 #     utilisation(users, 0s..8s)  55%

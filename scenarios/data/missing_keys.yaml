@@ -61,7 +61,7 @@ claims:
 #     objects(nulls)  11k
 # 2. Does a better filter need much more memory? For 0.01% instead of 1%, twice as much.
 #     napkin check scenarios/data/missing_keys.yaml --set params.false_positives=0.01%
-#     rate(filter_rows.read, 12s..22s)  0.1/s
+#     rate(filter_rows.read, 12s..22s)  0.04/s
 # 3. Does the filter turn away users who exist? Never.
 #     napkin check scenarios/data/missing_keys.yaml --set 'components.attacker.key={uniform: {low: 0, high: 10k}}'
 #     rate(filter_rows.read, 12s..22s)  992/s

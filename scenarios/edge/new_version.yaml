@@ -84,9 +84,9 @@ claims:
 #     hit_ratio(expires)  59.5%
 # 2. What if the site cannot reach a location when it deletes a file? The location serves the old one until it expires.
 #     napkin check scenarios/edge/new_version.yaml --set 'timeline=[{at: 20s, isolate: purged.asia, for: 10s}]' \
-#       --set 'expect=["error_rate(purged, 30s..40s) < 1%"]'
-#     error_rate(purged, 30s..40s)  13.2%
+#       --set 'expect=["error_rate(purged, 31s..40s) < 1%"]'
+#     error_rate(purged, 31s..40s)  8.52%
 # 3. Does this affect files with a version in the URL? No. Nothing has to be deleted.
 #     napkin check scenarios/edge/new_version.yaml --set 'timeline=[{at: 20s, isolate: versioned.asia, for: 10s}]' \
-#       --set 'expect=["error_rate(versioned, 30s..40s) < 1%"]'
-#     error_rate(versioned, 30s..40s)  0%
+#       --set 'expect=["error_rate(versioned, 31s..40s) < 1%"]'
+#     error_rate(versioned, 31s..40s)  0%

@@ -78,4 +78,4 @@ claims:
 # 3. What if the faulty report crashes only the server that makes it? Its callers fail, all later ones
 #    get another server. So many processes also contain a failure, if it does not follow the requests.
 #     napkin check scenarios/edge/one_program.yaml --set 'timeline[0].kill=site[0]'
-#     error_rate(page, 4.1s..5.9s)  0.0112%
+#     error_rate(page, 4.1s..5.9s)  <0.01%

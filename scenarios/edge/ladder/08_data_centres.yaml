@@ -6,7 +6,7 @@
 #     error_rate(page)  67%
 #     napkin check scenarios/edge/ladder/08_data_centres.yaml \
 #       --set 'timeline=[{at: 10s, kill: "home.zone[0]"}]'
-#     error_rate(page)  1.44%
+#     error_rate(page)  0.972%
 # Why three? Two of three copies are a majority. With two data centres, one of them has no majority.
 napkin: 1
 extends: 07_stateless.yaml
