@@ -14,10 +14,9 @@ namespace {
 
 void print_warning(const Mark& mark, const std::string& text) {
   fmt::print(stderr,
-             "{}:{}:{}: warning: {}\n",
+             "{}{}: warning: {}\n",
              printable(mark.file()),
-             mark.line,
-             mark.column,
+             mark.line == 0 ? "" : fmt::format(":{}:{}", mark.line, mark.column),
              printable(text));
 }
 

@@ -8,7 +8,16 @@ if(sources)
     COMMAND ${CMAKE_COMMAND} -D "prices=${prices}" -D "output=${embedded}" -P "${embed}"
     DEPENDS "${prices}" "${embed}" VERBATIM)
 
-  add_library(napkin_sim OBJECT ${sources} "${embedded}")
+  set(folder "${PROJECT_SOURCE_DIR}/models/products")
+  file(GLOB products CONFIGURE_DEPENDS "${folder}/*.yaml")
+  set(product_files "${CMAKE_CURRENT_BINARY_DIR}/product_files.cpp")
+  set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_products.cmake")
+  add_custom_command(OUTPUT "${product_files}"
+    COMMAND ${CMAKE_COMMAND} -D "products=${folder}" -D "output=${product_files}" -P "${embed}"
+    DEPENDS ${products} "${embed}" VERBATIM)
+
+  add_library(napkin_sim OBJECT ${sources} "${embedded}" "${product_files}")
+  set_source_files_properties("${product_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   napkin_precompile(napkin_sim text)
   napkin_compile_together(napkin_sim)
   set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)

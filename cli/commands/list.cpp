@@ -20,6 +20,7 @@
 #include "sim/component/component_kind.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
+#include "sim/scenario/product.h"
 #include "sim/spec/scenario_keys.h"
 #include "sim/yaml/loader.h"
 
@@ -40,6 +41,12 @@ struct ListSection {
 std::vector<Entry> kinds() {
   return collected(ComponentKinds::all(),
                    [](const auto* kind) { return Entry(kind->name, kind->keys().about); });
+}
+
+std::vector<Entry> product_entries() {
+  return collected(products(), [](const Product& product) {
+    return Entry(product.name, product.kind + ": " + product.title);
+  });
 }
 
 std::vector<Entry> laws() {
@@ -117,6 +124,8 @@ constexpr std::pair<std::string_view, std::string_view> kTopics[] = {
     {"help", "Examples of napkin help"},
     {"published", "Published results"},
     {"field", "Measured systems"},
+    {"drills", "Faults measured on real products"},
+    {"products", "Documented behaviour of products"},
     {"method", "How results can mislead"},
     {"queueing", "Waiting lines"},
     {"theory", "Queueing theory"},
@@ -157,6 +166,7 @@ std::vector<Entry> scenarios() {
 
 constexpr ListSection kSections[] = {
     {"kinds", "Kinds of component: napkin help KIND", kinds},
+    {"products", "Products for the key like: napkin help PRODUCT", product_entries},
     {"laws", "Laws: napkin help laws", laws},
     {"policies", "Policies and algorithms to choose from, by key", policies},
     {"measures", "Measures: napkin help expect", measures},

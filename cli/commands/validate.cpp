@@ -13,6 +13,8 @@
 #include "cli/warnings.h"
 #include "reports/files/json.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/product_gaps.h"
 
 namespace napkin::cli {
 
@@ -57,7 +59,7 @@ int validate(const ValidateArguments& arguments) {
     Diagnostics diagnostics;
     ScenarioArguments scenario = arguments.scenario;
     scenario.file = file;
-    const LoadedScenario loaded = load(scenario, diagnostics);
+    LoadedScenario loaded = load(scenario, diagnostics);
     for (const Diagnostic& diagnostic : diagnostics.sorted()) {
       mistakes.push_back(json_of(diagnostic));
     }
@@ -67,6 +69,7 @@ int validate(const ValidateArguments& arguments) {
       continue;
     }
     if (!arguments.json) {
+      loaded.plan.warnings = joined(loaded.plan.warnings, touched_gaps(loaded.plan));
       print_warnings(loaded.plan);
     }
     if (!arguments.json && !arguments.quiet) {

@@ -22,8 +22,14 @@ struct Synonyms {
 };
 
 constexpr std::array kSynonyms = {
+    Synonyms{"controller", " autoscaling autoscale autoscaler scaling scale "},
+    Synonyms{"kubernetes_hpa", " kubernetes k8s hpa "},
+    Synonyms{"postgresql", " postgres pg "},
+    Synonyms{"mysql", " mariadb "},
+    Synonyms{"rds_multi_az", " rds "},
+    Synonyms{"aws_alb", " alb "},
     Synonyms{"timeline",
-             " autoscaling autoscale autoscaler scaling scale fault faults failure failures chaos "
+             " fault faults failure failures chaos "
              "failover outage partition crash kill "},
     Synonyms{"expect",
              " cost objective objectives slo sla percentile percentiles latency measure measures "
@@ -33,9 +39,10 @@ constexpr std::array kSynonyms = {
     Synonyms{"arrivals", " load rate rps qps arrival poisson spike spikes "},
     Synonyms{"breaker", " circuit circuit_breaker circuit-breaker "},
     Synonyms{"retry", " retries backoff jitter "},
-    Synonyms{"connections", " pool connection_pool "},
+    Synonyms{"connections", " pool connection_pool lock locks "},
     Synonyms{"tcp", " nagle nodelay no_delay "},
     Synonyms{"regions", " zone zones datacenter "},
+    Synonyms{"machines", " price prices pricing bill "},
     Synonyms{"links", " network link "},
     Synonyms{"run", " seed duration budget budgets replications "},
 };

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/help/product_topics.h"
 #include "cli/shipped_scenarios.h"
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
@@ -307,10 +308,10 @@ std::vector<HelpTopic> help_topics() {
     topics.push_back({kind->name,
                       first_line(keys.about),
                       help_text(keys) + key_rows_of(declaration_of<PartKeys>().info()) +
-                          operations_text(*kind) + actions_text({kind}),
+                          products_text(kind->name) + operations_text(*kind) + actions_text({kind}),
                       &keys});
   }
-  return topics;
+  return joined(std::move(topics), product_topics());
 }
 
 std::string_view example_of(std::string_view topic) {

@@ -291,13 +291,16 @@ Json bottleneck(const Bottleneck& limit) {
 }
 
 Json decision(const ComponentDecision& decision) {
-  return Json::Object{{"component", decision.component},
-                      {"count", decision.count},
-                      {"instance", decision.instance},
-                      {"last_time_ns", decision.last_time.count()},
-                      {"time_ns", decision.time.count()},
-                      {"type", to_string(decision.type)},
-                      {"value", decision.value}};
+  return Json::Object{
+      {"component", decision.component},
+      {"count", decision.count},
+      {"instance", decision.instance},
+      {"last_time_ns", decision.last_time.count()},
+      {"time_ns", decision.time.count()},
+      {"type",
+       static_cast<int>(decision.type) < 8 ? std::string(to_string(decision.type))
+                                           : std::to_string(static_cast<int>(decision.type))},
+      {"value", decision.value}};
 }
 
 Json scenario(const ScenarioIdentity& scenario) {

@@ -15,6 +15,7 @@
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
 #include "sim/scenario/parameters.h"
+#include "sim/scenario/with_products.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
@@ -153,11 +154,22 @@ class PartReader {
   /// Takes most of the time, so it comes after all components were counted against the limits.
   void read_keys(ScenarioPlan::Part& part) {
     const ComponentKind& kind = *ComponentKinds::find(part.kind);
-    ReadContext context = context_;
-    context.laws_without_variance = &part.laws_without_variance;
-    part.plan = kind.read(with_machine(part.node, kind, plan_, diagnostics()),
-                          context,
-                          {"kind", "region", "regions", "machine"});
+    const auto read = [&](ReadContext context) {
+      part.laws_without_variance.clear();
+      context.laws_without_variance = &part.laws_without_variance;
+      part.plan = kind.read(with_machine(part.node, kind, plan_, diagnostics()),
+                            context,
+                            {"kind", "like", "region", "regions", "machine"});
+    };
+    // A value of a product is left out if it cannot act with the keys of the scenario.
+    for (bool has_shrunk = part.node.find("like") != nullptr; has_shrunk;) {
+      Diagnostics mistakes;
+      read(ReadContext(mistakes, context_.names));
+      const std::size_t before = extent_of(part.node).nodes;
+      part.node = without_refused_values(part.node, mistakes.sorted());
+      has_shrunk = extent_of(part.node).nodes < before;
+    }
+    read(context_);
   }
 
   /// `regions: [east, west]` creates a component in each region; `regions: {east: 3, west: 1}` also
@@ -305,18 +317,24 @@ class PartReader {
     const Node node = entry.value.at("kind");
     std::vector<std::string> names = collected(ComponentKinds::all(), &ComponentKind::name);
     if (!node || !node.is_scalar()) {
+      const Node like = entry.value.at("like");
+      const Product* const product = like ? find_product(like.text()) : nullptr;
       diagnostics().error(entry,
                           "the component \"" + entry.key + "\" has no kind",
-                          fmt::format("kinds: {}", fmt::join(names, ", ")));
+                          product != nullptr ? "write kind: " + product->kind
+                                             : fmt::format("kinds: {}", fmt::join(names, ", ")));
       return nullptr;
     }
     const ComponentKind* const kind = ComponentKinds::find(node.text());
     if (kind == nullptr) {
       const std::string_view meant = kind_for(node.text());
+      const Product* const product = find_product(node.text());
       diagnostics().error(
           node,
           "unknown kind \"" + node.text() + "\"",
-          meant.empty() ? suggestion(node.text(), names) : "did you mean " + quote(meant) + "?");
+          product != nullptr ? fmt::format("write kind: {}, like: {}", product->kind, product->name)
+          : meant.empty()    ? suggestion(node.text(), names)
+                             : "did you mean " + quote(meant) + "?");
     }
     return kind;
   }

@@ -9,6 +9,7 @@
 #include "sim/compile/measure_targets.h"
 #include "sim/compile/part_reader.h"
 #include "sim/compile/plan_checks.h"
+#include "sim/scenario/product.h"
 #include "sim/spec/timeline_check.h"
 
 namespace napkin {
@@ -110,8 +111,11 @@ ScenarioPlan plan_scenario(const ScenarioTree& tree, Diagnostics& diagnostics) {
       // Report only the mistakes found so far.
     }
   }
-  const std::vector<Diagnostic>& found = diagnostics.warnings();
-  plan.warnings.insert(plan.warnings.end(), found.begin(), found.end());
+  for (const Diagnostic& warning : diagnostics.warnings()) {
+    if (warning.mark.origin() != kProductOrigin) {
+      plan.warnings.push_back(warning);
+    }
+  }
   return plan;
 }
 

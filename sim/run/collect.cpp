@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
 #include "sim/run/counters.h"
 #include "sim/scenario/explain.h"
@@ -318,6 +319,9 @@ RunResult collect(const ScenarioPlan& plan,
     collected.caused = failures_caused_by(*component, world);
     add_values(*component, result.values);
     component->report_warnings(result.warnings);
+  }
+  for (const Diagnostic& gap : touched_gaps(plan)) {
+    result.warnings.push_back(gap.message);
   }
   add_calls(plan, result.components);
   load.add_resources(result);

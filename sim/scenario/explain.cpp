@@ -10,6 +10,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/scenario/product.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
@@ -42,6 +43,9 @@ std::string origin_of_leaf(const Node& node) {
   const Mark& mark = node.mark();
   const std::string name =
       printable(std::filesystem::path(std::string(mark.file())).filename().string());
+  if (mark.origin() == kProductOrigin) {
+    return mark.source->name;
+  }
   switch (mark.origin()) {
     case Origin::kFile:
       return fmt::format("{}:{}{}", name, mark.line, expression_at(node));
@@ -128,6 +132,10 @@ class Explainer {
     const std::string place = child_path(path, key);
     const std::string name = yaml_scalar(key, false) + ":";
     if (!stands_in_lines(value, node)) {
+      if (node && node.mark().origin() == kProductOrigin) {
+        defaults_in_force.push_back(
+            fmt::format("{} = {}, {}", place, yaml_text(node), node.mark().file()));
+      }
       add(place, indent, name + " " + text_of(value, node), leaf_origin(value, node));
       return;
     }

@@ -13,6 +13,7 @@
 #include "sim/base/printable.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/parameters.h"
+#include "sim/scenario/with_products.h"
 #include "sim/schema/value_reader.h"
 #include "sim/yaml/diagnostic.h"
 #include "sim/yaml/loader.h"
@@ -196,6 +197,9 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
   std::vector<ValueRange> ranges;
   root = root.is_map() ? with_middles(root, ranges, diagnostics) : root;
   ScenarioTree tree = diagnostics.empty() ? put_in_parameters(root, diagnostics) : empty_tree();
+  if (tree.root) {  // after the parameters and imports, which can name a product
+    tree.root = with_middles(with_products(tree.root, diagnostics), ranges, diagnostics);
+  }
   tree.ranges = std::move(ranges);
   return tree;
 }

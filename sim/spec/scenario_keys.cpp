@@ -237,6 +237,8 @@ void declare(Declaration<ScenarioKeys>& keys) {
 
 void declare(Declaration<PartKeys>& keys) {
   keys.about("Keys of every component");
+  keys.text("like", &PartKeys::machine)
+      .help("a product that sets the keys; see napkin list products");
   keys.text("region", &PartKeys::region).help("region of the component; by default the first one");
   keys.node("regions", &PartKeys::regions)
       .help(

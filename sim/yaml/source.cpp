@@ -25,7 +25,7 @@ std::string_view line_of(const Source& source, std::uint32_t line) {
 
 std::string_view name_of(Origin origin) {
   static constexpr std::string_view kTexts[] = {
-      "file", "base file", "--set", "default", "data file"};
+      "file", "base file", "--set", "default", "data file", "product"};
   return kTexts[static_cast<std::size_t>(origin)];
 }
 

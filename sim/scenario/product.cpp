@@ -1,0 +1,133 @@
+#include "sim/scenario/product.h"
+
+#include <algorithm>
+#include <memory>
+#include <stdexcept>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+#include "sim/base/units.h"
+#include "sim/yaml/loader.h"
+
+namespace napkin {
+
+namespace {
+
+void require_of_product(bool holds, std::string_view name, std::string_view rule) {
+  if (!holds) {
+    throw std::logic_error(fmt::format("product {}: {}", name, rule));
+  }
+}
+
+void require_keys(const Node& map,
+                  std::string_view name,
+                  const std::vector<std::string>& required,
+                  const std::vector<std::string>& optional) {
+  for (const std::string& key : required) {
+    require_of_product(map.at(key) && !map.at(key).is_null(), name, "expected the key " + key);
+  }
+  const std::vector<std::string> known = joined(required, optional);
+  for (const NodeEntry& entry : map.entries()) {
+    require_of_product(
+        std::ranges::find(known, entry.key) != known.end(), name, "unknown key " + entry.key);
+  }
+}
+
+/// The same value at another position.
+Node placed_at(const Node& node, const Mark& mark) {
+  if (node.is_scalar()) {
+    return Node::scalar(node.text(), mark, {.quoted = node.quoted()});
+  }
+  std::vector<NodeEntry> entries;
+  entries.reserve(node.entries().size());
+  for (const NodeEntry& entry : node.entries()) {
+    entries.push_back({entry.key, mark, placed_at(entry.value, mark)});
+  }
+  const auto placed = [&mark](const Node& item) { return placed_at(item, mark); };
+  return node.is_map() ? Node::map(std::move(entries), mark)
+                       : Node::list(collected(node.items(), placed), mark);
+}
+
+ProductValue read_product_value(const Node& item, std::string_view name) {
+  require_keys(item, name, {"key", "value", "basis"}, {"setting", "source", "note"});
+  ProductValue value{.key = item.at("key").text(),
+                     .value = {},
+                     .setting = item.at("setting").text(),
+                     .basis = item.at("basis").text(),
+                     .source = item.at("source").text(),
+                     .note = item.at("note").text()};
+  const bool needs_source = value.basis == "documented" || value.basis == "measured";
+  require_of_product(needs_source ? !value.source.empty() : value.basis == "assumed",
+                     name,
+                     value.key + " must be documented or measured, with a source, or assumed");
+  const std::string origin = fmt::format(
+      "product {} ({}{}{})", name, value.setting, value.setting.empty() ? "" : ", ", value.basis);
+  value.value =
+      placed_at(item.at("value"), {std::make_shared<Source>(Source{origin, {}, kProductOrigin})});
+  return value;
+}
+
+/// Adds the file `name` to a product, after the files that it extends.
+void add_product_file(const std::vector<ProductFile>& files,
+                      std::string_view name,
+                      std::size_t depth,
+                      Product& product) {
+  const ProductFile* const file = find_in(files, name, &ProductFile::name);
+  require_of_product(
+      file != nullptr && depth < files.size(), product.name, "extends itself or a missing product");
+  Diagnostics mistakes;
+  const Node root = load_text(
+      std::make_shared<Source>(Source{std::string(name), std::string(file->text)}), mistakes);
+  require_of_product(mistakes.empty(), name, render(mistakes));
+  require_keys(root, name, {"title", "kind", "about", "values"}, {"extends", "gaps"});
+  if (const Node base = root.at("extends")) {
+    add_product_file(files, base.text(), depth + 1, product);
+  }
+  product.title = root.at("title").text();
+  product.kind = root.at("kind").text();
+  product.about = root.at("about").text();
+  for (const Node& item : root.at("values").items()) {
+    ProductValue value = read_product_value(item, product.name);
+    std::erase_if(product.values, [&](const ProductValue& old) { return old.key == value.key; });
+    product.values.push_back(std::move(value));
+  }
+  for (const Node& item : root.at("gaps").items()) {
+    require_keys(item, name, {"what"}, {"when"});
+    product.gaps.push_back(
+        {item.at("what").text(), collected(item.at("when").items(), &Node::text)});
+  }
+}
+
+}  // namespace
+
+std::vector<Product> read_products(const std::vector<ProductFile>& files) {
+  std::vector<Product> all;
+  for (const ProductFile& file : files) {
+    all.emplace_back().name = file.name;
+    add_product_file(files, file.name, 0, all.back());
+  }
+  return all;
+}
+
+const std::vector<Product>& products() {
+  static const std::vector<Product> kAll = read_products(product_files());
+  return kAll;
+}
+
+const Product* find_product(std::string_view name) {
+  return find_in(products(), lower_case(name), &Product::name);
+}
+
+std::vector<std::string> products_of(std::string_view kind) {
+  std::vector<std::string> names;
+  for (const Product& product : products()) {
+    if (product.kind == kind) {
+      names.push_back(product.name);
+    }
+  }
+  return names;
+}
+
+}  // namespace napkin

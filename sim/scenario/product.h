@@ -1,0 +1,62 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/yaml/node.h"
+
+namespace napkin {
+
+inline constexpr Origin kProductOrigin{5};
+
+/// A value that a product gives to a key of its kind.
+struct ProductValue {
+  /// A path in the component. A step `name[]` stands for each item of a list, and a step `name?`
+  /// for a map that the scenario must contain.
+  std::string key;
+  Node value;
+  std::string setting;  ///< the product's own name for it; empty if the behaviour is fixed
+  std::string basis;    ///< documented, measured or assumed
+  std::string source;
+  std::string note;
+};
+
+/// A behaviour of a product that is not modelled.
+struct ProductGap {
+  std::string what;
+  std::vector<std::string> when;  ///< the verbs and actions of a timeline that touch it
+};
+
+/// A real product, such as nginx, as values for the keys of a kind: a file in models/products.
+struct Product {
+  std::string name;
+  std::string title;  ///< with the version
+  std::string kind;
+  std::string about;
+  std::vector<ProductValue> values;
+  std::vector<ProductGap> gaps;
+};
+
+/// The text of a file in models/products.
+struct ProductFile {
+  std::string_view name;
+  std::string_view text;
+};
+
+/// The build generates this function.
+[[nodiscard]] std::vector<ProductFile> product_files();
+
+/// Throws std::logic_error if a file has a mistake.
+[[nodiscard]] std::vector<Product> read_products(const std::vector<ProductFile>& files);
+
+/// The shipped products, in alphabetical order.
+[[nodiscard]] const std::vector<Product>& products();
+
+/// Ignores letter case. Null if there is none.
+[[nodiscard]] const Product* find_product(std::string_view name);
+
+/// The names of the products of a kind.
+[[nodiscard]] std::vector<std::string> products_of(std::string_view kind);
+
+}  // namespace napkin

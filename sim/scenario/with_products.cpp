@@ -1,0 +1,153 @@
+#include "sim/scenario/with_products.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/base/text.h"
+
+namespace napkin {
+
+namespace {
+
+/// The map with `value` at `path`, unless it has a value there.
+Node filled_in(const Node& map, std::string_view path, const Node& value) {
+  if (!map.is_map()) {
+    return map;
+  }
+  const std::size_t dot = path.find('.');
+  std::string_view key = path.substr(0, dot);
+  const bool is_list = key.ends_with("[]");
+  const bool must_exist = is_list || key.ends_with('?');
+  key.remove_suffix(is_list ? 2 : must_exist ? 1 : 0);
+  std::vector<NodeEntry> entries = map.entries();
+  auto entry = std::ranges::find(entries, key, &NodeEntry::key);
+  const bool is_last = dot == std::string_view::npos;
+  if (entry == entries.end() && !must_exist) {
+    entry = entries.insert(
+        entry, {std::string(key), value.mark(), is_last ? value : Node::map({}, value.mark())});
+  }
+  if (entry != entries.end() && !is_last) {
+    const auto fill = [&](const Node& node) {
+      const bool is_empty = node.is_null() && node.text().empty();
+      return filled_in(is_empty ? Node::map({}, node.mark()) : node, path.substr(dot + 1), value);
+    };
+    entry->value = entry->value.is_list()
+                       ? Node::list(collected(entry->value.items(), fill), entry->value.mark())
+                       : fill(entry->value);
+  }
+  return Node::map(std::move(entries), map.mark());
+}
+
+/// The node with another value for each key of a map.
+template <class Change>
+Node with_changed_entries(const Node& map, Change change) {
+  std::vector<NodeEntry> entries = map.entries();
+  for (NodeEntry& entry : entries) {
+    entry.value = change(entry);
+  }
+  return map.is_map() ? Node::map(std::move(entries), map.mark()) : map;
+}
+
+/// The node without the keys below it that `is_removed` selects.
+template <class Rule>
+Node pruned(const Node& node, const Rule& is_removed) {
+  if (node.is_list()) {
+    const auto prune = [&](const Node& item) { return pruned(item, is_removed); };
+    return Node::list(collected(node.items(), prune), node.mark());
+  }
+  std::vector<NodeEntry> entries;
+  for (const NodeEntry& entry : node.entries()) {
+    if (!is_removed(entry)) {
+      entries.push_back({entry.key, entry.mark, pruned(entry.value, is_removed)});
+    }
+  }
+  return node.is_map() ? Node::map(std::move(entries), node.mark()) : node;
+}
+
+Node component_like(const Node& component, Diagnostics& diagnostics) {
+  const Node like = component.at("like");
+  if (!like || like.is_null()) {
+    return component;
+  }
+  const std::string& kind = component.at("kind").text();
+  const std::vector<std::string> fitting = products_of(kind);
+  const std::string others =
+      fitting.empty() ? "napkin list products shows all"
+                      : fmt::format("products of the kind {}: {}", kind, fmt::join(fitting, ", "));
+  const Product* const product = find_product(like.text());
+  if (product == nullptr) {
+    const std::vector<std::string> all = collected(products(), &Product::name);
+    std::string_view meant = nearest_name(like.text(), fitting);
+    meant = meant.empty() ? nearest_name(like.text(), all) : meant;
+    diagnostics.error(like,
+                      like.is_scalar() ? "unknown product " + quote(like.text())
+                                       : "expected the name of one product",
+                      meant.empty() ? others : fmt::format("did you mean {}?", quote(meant)));
+    return component;
+  }
+  if (product->kind != kind) {
+    if (!kind.empty()) {  // a missing kind has its own message
+      diagnostics.error(like,
+                        fmt::format("{} is a product of the kind {}", product->name, product->kind),
+                        others);
+    }
+    return component;
+  }
+  return with_product(component, *product);
+}
+
+/// `owner` is the scenario or a group.
+Node with_products_in(const Node& owner, Diagnostics& diagnostics) {
+  return with_changed_entries(owner, [&](const NodeEntry& section) {
+    const auto component = [&](const NodeEntry& one) {
+      return component_like(one.value, diagnostics);
+    };
+    const auto group = [&](const NodeEntry& one) {
+      return with_products_in(one.value, diagnostics);
+    };
+    return section.key == "components" ? with_changed_entries(section.value, component)
+           : section.key == "groups"   ? with_changed_entries(section.value, group)
+                                       : section.value;
+  });
+}
+
+}  // namespace
+
+Node with_product(const Node& component, const Product& product) {
+  Node result = component;
+  std::vector<std::string_view> keys;
+  for (const ProductValue& value : product.values) {
+    result = filled_in(result, value.key, value.value);
+    for (std::string_view path = value.key; !path.empty();) {
+      const std::string_view step = take_until(path, ".");
+      keys.push_back(step.substr(0, step.find_first_of("[?")));
+    }
+  }
+  return pruned(result, [&keys](const NodeEntry& entry) {
+    return entry.value.is_null() && !entry.value.text().empty() &&
+           find_in(keys, entry.key) != nullptr;
+  });
+}
+
+Node with_products(const Node& root, Diagnostics& diagnostics) {
+  return with_products_in(root, diagnostics);
+}
+
+Node without_refused_values(const Node& node, const std::vector<Diagnostic>& mistakes) {
+  return pruned(node, [&mistakes](const NodeEntry& entry) {
+    return entry.mark.origin() == kProductOrigin &&
+           std::ranges::any_of(mistakes, [&entry](const Diagnostic& mistake) {
+             return mistake.mark.source == entry.mark.source;
+           });
+  });
+}
+
+}  // namespace napkin
