@@ -1,7 +1,11 @@
 #include "models/components/balancer.h"
 
+#include <algorithm>
+#include <utility>
+
 #include <fmt/format.h>
 
+#include "sim/base/printable.h"
 #include "sim/component/directory.h"
 #include "sim/net/call.h"
 
@@ -10,6 +14,49 @@ namespace napkin::components {
 namespace {
 
 const ComponentRegistration<Balancer> registration;
+
+bool names_operation(const std::string& name, const CallReference& call) {
+  return name == call.operation || name == call.text();
+}
+
+void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
+  for (const CallReference& reference : options.to) {
+    if (reference.component != options.to.front().component) {
+      places.error("to", "expected operations of a single component");
+    }
+  }
+  if (options.check) {
+    options.check->check_call(options.to, places);
+  }
+  if (options.eject && options.fleet.eject_for == Duration::zero()) {
+    places.error("eject", "eject has no effect with eject_for: 0s", "write such as eject_for: 30s");
+  } else if (options.eject && options.fleet.balance == "by_number") {
+    places.error("eject", "eject has no effect with balance: by_number", "remove eject");
+  }
+  if (!options.retry) {
+    return;
+  }
+  for (const std::string& name : options.retry->not_idempotent) {
+    const auto is_named = [&name](const CallReference& one) { return names_operation(name, one); };
+    if (std::ranges::none_of(options.to, is_named)) {
+      places.error("retry",
+                   "not_idempotent has " + quote(name) + ", which is no operation of to",
+                   "write such as " + quote(options.to.front().operation));
+    }
+  }
+}
+
+Fleet::Policy policy_of(const Balancer::Options& options, const Host& host) {
+  Fleet::Policy policy{.eject = options.eject.value_or(EjectKeys{}),
+                       .fail_open_below = options.check ? options.check->fail_open_below : 0,
+                       .host = &host};
+  if (const std::optional<Duration> every = policy.eject.every) {
+    RandomStream random(host.region().seed(), host.name(), "ejections");
+    policy.phase = Duration{
+        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(every->count())))};
+  }
+  return policy;
+}
 
 }  // namespace
 
@@ -27,16 +74,14 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.duration("timeout", &Options::timeout)
       .more_than("0s")
       .otherwise("10s")
-      .help("how long to wait for a reply");
+      .help("how long one attempt waits for its reply");
+  keys.object("retry", &Options::retry)
+      .help("send a failed request again; default: the caller gets the failure");
+  keys.object("eject", &Options::eject)
+      .help("which failed requests eject an instance; default: one refused or reset connection");
   keys.object("check", &Options::check)
       .help("active health checks of each instance; default: only failed requests eject one");
-  keys.check([](const Options& options, const KeyPlaces& places) {
-    for (const CallReference& reference : options.to) {
-      if (reference.component != options.to.front().component) {
-        places.error("to", "expected operations of a single component");
-      }
-    }
-  });
+  keys.check(&check_balancer);
 }
 
 Profile Balancer::profile(const Options& options) {
@@ -47,10 +92,12 @@ Profile Balancer::profile(const Options& options) {
                                   .calls = {{call}},
                                   .forwards_reply = true});
   }
-  if (options.check && !options.to.empty()) {
+  if (options.check && options.check->call && !options.to.empty()) {
     const double seconds = to_seconds(options.check->every);
     const auto checks = static_cast<double>(options.fleet.replicas);
-    profile.sources = {{.to = options.to.front(), .per_second = checks / seconds}};
+    const CallReference& call = *options.check->call;
+    profile.sources = {{.to = {options.to.front().component, call.operation, call.node},
+                        .per_second = checks / seconds}};
   }
   return profile;
 }
@@ -63,15 +110,22 @@ class Balancer::Machine final : public Endpoint {
         options_(options),
         costs_(host.region().seed(), host.name(), "cost"),
         view_(options.fleet,
-              host.kernel(),
-              RandomStream(host.region().seed(), host.name(), "balance")) {}
+              host.region(),
+              RandomStream(host.region().seed(), host.name(), "balance"),
+              policy_of(options, host)) {}
 
-  void connect(const CallTarget& target) {
-    Component& behind = *target.component;
-    behind_ = &behind;
-    checked_ = target.operation;
-    if (behind.places_requests()) {
-      placed_ = &behind;
+  void connect(const Directory& directory) {
+    behind_ = directory.resolve(options_.to.front()).component;
+    if (options_.check) {
+      checker_.emplace(host(), *options_.check, directory);
+    }
+    if (options_.retry) {
+      for (const CallReference& call : options_.to) {
+        const auto names = [&call](const std::string& name) { return names_operation(name, call); };
+        if (std::ranges::any_of(options_.retry->not_idempotent, names)) {
+          not_idempotent_.push_back(directory.resolve(call).operation);
+        }
+      }
     }
     follow();
   }
@@ -82,27 +136,99 @@ class Balancer::Machine final : public Endpoint {
     if (outcome != ServiceOutcome::kServed) {
       co_return Reply::failed(Status::kOverloaded);
     }
-    if (placed_ != nullptr) {
-      co_return as_gateway(co_await pass_on(request, *placed_));
+    if (behind_->places_requests()) {
+      ++requests_;
+      co_return as_gateway(co_await pass_on(request, *behind_));
     }
     if (behind_->instances_in_use() != known_) {
       follow();
     }
-    Endpoint* const chosen = view_.choose(request, nullptr);
+    Endpoint* chosen = view_.choose(request, nullptr);
     if (chosen == nullptr) {
       co_return host().failure_of(*behind_, Status::kUnavailable);
     }
-    const Time sent = host().kernel().now();
-    const Reply reply = co_await pass_on(request, *chosen);
-    view_.on_outcome(*chosen, reply.status, host().kernel().now() - sent);
-    co_return as_gateway(reply);
+    ++requests_;
+    const Time began = now();
+    std::vector<Endpoint*> tried;
+    while (true) {
+      const Time sent = now();
+      const Reply reply = co_await pass_on(request, *chosen);
+      const std::optional<Status> status = learn(request, *chosen, reply, now() - sent);
+      if (!options_.retry || !status || is_answer(*status)) {
+        co_return as_gateway(reply);
+      }
+      tried.push_back(chosen);
+      chosen = choose_for_retry(request, *options_.retry, *status, tried, now() - began);
+      if (chosen == nullptr) {
+        co_return as_gateway(reply);
+      }
+      ++retries_;
+      if (chosen == tried.back() && *status == Status::kRefused) {
+        const Time refused = now();
+        co_await host().sleep(options_.retry->wait);
+        host().note(request.trace, TimeCause::kRetry, refused);
+      }
+    }
+  }
+
+  [[nodiscard]] Reading attempts() const { return {requests_ + retries_, requests_}; }
+
+  void restart_counts() {
+    requests_ = 0;
+    retries_ = 0;
   }
 
  private:
+  [[nodiscard]] Time now() const { return host().kernel().now(); }
+
   template <typename To>
   [[nodiscard]] Call pass_on(const Request& request, To& to) const {
-    const Time deadline = add_checked(host().kernel().now(), options_.timeout);
-    return Call(host(), to, passed_on(request, deadline));
+    return Call(host(), to, passed_on(request, add_checked(now(), options_.timeout)));
+  }
+
+  /// Reports an attempt to the view. Returns its result in the terms of `retry` and `eject`, or
+  /// nothing if the time of the request was over.
+  std::optional<Status> learn(const Request& request,
+                              const Endpoint& chosen,
+                              const Reply& reply,
+                              Duration waited) {
+    const bool has_timed_out = reply.status == Status::kTimeout && waited >= options_.timeout;
+    if (reply.status == Status::kTimeout && now() >= request.deadline) {
+      view_.on_abandoned(chosen, waited);
+      return std::nullopt;
+    }
+    // The instance may report that one of its own calls timed out or was rejected: HTTP 5xx.
+    const bool is_error =
+        reply.status == Status::kRejected || (reply.status == Status::kTimeout && !has_timed_out);
+    const Status status = is_error ? Status::kUnavailable : reply.status;
+    view_.on_outcome(chosen, status, waited);
+    return status;
+  }
+
+  /// Null if the request gets no further attempt. `tried` has the instances of its attempts.
+  Endpoint* choose_for_retry(const Request& request,
+                             const BalancerRetryKeys& retry,
+                             Status status,
+                             const std::vector<Endpoint*>& tried,
+                             Duration age) {
+    if (!retry.allows_retry(
+            {.status = status,
+             .attempts = std::ssize(tried),
+             .age = age,
+             .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0})) {
+      return nullptr;
+    }
+    switch (retry.to) {
+      case BalancerRetryKeys::To::kUntried:
+        return view_.choose_untried(request, tried);
+      case BalancerRetryKeys::To::kOther:
+        return view_.choose(request, tried.back());
+      case BalancerRetryKeys::To::kAny:
+        return view_.choose(request, nullptr);
+      case BalancerRetryKeys::To::kSame:
+        return view_.choose_again(*tried.back());
+    }
+    return nullptr;
   }
 
   /// A dead instance does not mean a dead balancer: HTTP 502.
@@ -117,31 +243,29 @@ class Balancer::Machine final : public Endpoint {
   void follow() {
     const auto& instances = behind_->endpoints();
     for (std::size_t index = view_.size(); index < instances.size(); ++index) {
-      view_.add(*instances[index]);
-      if (options_.check) {
-        watch(*instances[index]);
+      Endpoint& instance = *instances[index];
+      view_.add(instance);
+      if (checker_) {
+        checker_->watch(instance, [this, &instance](bool is_up) {
+          if (!behind_->places_requests()) {
+            view_.on_check(instance, is_up);
+          }
+        });
       }
     }
     known_ = behind_->instances_in_use();
     view_.use_first(known_);
   }
 
-  void watch(Endpoint& instance) {
-    host().run_in_background([this, &instance] {
-      return check_health(
-          host(), *options_.check, instance, checked_, [this, &instance](bool is_up) {
-            view_.on_check(instance, is_up);
-          });
-    });
-  }
-
   const Options& options_;
-  OperationId checked_{};
-  const Component* behind_ = nullptr;
-  Component* placed_ = nullptr;  // the component behind, if it must choose the instance itself
-  std::size_t known_ = 0;        // instances in use
+  Component* behind_ = nullptr;
+  std::size_t known_ = 0;  // instances in use
+  std::vector<OperationId> not_idempotent_;
   RandomStream costs_;
   Fleet view_;
+  std::optional<HealthChecker> checker_;
+  std::int64_t requests_ = 0;  // that were passed on
+  std::int64_t retries_ = 0;
 };
 
 Balancer::Balancer(const ComponentContext& context, const Options& options)
@@ -158,9 +282,39 @@ Balancer::Balancer(const ComponentContext& context, const Options& options)
 Balancer::~Balancer() = default;
 
 void Balancer::connect(const Directory& directory) {
-  const CallTarget target = directory.resolve(options_.to.front());
+  behind_ = directory.resolve(options_.to.front()).component;
   for (const auto& machine : machines_) {
-    machine->connect(target);
+    machine->connect(directory);
+  }
+}
+
+void Balancer::restart_statistics() {
+  Component::restart_statistics();
+  for (const auto& machine : machines_) {
+    machine->restart_counts();
+  }
+}
+
+void Balancer::report_warnings(std::vector<std::string>& warnings) const {
+  const std::vector<std::int64_t>& weights = options_.fleet.weights;
+  if (behind_->places_requests()) {
+    if (options_.retry || options_.eject || options_.check || !weights.empty()) {
+      warnings.push_back(
+          fmt::format("retry, eject, check and weights of {} have no effect, because the key of a "
+                      "request decides which instance of {} gets it",
+                      name(),
+                      behind_->name()));
+    }
+    return;
+  }
+  warn_of_unused_weights(options_.fleet, name(), warnings);
+  const std::size_t instances = behind_->endpoints().size();
+  if (!weights.empty() && weights.size() != instances) {
+    warnings.push_back(fmt::format("{}.weights has {} weights for the {} instances of {}",
+                                   name(),
+                                   weights.size(),
+                                   instances,
+                                   behind_->name()));
   }
 }
 
@@ -171,6 +325,17 @@ Endpoint* Balancer::route(const Request&, Host&, const Endpoint* avoid) {
     next_ = (next_ + 1) % machines_.size();
   }
   return machines_[next_].get();
+}
+
+void declare(Measures<Balancer>& measures) {
+  measures
+      .ratio("attempts",
+             [](const Balancer& balancer, std::size_t machine) {
+               return balancer.machines_[machine]->attempts();
+             })
+      .unit(QuantityKind::kNumber, "per request")
+      .of_run(1)
+      .help("messages sent for each request: one, and one for each retry");
 }
 
 }  // namespace napkin::components

@@ -5,16 +5,16 @@
 #include <string>    // string
 #include <vector>    // vector
 
-#include "models/common/calls/call_keys.h"
 #include "models/common/servers/fleet.h"
 #include "models/common/servers/health_check.h"
+#include "models/components/balancer_retry.h"
 #include "sim/component/component_kind.h"
 #include "sim/random/law.h"
 
 namespace napkin::components {
 
 /// A load balancer: receives every request, chooses an instance of the component behind it, and
-/// returns the reply.
+/// returns the reply. After a failure it may try again, and eject the instance.
 class Balancer final : public Component {
  public:
   static constexpr std::string_view kKind = "balancer";
@@ -27,6 +27,8 @@ class Balancer final : public Component {
     FleetKeys fleet;
     Law cost;
     Duration timeout{0};
+    std::optional<BalancerRetryKeys> retry;
+    std::optional<EjectKeys> eject;
     std::optional<HealthCheckKeys> check;
   };
 
@@ -37,12 +39,17 @@ class Balancer final : public Component {
 
   void connect(const Directory& directory) override;
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
+  void restart_statistics() override;
+  void report_warnings(std::vector<std::string>& warnings) const override;
 
  private:
+  friend void declare(Measures<Balancer>& measures);
+
   class Machine;
 
   Options options_;
   std::vector<std::unique_ptr<Machine>> machines_;
+  const Component* behind_ = nullptr;
   std::size_t next_ = 0;
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/stats/more_decisions.h"
+
 namespace napkin::components {
 
 namespace {
@@ -49,6 +51,7 @@ void declare(Declaration<Dns::Options>& keys) {
         places.error("to", "expected the same operation in each place");
       }
     }
+    options.check.check_call(options.to, places);
   });
 }
 
@@ -63,8 +66,10 @@ Profile Dns::profile(const Options& options) {
   const double share = 1 / static_cast<double>(options.to.size());
   for (const CallReference& place : options.to) {
     operation.calls.push_back({.to = place, .times = share, .certain = false});
-    profile.sources.push_back(
-        {.to = place, .per_second = 1e9 / static_cast<double>(options.check.every.count())});
+    if (const std::optional<CallReference>& call = options.check.call) {
+      profile.sources.push_back({.to = {place.component, call->operation, call->node},
+                                 .per_second = 1 / to_seconds(options.check.every)});
+    }
   }
   return profile;
 }
@@ -82,10 +87,8 @@ Dns::Dns(const ComponentContext& context, const Options& options)
 Dns::~Dns() = default;
 
 void Dns::connect(const Directory& directory) {
-  OperationId checked{};
   for (std::size_t place = 0; place < options_.to.size(); ++place) {
     const CallTarget target = directory.resolve(options_.to[place]);
-    checked = target.operation;
     const Region& there = target.component->region();
     const double distance =
         &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean();
@@ -98,23 +101,37 @@ void Dns::connect(const Directory& directory) {
                             .weight = weight / static_cast<double>(servers.size())});
     }
   }
-  Host& host = *hosts().front();
+  checker_ = std::make_unique<HealthChecker>(*hosts().front(), options_.check, directory);
   for (Address& address : addresses_) {
-    host.run_in_background([this, &host, &address, checked] {
-      return check_health(host, options_.check, *address.server, checked, [&address](bool is_up) {
-        address.is_up = is_up;
-      });
-    });
+    checker_->watch(*address.server, [this, &address](bool is_up) { on_check(address, is_up); });
   }
 }
 
-/// The answer of the name server: an address that passes its checks. If none does, the checks are
-/// probably at fault, and all addresses count as healthy.
+void Dns::on_check(Address& address, bool is_up) {
+  if (address.is_up == is_up) {
+    return;
+  }
+  const bool failed_open = fails_open();
+  address.is_up = is_up;
+  record_decision(
+      region(), is_up ? more_decisions::kReturned : DecisionType::kEjected, address.server->host());
+  if (!failed_open && fails_open()) {
+    record_decision(region(), more_decisions::kFailedOpen, *hosts().front());
+  }
+}
+
+/// If no address passes its checks, the checks are probably at fault.
+bool Dns::fails_open() const {
+  const auto up = static_cast<double>(std::ranges::count_if(addresses_, &Address::is_up));
+  return up == 0 || up / static_cast<double>(addresses_.size()) < options_.check.fail_open_below;
+}
+
+/// The answer of the name server: an address that passes its checks, or any if it fails open.
 Dns::Address& Dns::choose() {
-  const bool any_up = std::ranges::any_of(addresses_, &Address::is_up);
+  const bool takes_all = fails_open();
   std::vector<Address*> known;
   for (Address& address : addresses_) {
-    if (address.is_up || !any_up) {
+    if (address.is_up || takes_all) {
       known.push_back(&address);
     }
   }

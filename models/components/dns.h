@@ -56,11 +56,14 @@ class Dns final : public Component {
   };
 
   [[nodiscard]] Address& choose();
+  [[nodiscard]] bool fails_open() const;
+  void on_check(Address& address, bool is_up);
 
   Options options_;
   RandomStream random_;
   std::vector<Address> addresses_;
   std::vector<Resolver> resolvers_;
+  std::unique_ptr<HealthChecker> checker_;
   std::int64_t lookups_ = 0;
   bool has_distant_callers_ = false;
 };

@@ -45,6 +45,10 @@ void declare(Declaration<Service::Options>& keys) {
       .required()
       .help("the steps of each operation");
   keys.check([](const Service::Options& options, const KeyPlaces& places) {
+    const FleetKeys& fleet = options.fleet;
+    if (!fleet.weights.empty() && std::ssize(fleet.weights) != fleet.replicas) {
+      places.error("weights", "expected one weight per replica");
+    }
     StepScope scope;
     for (const auto& [name, value] : options.settings) {
       if (!scope.add_variable(name, value.kind)) {
@@ -104,7 +108,7 @@ Service::Service(const ComponentContext& context, const Options& options)
     : Component(context),
       options_(options),
       programs_(compile_operations(options_.on, options_.holds, options_.settings)),
-      fleet_(options_.fleet, kernel(), random("balance")) {
+      fleet_(options_.fleet, region(), random("balance")) {
   for (std::int64_t index = 0; index < options_.fleet.replicas; ++index) {
     add_replica();
   }
@@ -170,6 +174,23 @@ Endpoint* Service::route(const Request& request, Host&, const Endpoint* avoid) {
 
 void Service::on_outcome(Host&, Endpoint& chosen, const Reply& reply, Duration latency) {
   fleet_.on_outcome(chosen, reply.status, latency);
+}
+
+void Service::report_warnings(std::vector<std::string>& warnings) const {
+  const FleetKeys& keys = options_.fleet;
+  const auto is_idle = [](const Endpoint* replica) { return replica->counts().empty(); };
+  if (fleet_.was_asked() || std::ranges::all_of(endpoints(), is_idle)) {
+    warn_of_unused_weights(keys, name(), warnings);
+    return;
+  }
+  for (const auto& [key, is_set] : {std::pair("balance", keys.balance != "round_robin"),
+                                    std::pair("weights", !keys.weights.empty()),
+                                    std::pair("eject_for", keys.eject_for != 1s)}) {
+    if (is_set) {
+      warnings.push_back(name() + "." + key + " has no effect, because the component in front of " +
+                         name() + " chooses the replica; a balancer has this key itself");
+    }
+  }
 }
 
 std::string Service::layout() const {

@@ -43,6 +43,7 @@ class Service final : public Component {
   void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
   [[nodiscard]] std::string layout() const override;
   void restart_statistics() override;
+  void report_warnings(std::vector<std::string>& warnings) const override;
 
  private:
   friend void declare(Measures<Service>& measures);

@@ -1,26 +1,14 @@
 #include "models/common/servers/fleet.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/algorithms/balancing/balancer_registry.h"
 #include "models/algorithms/hash/mix.h"
 #include "sim/component/component.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
-
-namespace {
-
-/// An instance is ejected until a health check succeeds. Removed ones have kTimeMax.
-constexpr Time kUntilChecked = kTimeMax - Duration{1};
-
-/// Only the region of the instance may write to its log.
-void note_ejection(const Kernel& kernel, const Endpoint& instance) {
-  if (&instance.host().kernel() == &kernel) {
-    record_decision(instance.host().region(), DecisionType::kEjected, instance.host());
-  }
-}
-
-}  // namespace
 
 void declare(Declaration<FleetKeys>& keys) {
   keys.about("A group of identical instances");
@@ -54,27 +42,39 @@ void declare(Declaration<FleetKeys>& keys) {
           "routers; by_number: the key is the number of the "
           "instance, because the caller has chosen it");
   keys.list_of("weights", &FleetKeys::weights, values::count<std::int64_t>().at_most("1M"))
-      .help("with weighted: weight of each instance, in order; default: 1");
+      .help("weight of each instance, in order; round_robin ignores all but 0; default: 1");
   keys.duration("eject_for", &FleetKeys::eject_for)
       .otherwise("1s")
-      .help("how long a failing instance is taken out of rotation");
+      .help("how long a failing instance is taken out of rotation; 0s: never");
   keys.include(&FleetKeys::host);
-  keys.check([](const FleetKeys& options, const KeyPlaces& places) {
-    if (!options.weights.empty() &&
-        static_cast<std::int64_t>(options.weights.size()) != options.replicas) {
-      places.error("weights", "expected one weight per replica");
-    }
-  });
 }
 
-Fleet::Fleet(const FleetKeys& keys, Kernel& kernel, RandomStream random)
-    : kernel_(kernel),
+void warn_of_unused_weights(const FleetKeys& keys,
+                            const std::string& component,
+                            std::vector<std::string>& warnings) {
+  const bool are_unused = keys.balance == "by_number" || (keys.balance == "round_robin" &&
+                                                          std::ranges::count(keys.weights, 0) == 0);
+  if (!keys.weights.empty() && are_unused) {
+    warnings.push_back(component + ".weights has no effect with balance: " + keys.balance +
+                       "; write balance: weighted");
+  }
+}
+
+Fleet::Fleet(const FleetKeys& keys, Region& region, RandomStream random, const Policy& policy)
+    : region_(region),
       random_(random),
       by_user_(keys.balance == "ip_hash"),
       by_number_(keys.balance == "by_number"),
-      eject_for_(keys.eject_for),
+      fail_open_below_(policy.fail_open_below),
+      host_(policy.host),
       weights_(keys.weights),
-      balancer_(algorithms::make_balancer(by_number_ ? "random" : keys.balance)) {}
+      balancer_(algorithms::make_balancer(by_number_ ? "random" : keys.balance)),
+      ejections_({.eject_for = by_number_ ? Duration::zero() : keys.eject_for,
+                  .keys = policy.eject,
+                  .phase = policy.phase}) {}
+
+Fleet::Fleet(const FleetKeys& keys, Region& region, RandomStream random)
+    : Fleet(keys, region, random, Policy{}) {}
 
 Fleet::~Fleet() = default;
 
@@ -86,53 +86,96 @@ void Fleet::add(Endpoint& instance) {
     backend.weight = static_cast<std::uint32_t>(weights_[index]);
   }
   backends_.push_back(backend);
-  ejected_until_.push_back(Time{0});
+  ejections_.add();
 }
 
 void Fleet::use_first(std::size_t count) {
   for (std::size_t index = 0; index < backends_.size(); ++index) {
-    const bool is_retired = ejected_until_[index] == kTimeMax;
-    if (index >= count && !is_retired) {
-      ejected_ += backends_[index].available ? 1 : 0;
-      backends_[index].available = false;
-      ejected_until_[index] = kTimeMax;
-    } else if (index < count && is_retired) {
-      ejected_until_[index] = kernel_.now();
-    }
+    ejections_.set_in_use(index, index < count);
   }
 }
 
 Endpoint* Fleet::choose(const Request& request, const Endpoint* avoid) {
-  const Time now = kernel_.now();
+  update_rotation();
+  const std::size_t avoided = avoid == nullptr ? backends_.size() : index_of(*avoid);
+  if (avoided == backends_.size() || !backends_[avoided].available || available_ == 1 ||
+      by_number_) {
+    return pick(request);
+  }
+  backends_[avoided].available = false;
+  Endpoint* const chosen = pick(request);
+  backends_[avoided].available = true;
+  return chosen;
+}
+
+Endpoint* Fleet::choose_untried(const Request& request, std::span<Endpoint* const> tried) {
+  if (by_number_ && !tried.empty()) {
+    return nullptr;
+  }
+  update_rotation();
+  std::vector<std::size_t> hidden;
+  for (const Endpoint* const instance : tried) {
+    const std::size_t index = index_of(*instance);
+    if (std::exchange(backends_[index].available, false)) {
+      hidden.push_back(index);
+    }
+  }
+  Endpoint* const chosen = pick(request);
+  for (const std::size_t index : hidden) {
+    backends_[index].available = true;
+  }
+  return chosen;
+}
+
+Endpoint* Fleet::choose_again(Endpoint& instance) {
+  balancer_->on_start(backends_[index_of(instance)]);
+  return &instance;
+}
+
+/// Chooses among the available backends.
+Endpoint* Fleet::pick(const Request& request) {
+  was_asked_ = true;
   if (by_number_) {
     const std::size_t chosen = request.key % instances_.size();
-    if (ejected_until_[chosen] == kTimeMax) {
-      return nullptr;  // it was removed
+    if (!ejections_.is_in_use(chosen)) {
+      return nullptr;
     }
     balancer_->on_start(backends_[chosen]);
     return instances_[chosen];
   }
-  if (ejected_ > 0) {
-    let_back_in(now);
-  }
-  // A retry avoids the instance that failed, if there is another one.
-  const std::size_t avoided = avoid == nullptr ? backends_.size() : index_of(*avoid);
-  const bool spare =
-      avoided < backends_.size() && backends_[avoided].available && backends_.size() - ejected_ > 1;
-  if (spare) {
-    backends_[avoided].available = false;
-  }
+  const Time now = region_.kernel().now();
   const std::uint64_t random_word = random_.next();
   const std::uint64_t hash = algorithms::mix64(by_user_ ? request.user : request.key);
   const auto chosen = balancer_->pick(backends_, {.random = random_word, .hash = hash, .now = now});
-  if (spare) {
-    backends_[avoided].available = true;
-  }
   if (!chosen) {
     return nullptr;
   }
   balancer_->on_start(backends_[*chosen]);
+  ejections_.on_chosen(*chosen, now);
   return instances_[*chosen];
+}
+
+void Fleet::update_rotation() {
+  ejections_.advance(region_.kernel().now());
+  if (std::exchange(version_, ejections_.version()) == ejections_.version()) {
+    return;
+  }
+  std::size_t in_use = 0;
+  std::size_t healthy = 0;
+  for (std::size_t index = 0; index < backends_.size(); ++index) {
+    in_use += ejections_.is_in_use(index) ? 1 : 0;
+    healthy += ejections_.is_healthy(index) ? 1 : 0;
+  }
+  const bool fails_open =
+      in_use > 0 && static_cast<double>(healthy) / static_cast<double>(in_use) < fail_open_below_;
+  if (!std::exchange(fails_open_, fails_open) && fails_open) {
+    record_decision(region_, more_decisions::kFailedOpen, *host_);
+  }
+  for (std::size_t index = 0; index < backends_.size(); ++index) {
+    backends_[index].available =
+        fails_open ? ejections_.is_in_use(index) : ejections_.is_healthy(index);
+  }
+  available_ = fails_open ? in_use : healthy;
 }
 
 void Fleet::on_outcome(const Endpoint& chosen, Status status, Duration latency) {
@@ -141,37 +184,24 @@ void Fleet::on_outcome(const Endpoint& chosen, Status status, Duration latency) 
     --backends_[index].in_flight;  // a one-way message has no result
     return;
   }
-  balancer_->on_finish(backends_[index], kernel_.now(), latency);
-  const bool is_down = status == Status::kRefused || status == Status::kReset;
-  if (is_down && backends_[index].available) {
-    backends_[index].available = false;
-    ejected_until_[index] = add_checked(kernel_.now(), eject_for_);
-    ++ejected_;
-    note_ejection(kernel_, chosen);
-  }
+  const Time now = region_.kernel().now();
+  balancer_->on_finish(backends_[index], now, latency);
+  record(ejections_.on_result(index, status, now), chosen);
+}
+
+void Fleet::on_abandoned(const Endpoint& chosen, Duration latency) {
+  balancer_->on_finish(backends_[index_of(chosen)], region_.kernel().now(), latency);
 }
 
 void Fleet::on_check(const Endpoint& instance, bool is_up) {
-  const std::size_t index = index_of(instance);
-  Time& until = ejected_until_[index];
-  if (is_up && until == kUntilChecked) {
-    until = kernel_.now();
-  } else if (!is_up && until != kTimeMax) {
-    if (until != kUntilChecked) {
-      note_ejection(kernel_, instance);
-    }
-    ejected_ += backends_[index].available ? 1 : 0;
-    backends_[index].available = false;
-    until = kUntilChecked;
-  }
+  record(ejections_.on_check(index_of(instance), is_up), instance);
 }
 
-void Fleet::let_back_in(Time now) {
-  for (std::size_t index = 0; index < backends_.size(); ++index) {
-    if (!backends_[index].available && ejected_until_[index] <= now) {
-      backends_[index].available = true;
-      --ejected_;
-    }
+void Fleet::record(Ejections::Change change, const Endpoint& instance) {
+  if (change != Ejections::Change::kNone) {
+    const bool is_ejected = change == Ejections::Change::kEjected;
+    record_decision(
+        region_, is_ejected ? DecisionType::kEjected : more_decisions::kReturned, instance.host());
   }
 }
 

@@ -1,0 +1,53 @@
+#include "models/components/balancer_retry.h"
+
+#include <algorithm>
+
+#include "models/common/servers/ejections.h"
+
+namespace napkin::components {
+
+bool BalancerRetryKeys::allows_retry(const Failure& failure) const {
+  const bool was_sent = failure.status != Status::kRefused;
+  return std::ranges::count(after, failure.status) > 0 && failure.attempts <= retries &&
+         (!within || failure.age < *within) && (failure.is_idempotent || !was_sent);
+}
+
+void declare(Declaration<BalancerRetryKeys>& keys) {
+  using Keys = BalancerRetryKeys;
+  keys.about("How a balancer sends a failed request again");
+  keys.key("after", &Keys::after, failures_value())
+      .at_least(1)
+      .otherwise("[refused]")
+      .help("failures that cause a retry; time_out is the balancer's own timeout");
+  keys.count("retries", &Keys::retries)
+      .at_most(10000)
+      .otherwise("3")
+      .help("attempts after the first one");
+  keys.choice<Keys::To>("to",
+                        &Keys::to,
+                        {{"untried", Keys::To::kUntried},
+                         {"other", Keys::To::kOther},
+                         {"any", Keys::To::kAny},
+                         {"same", Keys::To::kSame}})
+      .otherwise("untried")
+      .help(
+          "the instance for a retry; untried: one that this request has not failed at; other: not "
+          "the last one, unless no other is left; any: a new choice");
+  keys.duration("wait", &Keys::wait)
+      .otherwise("0s")
+      .help("wait before a retry at the instance that has just refused the connection");
+  keys.duration("within", &Keys::within)
+      .more_than("0s")
+      .help("no retry begins after this time from the first attempt; default: no limit");
+  keys.list_of("not_idempotent", &Keys::not_idempotent, values::text())
+      .help(
+          "operations that must not run twice, like a POST; they are sent again only after a "
+          "refused connection");
+  keys.check([](const Keys& options, const KeyPlaces& places) {
+    if (options.to == Keys::To::kUntried && options.wait > Duration::zero()) {
+      places.error("wait", "wait has no effect with to: untried", "write to: same, other or any");
+    }
+  });
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/net/request.h"
+#include "sim/schema/declaration.h"
+
+namespace napkin::components {
+
+/// `retry` of a balancer: after which failures a request is sent again, and to which instance.
+struct BalancerRetryKeys {
+  enum class To : std::uint8_t { kUntried, kOther, kAny, kSame };
+
+  std::vector<Status> after{};
+  std::int64_t retries = 0;
+  To to = To::kUntried;
+  Duration wait{0};
+  std::optional<Duration> within{};
+  std::vector<std::string> not_idempotent{};  ///< operations, as "order" or as "web.order"
+
+  /// The state of a request after a failed attempt.
+  struct Failure {
+    Status status = Status::kRefused;
+    std::int64_t attempts = 1;
+    Duration age{0};  ///< since the first attempt began
+    bool is_idempotent = true;
+  };
+
+  [[nodiscard]] bool allows_retry(const Failure& failure) const;
+};
+
+void declare(Declaration<BalancerRetryKeys>& keys);
+
+}  // namespace napkin::components

@@ -1,0 +1,46 @@
+title: AWS Application Load Balancer with instance or IP targets
+kind: balancer
+about: >-
+  Only health checks eject a target, and no request is repeated. If all targets are unhealthy, all of them get requests.
+values:
+  - key: timeout
+    value: 60s
+    setting: idle_timeout.timeout_seconds
+    basis: documented
+    source: "User Guide for Application Load Balancers, load balancer attributes"
+  - key: eject_for
+    value: 0s
+    basis: assumed
+    source: "rule of thumb"
+    note: The guide names only health checks as a reason to take a target out of service.
+  - key: check.every
+    value: 30s
+    setting: HealthCheckIntervalSeconds
+    basis: documented
+    source: "User Guide for Application Load Balancers, Health checks"
+  - key: check.timeout
+    value: 5s
+    setting: HealthCheckTimeoutSeconds
+    basis: documented
+    source: "User Guide for Application Load Balancers, Health checks"
+  - key: check.failures
+    value: 2
+    setting: UnhealthyThresholdCount
+    basis: documented
+    source: "User Guide for Application Load Balancers, Health checks"
+  - key: check.successes
+    value: 5
+    setting: HealthyThresholdCount
+    basis: documented
+    source: "User Guide for Application Load Balancers, Health checks"
+  - key: check.fail_open_below
+    value: 0.01%
+    basis: documented
+    source: "User Guide for Application Load Balancers, Health checks"
+    note: This share means that no target is healthy. A target group can set a higher one.
+gaps:
+  - what: There is no timeout for connections. A request to an unreachable target waits for timeout.
+    when: [isolate, partition]
+  - what: A new target gets requests at once. A real one must first pass a check.
+    when: [add]
+  - what: The balancer does not add nodes of its own when the load grows. Slow start is not modelled.

@@ -1,0 +1,79 @@
+title: nginx 1.22
+kind: balancer
+about: >-
+  nginx as a reverse proxy with an upstream group. It has no active checks. After a failed connection or a timeout, it
+  ejects the server and sends the request to the next one. Name the POST requests in retry.not_idempotent.
+values:
+  - key: balance
+    value: weighted
+    basis: documented
+    source: "nginx source, ngx_http_upstream_round_robin.c"
+    note: With equal weights this is round robin. least_conn is least_connections.
+  - key: timeout
+    value: 60s
+    setting: proxy_read_timeout
+    basis: documented
+    source: "nginx source, defaults of the upstream modules"
+  - key: requests
+    value: 1024
+    setting: worker_connections
+    basis: assumed
+    source: "nginx source, ngx_event.c"
+    note: A worker process has 512 connections, and a request needs two. The value is for four workers.
+  - key: retry.after
+    value: [refused, reset, time_out]
+    setting: proxy_next_upstream
+    basis: measured
+    source: scenarios/drills/nginx_pause_get.yaml
+    note: For http_503, add overloaded and unavailable here and to eject.after.
+  - key: retry.to
+    value: untried
+    basis: documented
+    source: "nginx source, ngx_http_upstream_round_robin.c"
+  - key: retry.retries
+    value: 10000
+    setting: proxy_next_upstream_tries
+    basis: documented
+    source: "nginx source, defaults of the upstream modules"
+    note: >-
+      nginx tries all servers. Its setting also counts the first attempt. For proxy_next_upstream off, write 0.
+      proxy_next_upstream_timeout is retry.within.
+  - key: eject_for
+    value: 10s
+    setting: fail_timeout
+    basis: measured
+    source: scenarios/drills/nginx_all_restart.yaml
+  - key: eject.after
+    value: [refused, reset, time_out]
+    basis: measured
+    source: scenarios/drills/nginx_all_stall.yaml
+  - key: eject.failures
+    value: 1
+    setting: max_fails
+    basis: measured
+    source: scenarios/drills/nginx_pause_post.yaml
+    note: "For max_fails=0, write eject_for: 0s."
+  - key: eject.count
+    value: recent
+    basis: documented
+    source: "nginx source, ngx_http_upstream_round_robin.c"
+  - key: eject.trial
+    value: true
+    basis: measured
+    source: scenarios/drills/nginx_pause_post.yaml
+  - key: eject.single
+    value: false
+    basis: documented
+    source: "nginx source, ngx_http_upstream_round_robin.c"
+  - key: eject.every
+    value: 1s
+    basis: documented
+    source: "nginx source, ngx_http_upstream_round_robin.c"
+    note: nginx compares whole seconds, so an ejection lasts up to 1 s longer than fail_timeout.
+gaps:
+  - what: >-
+      There is no proxy_connect_timeout. A request to an unreachable host waits for timeout and counts as sent, so a POST
+      is not repeated.
+    when: [isolate, partition]
+  - what: Each worker process has its own ejections, unless the group has a zone. A replica of the balancer has one view.
+  - what: Backup servers, max_conns, and the lower weight of a server after a failure are not modelled.
