@@ -28,7 +28,7 @@ void declare(Trials<Balancer>& trials) {
   trials.key("check",
              {"",
               "{every: 200ms, successes: 2, fail_open_below: 50%}",
-              "{every: 500ms, counted_from: end, timeout_as_every: true}"});
+              "{every: 500ms, counted_from: end, waits_a_period: true}"});
 }
 
 }  // namespace napkin::components

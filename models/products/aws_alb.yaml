@@ -11,7 +11,6 @@ values:
   - key: eject_for
     value: 0s
     basis: assumed
-    source: "rule of thumb"
     note: The guide names only health checks as a reason to take a target out of service.
   - key: check.every
     value: 30s

@@ -24,7 +24,6 @@ values:
     value: any
     setting: retry_host_predicate
     basis: assumed
-    source: "rule of thumb"
     note: With the predicate previous_hosts, write untried.
   - key: retry?.within
     value: 15s

@@ -50,7 +50,7 @@ values:
     value: end
     basis: measured
     source: scenarios/drills/haproxy_pause.yaml
-  - key: check.timeout_as_every
+  - key: check.waits_a_period
     value: true
     basis: documented
     source: "HAProxy 2.6 configuration manual, timeout check"

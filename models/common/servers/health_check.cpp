@@ -43,9 +43,9 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .more_than("0s")
       .otherwise("1s")
       .help("how long a check waits for its reply");
-  keys.boolean("timeout_as_every", &HealthCheckKeys::timeout_as_every)
+  keys.boolean("waits_a_period", &HealthCheckKeys::waits_a_period)
       .otherwise("false")
-      .help("the timeout of a check is the time of every");
+      .help("a check waits for as long as every, instead of timeout");
   keys.count("failures", &HealthCheckKeys::failures)
       .at_least(1)
       .at_most(1000)
@@ -60,9 +60,9 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .otherwise("0%")
       .help("all instances get requests while a smaller share of them is healthy");
   keys.check([](const HealthCheckKeys& options, const KeyPlaces& places) {
-    if (options.timeout_as_every && places.given("timeout")) {
-      places.error("timeout_as_every",
-                   "expected either timeout or timeout_as_every, found both",
+    if (options.waits_a_period && places.given("timeout")) {
+      places.error("waits_a_period",
+                   "expected either timeout or waits_a_period, found both",
                    "remove one of them");
     }
   });
@@ -116,7 +116,7 @@ class HealthChecker::Watch {
   Task<void> check(std::int64_t number) {
     Host& host = checker_.host_;
     const HealthCheckKeys& keys = checker_.keys_;
-    const Duration timeout = keys.timeout_as_every ? keys.every : keys.timeout;
+    const Duration timeout = keys.waits_a_period ? keys.every : keys.timeout;
     const Request request{.operation = checker_.operation_,
                           .deadline = add_checked(host.kernel().now(), timeout)};
     Endpoint& called = keys.call ? server_ : port_;

@@ -21,7 +21,7 @@ struct HealthCheckKeys {
   Duration every{0};
   CountedFrom counted_from = CountedFrom::kStart;
   Duration timeout{0};
-  bool timeout_as_every = false;
+  bool waits_a_period = false;
   std::int64_t failures = 1;   ///< in a row
   std::int64_t successes = 1;  ///< in a row
   double fail_open_below = 0;  ///< share of healthy instances

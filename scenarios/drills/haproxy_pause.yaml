@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../napkin.schema.json
+napkin: 1
+name: HAProxy, a server hangs
+about: >-
+  HAProxy 2.6 with four servers, check, option httpchk, timeout server 1s, timeout connect 1s, and defaults otherwise.
+  In real runs, 57 and 57 requests failed.
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: front.page, timeout: 5s}
+  web: {kind: service, replicas: 4, on: {page: [{wait: 20ms}]}}
+  front: {kind: balancer, like: haproxy, to: [web.page], timeout: 1s}
+run: {seed: 1, duration: 50s}
+timeline:
+  - {at: 10s, pause: "web[1]", for: 25s}
+expect:
+  - failed(page, 5s..50s) >= 40
+  - failed(page, 5s..50s) <= 74

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../napkin.schema.json
+napkin: 1
+name: nginx, all servers stall for 2 s
+about: >-
+  nginx 1.22 with four servers, proxy_read_timeout 1s, and defaults otherwise. The requests are GET. In real runs, 247
+  and 242 requests failed.
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: front.page, timeout: 3s}
+  web: {kind: service, replicas: 4, on: {page: [{wait: 20ms}]}}
+  front: {kind: balancer, like: nginx, to: [web.page], timeout: 1s}
+run: {seed: 1, duration: 35s}
+timeline:
+  - {at: 10s, pause: web, for: 2s}
+expect:
+  - failed(page, 5s..35s) >= 172
+  - failed(page, 5s..35s) <= 317

@@ -1,0 +1,1 @@
+"""The drills of scenarios/drills, repeated with real servers. See scripts/drills."""

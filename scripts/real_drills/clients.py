@@ -1,0 +1,116 @@
+"""Minimal clients. A library would reconnect and retry on its own, and so hide the failures that a drill counts."""
+
+import asyncio
+import contextlib
+import struct
+import time
+from collections.abc import Awaitable, Callable
+
+from .lab import HOST, DrillError
+
+Link = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+
+
+class ErrorReply(Exception):
+    """The server answered with an error."""
+
+
+FAILURES = (OSError, EOFError, asyncio.TimeoutError, ErrorReply)
+
+
+async def until_ready(attempt: Callable[[], Awaitable[object]]) -> None:
+    """Repeats `attempt` until its result is true."""
+    end = time.monotonic() + 120
+    while time.monotonic() < end:
+        with contextlib.suppress(*FAILURES):
+            if await asyncio.wait_for(attempt(), 3):
+                return
+        await asyncio.sleep(0.3)
+    raise DrillError("the servers did not become ready")
+
+
+async def http(port: int, method: str = "GET", path: str = "/", body: str = "") -> bytes:
+    reader, writer = await asyncio.open_connection(HOST, port)
+    with contextlib.closing(writer):
+        writer.write(f"{method} {path} HTTP/1.0\r\nHost: drill\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+        reply = await reader.read()
+    if reply[9:12] != b"200":
+        raise ErrorReply(reply[9:12].decode())
+    return reply.partition(b"\r\n\r\n")[2]
+
+
+class Client:
+    """Connections to one server. A failed or abandoned command closes its connection."""
+
+    def __init__(self, port: int) -> None:
+        self.port = port
+        self._idle: list[Link] = []
+
+    async def _greet(self, link: Link) -> None:
+        """Prepares a new connection."""
+
+    async def _ask(self, link: Link, command: str) -> list[str]:
+        raise NotImplementedError
+
+    async def __call__(self, command: str) -> list[str]:
+        """Returns the values of the reply."""
+        while self._idle and self._idle[-1][0].at_eof():
+            self._idle.pop()[1].close()
+        is_new = not self._idle
+        link = await asyncio.open_connection(HOST, self.port) if is_new else self._idle.pop()
+        try:
+            if is_new:
+                await self._greet(link)
+            values = await self._ask(link, command)
+        except BaseException:
+            link[1].close()
+            raise
+        self._idle.append(link)
+        return values
+
+    async def until_reply_has(self, command: str, text: str = "") -> None:
+        async def has_text() -> bool:
+            return any(text in value for value in await self(command))
+        await until_ready(has_text)
+
+
+class Redis(Client):
+    async def _ask(self, link: Link, command: str) -> list[str]:
+        link[1].write(command.encode() + b"\r\n")
+        return await self._read(link[0])
+
+    async def _read(self, reader: asyncio.StreamReader) -> list[str]:
+        line = (await reader.readuntil(b"\r\n")).decode()[:-2]
+        kind, rest = line[0], line[1:]
+        if kind == "-":
+            raise ErrorReply(rest)
+        if kind == "*":
+            return [value for _ in range(int(rest)) for value in await self._read(reader)]
+        if kind == "$":
+            return [] if rest == "-1" else [(await reader.readexactly(int(rest) + 2))[:-2].decode()]
+        return [rest]
+
+
+class Postgres(Client):
+    """For queries with at most one column."""
+
+    async def _greet(self, link: Link) -> None:
+        parameters = b"user\0postgres\0\0"
+        link[1].write(struct.pack("!ihh", 8 + len(parameters), 3, 0) + parameters)  # protocol 3.0
+        await self._read(link[0])
+
+    async def _ask(self, link: Link, command: str) -> list[str]:
+        link[1].write(b"Q" + struct.pack("!i", len(command) + 5) + command.encode() + b"\0")
+        return await self._read(link[0])
+
+    async def _read(self, reader: asyncio.StreamReader) -> list[str]:
+        rows: list[str] = []
+        while True:
+            kind, size = struct.unpack("!ci", await reader.readexactly(5))
+            body = await reader.readexactly(size - 4)
+            if kind == b"E":
+                raise ErrorReply(body.decode(errors="replace"))
+            if kind == b"D":
+                rows.append(body[6:].decode())
+            if kind == b"Z":
+                return rows

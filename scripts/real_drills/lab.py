@@ -1,0 +1,134 @@
+"""The processes, ports and files of one drill. All servers listen on the loopback address."""
+
+import asyncio
+import contextlib
+import os
+import pwd
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+HOST = "127.0.0.1"
+PROGRAM_FOLDERS = ["usr/bin", "usr/sbin", "usr/lib/postgresql/15/bin"]
+
+
+class DrillError(Exception):
+    """A drill could not run."""
+
+
+def family_of(pid: int) -> list[int]:
+    """A process and its descendants. PostgreSQL gives each child a process group of its own."""
+    children: list[int] = []
+    with contextlib.suppress(OSError):
+        for task in Path(f"/proc/{pid}/task").iterdir():
+            children += map(int, (task / "children").read_text().split())
+    return [pid] + [descendant for child in children for descendant in family_of(child)]
+
+
+class Server:
+    """A process that a drill can kill, pause and start again."""
+
+    def __init__(self, lab: "Lab", command: list[str], user: pwd.struct_passwd | None) -> None:
+        self.lab, self.command, self.user = lab, command, user
+        self.log = lab.folder / f"{len(lab.servers)}.log"
+        self.process = self._start()
+
+    def _start(self) -> subprocess.Popen[bytes]:
+        user = [f"--reuid={self.user.pw_uid}", f"--regid={self.user.pw_gid}", "--clear-groups"] if self.user else []
+        with open(self.log, "a") as log:
+            # With pdeathsig, the server also ends if this program is killed.
+            return subprocess.Popen(["setpriv", *user, "--pdeathsig=KILL", "--", *self.command], cwd=self.lab.folder,
+                                    env=self.lab.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                                    start_new_session=True)
+
+    def _send(self, number: signal.Signals) -> None:
+        for pid in family_of(self.process.pid) if self.process.poll() is None else []:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
+
+    def pause(self) -> None:
+        self._send(signal.SIGSTOP)
+
+    def resume(self) -> None:
+        self._send(signal.SIGCONT)
+
+    def kill(self) -> None:
+        self.pause()  # so that no further child appears
+        self._send(signal.SIGKILL)
+        self.process.wait()
+
+    def restart(self) -> None:
+        self.process = self._start()
+
+    def end(self) -> None:
+        if Path(self.command[0]).name == "postgres":  # a killed one would leave its shared memory behind
+            self.process.send_signal(signal.SIGQUIT)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.process.wait(5)
+        self.kill()
+
+    def last_words(self) -> str:
+        return "\n".join(self.log.read_text(errors="replace").splitlines()[-3:])
+
+
+class Lab:
+    """Owns a folder, ports and servers until close(). `scratch` may contain unpacked Debian packages."""
+
+    def __init__(self, scratch: Path) -> None:
+        self.folder = Path(tempfile.mkdtemp(prefix="drill-", dir=scratch))
+        self.servers: list[Server] = []
+        self._sockets: list[socket.socket] = []
+        self._user = pwd.getpwnam("nobody") if os.getuid() == 0 else None  # PostgreSQL refuses to run as root
+        if self._user:
+            os.chown(self.folder, self._user.pw_uid, self._user.pw_gid)
+        programs = [str(root / folder) for root in (scratch, Path("/")) for folder in PROGRAM_FOLDERS]
+        libraries = [str(folder) for folder in scratch.glob("**/lib/*-linux-gnu*")]
+        # The servers get no variable of the user, which could name other addresses, such as PGHOST.
+        self.environment = {"PATH": ":".join(programs), "LD_LIBRARY_PATH": ":".join(libraries), "LC_ALL": "C"}
+
+    def port(self) -> int:
+        """A free port. A bound socket that never listens keeps other programs away, also while the server is dead."""
+        holder = socket.socket()
+        self._sockets.append(holder)
+        holder.bind((HOST, 0))
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        return int(holder.getsockname()[1])
+
+    def write(self, name: str, text: str) -> Path:
+        path = self.folder / name
+        path.write_text(text)
+        if self._user:
+            os.chown(path, self._user.pw_uid, self._user.pw_gid)
+        return path
+
+    def start(self, program: str, *arguments: object) -> Server:
+        path = shutil.which(program, path=self.environment["PATH"])
+        if path is None:
+            raise DrillError(f"{program} is missing; see the group drills in scripts/packages.txt")
+        self.servers.append(Server(self, [path, *map(str, arguments)], self._user))
+        return self.servers[-1]
+
+    def start_stand_in(self, *arguments: object) -> Server:
+        """Starts stand_in.py."""
+        script = Path(__file__).with_name("stand_in.py")
+        self.servers.append(Server(self, [sys.executable, "-S", str(script), *map(str, arguments)], None))
+        return self.servers[-1]
+
+    async def run(self, program: str, *arguments: object) -> None:
+        """Runs a program to its end."""
+        tool = self.start(program, *arguments)
+        while tool.process.poll() is None:
+            await asyncio.sleep(0.1)
+        if tool.process.returncode != 0:
+            raise DrillError(f"{program} failed:\n{tool.last_words()}")
+
+    def close(self) -> None:
+        for server in reversed(self.servers):
+            server.end()
+        for holder in self._sockets:
+            holder.close()
+        shutil.rmtree(self.folder, ignore_errors=True)

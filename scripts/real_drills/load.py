@@ -1,0 +1,77 @@
+"""An open-loop load with faults at fixed times."""
+
+import asyncio
+import contextlib
+import random
+import time
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+
+from .clients import FAILURES
+from .lab import Server
+
+FAULT_AT = 10  # seconds
+Fault = Callable[[], Awaitable[None]]  # begins with the load
+
+
+@dataclass
+class Counts:
+    sent: int = 0
+    acknowledged: set[int] = field(default_factory=set)  # the numbers of the requests
+    lost: int | None = None  # acknowledged writes that are gone; None: the requests store nothing
+    lateness: float = 0  # the longest delay of the client in sending a request, in seconds
+
+    @property
+    def failed(self) -> int:
+        return self.sent - len(self.acknowledged)
+
+    def with_stored(self, numbers: Iterable[str]) -> "Counts":
+        self.lost = len(self.acknowledged - set(map(int, numbers)))
+        return self
+
+
+@dataclass(frozen=True)
+class Outage:
+    """Kills or pauses servers. They return after `length` seconds, or never."""
+
+    length: float | None = None
+    pauses: bool = False
+
+    def of(self, servers: Sequence[Server]) -> Fault:
+        async def fault() -> None:
+            await asyncio.sleep(FAULT_AT)
+            for server in servers:
+                (server.pause if self.pauses else server.kill)()
+            if self.length is not None:
+                await asyncio.sleep(self.length)
+                for server in servers:
+                    (server.resume if self.pauses else server.restart)()
+        return fault
+
+
+@dataclass(frozen=True)
+class Load:
+    seconds: float
+    timeout: float = 1
+    rate: float = 20  # per second
+    spike: float = 1  # factor of the rate for 10 s from FAULT_AT
+
+    async def send(self, request: Callable[[int], Awaitable[object]], fault: Fault | None) -> Counts:
+        """`request` gets the number of each request, from 0."""
+        await asyncio.sleep(random.uniform(1, 3))  # so that the fault meets the servers' timers at any phase
+        counts, began, at = Counts(), time.monotonic(), 0.0
+
+        async def attempt(number: int) -> None:
+            with contextlib.suppress(*FAILURES):
+                await asyncio.wait_for(request(number), self.timeout)
+                counts.acknowledged.add(number)
+
+        tasks = [asyncio.ensure_future(fault())] if fault else []
+        while at < self.seconds:
+            await asyncio.sleep(began + at - time.monotonic())
+            counts.lateness = max(counts.lateness, time.monotonic() - began - at)
+            tasks.append(asyncio.create_task(attempt(counts.sent)))
+            counts.sent += 1
+            at = round(at + 1 / self.rate / (self.spike if FAULT_AT <= at < FAULT_AT + 10 else 1), 9)
+        await asyncio.gather(*tasks)
+        return counts

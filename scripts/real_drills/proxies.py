@@ -1,0 +1,58 @@
+"""nginx or HAProxy in front of four web servers."""
+
+from dataclasses import dataclass
+from functools import partial
+
+from .clients import http, until_ready
+from .lab import HOST, Lab
+from .load import Counts, Load, Outage
+
+
+@dataclass(frozen=True)
+class Proxy:
+    load: Load
+    outage: Outage | None = None
+    hit: int = 1  # servers in the outage
+    method: str = "GET"
+    work: float = 0.02  # seconds for each request
+    workers: int = 1000  # of each server
+    setting: str = ""  # a further line of the configuration
+
+    def start(self, lab: Lab, port: int, servers: list[int]) -> None:
+        raise NotImplementedError
+
+    async def __call__(self, lab: Lab) -> Counts:
+        front, ports = lab.port(), [lab.port() for _ in range(4)]
+        servers = [lab.start_stand_in("web", port, self.work, self.workers) for port in ports]
+        for port in ports:
+            await until_ready(partial(http, port))
+        self.start(lab, front, ports)
+        await until_ready(partial(http, front))
+        fault = self.outage.of(servers[-self.hit:]) if self.outage else None
+        return await self.load.send(lambda _: http(front, self.method), fault)
+
+
+class Nginx(Proxy):
+    def start(self, lab: Lab, port: int, servers: list[int]) -> None:
+        folders = " ".join(f"{use}_temp_path buffers;" for use in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        upstream = " ".join(f"server {HOST}:{server};" for server in servers)
+        lab.start("nginx", "-p", lab.folder, "-e", "stderr", "-c", lab.write("nginx.conf", f"""
+            daemon off; master_process off; pid nginx.pid;
+            events {{ worker_connections 4096; }}
+            http {{
+              access_log off; {folders}
+              upstream web {{ {upstream} }}
+              server {{
+                listen {HOST}:{port};
+                location / {{ proxy_pass http://web; proxy_read_timeout 1s; {self.setting} }}
+              }}
+            }}"""))
+
+
+class Haproxy(Proxy):
+    def start(self, lab: Lab, port: int, servers: list[int]) -> None:
+        lines = ["global", "maxconn 400", "nbthread 1",
+                 "listen web", "mode http", f"bind {HOST}:{port}", "balance roundrobin", "option httpchk GET /health",
+                 "timeout client 30s", "timeout connect 1s", "timeout server 1s", self.setting,
+                 *(f"server s{server} {HOST}:{server} check" for server in servers)]
+        lab.start("haproxy", "-db", "-f", lab.write("haproxy.cfg", "\n".join(lines) + "\n"))

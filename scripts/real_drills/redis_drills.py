@@ -1,0 +1,110 @@
+"""Redis with Sentinel, and Redis Cluster. No server has persistence."""
+
+import asyncio
+from dataclasses import dataclass
+from typing import Literal
+
+from .clients import ErrorReply, Redis
+from .lab import HOST, Lab, Server
+from .load import FAULT_AT, Counts, Load, Outage
+
+
+def start_redis(lab: Lab, port: int, *options: object) -> Server:
+    return lab.start("redis-server", "--bind", HOST, "--port", port, "--save", "", "--dbfilename", f"{port}.rdb",
+                     *options)
+
+
+@dataclass(frozen=True)
+class Sentinel:
+    """A primary, a replica and three Sentinels. The link carries all traffic of the primary but that of clients."""
+
+    load: Load
+    outage: Outage
+    target: Literal["primary", "link", "sentinels"] = "primary"
+
+    async def __call__(self, lab: Lab) -> Counts:
+        primary, replica = Redis(lab.port()), Redis(lab.port())
+        targets, announced = {"primary": [start_redis(lab, primary.port)]}, primary.port
+        if self.target == "link":
+            announced = lab.port()
+            targets["link"] = [lab.start_stand_in("relay", announced, primary.port)]
+        by_port = {announced: primary, replica.port: replica}
+        start_redis(lab, replica.port, "--replicaof", HOST, announced)
+        await replica.until_reply_has("info replication", "master_link_status:up")
+        sentinels = [Redis(lab.port()) for _ in range(3)]
+        targets["sentinels"] = [lab.start("redis-server", lab.write(f"{sentinel.port}.conf", f"""
+            bind {HOST}
+            port {sentinel.port}
+            sentinel monitor rows {HOST} {announced} 2
+            sentinel down-after-milliseconds rows 5000
+            """), "--sentinel") for sentinel in sentinels]
+        for sentinel in sentinels:
+            await sentinel.until_reply_has("info sentinel", "slaves=1,sentinels=3")
+        has_failed = False
+
+        async def write(number: int) -> None:
+            """Asks a Sentinel for the primary only after a failure."""
+            nonlocal primary, has_failed
+            try:
+                if has_failed:
+                    primary = by_port[int((await sentinels[0]("sentinel get-master-addr-by-name rows"))[1])]
+                await primary(f"sadd rows {number}")
+            except BaseException:
+                has_failed = True
+                raise
+            has_failed = False
+
+        counts = await self.load.send(write, self.outage.of(targets[self.target]))
+        return counts.with_stored(await primary("smembers rows"))
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """Three primaries with 1,000 keys. Without an outage, a quarter of the slots move to a fourth primary."""
+
+    load: Load
+    outage: Outage | None = None
+
+    async def __call__(self, lab: Lab) -> Counts:
+        nodes = {port: Redis(port) for port in [lab.port() for _ in range(4)]}
+        first, names = next(iter(nodes.values())), [f"{HOST}:{port}" for port in nodes]
+        servers = [start_redis(lab, port, "--cluster-enabled", "yes", "--cluster-port", lab.port(),
+                               "--cluster-node-timeout", 5000, "--cluster-config-file", f"{port}.nodes")
+                   for port in nodes]
+        for node in nodes.values():
+            await node.until_reply_has("ping")
+        await lab.run("redis-cli", "--cluster", "create", *names[:3], "--cluster-yes")
+        if not self.outage:
+            await lab.run("redis-cli", "--cluster", "add-node", names[3], names[0])
+        for node in list(nodes.values())[:3 if self.outage else 4]:
+            await node.until_reply_has("cluster info", "cluster_state:ok")
+        owners: dict[int, Redis] = {}
+
+        async def write(number: int) -> list[str]:
+            """Follows MOVED and ASK, and repeats nothing else."""
+            key = number * 7919 % 1000
+            for _ in range(3):
+                try:
+                    return await owners.get(key, first)(f"sadd {key} {number}")
+                except ErrorReply as reply:
+                    if not str(reply).startswith(("MOVED", "ASK")):
+                        raise
+                    port = int(str(reply).rpartition(":")[2])
+                    if str(reply).startswith("ASK"):
+                        importer = Redis(port)  # ASKING applies to one connection
+                        await importer("asking")
+                        return await importer(f"sadd {key} {number}")
+                    owners[key] = nodes[port]
+            raise ErrorReply("too many redirections")
+
+        async def reshard() -> None:
+            await asyncio.sleep(FAULT_AT)
+            await lab.run("redis-cli", "--cluster", "rebalance", names[0], "--cluster-use-empty-masters")
+
+        for number in range(-1000, 0):
+            await write(number)
+        if self.outage:
+            return await self.load.send(write, self.outage.of(servers[1:2]))
+        counts = await self.load.send(write, reshard)
+        return counts.with_stored([number for node in nodes.values() for key in await node("keys *")
+                                   for number in await node(f"smembers {key}")])
