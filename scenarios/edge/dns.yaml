@@ -7,7 +7,7 @@
 # A resolver keeps an answer for its time to live (TTL), here 30 s. It does not notice that the site
 # behind it is dead. So the outage has two parts:
 #
-#   6 s   the name server notices: three failed checks, one every two seconds
+#   6 s   at most, until the name server notices: three failed checks, one every two seconds
 #   30 s  the last resolver asks again; on average 15 s
 #
 # At 60 s the site in the east dies. It comes back at 150 s, and its users return in the same way.
@@ -52,11 +52,11 @@ claims:
 #
 # 1. Why not a TTL of 5 s? It shortens the outage, but resolvers ask five times as often.
 #     napkin check scenarios/edge/dns.yaml --set params.ttl=5s
-#     error_rate(get, 60s..90s)  10.2%
+#     error_rate(get, 60s..90s)  11.6%
 #     lookups(names.east)  3.07k
 # 2. Do retries help? No: the resolver still knows only the address of the dead site.
 #     napkin check scenarios/edge/dns.yaml --set 'components.users.retry={retries: 1}'
-#     error_rate(get, 60s..90s)  31.1%
+#     error_rate(get, 60s..90s)  32.3%
 # 3. Do more frequent health checks help? They save only the first seconds; the TTL takes the most.
 #     napkin check scenarios/edge/dns.yaml --set components.names.check.every=500ms
-#     error_rate(get, 60s..90s)  28.2%
+#     error_rate(get, 60s..90s)  28.7%

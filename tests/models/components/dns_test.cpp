@@ -23,7 +23,7 @@ TEST(Dns, SendsUsersStraightToTheNearestPlace) {
   const Outcome outcome = run_dns("ttl: 5s", "run: {duration: 20s}");
   EXPECT_EQ(outcome.failed("get"), 0);
   EXPECT_NEAR(outcome.mean_ms("get"), 20 + 1 + 20, 0.1);
-  EXPECT_NEAR(static_cast<double>(outcome.arrived_at("site.south[0]", "get")), 19, 1);  // checks
+  EXPECT_EQ(outcome.arrived_at("site.south[0]", "get"), 0);  // a check runs no operation
 }
 
 TEST(Dns, SendsUsersToADeadPlaceUntilTheirResolversAskAgain) {

@@ -183,10 +183,10 @@ timeline: [{at: 10s, kill: "api[1]", for: 20s, power_fails: true}]
     return outcome.failed("send");
   };
   EXPECT_NEAR(static_cast<double>(failed("timeout: 10s")), 20 * 50, 2);
-  // Two checks, each after a second and with a timeout of half a second: noticed after 2 to 3 s.
+  // Two checks, a second apart and with a timeout of half a second: noticed after 1.5 to 2.5 s.
   const std::int64_t until_noticed = failed("check: {every: 1s, timeout: 500ms, failures: 2}");
-  EXPECT_GT(until_noticed, 2 * 50);
-  EXPECT_LT(until_noticed, 3 * 50);
+  EXPECT_GE(until_noticed, 75);
+  EXPECT_LE(until_noticed, 125);
 }
 
 TEST(Balancer, PassesRequestsOnAndRepliesBack) {
