@@ -48,11 +48,11 @@ claims:
 #
 # 1. And if only the process dies, and its machine refuses connections? The first failure is enough.
 #     napkin check scenarios/edge/health_checks.yaml --set params.power_fails=false
-#     error_rate(page, 11s..13s)  0.163%
+#     error_rate(page, 11s..13s)  0.25%
 # 2. Why not check every 10 s? Three failures then take half a minute.
 #     napkin check scenarios/edge/health_checks.yaml --set params.every=10s
 #     availability(page, 16s..30s)  74.9%
 # 3. Do retries hide the failure? Most of it: a quarter of the retries meet the silent server again,
 #    because the balancer does not know that they are retries.
 #     napkin check scenarios/edge/health_checks.yaml --set 'components.users.retry={retries: 1}'
-#     error_rate(page, 11s..13s)  4.04%
+#     error_rate(page, 11s..13s)  3.24%
