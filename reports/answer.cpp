@@ -62,6 +62,22 @@ std::string met_text(const RunResult& result) {
                               : all + ".";
 }
 
+/// A caller blames the component that it called for a timeout. The traces of the slowest requests
+/// show whether that component was waiting for another one.
+std::string waited_for_text(const RunResult& result, const std::string& blamed) {
+  const OperationResult* const operation = operation_in_question(result);
+  if (operation == nullptr || operation->time_spent.empty()) {
+    return "";
+  }
+  const TimeSpent& slowest = *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
+  const TimePart* const part = find_in(slowest.parts, TimeCause::kTimeout, &TimePart::cause);
+  const ComponentResult* const caller = find_in(result.components, blamed, &ComponentResult::name);
+  const bool is_another = part != nullptr && part->component != blamed && !caller->calls.empty() &&
+                          2 * part->nanoseconds > slowest.nanoseconds;
+  return is_another ? fmt::format(" The requests that timed out were waiting for {}.", part->component)
+                    : "";
+}
+
 /// Names the component that causes most failed calls, if there are many.
 std::string culprit_text(const RunResult& result) {
   static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
@@ -90,6 +106,7 @@ std::string culprit_text(const RunResult& result) {
                          words == std::end(kWords) ? "failed" : words->second,
                          grouped(static_cast<std::uint64_t>(main.first)),
                          grouped(static_cast<std::uint64_t>(calls)));
+      text += main.second == "time_out" ? waited_for_text(result, component.name) : "";
     }
   }
   return text;

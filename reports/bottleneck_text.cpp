@@ -5,6 +5,8 @@
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/ranges.h"
+#include <algorithm>
 
 namespace napkin::reports {
 
@@ -90,12 +92,34 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
   return text + ".";
 }
 
+/// Names the component that works most for callers that have left after a timeout.
+std::string abandoned_text(const RunResult& result) {
+  constexpr double kFailedMin = 0.01;
+  double most = 0.1;
+  std::string text;
+  const bool has_failures = std::ranges::any_of(result.operations, [](const OperationResult& one) {
+    return one.tally.failed.contains("time_out") && one.tally.error_ratio() >= kFailedMin;
+  });
+  for (const ComponentResult& component : result.components) {
+    const NamedValue* const share =
+        find_in(result.values, "abandoned(" + component.name + ")", &NamedValue::name);
+    if (has_failures && share != nullptr && share->value > most) {
+      most = share->value;
+      text = fmt::format(" {} of the answers of {} come after the caller has left.",
+                         whole_percent(most),
+                         component.name);
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string bottleneck_text(const RunResult& result) {
   const std::optional<Bottleneck>& limit = result.bottleneck;
   if (result.overloads.empty()) {
-    return limit ? headroom_text(result, *limit) : "";
+    const std::string text = limit ? headroom_text(result, *limit) : "";
+    return text.empty() ? text : text + abandoned_text(result);
   }
   const bool is_explained = limit && limit->overload;
   std::string text =
@@ -105,7 +129,7 @@ std::string bottleneck_text(const RunResult& result) {
       text += (text.empty() ? "" : " ") + overload_text(result, overload);
     }
   }
-  return text;
+  return text + abandoned_text(result);
 }
 
 std::string growing_backlog_text(const RunResult& result) {

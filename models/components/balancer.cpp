@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/component/directory.h"
-#include "sim/net/call.h"
+#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin::components {
 
@@ -100,9 +100,9 @@ class Balancer::Machine final : public Endpoint {
 
  private:
   template <typename To>
-  [[nodiscard]] Call pass_on(const Request& request, To& to) const {
-    const Time deadline = add_checked(host().kernel().now(), options_.timeout);
-    return Call(host(), to, passed_on(request, deadline));
+  [[nodiscard]] TimedCall pass_on(const Request& request, To& to) const {
+    const Time end = add_checked(host().kernel().now(), options_.timeout);
+    return TimedCall(host(), to, request, end);
   }
 
   /// A dead instance does not mean a dead balancer: HTTP 502.

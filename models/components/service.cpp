@@ -5,6 +5,8 @@
 
 #include "models/common/calls/tied_server.h"
 #include "sim/base/printable.h"
+#include "sim/component/machines.h"
+#include <span>
 
 namespace napkin::components {
 
@@ -95,7 +97,12 @@ class Service::Replica final : public TiedServer {
     }
   }
 
+  void retire() { is_retired_ = true; }
+
+  [[nodiscard]] bool is_retired() const { return is_retired_; }
+
  private:
+  bool is_retired_ = false;
   std::unique_ptr<Held> held_;  // null if it holds nothing
   StepRunners steps_;
 };
@@ -104,6 +111,7 @@ Service::Service(const ComponentContext& context, const Options& options)
     : Component(context),
       options_(options),
       programs_(compile_operations(options_.on, options_.holds, options_.settings)),
+      machines_(context.machines),
       fleet_(options_.fleet, kernel(), random("balance")) {
   for (std::int64_t index = 0; index < options_.fleet.replicas; ++index) {
     add_replica();
@@ -111,10 +119,35 @@ Service::Service(const ComponentContext& context, const Options& options)
   in_use_ = replicas_.size();
 }
 
+/// The zones, or the machines, take turns.
+Host::Options Service::next_host() const {
+  const std::size_t place = replicas_.size() + skipped_;
+  Host::Options host = options_.fleet.host.host(
+      name() + "[" + std::to_string(replicas_.size()) + "]", region(), place);
+  for (const Machines* const machines : machines_) {
+    if (&machines->region() == &region()) {
+      machines->place(host, place);
+    }
+  }
+  return host;
+}
+
+/// Skips places until the next one is usable. False if all places are down.
+bool Service::find_place(const Places& places) {
+  const Host::Options first = next_host();
+  for (Host::Options host = first; !places.is_usable(host);) {
+    ++skipped_;
+    host = next_host();
+    if (host.zone == first.zone && host.machine == first.machine) {
+      return false;
+    }
+  }
+  return true;
+}
+
 void Service::add_replica() {
-  const std::string address = name() + "[" + std::to_string(replicas_.size()) + "]";
-  Host& host = add_host(options_.fleet.host.host(address, region(), replicas_.size()));
-  replicas_.push_back(std::make_unique<Replica>(host, address));
+  Host& host = add_host(next_host());
+  replicas_.push_back(std::make_unique<Replica>(host, host.name()));
   options_.fleet.host.limit(*replicas_.back());
   add_endpoint(*replicas_.back());
   fleet_.add(*replicas_.back());
@@ -122,14 +155,44 @@ void Service::add_replica() {
 
 /// Instances that were removed return first. A removed instance finishes its requests.
 std::int64_t Service::resize(std::int64_t by) {
-  const auto before = static_cast<std::int64_t>(in_use_);
-  in_use_ = static_cast<std::size_t>(std::clamp(before + by, std::int64_t{1}, kReplicasMax));
-  while (replicas_.size() < in_use_) {
-    add_replica();
-    connect_replica(replicas_.size() - 1);
+  const auto is_active = [](const auto& replica) { return !replica->is_retired(); };
+  const std::int64_t before = std::ranges::count_if(std::span(replicas_).first(in_use_), is_active);
+  const std::int64_t wanted = std::clamp(before + by, std::int64_t{1}, kReplicasMax);
+  for (std::int64_t members = before; members > wanted;) {
+    members -= is_active(replicas_[--in_use_]) ? 1 : 0;
+  }
+  for (std::int64_t members = before; members < wanted;) {
+    if (in_use_ == replicas_.size()) {
+      add_replica();
+      connect_replica(in_use_);
+    }
+    members += is_active(replicas_[in_use_++]) ? 1 : 0;
   }
   fleet_.use_first(in_use_);
-  return static_cast<std::int64_t>(in_use_) - before;
+  return wanted - before;
+}
+
+bool Service::start_instance(const Places& places) {
+  std::size_t next = in_use_;
+  while (next < replicas_.size() &&
+         (replicas_[next]->is_retired() || !places.is_live(replicas_[next]->host()))) {
+    replicas_[next++]->retire();
+  }
+  return (next < replicas_.size() || find_place(places)) && resize(1) == 1;
+}
+
+bool Service::replace_instance(std::size_t index, const Places& places) {
+  if (!start_instance(places)) {
+    return false;
+  }
+  replicas_[index]->retire();
+  fleet_.use_first(in_use_);
+  return true;
+}
+
+bool Service::has_retired(const Endpoint& instance) const {
+  const auto* const replica = dynamic_cast<const Replica*>(&instance);
+  return replica != nullptr && replica->is_retired();
 }
 
 std::optional<double> Service::set(std::string_view key, double value) {

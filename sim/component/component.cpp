@@ -111,7 +111,7 @@ void Component::audit(std::vector<AuditLine>&) const {}
 
 Host& Component::add_host(Region& region, Host::Options options) {
   for (const Machines* const machines : machines_) {
-    if (&machines->region() == &region) {
+    if (&machines->region() == &region && options.machine == nullptr) {
       const auto is_here = [&region](Host* host) { return &host->region() == &region; };
       machines->place(options, static_cast<std::size_t>(std::ranges::count_if(hosts_, is_here)));
     }

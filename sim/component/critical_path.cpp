@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/net/endpoint.h"
+#include <map>
 
 namespace napkin {
 
@@ -12,6 +13,32 @@ namespace {
 
 Duration& of(CriticalPath::Causes& causes, TimeCause cause) {
   return causes[static_cast<std::size_t>(cause)];
+}
+
+/// A call that was in progress when the wait for its parent timed out ends at that time, too. The
+/// rest of that call delayed no user. Other calls in progress are left out.
+void cut_at_timeouts(std::vector<CriticalPath::Hop>& hops) {
+  const auto has_timed_out = [](const CriticalPath::Hop& hop) {
+    return hop.span.status == Status::kTimeout;
+  };
+  if (std::ranges::any_of(hops, has_timed_out)) {
+    std::map<std::uint32_t, HopSpan*> spans;  // a parent has a smaller number than its children
+    for (CriticalPath::Hop& hop : hops) {
+      spans.emplace(hop.number, &hop.span);
+    }
+    for (const auto& [number, span] : spans) {
+      const auto parent = spans.find(span->parent);
+      if (parent == spans.end() || parent->second->status != Status::kTimeout) {
+        continue;
+      }
+      const Time end = parent->second->ended_at;
+      if (span->sent <= end && end < span->ended_at) {
+        span->status = Status::kTimeout;
+        span->ended_at = end;
+      }
+    }
+  }
+  std::erase_if(hops, [](const CriticalPath::Hop& hop) { return hop.span.ended_at == kTimeMax; });
 }
 
 }  // namespace
@@ -23,6 +50,7 @@ const Target* component_of(const HopSpan& span) {
 CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
     : hops_(std::move(below.hops)) {
   hops_.insert(hops_.begin(), request);
+  cut_at_timeouts(hops_);
   for (std::size_t hop = 1; hop < hops_.size(); ++hop) {
     const HopSpan& span = hops_[hop].span;
     children_.push_back({span.parent, hop, {.since = span.sent, .until = span.ended_at}});

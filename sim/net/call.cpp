@@ -3,15 +3,29 @@
 #include <utility>
 
 #include "sim/net/call_observer.h"
+#include <algorithm>
+#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin {
+
+namespace {
+
+/// Hands the end of a TimedCall to its Call, which takes the value before any other code runs.
+thread_local Time end_of_wait = kTimeMax;
+
+}  // namespace
+
+bool TimedCall::await_suspend(std::coroutine_handle<> waiting) {
+  end_of_wait = end_;
+  return call_.await_suspend(waiting);
+}
 
 bool Call::await_suspend(std::coroutine_handle<> waiting) {
   waiting_ = waiting;
   Region& region = caller_.region();
   sent_ = region.kernel().now();
-  const Time deadline = packet_->request().deadline;
-  if (deadline <= sent_) {
+  const Time end = std::min(packet_->request().deadline, std::exchange(end_of_wait, kTimeMax));
+  if (end <= sent_) {
     reply_ = Reply::failed(Status::kTimeout);
     return false;
   }
@@ -22,9 +36,18 @@ bool Call::await_suspend(std::coroutine_handle<> waiting) {
   parent_span_ = trace_.span;
   trace_ = region.spans().begin(trace_);
   packet_->request().trace = trace_;
+  if (trace_.trace != 0) {
+    region.spans().end(trace_,
+                       {.endpoint = to_.server,
+                        .target = to_.target,
+                        .operation = operation_,
+                        .parent = parent_span_,
+                        .sent = sent_,
+                        .ended_at = kTimeMax});
+  }
   id_ = region.calls().open(*this);
-  if (deadline != kTimeMax) {
-    timer_ = region.kernel().arm(deadline, *this);
+  if (end != kTimeMax) {
+    timer_ = region.kernel().arm(end, *this);
   }
   if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
     observer->call_begins(caller_, id_, to_.target, packet_->request());

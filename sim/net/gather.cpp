@@ -59,6 +59,15 @@ std::size_t Gather::send(Packet::Destination to, const Request& request) {
   part.trace = region.spans().begin(request.trace);
   part.parent_span = request.trace.span;
   part.operation = request.operation;
+  if (part.trace.trace != 0) {
+    region.spans().end(part.trace,
+                       {.endpoint = to.server,
+                        .target = to.target,
+                        .operation = part.operation,
+                        .parent = part.parent_span,
+                        .sent = part.sent,
+                        .ended_at = kTimeMax});
+  }
   Packet* const packet = Packet::make(caller_, request);
   packet->request().trace = part.trace;
   if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {

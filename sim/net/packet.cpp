@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/net/world.h"
+#include "sim/net/timeouts/late_replies.h"
 
 namespace napkin {
 
@@ -175,13 +176,6 @@ void Packet::answer(const Reply& reply) {
   }
   const Time now = server.host().kernel().now();
   server.count_reply(request_.operation, reply.status, now - arrived_);
-  if (reply.inherited && now >= request_.deadline && call_.expects_reply()) [[unlikely]] {
-    // The caller timed out and blames this server, but the server itself waited for a reply.
-    const Target* const owner = server.host().owner();
-    if (owner != caller_.owner()) {
-      server.host().region().failures().add(owner, Status::kTimeout, -1);
-    }
-  }
   tell_target(reply);
   send_back(reply);
 }
@@ -246,6 +240,9 @@ void Packet::arrive_at_caller() {
   Region& region = caller_.region();
   ++region.messages().arrived;
   PendingCall* const waiting = region.calls().find(call_);
+  if (waiting == nullptr) [[unlikely]] {
+    count_late_reply(caller_, to_.server, reply_);
+  }
   const Reply reply = std::move(reply_);
   end();
   if (waiting != nullptr) {

@@ -5,6 +5,7 @@
 #include "sim/net/packet.h"
 #include "sim/net/user_links.h"
 #include "sim/net/world.h"
+#include "sim/net/timeouts/late_replies.h"
 
 namespace napkin {
 
@@ -60,7 +61,9 @@ inline bool Packet::needs_no_event(Region& region, Time arrival) {
     return false;
   }
   PendingCall* const waiting = region.calls().find(call_);
-  if (waiting != nullptr && !static_cast<JointCall*>(waiting)->note(reply_, arrival)) {
+  if (waiting == nullptr) {
+    count_late_reply(caller_, to_.server, reply_);
+  } else if (!static_cast<JointCall*>(waiting)->note(reply_, arrival)) {
     return false;
   }
   region.kernel().mix(static_cast<std::uint64_t>(arrival.count()));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <set>
 
 namespace napkin {
 
@@ -21,6 +22,9 @@ constexpr std::uint32_t high(std::uint64_t word) {
 
 // Bits of `Entry::kind`: the operation in the lowest 16, a code in the next 8.
 constexpr std::uint64_t kHasEndpoint = 1U << 24U;
+// The hop has begun, and ends at kTimeMax until a later entry replaces this one. The trace of a
+// request that timed out needs the calls that were in progress.
+constexpr std::uint64_t kIsOpen = 1U << 25U;
 
 constexpr std::uint64_t kind_of(OperationId operation, std::uint8_t code) {
   return static_cast<std::uint64_t>(operation) | (std::uint64_t{code} << 16U);
@@ -57,14 +61,16 @@ std::uint32_t SpanLog::ticks(Duration time) {
 
 void SpanLog::end(const TraceRef& hop, const HopSpan& span) {
   const bool has_endpoint = span.endpoint != nullptr;
+  const bool is_open = span.ended_at == kTimeMax;
+  const Time until = is_open ? span.sent : span.ended_at;
   write(hop.trace,
         {.subject = has_endpoint ? std::bit_cast<std::uintptr_t>(span.endpoint)
                                  : std::bit_cast<std::uintptr_t>(span.target),
-         .ended_at_ns = static_cast<std::uint64_t>(span.ended_at.count()),
-         .took_and_back = join(ticks(span.ended_at - span.sent), 0),
+         .ended_at_ns = static_cast<std::uint64_t>(until.count()),
+         .took_and_back = join(ticks(until - span.sent), 0),
          .span_and_parent = join(hop.span, span.parent),
          .kind = kind_of(span.operation, static_cast<std::uint8_t>(span.status)) |
-                 (has_endpoint ? kHasEndpoint : 0)});
+                 (has_endpoint ? kHasEndpoint : 0) | (is_open ? kIsOpen : 0)});
 }
 
 void SpanLog::note(const TraceRef& hop, const OwnSpan& span) {
@@ -114,7 +120,7 @@ HopSpan SpanLog::hop_of(const Entry& entry) {
   span.status = static_cast<Status>(code_of(entry.kind));
   span.parent = high(entry.span_and_parent);
   span.sent = until - low(entry.took_and_back) * kTick;
-  span.ended_at = until;
+  span.ended_at = (entry.kind & kIsOpen) != 0 ? kTimeMax : until;
   return span;
 }
 
@@ -131,6 +137,7 @@ SpanLog::Collected SpanLog::collect(const TraceRef& trace) const {
   Collected collected;
   collected.complete = is_known(trace.trace);
   std::uint64_t number = collected.complete ? last_[slot_of(trace.trace)] : 0;
+  std::set<std::uint32_t> seen;  // hops
   while (number != 0) {
     if (written_ - number >= entries_max_) {
       collected.complete = false;  // overwritten
@@ -138,7 +145,9 @@ SpanLog::Collected SpanLog::collect(const TraceRef& trace) const {
     }
     const Entry& entry = entries_[(number - 1) % entries_max_];
     if (const std::uint32_t span = low(entry.span_and_parent); span != 0) {
-      collected.hops.push_back({span, hop_of(entry)});
+      if (seen.insert(span).second) {
+        collected.hops.push_back({span, hop_of(entry)});
+      }
     } else {
       collected.own.push_back({high(entry.span_and_parent), own_of(entry)});
     }

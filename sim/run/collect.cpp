@@ -12,6 +12,7 @@
 #include "sim/component/resource.h"
 #include "sim/run/counters.h"
 #include "sim/scenario/explain.h"
+#include "sim/run/abandoned.h"
 
 namespace napkin {
 
@@ -89,6 +90,16 @@ void add_values(const Component& component, std::vector<NamedValue>& values) {
     if (value.value != measure.usual) {
       values.push_back(std::move(value));
     }
+  }
+}
+
+/// Left out if all answers have reached their callers.
+void add_abandoned(const Component& component, World& world, std::vector<NamedValue>& values) {
+  const Fraction share = abandoned_share(component, world);
+  if (share.amount > 0) {
+    const PartMeasure measure{.info = *find_measure("abandoned")};
+    values.push_back(named_value(
+        measure, {share.amount, share.size}, name_in_run(measure.info.name, component.name())));
   }
 }
 
@@ -211,7 +222,7 @@ FailureCounts failures_caused_by(const Component& component, World& world) {
     for (const auto& region : world.regions()) {
       calls += region->failures().of(component)[static_cast<std::size_t>(code)];
     }
-    if (calls > 0) {
+    if (calls > 0 && !is_answer(static_cast<Status>(code))) {
       caused.emplace(to_string(static_cast<Status>(code)), calls);
     }
   }
@@ -317,6 +328,7 @@ RunResult collect(const ScenarioPlan& plan,
     add_levels(*component, load, collected.instances);
     collected.caused = failures_caused_by(*component, world);
     add_values(*component, result.values);
+    add_abandoned(*component, world, result.values);
     component->report_warnings(result.warnings);
   }
   add_calls(plan, result.components);

@@ -10,6 +10,10 @@
 #include "sim/base/quantity.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/run/counters.h"
+#include <functional>
+#include <set>
+#include "sim/run/damping.h"
+#include "sim/run/instances.h"
 
 namespace napkin {
 
@@ -29,12 +33,15 @@ class IntervalReader {
     read_at_ = now;
   }
 
-  /// Nothing if there were no requests. The utilisation is the mean over the `size` instances in
+  /// Nothing if there were no requests. The utilisation is the mean over the live instances in
   /// use, as autoscalers measure it.
-  std::optional<double> read(Time now, double size) {
+  std::optional<double> read(Time now) {
     const Counters counters = read_counters(measure_, world_, components_, now - began_);
     const bool is_state =
         counters.pooling == Pooling::kHighest || counters.pooling == Pooling::kLatest;
+    const bool is_resource = measure_.info.source == MeasureSource::kResource;
+    const std::set<std::string> absent = is_resource ? absent_instances() : std::set<std::string>();
+    std::set<std::string> live;
     Evidence sum;
     std::map<std::string, Fraction> by_resource;  // the busiest one counts
     for (const Counter& counter : counters.all) {
@@ -47,12 +54,19 @@ class IntervalReader {
       resource.amount += change.value.amount;
       resource.size = resource.size == 0 ? change.value.size : resource.size;
       sum.merge(change);
+      if (const std::string address = counter.name.substr(0, counter.name.find(' '));
+          is_resource && !absent.contains(address)) {
+        live.insert(address);
+      }
     }
     sum.seconds = to_seconds(now - std::exchange(read_at_, now));
-    if (measure_.info.source == MeasureSource::kResource) {
+    if (is_resource) {
+      if (live.empty()) {
+        return std::nullopt;
+      }
       double highest = 0;
       for (const auto& [name, resource] : by_resource) {
-        highest = std::max(highest, resource.value() / size);
+        highest = std::max(highest, resource.value() / static_cast<double>(live.size()));
       }
       return highest;
     }
@@ -60,6 +74,20 @@ class IntervalReader {
   }
 
  private:
+  /// The addresses of the instances that were removed or are not live.
+  [[nodiscard]] std::set<std::string> absent_instances() const {
+    std::set<std::string> absent;
+    for (const auto& component : components_) {
+      for (std::size_t index = 0; index < component->endpoints().size(); ++index) {
+        const Endpoint& instance = *component->endpoints()[index];
+        if (!is_member(*component, index) || !is_live(instance.host())) {
+          absent.insert(instance.address());
+        }
+      }
+    }
+    return absent;
+  }
+
   [[nodiscard]] std::optional<double> value_of(const Evidence& sum, bool is_state) const {
     if (measure_.quantile) {
       return sum.finished() + sum.open.count() == 0
@@ -81,19 +109,46 @@ class IntervalReader {
   Time read_at_{0};
 };
 
+std::size_t members_of(const Component& component) {
+  std::size_t members = 0;
+  for (std::size_t index = 0; index < component.endpoints().size(); ++index) {
+    members += is_member(component, index) ? 1 : 0;
+  }
+  return members;
+}
+
+const ScalingRules& rules_of(const Control& control, const Controllers::Components& components) {
+  return scaling_rules_of(**std::ranges::find(components, control.name, &Component::name));
+}
+
+/// A keeper for each component that the controller changes.
+std::vector<InstanceKeeper> keepers_of(const Control& control,
+                                       const ScenarioPlan& plan,
+                                       const Controllers::Components& components) {
+  std::vector<InstanceKeeper> keepers;
+  for (const auto& component : components) {
+    if (component->is_named_by(control.component)) {
+      keepers.emplace_back(*component, plan, rules_of(control, components).replace_after);
+    }
+  }
+  return keepers;
+}
+
 }  // namespace
 
 /// One controller with the components that it changes.
 class Controllers::Loop {
  public:
-  Loop(const Control& control, World& world, const Components& components)
-      : control_(control), reader_(control.measure, world, components), due_(control.every) {
-    for (const auto& component : components) {
-      if (component->is_named_by(control.component)) {
-        changed_.push_back(component.get());
-      }
-    }
-    size_ = control.is_size ? size_in_use() : control.from;
+  Loop(const Control& control, const ScenarioPlan& plan, World& world, const Components& components)
+      : control_(control),
+        reader_(control.measure, world, components),
+        changed_(keepers_of(control, plan, components)),
+        size_(control.is_size && !changed_.empty()
+                  ? static_cast<double>(members_of(changed_.front().component()))
+                  : control.from),
+        up_(Damping::Way::kUp, rules_of(control, components).up, size_),
+        down_(Damping::Way::kDown, rules_of(control, components).down, size_),
+        due_(control.every) {
     if (control.add && !control.is_size) {
       change(control.from, Time{0});
     }
@@ -106,12 +161,14 @@ class Controllers::Loop {
   void decide() {
     const Time now = due_;
     due_ = add_checked(now, control_.every);
-    const std::optional<double> measured = reader_.read(now, size_in_use());
+    std::erase_if(changes_, [](const auto& change) { return !change->pending(); });
+    const Health health = control_.is_size ? replace_failed(now) : Health{};
+    const std::optional<double> measured = reader_.read(now);
     if (!measured) {
       return;
     }
     if (control_.keep) {
-      follow(*measured, now);
+      follow(*measured, health, now);
     } else {
       judge(*measured, now);
     }
@@ -131,46 +188,65 @@ class Controllers::Loop {
   /// Runs in the region of the changed component.
   class Change final : public Event {
    public:
-    Change(Component& component, const Control& control, double by, double value, Time when)
-        : component_(component), control_(control), by_(by), value_(value) {
-      component_.region().kernel().schedule_at(when, *this);
+    Change(Kernel& kernel, const Control& control, Time when, std::function<void()> action)
+        : kernel_(kernel), control_(control), action_(std::move(action)) {
+      kernel_.schedule_at(when, *this);
     }
 
-    ~Change() { component_.region().kernel().cancel(*this); }
+    ~Change() { kernel_.cancel(*this); }
 
-    void run() override {
-      if (control_.is_size) {
-        component_.resize(static_cast<std::int64_t>(by_));
-        Region& region = component_.region();
-        region.decisions().add({.time = region.kernel().now(),
-                                .type = DecisionType::kScaled,
-                                .component = component_.name(),
-                                .instance = component_.name(),
-                                .value = static_cast<std::int64_t>(component_.instances_in_use())});
-      } else {
-        component_.set(control_.setting, value_);
-      }
-    }
+    void run() override { action_(); }
 
     [[nodiscard]] std::string describe() const override { return "controller " + control_.name; }
 
    private:
-    Component& component_;
+    Kernel& kernel_;
     const Control& control_;
-    double by_;
-    double value_;
+    std::function<void()> action_;
   };
 
-  [[nodiscard]] double size_in_use() const {
-    return changed_.empty() ? 1 : static_cast<double>(changed_.front()->instances_in_use());
+  struct Health {
+    std::size_t live = 0;  ///< instances; of several components, the largest number
+    bool is_whole = true;  ///< all members are live
+  };
+
+  void schedule(const InstanceKeeper& keeper, Time when, std::function<void()> action) {
+    changes_.push_back(std::make_unique<Change>(
+        keeper.component().region().kernel(), control_, when, std::move(action)));
   }
 
-  void follow(double measured, Time now) {
-    const double wanted = size_for(control_, measured, size_in_use());
-    if (wanted > size_) {
-      change(wanted, now);
-    } else if (wanted < size_ && now >= cool_until_) {
-      change(wanted, now);
+  Health replace_failed(Time now) {
+    Health health;
+    const Time when = add_checked(now, control_.takes);
+    for (InstanceKeeper& keeper : changed_) {
+      const InstanceKeeper::Census census = keeper.inspect(now);
+      health.live = std::max(health.live, census.live);
+      health.is_whole = health.is_whole && census.live == census.members;
+      for (const std::size_t index : census.failed) {
+        schedule(keeper, when, [&keeper, index] { keeper.replace(index); });
+        cool_until_ = std::max(cool_until_, add_checked(when, control_.cool_down));
+      }
+    }
+    return health;
+  }
+
+  /// While instances are starting or not live, the measure understates the demand. Then the size
+  /// does not fall.
+  void follow(double measured, const Health& health, Time now) {
+    if (health.live == 0) {
+      return;
+    }
+    double wanted = size_for(control_, measured, static_cast<double>(health.live));
+    if (!health.is_whole || !changes_.empty()) {
+      wanted = std::max(wanted, size_);
+    }
+    const double higher = up_.allow(now, size_, wanted);
+    const double lower = down_.allow(now, size_, wanted);
+    const double next = higher > size_ || now < cool_until_ ? higher : lower;
+    if (next != size_) {
+      up_.changed(now, next - size_);
+      down_.changed(now, next - size_);
+      change(next, now);
     }
   }
 
@@ -196,11 +272,25 @@ class Controllers::Loop {
     const Time when = control_.is_size && by > 0 ? add_checked(now, control_.takes) : now;
     size_ = value;
     cool_until_ = add_checked(when, control_.cool_down);
-    std::erase_if(changes_, [](const auto& change) { return !change->pending(); });
-    for (Component* const component : changed_) {
-      changes_.push_back(std::make_unique<Change>(*component, control_, by, value, when));
+    for (InstanceKeeper& keeper : changed_) {
+      schedule(keeper, when, [this, &keeper, by, value] { apply(keeper, by, value); });
     }
     note(value, when);
+  }
+
+  void apply(InstanceKeeper& keeper, double by, double value) const {
+    Component& component = keeper.component();
+    if (!control_.is_size) {
+      component.set(control_.setting, value);
+      return;
+    }
+    keeper.resize(static_cast<std::int64_t>(by));
+    Region& region = component.region();
+    region.decisions().add({.time = region.kernel().now(),
+                            .type = DecisionType::kScaled,
+                            .component = component.name(),
+                            .instance = component.name(),
+                            .value = static_cast<std::int64_t>(members_of(component))});
   }
 
   /// Each value holds until the next one.
@@ -220,20 +310,22 @@ class Controllers::Loop {
 
   const Control& control_;
   IntervalReader reader_;
-  std::vector<Component*> changed_;
+  std::vector<InstanceKeeper> changed_;
   std::vector<std::unique_ptr<Change>> changes_;
   std::vector<TimelineEvent> events_;
   std::size_t times_ = 0;  // that it made a change
   double size_ = 0;        // with the instances that are starting
+  Damping up_;
+  Damping down_;
   Time due_;
   Time cool_until_{0};
 };
 
-Controllers::Controllers(const std::vector<Control>& controls,
+Controllers::Controllers(const ScenarioPlan& plan,
                          World& world,
                          const Components& components) {
-  for (const Control& control : controls) {
-    loops_.push_back(std::make_unique<Loop>(control, world, components));
+  for (const Control& control : plan.controls) {
+    loops_.push_back(std::make_unique<Loop>(control, plan, world, components));
   }
 }
 

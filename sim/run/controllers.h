@@ -4,7 +4,7 @@
 #include <vector>  // vector
 
 #include "sim/component/component.h"
-#include "sim/spec/control.h"
+#include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin {
@@ -16,7 +16,7 @@ class Controllers {
   using Components = std::vector<std::unique_ptr<Component>>;
 
   /// All must outlive it.
-  Controllers(const std::vector<Control>& controls, World& world, const Components& components);
+  Controllers(const ScenarioPlan& plan, World& world, const Components& components);
   ~Controllers();
 
   /// The warm-up has ended at `now`, and all statistics start anew.

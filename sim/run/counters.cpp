@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "sim/run/collect.h"
+#include "sim/run/instances.h"
+#include "sim/run/abandoned.h"
 
 namespace napkin {
 
@@ -81,6 +83,12 @@ class MeasureReader {
       read_requests(target, component);
     } else if (measure_.info.source == MeasureSource::kResource) {
       read_resources(target, component);
+    } else if (measure_.function == "instances") {
+      read_instances(target, component);
+    } else if (measure_.function == "abandoned") {
+      if (matches(target, component.name())) {
+        add(component.name(), evidence_of(abandoned_share(component, world_)));
+      }
     } else if (measure_.info.source == MeasureSource::kHosts) {
       read_hosts(target, component);
     }
@@ -147,6 +155,16 @@ class MeasureReader {
                    static_cast<double>(resource.capacity) * seconds};
         }
         add(instance.address + " " + resource.name, evidence_of(value));
+      }
+    }
+  }
+
+  void read_instances(const Address& target, const Component& component) {
+    for (std::size_t index = 0; index < component.endpoints().size(); ++index) {
+      const Endpoint& instance = *component.endpoints()[index];
+      if (matches(target, instance.address())) {
+        const bool counts = is_member(component, index) && is_live(instance.host());
+        add(instance.address(), evidence_of({counts ? 1.0 : 0.0, 1}));
       }
     }
   }

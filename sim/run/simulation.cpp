@@ -47,7 +47,7 @@ Simulation::Simulation(const ScenarioPlan& plan, Options options)
   build_components();
   measurement_ = std::make_unique<Measurement>(plan_, world_, components_, warm_up_);
   timeline_ = std::make_unique<Timeline>(plan_, world_, components_);
-  controllers_ = std::make_unique<Controllers>(plan_.controls, world_, components_);
+  controllers_ = std::make_unique<Controllers>(plan_, world_, components_);
 }
 
 /// Destroy processes first, because they hold leases and jobs of the components.

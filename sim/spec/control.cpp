@@ -8,8 +8,35 @@
 
 #include "sim/component/component_kind.h"
 #include "sim/spec/timeline_check.h"
+#include "sim/spec/scaling_rules.h"
 
 namespace napkin {
+
+void declare(Declaration<StepRules>& keys) {
+  keys.about("Damping of a controller in one direction");
+  keys.duration("window", &StepRules::window)
+      .otherwise("0s")
+      .help("stabilisation window: the size changes only as far as all recommendations of this time agree");
+  keys.count("instances", &StepRules::instances)
+      .at_most(10000)
+      .help("most instances to add or remove in a period; default: no limit");
+  keys.ratio("share", &StepRules::share)
+      .at_most("100000%")
+      .help("the same as a share of the instances; with both limits, the larger one applies");
+  keys.duration("per", &StepRules::per)
+      .more_than("0s")
+      .otherwise("15s")
+      .help("with instances or share: the period");
+}
+
+void declare(Declaration<ScalingRules>& keys) {
+  keys.about("How a controller changes a number of instances");
+  keys.object("scale_up", &ScalingRules::up).help("with keep: delays and limits growth");
+  keys.object("scale_down", &ScalingRules::down).help("with keep: delays and limits shrinking");
+  keys.duration("replace_after", &ScalingRules::replace_after)
+      .otherwise("30s")
+      .help("an instance that is silent for this time is replaced; a crashed process is replaced at the next interval");
+}
 
 namespace {
 
@@ -29,6 +56,7 @@ struct ControllerKeys {
   Node otherwise;
   Node from;
   Node to;
+  ScalingRules scaling;
 };
 
 /// Has no hosts, and no request is sent to it: the simulation reads the measure and makes the
@@ -40,11 +68,16 @@ class Controller final : public Component {
 
   static Profile profile(const Options&) { return {}; }
 
-  Controller(const ComponentContext& context, const Options&) : Component(context) {}
+  Controller(const ComponentContext& context, const Options& options) : Component(context), scaling_(options.scaling) {}
+
+  [[nodiscard]] const ScalingRules& scaling() const { return scaling_; }
 
   Endpoint* route(const Request&, Host&, const Endpoint*) override { return nullptr; }
 
   [[nodiscard]] bool varies() const override { return true; }
+
+ private:
+  ScalingRules scaling_;
 };
 
 void check_rules(const ControllerKeys& keys, const KeyPlaces& places) {
@@ -58,6 +91,12 @@ void check_rules(const ControllerKeys& keys, const KeyPlaces& places) {
   if (!keys.keep && !keys.add && !keys.otherwise) {
     places.error(
         "change", "nothing changes", "write add, otherwise, or both: add: 5%, otherwise: 0%");
+  }
+  if (!keys.keep && keys.scaling.up) {
+    places.error("scale_up", "scale_up needs keep", "remove scale_up");
+  }
+  if (!keys.keep && keys.scaling.down) {
+    places.error("scale_down", "scale_down needs keep", "remove scale_down");
   }
   if (keys.add && !keys.from) {
     places.error("add", "the first value is missing", "write such as from: 5%");
@@ -94,6 +133,7 @@ void declare(Declaration<ControllerKeys>& keys) {
   keys.duration("cool_down", &ControllerKeys::cool_down)
       .otherwise("1min")
       .help("after a change, the number of instances does not fall for this time");
+  keys.include(&ControllerKeys::scaling);
   keys.check(
       [](const ControllerKeys& keys, const KeyPlaces& places) { check_rules(keys, places); });
 }
@@ -155,10 +195,23 @@ class ControllerReader {
     if (control.keep && *control.keep <= 0) {
       check_.error(keys_.keep, "expected a value above 0");
     }
+    check_scaling();
     return control;
   }
 
  private:
+  void check_scaling() const {
+    if (const Node after = part_.node.at("replace_after"); after && !is_size_) {
+      check_.error(after, "replace_after needs a number of instances", "remove replace_after");
+    }
+    for (const std::string_view direction : {"scale_up", "scale_down"}) {
+      const Node rules = part_.node.at(direction);
+      if (rules.at("per") && !rules.at("instances") && !rules.at("share")) {
+        check_.error(rules.at("per"), "per needs a limit", "add instances or share");
+      }
+    }
+  }
+
   /// The unit of the setting; a count for the number of instances. Nothing for unknown names.
   [[nodiscard]] std::optional<QuantityKind> unit_of_change() {
     const Node at = part_.node.at("change");
@@ -207,6 +260,10 @@ std::vector<Control> read_controls(const ScenarioPlan& plan, const ReadContext& 
     }
   }
   return controls;
+}
+
+const ScalingRules& scaling_rules_of(const Component& controller) {
+  return dynamic_cast<const Controller&>(controller).scaling();
 }
 
 double size_for(const Control& control, double measured, double size) {

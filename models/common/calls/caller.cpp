@@ -98,20 +98,19 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   }
 }
 
-Request Caller::prepare(const Request& request, Time deadline) const {
+Request Caller::prepare(const Request& request) const {
   Request sent = request;
   sent.operation = target_.operation;
-  sent.deadline = std::min(request.deadline, deadline);
   return sent;
 }
 
-Time Caller::deadline_of(const Request& request, Duration timeout) const {
+Time Caller::end_of_attempt(const Request& request, Duration timeout) const {
   return std::min(request.deadline, end_after(timeout));
 }
 
-Call Caller::attempt(const Request& request, Duration timeout) {
+TimedCall Caller::attempt(const Request& request, Duration timeout) {
   count_single();
-  return Call(host_, *target_.component, prepare(request, end_after(timeout)));
+  return TimedCall(host_, *target_.component, prepare(request), end_after(timeout));
 }
 
 Task<Reply> Caller::call(Request request, Duration timeout) {
@@ -196,7 +195,7 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
     reply = co_await attempt_in_parts(request, timeout, tried);
   } else {
     ++counts_.attempts;
-    Call call(host_, *target_.component, prepare(request, end_after(timeout)), tried);
+    TimedCall call(host_, *target_.component, prepare(request), end_after(timeout), tried);
     reply = co_await call;
     tried = call.server();
   }
@@ -221,10 +220,11 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
   ++counts_.attempts;
   Component& target = *target_.component;
   const Region& entrance = target.entrance(host_.region());
-  Request sent = prepare(request, end_after(timeout));
+  const Time end = end_of_attempt(request, timeout);
+  Request sent = prepare(request);
   if (&entrance != &host_.region()) {
-    co_await writes_->begin(sent, entrance);
-    co_return co_await Call(host_, target, sent, tried);
+    co_await writes_->begin(sent, entrance, end);
+    co_return co_await TimedCall(host_, target, sent, end, tried);
   }
   Endpoint* const server = target.route(sent, host_, tried);
   if (server == nullptr) {
@@ -232,9 +232,9 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
   }
   tried = server;
   Choice choice(target, host_, *server);
-  choice.reply = co_await writes_->begin(sent, *server);
+  choice.reply = co_await writes_->begin(sent, *server, end);
   if (choice.reply.ok()) {
-    choice.reply = co_await Call(host_, *server, sent);
+    choice.reply = co_await TimedCall(host_, *server, sent, end);
   }
   co_return choice.reply;
 }
@@ -243,15 +243,16 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
 /// reply counts, and the other request is given up.
 Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endpoint*& tried) {
   const Time now = host_.kernel().now();
-  const Request sent = prepare(request, end_after(timeout));
+  const Time end = end_of_attempt(request, timeout);
+  const Request sent = prepare(request);
   ++counts_.attempts;
   Gather calls(host_, 2);
   calls.send(*target_.component, sent, tried);
-  co_await calls.until(1, std::min(sent.deadline, add_checked(now, *policy_.hedge_after)));
-  if (calls.under_way() > 0 && host_.kernel().now() < sent.deadline) {
+  co_await calls.until(1, std::min(end, add_checked(now, *policy_.hedge_after)));
+  if (calls.under_way() > 0 && host_.kernel().now() < end) {
     ++counts_.attempts;
     calls.send(*target_.component, sent, calls.server(0));
-    co_await calls.until(1, sent.deadline);
+    co_await calls.until(1, end);
   }
   tried = calls.server(0);
   for (std::size_t index = 0; index < calls.size(); ++index) {
@@ -267,7 +268,8 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
 Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoint*& tried) {
   Component& target = *target_.component;
   const Time now = host_.kernel().now();
-  const Request sent = prepare(request, end_after(timeout));
+  const Time end = end_of_attempt(request, timeout);
+  const Request sent = prepare(request);
   std::array<Endpoint*, 2> servers{target.route(sent, host_, tried)};
   if (servers[0] == nullptr) {
     co_return host_.failure_of(target, Status::kUnavailable);
@@ -276,18 +278,19 @@ Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoi
   tried = servers[0];
   const std::uint64_t number = random_.next();
   Gather calls(host_, servers.size());
-  Time end = std::min(sent.deadline, add_checked(now, *policy_.hedge_after));
+  Time until = std::min(end, add_checked(now, *policy_.hedge_after));
   for (std::size_t index = 0; index < servers.size() && servers[index] != nullptr; ++index) {
     Endpoint* const other = servers[1 - index] == nullptr ? servers[0] : servers[1 - index];
     Request copy = sent;
     copy.content = Content::of(TiedRequest{sent, number, &TiedServer::port_of(*other)});
+    copy.deadline = end;  // of the tie; the request inside keeps its own deadline
     ++counts_.attempts;
     calls.send(TiedServer::port_of(*servers[index]), copy);
-    co_await calls.until(1, end);
-    if (calls.successes() > 0 || host_.kernel().now() >= sent.deadline) {
+    co_await calls.until(1, until);
+    if (calls.successes() > 0 || host_.kernel().now() >= end) {
       break;
     }
-    end = sent.deadline;
+    until = end;
   }
   Reply best = calls.reply(0);
   for (std::size_t index = 0; index < servers.size() && servers[index] != nullptr; ++index) {

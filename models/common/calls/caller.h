@@ -6,7 +6,7 @@
 #include "models/common/calls/call_keys.h"
 #include "models/common/calls/call_resources.h"
 #include "sim/component/directory.h"
-#include "sim/net/call.h"
+#include "sim/net/timeouts/timed_call.h"
 #include "sim/random/random.h"
 #include "sim/station/pool.h"
 
@@ -21,8 +21,8 @@ class alignas(64) Caller {
   /// `host` and the target's component must outlive it.
   Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomStream random);
 
-  /// Awaitable: the reply, or the failure of the last attempt. Each attempt waits for `timeout`. A
-  /// request's own deadline is never exceeded.
+  /// Awaitable: the reply, or the failure of the last attempt. Each attempt waits for `timeout`,
+  /// and at most until the deadline of the request. The server learns only of the deadline.
   ///
   ///     const Reply reply = co_await threads.call(request, 1s);
   [[nodiscard]] Task<Reply> call(Request request, Duration timeout);
@@ -31,10 +31,10 @@ class alignas(64) Caller {
   /// a coroutine.
   [[nodiscard]] bool is_plain() const { return is_plain_; }
 
-  [[nodiscard]] Call attempt(const Request& request, Duration timeout);
+  [[nodiscard]] TimedCall attempt(const Request& request, Duration timeout);
 
-  /// The deadline of an attempt that starts now.
-  [[nodiscard]] Time deadline_of(const Request& request, Duration timeout) const;
+  /// The end of the wait for an attempt that starts now.
+  [[nodiscard]] Time end_of_attempt(const Request& request, Duration timeout) const;
 
   [[nodiscard]] const CallTarget& target() const { return target_; }
 
@@ -59,12 +59,12 @@ class alignas(64) Caller {
   void restart_statistics() { counts_ = {}; }
 
  private:
-  /// The end of an attempt that starts now. A call that stays on a device has no timeout.
+  /// The end of a timeout that starts now. A call that stays on a device has no timeout.
   [[nodiscard]] Time end_after(Duration timeout) const {
     return stays_on_device_ ? kTimeMax : add_checked(host_.kernel().now(), timeout);
   }
 
-  [[nodiscard]] Request prepare(const Request& request, Time deadline) const;
+  [[nodiscard]] Request prepare(const Request& request) const;
   Task<Reply> attempt_guarded(Request request, Duration timeout, const Endpoint*& tried);
   Task<Reply> attempt_in_parts(Request request, Duration timeout, const Endpoint*& tried);
   Task<Reply> attempt_hedged(Request request, Duration timeout, const Endpoint*& tried);

@@ -47,7 +47,7 @@ std::optional<Duration> take_first_flight(Request& request, const TcpKeys& keys)
 
 }  // namespace
 
-Task<Reply> SplitWrites::begin(Request& request, Endpoint& server) {
+Task<Reply> SplitWrites::begin(Request& request, Endpoint& server, Time end) {
   const std::uint32_t bytes = request.bytes;
   const std::optional<Duration> delay = take_first_flight(request, keys_);
   if (!delay) {
@@ -60,12 +60,12 @@ Task<Reply> SplitWrites::begin(Request& request, Endpoint& server) {
                                     {.operation = request.operation,
                                      .bytes = bytes - request.bytes,
                                      .value = static_cast<std::uint64_t>(delay->count()),
-                                     .deadline = request.deadline});
+                                     .deadline = end});
   host_.note(request.trace, TimeCause::kNetwork, since);
   co_return reply;
 }
 
-Task<Reply> SplitWrites::begin(Request& request, const Region& region) {
+Task<Reply> SplitWrites::begin(Request& request, const Region& region, Time end) {
   const std::optional<Duration> delay = take_first_flight(request, keys_);
   if (!delay) {
     co_return Reply{};
@@ -74,8 +74,8 @@ Task<Reply> SplitWrites::begin(Request& request, const Region& region) {
   const Law& latency = host_.region().line_to(region.id()).options.latency;
   const Duration there = latency.sample_duration(host_.network_random());
   const Duration back = latency.sample_duration(host_.network_random());
-  const Time end = add_saturating(add_saturating(since, there), add_saturating(back, *delay));
-  co_await host_.sleep(std::min(end, request.deadline) - since);
+  const Time acknowledged = add_saturating(add_saturating(since, there), add_saturating(back, *delay));
+  co_await host_.sleep(std::min(acknowledged, end) - since);
   host_.note(request.trace, TimeCause::kNetwork, since);
   co_return Reply{};
 }

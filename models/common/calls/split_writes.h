@@ -25,10 +25,10 @@ class SplitWrites {
 
   /// Awaitable: sends the first part of `request` to `server` and waits for its acknowledgement.
   /// Then `request` has only the remaining bytes. Returns the failure if the server is not reached.
-  [[nodiscard]] Task<Reply> begin(Request& request, Endpoint& server);
+  [[nodiscard]] Task<Reply> begin(Request& request, Endpoint& server, Time end);
 
   /// The same for a server that `region` will choose, so that only the time of the messages counts.
-  [[nodiscard]] Task<Reply> begin(Request& request, const Region& region);
+  [[nodiscard]] Task<Reply> begin(Request& request, const Region& region, Time end);
 
  private:
   /// The machine of a server, which acknowledges data before the server has the whole request.

@@ -5,6 +5,7 @@
 #include "models/algorithms/balancing/balancer_registry.h"
 #include "models/algorithms/hash/mix.h"
 #include "sim/component/component.h"
+#include "sim/component/roster.h"
 
 namespace napkin::components {
 
@@ -92,11 +93,12 @@ void Fleet::add(Endpoint& instance) {
 void Fleet::use_first(std::size_t count) {
   for (std::size_t index = 0; index < backends_.size(); ++index) {
     const bool is_retired = ejected_until_[index] == kTimeMax;
-    if (index >= count && !is_retired) {
+    const bool is_used = index < count && !is_replaced(*instances_[index]);
+    if (!is_used && !is_retired) {
       ejected_ += backends_[index].available ? 1 : 0;
       backends_[index].available = false;
       ejected_until_[index] = kTimeMax;
-    } else if (index < count && is_retired) {
+    } else if (is_used && is_retired) {
       ejected_until_[index] = kernel_.now();
     }
   }

@@ -1,6 +1,6 @@
 #include "models/common/servers/health_check.h"
 
-#include "sim/net/call.h"
+#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin::components {
 
@@ -29,9 +29,8 @@ Task<void> check_health(Host& host,
   std::int64_t failures = 0;
   while (true) {
     co_await host.sleep(keys.every);
-    const Request request{.operation = operation,
-                          .deadline = add_checked(host.kernel().now(), keys.timeout)};
-    const Reply reply = co_await Call(host, server, request);
+    const Time end = add_checked(host.kernel().now(), keys.timeout);
+    const Reply reply = co_await TimedCall(host, server, {.operation = operation}, end);
     failures = is_answer(reply.status) ? 0 : failures + 1;
     report(failures < keys.failures);
   }

@@ -76,14 +76,12 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
   do {
     const Time since = host_.kernel().now();
     const Duration timeout = action.time.duration(frame, since, random_);
-    Request sent = request;
-    sent.deadline = std::min(request.deadline, add_checked(since, timeout));
     std::vector<Share> shares = shares_of(target, request, keys);
     Gather calls(host_, shares.size());
     for (const Share& share : shares) {
-      send_share(calls, target, sent, share);
+      send_share(calls, target, request, share);
     }
-    co_await calls.until_all_ended(sent.deadline);
+    co_await calls.until_all_ended(std::min(request.deadline, add_checked(since, timeout)));
     calls.blame_unanswered();
     keys.clear();
     failures.clear();

@@ -127,7 +127,7 @@ class StepCompiler {
            child.otherwise.empty() && !child.step->ignore_failure && !child.reply;
   }
 
-  /// Calls without a process end at one deadline.
+  /// Calls without a process end at one time.
   static bool have_one_timeout(const StepActions& calls) {
     return std::ranges::all_of(calls, [&calls](const StepAction& call) {
       const Node& timeout = call.step->timeout->node;

@@ -195,7 +195,7 @@ Status StepRunner::run_at_once(std::span<const StepAction> actions,
 }
 
 // Builds the request here to keep it out of the coroutine frame.
-Call StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Time deadline) {
+TimedCall StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Time deadline) {
   const Duration timeout = action.time.duration(frame, host_.kernel().now(), random_);
   return callers_[action.number]->attempt(request_for(action, frame, deadline), timeout);
 }
@@ -265,10 +265,9 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
   for (const StepAction& child : actions) {
     const Caller& caller = *callers_[child.number];
     Request sent = request_for(child, frame, deadline);
-    sent.deadline =
-        caller.deadline_of(sent, child.time.duration(frame, host_.kernel().now(), random_));
+    const Duration timeout = child.time.duration(frame, host_.kernel().now(), random_);
     sent.operation = caller.target().operation;
-    latest = std::max(latest, sent.deadline);
+    latest = std::max(latest, caller.end_of_attempt(sent, timeout));
     calls.send(*caller.target().component, sent);
   }
   co_await calls.until_all_ended(latest);

@@ -164,7 +164,7 @@ Task<Reply> CacheServer::get(const Request& request) {
 }
 
 /// Reads the store, or returns "not found" so that the caller reads it. With leases, one request at
-/// a time does this, and the others wait for its value until their deadlines.
+/// a time does this, and the others wait for its value, at most until their deadlines.
 Task<Reply> CacheServer::get_missing(const Request& request) {
   Lease lease;
   while (leases_ && !(lease = leases_->on_miss(request.key, now()))) {

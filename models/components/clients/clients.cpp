@@ -337,7 +337,7 @@ Task<void> Clients::ask(const Kind& kind, Request request) {
   }
   asking.end(reply.status);
   if (reply.status == Status::kTimeout) {
-    // Its downstream calls have the same deadline and end now, too. The trace needs them.
+    // After a deadline, the waits of the servers end now, too. The trace needs their times.
     co_await host_.sleep(Duration::zero());
   }
   recorder.close_trace(request.trace, kind.target.operation, reply.status, request.intended);

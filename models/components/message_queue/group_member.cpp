@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/net/call.h"
+#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin::components {
 
@@ -179,9 +179,8 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
       break;
     }
     queue_.book_.sent(partition, message, consumer_);
-    request.deadline = add_checked(host().kernel().now(), keys().timeout);
     const Time began = host().kernel().now();
-    const Reply reply = co_await Call(host(), instance_, request);
+    const Reply reply = co_await TimedCall(host(), instance_, request, add_checked(began, keys().timeout));
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     if (is_answer(reply.status) || attempt == keys().attempts) {

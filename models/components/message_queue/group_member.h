@@ -11,6 +11,7 @@
 #include "models/components/message_queue/partition_log.h"
 #include "sim/station/pool.h"
 #include "sim/station/signal.h"
+#include "sim/component/roster.h"
 
 namespace napkin::components {
 
@@ -66,7 +67,7 @@ class MessageQueue::Member final {
   [[nodiscard]] const GroupOperations& operations() const { return queue_.groups_->operations(); }
 
   /// False after its instance was removed, for example by a controller.
-  [[nodiscard]] bool is_in_use() const { return number_ < target_.component->instances_in_use(); }
+  [[nodiscard]] bool is_in_use() const { return is_member(*target_.component, number_); }
 
   [[nodiscard]] bool reads(std::uint64_t generation) const {
     return generation_ == generation && !stops_;

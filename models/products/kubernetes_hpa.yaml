@@ -1,0 +1,64 @@
+title: Kubernetes Horizontal Pod Autoscaler (autoscaling/v2)
+kind: controller
+about: >-
+  Scales the pods of a Deployment in proportion to a measure, and ignores deviations of up to 10%.
+  The scenario gives watch, keep, change, from and to.
+values:
+  - key: every
+    value: 15s
+    setting: --horizontal-pod-autoscaler-sync-period
+    basis: documented
+    source: "Kubernetes source, pkg/controller/podautoscaler/config/v1alpha1/defaults.go"
+  - key: cool_down
+    value: 0s
+    basis: assumed
+    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+    note: The default behaviour has a stabilisation window and no pause after a change.
+  - key: scale_down.window
+    value: 5min
+    setting: behavior.scaleDown.stabilizationWindowSeconds
+    basis: documented
+    source: "Kubernetes source, pkg/controller/podautoscaler/config/v1alpha1/defaults.go"
+    note: Within 15 s, all surplus pods may be removed.
+  - key: scale_up.window
+    value: 0s
+    setting: behavior.scaleUp.stabilizationWindowSeconds
+    basis: documented
+    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+  - key: scale_up.instances
+    value: 4
+    setting: behavior.scaleUp.policies (type Pods)
+    basis: documented
+    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+  - key: scale_up.share
+    value: 100%
+    setting: behavior.scaleUp.policies (type Percent)
+    basis: documented
+    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+  - key: scale_up.per
+    value: 15s
+    setting: behavior.scaleUp.policies.periodSeconds
+    basis: documented
+    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
+  - key: takes
+    value: 30s
+    basis: assumed
+    source: "depends on the image and the readiness probe"
+  - key: replace_after
+    value: 350s
+    setting: tolerationSeconds
+    basis: assumed
+    source: "50 s until a silent node is not ready, and 5 min until its pods are evicted"
+gaps:
+  - what: >-
+      The pods of a silent node get requests until they are replaced. Kubernetes stops the requests
+      when the node is no longer ready.
+    when: [pause, isolate]
+  - what: >-
+      A crashed pod is replaced at the next interval. Kubernetes restarts its container at once, and
+      waits longer after each further crash.
+    when: [kill]
+  - what: The measure is up to date. The metrics of a real cluster are 15 to 60 s old.
+  - what: The utilisation is a share of the cores and ends at 100%. Kubernetes divides by the CPU request.
+  - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).
+  - what: The cluster always has a node for a new pod.

@@ -1,0 +1,47 @@
+// The instances of a component that get requests.
+//
+// The first `Component::instances_in_use()` endpoints are members, except the retired ones. An
+// instance retires when its replacement starts, so `instances_in_use()` changes at the same time.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+
+#include "sim/component/component.h"
+
+namespace napkin {
+
+/// A component whose instances keep no data, so that a new instance can replace any other.
+class Roster {
+ public:
+  /// Tells where an instance can run.
+  struct Places {
+    std::function<bool(const Host&)> is_live;            ///< for an instance that was removed
+    std::function<bool(const Host::Options&)> is_usable;  ///< the zone and machine of a new host
+  };
+
+  /// Adds a member. False if no place is usable.
+  virtual bool start_instance(const Places& places) = 0;
+
+  /// Adds a member, and retires member `index` for ever. False if no place is usable.
+  virtual bool replace_instance(std::size_t index, const Places& places) = 0;
+
+  /// Requires: `instance` belongs to this component.
+  [[nodiscard]] virtual bool has_retired(const Endpoint& instance) const = 0;
+
+ protected:
+  ~Roster() = default;
+};
+
+/// True if another instance has replaced `instance`.
+[[nodiscard]] inline bool is_replaced(const Endpoint& instance) {
+  const auto* const roster = dynamic_cast<const Roster*>(instance.host().owner());
+  return roster != nullptr && roster->has_retired(instance);
+}
+
+/// True if endpoint `index` of `component` gets requests. The endpoint may be down.
+[[nodiscard]] inline bool is_member(const Component& component, std::size_t index) {
+  return index < component.instances_in_use() && !is_replaced(*component.endpoints()[index]);
+}
+
+}  // namespace napkin

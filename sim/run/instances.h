@@ -1,0 +1,56 @@
+// The instances of a component as a controller sees them: which are live, where new ones can start,
+// and which must be replaced.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "sim/component/roster.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+/// True if the host is up, not paused, and not isolated within its region.
+[[nodiscard]] bool is_live(const Host& host);
+
+/// Starts, watches and replaces the instances of one component.
+class InstanceKeeper {
+ public:
+  /// `component` must outlive the keeper.
+  InstanceKeeper(Component& component, const ScenarioPlan& plan, Duration replace_after);
+
+  [[nodiscard]] Component& component() const { return component_; }
+
+  struct Census {
+    std::size_t members = 0;
+    std::size_t live = 0;
+    std::vector<std::size_t> failed;  ///< members to replace; each needs a call of `replace`
+  };
+
+  /// Looks at all members. Requires: no region is running.
+  [[nodiscard]] Census inspect(Time now);
+
+  /// Replaces a failed member, unless the member has returned. An instance that keeps data restarts
+  /// in its place. If no place is up, the next census reports the member again.
+  void replace(std::size_t index);
+
+  /// Adds instances in places that are up, or removes the newest ones if `by` is negative.
+  void resize(std::int64_t by);
+
+ private:
+  struct Failure {
+    Time since{0};
+    bool is_reported = false;
+  };
+
+  [[nodiscard]] Roster::Places places() const;
+
+  Component& component_;
+  Duration replace_after_;
+  std::vector<Address> targets_;             // of the entries of the timeline
+  std::map<std::size_t, Failure> failures_;  // by member
+};
+
+}  // namespace napkin
