@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
 #include "sim/run/counters.h"
 #include "sim/scenario/explain.h"
@@ -330,6 +331,9 @@ RunResult collect(const ScenarioPlan& plan,
     add_values(*component, result.values);
     add_abandoned(*component, world, result.values);
     component->report_warnings(result.warnings);
+  }
+  for (const Diagnostic& gap : touched_gaps(plan)) {
+    result.warnings.push_back(gap.message);
   }
   add_calls(plan, result.components);
   load.add_resources(result);
