@@ -44,7 +44,7 @@ InstanceKeeper::InstanceKeeper(Component& component,
     : component_(component), replace_after_(replace_after) {
   for (const TimelineEntry& entry : plan.keys.timeline) {
     if (const Parsed<Address> target = parse_address(entry.verb->target())) {
-      targets_.push_back(*target);
+      faults_.push_back({*target, entry.when});
     }
   }
 }
@@ -73,10 +73,25 @@ InstanceKeeper::Census InstanceKeeper::inspect(Time now) {
   return census;
 }
 
+/// The targets of the entries that may be in force now.
+std::vector<Address> InstanceKeeper::faulty_targets() const {
+  const Time now = component_.region().kernel().now();
+  std::vector<Address> targets;
+  for (const auto& [target, when] : faults_) {
+    const Time since = when.at.value_or(Time{0});
+    const bool is_over = when.lasting && !when.every && !when.mtbf && now - since >= *when.lasting;
+    if (now >= since && !is_over) {
+      targets.push_back(target);
+    }
+  }
+  return targets;
+}
+
 /// A zone or machine is down if the timeline has a fault for it as a whole, and none of its hosts
 /// is live. Hosts that have failed one by one say nothing about their place.
 Roster::Places InstanceKeeper::places() const {
   const Region& region = component_.region();
+  const std::vector<Address> targets = faulty_targets();
   std::vector<bool> is_down(region.options().zones);
   for (std::uint32_t zone = 0; zone < is_down.size(); ++zone) {
     const auto is_named = [&](const Address& target) { return names_zone(target, region, zone); };
@@ -84,13 +99,13 @@ Roster::Places InstanceKeeper::places() const {
       return host->zone() == zone && host->options().in_data_centre && is_live(*host);
     };
     is_down[zone] =
-        std::ranges::any_of(targets_, is_named) && std::ranges::none_of(region.hosts(), runs_there);
+        std::ranges::any_of(targets, is_named) && std::ranges::none_of(region.hosts(), runs_there);
   }
-  const auto is_up = [this](const Machine& machine) {
+  const auto is_up = [targets](const Machine& machine) {
     const auto is_named = [&](const Address& target) {
       return matches(target, machine.options().name);
     };
-    return std::ranges::none_of(targets_, is_named) ||
+    return std::ranges::none_of(targets, is_named) ||
            std::ranges::any_of(machine.hosts(), [](const Host* host) { return is_live(*host); });
   };
   return {.is_live = is_live, .is_usable = [is_down, is_up](const Host::Options& host) {

@@ -45,11 +45,18 @@ class InstanceKeeper {
     bool is_reported = false;
   };
 
+  /// An entry of the timeline.
+  struct Fault {
+    Address target;
+    OccurrenceKeys when;
+  };
+
+  [[nodiscard]] std::vector<Address> faulty_targets() const;
   [[nodiscard]] Roster::Places places() const;
 
   Component& component_;
   Duration replace_after_;
-  std::vector<Address> targets_;             // of the entries of the timeline
+  std::vector<Fault> faults_;
   std::map<std::size_t, Failure> failures_;  // by member
 };
 

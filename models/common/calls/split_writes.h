@@ -24,7 +24,8 @@ class SplitWrites {
   SplitWrites(Host& host, const TcpKeys& keys) : host_(host), keys_(keys) {}
 
   /// Awaitable: sends the first part of `request` to `server` and waits for its acknowledgement.
-  /// Then `request` has only the remaining bytes. Returns the failure if the server is not reached.
+  /// Then `request` has only the remaining bytes. Returns the failure if the server is not reached
+  /// before `end`.
   [[nodiscard]] Task<Reply> begin(Request& request, Endpoint& server, Time end);
 
   /// The same for a server that `region` will choose, so that only the time of the messages counts.
