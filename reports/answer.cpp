@@ -62,20 +62,22 @@ std::string met_text(const RunResult& result) {
                               : all + ".";
 }
 
-/// A caller blames the component that it called for a timeout. The traces of the slowest requests
-/// show whether that component was waiting for another one.
-std::string waited_for_text(const RunResult& result, const std::string& blamed) {
+/// The component that most of the time of the slowest requests went to, if they timed out there;
+/// otherwise `blamed`. A caller blames the component that it called for a timeout, and only the
+/// traces show whether that component was waiting for another one.
+std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
   const OperationResult* const operation = operation_in_question(result);
-  if (operation == nullptr || operation->time_spent.empty()) {
-    return "";
+  if (operation == nullptr || operation->time_spent.empty() || blamed.calls.empty()) {
+    return blamed.name;
   }
-  const TimeSpent& slowest = *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
+  const TimeSpent& slowest =
+      *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
   const TimePart* const part = find_in(slowest.parts, TimeCause::kTimeout, &TimePart::cause);
-  const ComponentResult* const caller = find_in(result.components, blamed, &ComponentResult::name);
-  const bool is_another = part != nullptr && part->component != blamed && !caller->calls.empty() &&
-                          2 * part->nanoseconds > slowest.nanoseconds;
-  return is_another ? fmt::format(" The requests that timed out were waiting for {}.", part->component)
-                    : "";
+  const ComponentResult* const cause =
+      part == nullptr ? nullptr : find_in(result.components, part->component, &ComponentResult::name);
+  const auto calls_blamed = [&](const auto& call) { return call.first == blamed.name; };
+  const bool is_behind = cause != nullptr && std::ranges::none_of(cause->calls, calls_blamed);
+  return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;
 }
 
 /// Names the component that causes most failed calls, if there are many.
@@ -101,12 +103,14 @@ std::string culprit_text(const RunResult& result) {
       most = calls;
       const auto words =
           std::ranges::find(kWords, main.second, [](const auto& one) { return one.first; });
-      text = fmt::format("Most failures come from {}: it {} ({} of {} failed calls).",
-                         component.name,
+      const std::string cause =
+          main.second == "time_out" ? waited_for(result, component) : component.name;
+      text = fmt::format("Most failures come from {}: {} {} ({} of {} failed calls).",
+                         cause,
+                         cause == component.name ? "it" : component.name + " waited for it and",
                          words == std::end(kWords) ? "failed" : words->second,
                          grouped(static_cast<std::uint64_t>(main.first)),
                          grouped(static_cast<std::uint64_t>(calls)));
-      text += main.second == "time_out" ? waited_for_text(result, component.name) : "";
     }
   }
   return text;

@@ -125,6 +125,85 @@ components:
               HasSubstr("cannot watch the largest"));
   EXPECT_THAT(mistakes("watch: utilisation(web), keep: 50%, change: users.rate"),
               HasSubstr("keep needs a number of instances"));
+  const std::string guard = "watch: p99(get), below: 1s, change: users.rate, otherwise: 1/s, ";
+  EXPECT_THAT(mistakes(guard + "scale_up: {window: 1s}"), HasSubstr("scale_up needs keep"));
+  EXPECT_THAT(mistakes(guard + "replace_after: 1s"), HasSubstr("needs a number of instances"));
+  EXPECT_THAT(mistakes("watch: p99(get), keep: 1s, change: web.replicas, scale_up: {per: 1s}"),
+              HasSubstr("per needs a limit"));
+}
+
+/// 24 requests a second of 100 ms each keep four servers 60% busy.
+Outcome run_with_fault(const std::string& fault, const std::string& web = "cores: 1") {
+  return run(R"(
+regions: {eu: {zones: 2}}
+machines: {box: {count: 8, vcpus: 1}}
+components:
+  users: {kind: clients, arrivals: {constant: 24/s}, calls: front.get}
+  front: {kind: balancer, to: [web.get]}
+  web: {kind: service, replicas: 4, queue: 5, on: {get: [{work: 100ms}]}, )" +
+             web + R"(}
+  fleet: {kind: controller, watch: utilisation(web), keep: 60%, change: web.replicas, takes: 5s}
+run: {duration: 200s}
+expect: ["failed(get, 100s..200s) == 0", "instances(web) == 4", "instances(web, 0s..25s) < 4"]
+timeline: [{at: 20s, )" +
+             fault + "}]");
+}
+
+void expect_recovery(const Outcome& outcome, const std::string& fault) {
+  EXPECT_EQ(outcome.result.expectations.at(0).value, 0) << fault;
+  EXPECT_EQ(outcome.result.expectations.at(1).value, 4) << fault;
+  EXPECT_LT(outcome.result.expectations.at(2).value, 4) << fault;
+}
+
+TEST(Controller, ReplacesInstancesThatAreNotLive) {
+  for (const std::string fault : {"kill: 'web[0]'",
+                                  "kill: web",
+                                  "kill: 'web[0]', power_fails: true",
+                                  "pause: 'web[1]'",
+                                  "isolate: 'web[1]'",
+                                  "kill: 'eu.zone[1]'",
+                                  "isolate: 'eu.zone[1]'"}) {
+    expect_recovery(run_with_fault(fault), fault);
+  }
+}
+
+// The next turn would be that of zone 0 and then of zone 1. The second fault finds no host to kill.
+TEST(Controller, StartsInstancesInAZoneThatIsUp) {
+  const std::string faults = "kill: 'eu.zone[1]'}, {at: 150s, kill: 'eu.zone[1]'";
+  expect_recovery(run_with_fault(faults), faults);
+  expect_recovery(run_with_fault(faults, "machine: box"), faults);
+}
+
+TEST(Controller, StartsNoInstanceInARegionThatIsDown) {
+  EXPECT_EQ(run_with_fault("kill: eu").result.expectations.at(1).value, 0);
+}
+
+TEST(Controller, KeepsAnInstanceThatReturnsInTime) {
+  EXPECT_EQ(run_with_fault("pause: 'web[0]', for: 12s").component("web").instances.size(), 4U);
+}
+
+// At least one instance or 50% in 30 s: 2 + 1, 3 + 2, 5 + 3.
+TEST(Controller, LimitsItsSteps) {
+  EXPECT_THAT(changes_of(run_fleet("keep: 50%, scale_up: {instances: 1, share: 50%, per: 30s}")),
+              ElementsAre("15s: set web.replicas to 3 (fleet)",
+                          "45s: set web.replicas to 5 (fleet)",
+                          "75s: set web.replicas to 8 (fleet)"));
+}
+
+// The last recommendation of 8 is that of 60 s.
+TEST(Controller, KeepsTheHighestRecommendationOfItsWindow) {
+  EXPECT_THAT(changes_of(run_fleet("keep: 50%, cool_down: 0s, scale_down: {window: 2min, instances: 4}",
+                                   "timeline: [{at: 60s, set: users.rate, to: 100/s}]")),
+              ElementsAre(HasSubstr("users.rate"),
+                          "15s: set web.replicas to 4 (fleet)",
+                          "30s: set web.replicas to 8 (fleet)",
+                          "180s: set web.replicas to 4 (fleet)",
+                          "195s: set web.replicas to 2 (fleet)"));
+}
+
+TEST(Controller, WaitsUntilItsWindowAgreesWithGrowth) {
+  EXPECT_THAT(changes_of(run_fleet("keep: 50%, to: 4, scale_up: {window: 1min}")),
+              ElementsAre("60s: set web.replicas to 4 (fleet)"));
 }
 
 }  // namespace
