@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/base/printable.h"
-#include "sim/net/call.h"
+#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin::components {
 
@@ -117,12 +117,11 @@ class HealthChecker::Watch {
     Host& host = checker_.host_;
     const HealthCheckKeys& keys = checker_.keys_;
     const Duration timeout = keys.waits_a_period ? keys.every : keys.timeout;
-    const Request request{.operation = checker_.operation_,
-                          .deadline = add_checked(host.kernel().now(), timeout)};
+    const Time end = add_checked(host.kernel().now(), timeout);
     Endpoint& called = keys.call ? server_ : port_;
-    const Reply reply = co_await Call(host, called, request);
+    const Reply reply = co_await TimedCall(host, called, {.operation = checker_.operation_}, end);
     if (!keys.call && !is_answer(reply.status) && server_.host().owner() != host.owner()) {
-      // Call has counted a failed call of the component, but this check is none of its operations.
+      // The failure was counted against the component, but this check is none of its operations.
       host.region().failures().add(server_.host().owner(), reply.status, -1);
     }
     if (number > newest_) {  // with a long timeout, a later check may have ended first
