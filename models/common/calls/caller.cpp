@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
 #include "sim/net/gather.h"
@@ -61,10 +62,10 @@ bool is_refusal(Status status) {
 Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomStream random)
     : host_(host),
       target_(target),
-      is_plain_(policy.is_plain()),
+      is_plain_(policy.is_plain() && defaults_of(*target.component) == nullptr),
       stays_on_device_(!host.options().in_data_centre &&
                        target.component->hosts() == std::vector{&host}),
-      policy_(policy),
+      policy_(with_defaults(policy, *target.component)),
       is_tied_(policy.tied && &target.component->entrance(host.region()) == &host.region() &&
                TiedServer::are_behind(*target.component)),
       random_(random) {

@@ -19,11 +19,12 @@ constexpr std::uint32_t bit(std::size_t member) {
 }  // namespace
 
 CallerView::CallerView(std::size_t shards, std::size_t members)
-    : count_(static_cast<std::uint32_t>(members)), shards_(shards), members_(shards * members) {}
+    : count_(static_cast<std::uint32_t>(members)),
+      shards_(shards),
+      members_({.avoid_for = kAvoidFor}) {}
 
 void CallerView::add_shard() {
   shards_.emplace_back();
-  members_.resize(shards_.size() * count_);
 }
 
 void CallerView::Shard::follow(std::uint32_t member, bool accepts) {
@@ -47,10 +48,9 @@ std::size_t CallerView::choose_primary(std::size_t shard, Time now) {
 }
 
 std::size_t CallerView::choose_replica(std::size_t shard, RandomStream& random, Time now) const {
-  const Member* const members = &members_[shard * count_];
   const std::size_t primary = shards_[shard].primary;
   const auto is_candidate = [&](std::size_t member) {
-    return member != primary && members[member].avoided_until <= now;
+    return member != primary && !members_.avoids(shard * count_ + member, now);
   };
   std::size_t candidates = 0;
   for (std::size_t member = 0; member < count_; ++member) {
@@ -70,28 +70,14 @@ std::size_t CallerView::choose_replica(std::size_t shard, RandomStream& random, 
 void CallerView::on_outcome(
     std::size_t shard, std::size_t member, const Reply& reply, Duration latency, Time now) {
   const Status status = reply.status;
-  Member& called = members_[shard * count_ + member];
   const auto number = static_cast<std::uint32_t>(member);
-  if (is_answer(status)) [[likely]] {
-    called.answered = now;
-    on_answer(shards_[shard], number);
-    return;
-  }
-  if (status == Status::kUnavailable) {
+  if (status == Status::kUnavailable) [[unlikely]] {
     on_rejection(shard, number, reply.value, now);
-    return;
+  } else if (members_.learn(shard * count_ + member, status, now, now - latency)) {
+    on_failure(shards_[shard], number, status == Status::kTimeout, now);
+  } else if (is_answer(status)) {
+    on_answer(shards_[shard], number);
   }
-  const bool is_silent = status == Status::kTimeout;
-  // A server that answered other calls meanwhile is slow, not gone.
-  if (status == Status::kRejected || (is_silent && called.answered >= now - latency)) {
-    return;
-  }
-  if (!is_silent && status != Status::kRefused && status != Status::kReset) {
-    called.answered = now;
-    return;
-  }
-  called.avoided_until = now + kAvoidFor;
-  on_failure(shards_[shard], number, is_silent, now);
 }
 
 /// The primary, or another member that has accepted an attempt.
@@ -110,7 +96,7 @@ void CallerView::on_rejection(std::size_t shard,
   known.tried &= ~bit(member);
   const bool names_another =
       name != 0 && name != name_of(member) &&
-      members_[shard * count_ + static_cast<std::size_t>(name - 1)].avoided_until <= now;
+      !members_.avoids(shard * count_ + static_cast<std::size_t>(name - 1), now);
   if (!names_another) {
     on_failure(known, member, false, now);
   } else if (name != name_of(known.primary)) {

@@ -5,6 +5,7 @@
 #include <unordered_map>  // unordered_map
 #include <vector>         // vector
 
+#include "models/common/servers/avoided_servers.h"
 #include "sim/net/request.h"
 #include "sim/random/random.h"
 
@@ -50,11 +51,6 @@ class CallerView {
   }
 
  private:
-  struct Member {
-    Time answered{-1};      // the last time
-    Time avoided_until{0};  // after a call without an answer
-  };
-
   struct Shard {
     std::uint32_t primary = 0;
     std::uint32_t last_tried = 0;  // the member that got the last call of an attempt
@@ -72,7 +68,7 @@ class CallerView {
 
   std::uint32_t count_;
   std::vector<Shard> shards_;
-  std::vector<Member> members_;  // by shard, then by number
+  AvoidedServers members_;  // by shard, then by number
 };
 
 /// The views of all callers of a store. Each host has its own: an instance of a service, or the

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/algorithms/overload/scalability_law.h"
+#include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/ring_note.h"
 
 namespace napkin::components {
@@ -203,7 +204,9 @@ Call StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Ti
 Task<Reply> StepRunner::guarded_call(const StepAction& action,
                                      const StepFrame& frame,
                                      Time deadline) {
-  const Duration timeout = action.time.duration(frame, host_.kernel().now(), random_);
+  const CallTimeout own{action.time.duration(frame, host_.kernel().now(), random_),
+                        action.step->timeout->node};
+  const Duration timeout = own.for_calls_to(*callers_[action.number]->target().component);
   return callers_[action.number]->call(request_for(action, frame, deadline), timeout);
 }
 
@@ -230,8 +233,13 @@ void StepRunner::prefetch_route(const StepAction& action, const StepFrame& frame
 Task<Status> StepRunner::run_composite(const StepAction& action, StepFrame& frame, Time deadline) {
   switch (action.kind) {
     case StepAction::Kind::kParallel:
-      return action.all_plain_calls ? run_calls_at_once(action, frame, deadline)
-                                    : run_parallel(action, frame, deadline);
+      // A callee may give its callers a policy.
+      return action.all_plain_calls &&
+                     std::ranges::all_of(
+                         action.children,
+                         [this](const auto& call) { return callers_[call.number]->is_plain(); })
+                 ? run_calls_at_once(action, frame, deadline)
+                 : run_parallel(action, frame, deadline);
     case StepAction::Kind::kBranch:
       return run_branch(action, frame, deadline);
     case StepAction::Kind::kRepeat:

@@ -108,43 +108,46 @@ std::int64_t Cache::resize(std::int64_t by) {
 }
 
 /// The owner of the key, or the next preferred server that is believed to be up.
-Endpoint* Cache::route(const Request& request, Host&, const Endpoint*) {
+Endpoint* Cache::route(const Request& request, Host& caller, const Endpoint*) {
   if (map_.copies > 1 && request.operation == get_) {
-    if (CacheServer* const keeper = keeper_for_read(request.key)) {
+    if (CacheServer* const keeper = keeper_for_read(request.key, caller)) {
       return keeper;
     }
   }
-  CacheServer* const owner = servers_[map_.placement.owner(request.key)].get();
-  if (!owner->is_ejected()) {
-    return owner;
+  const std::size_t owner = map_.placement.owner(request.key);
+  if (!avoided_.avoids(caller, owner, kernel().now())) {
+    return servers_[owner].get();
   }
   std::vector<algorithms::NodeId> preference(map_.placement.members());
   const std::size_t count = map_.placement.owners(request.key, preference);
   for (std::size_t index = 0; index < count; ++index) {
-    CacheServer* const server = servers_[algorithms::number_of(preference[index])].get();
-    if (!server->is_ejected()) {
-      return server;
+    const std::size_t server = algorithms::number_of(preference[index]);
+    if (!avoided_.avoids(caller, server, kernel().now())) {
+      return servers_[server].get();
     }
   }
   return nullptr;
 }
 
-/// A random one of the servers that keep the object; null if callers avoid all of them.
-CacheServer* Cache::keeper_for_read(std::uint64_t key) {
+/// A random one of the servers that keep the object; null if the caller avoids all of them.
+CacheServer* Cache::keeper_for_read(std::uint64_t key, const Host& caller) {
   const CacheMap::Keepers keepers(map_, key);
   const std::size_t first = reads_.below(keepers.size());
   for (std::size_t place = 0; place < keepers.size(); ++place) {
-    auto& server = static_cast<CacheServer&>(keepers[(first + place) % keepers.size()]);
-    if (!server.is_ejected()) {
-      return &server;
+    const std::size_t server = keepers.number((first + place) % keepers.size());
+    if (!avoided_.avoids(caller, server, kernel().now())) {
+      return servers_[server].get();
     }
   }
   return nullptr;
 }
 
-void Cache::on_outcome(Host&, Endpoint& chosen, const Reply& reply, Duration) {
-  if (reply.status == Status::kRefused || reply.status == Status::kReset) {
-    static_cast<CacheServer&>(chosen).eject();
+void Cache::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
+  if (AvoidedByCaller::is_down(reply.status)) [[unlikely]] {
+    const auto server = std::ranges::find(map_.servers, &chosen) - map_.servers.begin();
+    if (avoided_.add_failure(caller, static_cast<std::size_t>(server), kernel().now())) {
+      record_decision(region(), DecisionType::kEjected, chosen.host());
+    }
   }
 }
 

@@ -5,6 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/common/servers/avoided_servers.h"
 #include "models/components/cache/map.h"
 #include "models/components/cache/options.h"
 #include "sim/component/component_kind.h"
@@ -53,7 +54,7 @@ class Cache final : public Component {
   friend void declare(Measures<Cache>& measures);
 
   void add_server();
-  [[nodiscard]] CacheServer* keeper_for_read(std::uint64_t key);
+  [[nodiscard]] CacheServer* keeper_for_read(std::uint64_t key, const Host& caller);
 
   Options options_;
   std::optional<Directory> directory_;
@@ -61,6 +62,7 @@ class Cache final : public Component {
   RandomStream reads_;  // of objects with copies
   CacheMap map_;
   std::vector<std::unique_ptr<CacheServer>> servers_;
+  AvoidedByCaller avoided_{options_.eject_for};
 };
 
 void declare(Actions<Cache>& actions);

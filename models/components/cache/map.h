@@ -27,8 +27,12 @@ struct CacheMap {
 
     [[nodiscard]] std::size_t size() const { return size_; }
 
+    [[nodiscard]] std::size_t number(std::size_t place) const {
+      return algorithms::number_of(ids_[place]);
+    }
+
     [[nodiscard]] Endpoint& operator[](std::size_t place) const {
-      return *map_.servers[algorithms::number_of(ids_[place])];
+      return *map_.servers[number(place)];
     }
 
    private:

@@ -42,11 +42,6 @@ class CacheServer final : public KeyedServer, private HostListener {
   /// Adds an object as if it had been stored some time ago.
   void warm(std::uint64_t key, std::uint32_t bytes);
 
-  /// True while callers avoid this server after a failure.
-  [[nodiscard]] bool is_ejected() const { return now() < ejected_until_; }
-
-  void eject() { ejected_until_ = add_checked(now(), options_.eject_for); }
-
  protected:
   [[nodiscard]] bool returns_lists() const override { return true; }
 
@@ -118,7 +113,6 @@ class CacheServer final : public KeyedServer, private HostListener {
   std::unique_ptr<Caller> writer_;  // null: callers write the store themselves
   bool may_read_ring_ = false;      // see ring_note.h
   Counts counts_;
-  Time ejected_until_{0};
   bool has_restarted_ = false;  // other servers may have objects that this one lost
 };
 

@@ -49,6 +49,7 @@ struct Clients::Kind {
   OperationRecorder* recorder = nullptr;
   std::unique_ptr<Caller> caller;
   CallTarget target;
+  Duration timeout{0};
 };
 
 /// The arrivals of the open loop: one pending event at any rate.
@@ -203,6 +204,7 @@ void Clients::connect(const Directory& directory) {
       kind.recorder->set_closed_loop();
     }
     const Component& callee = *kind.target.component;
+    kind.timeout = options_.timeout.for_calls_to(callee);
     const bool stays_on_device = callee.kind() == kKind && &callee.region() == &region();
     kind.caller = std::make_unique<Caller>(stays_on_device ? *callee.hosts().front() : host_,
                                            kind.target,
@@ -331,9 +333,9 @@ Task<void> Clients::ask(const Kind& kind, Request request) {
   request.trace = recorder.open_trace();
   Reply reply;
   if (kind.caller->is_plain()) {
-    reply = co_await kind.caller->attempt(request, options_.timeout);
+    reply = co_await kind.caller->attempt(request, kind.timeout);
   } else {
-    reply = co_await kind.caller->call(request, options_.timeout);
+    reply = co_await kind.caller->call(request, kind.timeout);
   }
   asking.end(reply.status);
   if (reply.status == Status::kTimeout) {

@@ -6,6 +6,7 @@
 #include <vector>    // vector
 
 #include "models/common/calls/caller.h"
+#include "models/common/calls/caller_defaults.h"
 #include "models/common/steps/step_operations.h"
 #include "models/components/clients/arrivals.h"
 #include "sim/component/component_kind.h"
@@ -58,7 +59,7 @@ class Clients final : public Component, private HostListener {
     std::optional<double> bandwidth;  ///< bits per second of each device
     HoldsKeys holds;                  ///< on each device
     OnKeys on;                        ///< on each device
-    Duration timeout{0};
+    CallTimeout timeout;
     PolicyKeys policy;
 
     /// The names of the requests in the results.

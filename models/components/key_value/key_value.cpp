@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/stats/more_decisions.h"
+
 namespace napkin::components {
 
 namespace {
@@ -23,15 +25,43 @@ KeyValueOperations operations_in(OperationTable& table) {
           .move = table.id("move")};
 }
 
+/// The mean number of copies that one read asks.
+struct CopiesRead {
+  double copies = 0;
+  bool is_exact = true;  ///< false: a lower bound
+};
+
+/// A local read asks the copies of its region. If the regions differ, the smallest one counts.
+CopiesRead copies_read(const KeyValueOptions& options) {
+  std::int64_t reachable = options.total_copies();
+  bool is_exact = true;
+  if (options.r.is_local && !options.copies.empty()) {
+    for (const auto& [region, count] : options.copies) {
+      reachable = count == 0 ? reachable : std::min(reachable, count);
+      is_exact = is_exact && count == options.copies.front().second;
+    }
+  }
+  const std::int64_t needed = options.r.is_local ? reachable / 2 + 1 : options.r.copies;
+  if (options.read_from == KeyValueOptions::ReadFrom::kAll || needed == reachable) {
+    return {static_cast<double>(reachable), is_exact};
+  }
+  const std::optional<SpeculationDelay>& delay = options.speculate_after;
+  const double further = delay && delay->percentile > 0 ? (100 - delay->percentile) / 100.0 : 0;
+  return {static_cast<double>(needed) + further, is_exact && (!delay || delay->percentile > 0)};
+}
+
 }  // namespace
 
 Profile KeyValue::profile(const Options& options) {
   constexpr double kSegmentBytes = 64;
   const auto copies = static_cast<double>(options.total_copies());
+  const CopiesRead reads = copies_read(options);
   Profile profile = options.host.profile("nodes", options.nodes);
-  // A read asks all N nodes of a key, and is done when R have answered.
   profile.operations = {
-      {.name = "get", .works = {{options.read, copies}}, .returns_list = options.has_siblings()},
+      {.name = "get",
+       .works = {{options.read, reads.copies}},
+       .precision = reads.is_exact ? Profile::Precision::kMeans : Profile::Precision::kLowerBound,
+       .returns_list = options.has_siblings()},
       {.name = "put", .works = {{options.write, copies}}},
       {.name = "delete", .works = {{options.write, copies}}}};
   for (Profile::Operation& operation : profile.operations) {
@@ -70,9 +100,8 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
   for (const auto& region : context.world.regions()) {
     const bool is_first = region.get() == &this->region();
     views_.push_back({.ring = is_first ? ring_ : ring_.copy(),
-                      .avoided = {},
+                      .avoided = AvoidedByCaller(options_.eject_for),
                       .random = random(is_first ? "routing" : "routing from " + region->name())});
-    views_.back().avoided.resize(in_use_);
   }
   for (const auto& node : nodes_) {
     node->adopt(view_in(node->host().region()).ring);
@@ -123,6 +152,10 @@ std::int64_t KeyValue::resize(std::int64_t by) {
          ++number) {
       GossipedRing& news = *nodes_[static_cast<std::size_t>(number)]->gossip();
       after > before ? news.join() : news.leave();
+      record_decision(region(),
+                      more_decisions::kRingChanged,
+                      *hosts()[static_cast<std::size_t>(number)],
+                      after);
     }
   }
   return after - before;
@@ -159,7 +192,7 @@ Endpoint* KeyValue::route(const Request& request, Host& caller, const Endpoint* 
     const algorithms::NodeId owner = owners[(first + step) % owners.size()];
     Endpoint& node = ring.member(owner);
     if (&node == avoid || ring.is_absent(owner) ||
-        view.avoided.avoids(algorithms::number_of(owner), now)) {
+        view.avoided.avoids(caller, algorithms::number_of(owner), now)) {
       continue;
     }
     if (&node.host().region() == &caller.region()) {
@@ -183,7 +216,7 @@ Endpoint* KeyValue::coordinator_near(const Host& caller, View& view, const Endpo
     const std::size_t number = (first + step) % members.size();
     Endpoint* const node = members[number];
     if (&node->host().region() == &caller.region() && node != avoid &&
-        !view.avoided.avoids(static_cast<std::uint32_t>(number), caller.kernel().now())) {
+        !view.avoided.avoids(caller, number, caller.kernel().now())) {
       return node;
     }
   }
@@ -195,15 +228,16 @@ Endpoint* KeyValue::coordinator_near(const Host& caller, View& view, const Endpo
 void KeyValue::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
   View& view = view_in(caller.region());
   // A coordinator that does not answer in time may itself wait for nodes that are down.
-  if (reply.status != Status::kTimeout) {
+  if (AvoidedByCaller::is_down(reply.status)) [[unlikely]] {
     const std::uint32_t node = static_cast<const KeyValueNode&>(chosen).number();
-    view.avoided.learn(node, reply.status, caller.kernel().now(), options_.eject_for);
+    if (view.avoided.add_failure(caller, node, caller.kernel().now())) {
+      record_decision(caller.region(), DecisionType::kEjected, chosen.host());
+    }
   }
   const bool has_siblings = options_.has_siblings() && reply.version == 0;
   if (!reply.content.empty() && !has_siblings) [[unlikely]] {
     const auto& ring = reply.content.as<KeyValueRing>();
     if (ring.epoch > view.ring.as<KeyValueRing>().epoch) {
-      view.avoided.resize(ring.members.size());
       view.ring = reply.content;
     }
   }

@@ -7,6 +7,7 @@
 #include <string_view>  // string_view
 #include <vector>       // vector
 
+#include "models/common/servers/avoided_servers.h"
 #include "models/components/key_value/cluster/ring_control.h"
 #include "models/components/key_value/node.h"
 #include "sim/component/component_kind.h"
@@ -19,7 +20,8 @@ namespace napkin::components {
 /// node that answers a read with an old version is repaired.
 ///
 /// Nodes and callers get their information only from messages. The component chooses the node for a
-/// request as a client library does. Each region has its own view, built from the replies there.
+/// request as a client library does. The callers of a region share the ring that they know, and
+/// each calling host avoids the nodes that have failed its own calls.
 ///
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007,
 /// sections 4.2 to 4.6. The version with the latest time stamp wins.
@@ -72,10 +74,10 @@ class KeyValue final : public Component, public RecordedStore {
   friend void declare(Measures<KeyValue>& measures);
   static void declare_background(Measures<KeyValue>& measures);
 
-  /// The view of the store that the callers of a region share.
+  /// What the callers in one region know about the store.
   struct View {
     Content ring;
-    AvoidedNodes avoided;
+    AvoidedByCaller avoided;
     RandomStream random;
   };
 

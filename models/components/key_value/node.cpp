@@ -23,6 +23,7 @@ KeyValueNode::KeyValueNode(Host& host, const Setup& setup)
       copies_(static_cast<std::uint64_t>(setup.options.rows), kind_of(setup.options)),
       disk_(host, setup.options),
       peers_(host, setup.number, setup.options, setup.operations.gossip, setup.detection),
+      speculation_(setup.options),
       anti_entropy_({.host = host,
                      .self = setup.number,
                      .options = setup_.options,
@@ -156,7 +157,10 @@ Request KeyValueNode::message(OperationId operation,
   sent.operation = operation;
   sent.value = stored.version;
   sent.content = stored.siblings;
-  sent.deadline = add_checked(host().kernel().now(), options().timeout);
+  const Duration timeout = operation == setup_.operations.fetch
+                               ? options().read_timeout.value_or(options().timeout)
+                               : options().timeout;
+  sent.deadline = add_checked(host().kernel().now(), timeout);
   return sent;
 }
 
@@ -172,6 +176,7 @@ void KeyValueNode::learn_from(const Gather& calls, std::size_t index, Time deadl
 
 void KeyValueNode::host_crashed(DiskFate disk) {
   peers_.forget();
+  speculation_ = Speculation(options());
   anti_entropy_.forget(disk == DiskFate::kLost);
   is_moving_ = false;
   if (disk == DiskFate::kLost) {

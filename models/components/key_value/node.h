@@ -15,6 +15,7 @@
 #include "models/components/key_value/copies.h"
 #include "models/components/key_value/node_disk.h"
 #include "models/components/key_value/options.h"
+#include "models/components/key_value/speculation.h"
 #include "sim/net/gather.h"
 #include "sim/station/signal.h"
 
@@ -136,6 +137,12 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   // Requests of users.
   Task<Reply> put(const Request& request, Packet& packet);
   Task<Reply> get(const Request& request);
+  [[nodiscard]] std::vector<algorithms::NodeId> copies_to_ask(std::uint64_t key,
+                                                              Quorum quorum) const;
+  [[nodiscard]] Task<void> ask_quorum(Gather& answers, const Request& question, Quorum quorum);
+  void ask_all(Gather& answers, const Request& question, Quorum quorum);
+  template <class Use>
+  void for_each_readable(std::uint64_t key, Quorum quorum, Use use) const;
   [[nodiscard]] SiblingWrite add_sibling(const Request& request);
   void send_copies(const Request& request, const Copy& copy, std::uint64_t place, Round& round);
   void send_to_stand_ins(const Request& request,
@@ -205,6 +212,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   std::uint32_t disks_lost_ = 0;
   NodeDisk disk_;
   PeerView peers_;
+  Speculation speculation_;
   AntiEntropy anti_entropy_;
   std::optional<GossipedRing> gossip_;
   Content passed_on_;  // with gossip_: the ring whose owners have all keys of this node

@@ -33,6 +33,46 @@ Value<QuorumSize> quorum_value() {
           }};
 }
 
+/// A duration, or a percentile such as `p99`.
+Value<SpeculationDelay> delay_value() {
+  Value<Duration> time = values::duration();
+  time.info.choices = {"p50", "p90", "p95", "p99"};
+  return {time.info,
+          [read = time.read](const Node& node,
+                             const ValueInfo& known,
+                             const ReadContext& context) -> std::optional<SpeculationDelay> {
+            if (node.is_scalar() && std::ranges::count(known.choices, node.text()) > 0) {
+              return SpeculationDelay{.percentile = std::stoi(node.text().substr(1))};
+            }
+            const std::optional<Duration> delay = read(node, known, context);
+            return delay ? std::optional(SpeculationDelay{.time = *delay}) : std::nullopt;
+          }};
+}
+
+void declare_reads(Declaration<Options>& keys) {
+  keys.choice<Options::ReadFrom>(
+          "read_from",
+          &Options::read_from,
+          {{"all", Options::ReadFrom::kAll}, {"quorum", Options::ReadFrom::kQuorum}})
+      .otherwise("all")
+      .help("copies that a read asks; quorum: only r of them, the coordinator's own one first");
+  keys.key("speculate_after", &Options::speculate_after, delay_value())
+      .help(
+          "with read_from: quorum: a read asks one further copy if a copy fails or takes this "
+          "long; p99: the percentile of the coordinator's recent reads; default: never");
+  keys.check([](const Options& options, const KeyPlaces& places) {
+    if (options.speculate_after && options.read_from == Options::ReadFrom::kAll) {
+      places.error("speculate_after",
+                   "a read asks all copies at once",
+                   "write read_from: quorum, or remove speculate_after");
+    } else if (options.speculate_after && options.r.copies == options.total_copies()) {
+      places.error("speculate_after",
+                   "a read needs all copies, so no further one is left",
+                   "remove speculate_after");
+    }
+  });
+}
+
 void check_quorum(const Options& options, const KeyPlaces& places) {
   if (places.given("n") && !options.copies.empty()) {
     places.error("n", "copies replaces n", "remove n");
@@ -129,7 +169,7 @@ void declare_repair(Declaration<Options>& keys) {
       .otherwise("after_answer")
       .help(
           "when a read updates old copies that it finds; with before_answer and r + w > n, each "
-          "key is linearizable");
+          "key is linearizable; with read_from: quorum, r must also be more than n / 2");
   keys.choice<Options::Promise>("promise",
                                 &Options::promise,
                                 {{"auto", Options::Promise::kAuto},
@@ -221,7 +261,10 @@ Options::Promise KeyValueOptions::promised() const {
   }
   const int total = total_copies();
   const bool overlap = !is_sloppy && !r.is_local && !w.is_local && r.copies + w.copies > total;
-  if ((total == 1 && !is_sloppy) || (overlap && read_repair == ReadRepair::kBeforeAnswer)) {
+  // A read that asks only R copies repairs only R, and a later read must meet one of them.
+  const bool repairs_enough = read_repair == ReadRepair::kBeforeAnswer &&
+                              (read_from == ReadFrom::kAll || 2 * r.copies > total);
+  if ((total == 1 && !is_sloppy) || (overlap && repairs_enough)) {
     return Promise::kLinearizable;
   }
   return overlap ? Promise::kRegular : Promise::kAuto;
@@ -243,6 +286,7 @@ std::int64_t KeyValueOptions::outdated_max() const {
 void declare(Declaration<KeyValueOptions>& keys) {
   keys.about("A key-value store with quorums, in one region or several");
   declare_copies(keys);
+  declare_reads(keys);
   keys.count("virtual_nodes", &Options::virtual_nodes)
       .at_least(1)
       .at_most(10000)
@@ -270,6 +314,9 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .more_than("0s")
       .otherwise("1s")
       .help("how long the coordinator waits for a replica");
+  keys.duration("read_timeout", &Options::read_timeout)
+      .more_than("0s")
+      .help("how long the coordinator of a read waits for a replica; default: timeout");
   keys.duration("eject_for", &Options::eject_for)
       .otherwise("1s")
       .help("how long a failing node is taken out of rotation");

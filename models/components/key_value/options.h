@@ -34,10 +34,19 @@ struct QuorumSize {
   bool is_local = false;  ///< most of the copies in the region of the coordinator
 };
 
+/// How long a read waits before it asks a further copy.
+struct SpeculationDelay {
+  Duration time{0};
+  int percentile = 0;  ///< instead of `time`: this percentile of the coordinator's recent reads
+};
+
 /// The keys of a key-value store in a scenario.
 struct KeyValueOptions {
   /// When a read brings outdated copies up to date.
   enum class ReadRepair : std::uint8_t { kAfterAnswer, kBeforeAnswer, kNever };
+
+  /// The copies that a read asks.
+  enum class ReadFrom : std::uint8_t { kAll, kQuorum };
 
   /// The consistency level that `violations` checks.
   enum class Promise : std::uint8_t {
@@ -66,6 +75,8 @@ struct KeyValueOptions {
   std::vector<std::pair<std::string, std::int64_t>> copies;  ///< by region
   QuorumSize r;
   QuorumSize w;
+  ReadFrom read_from = ReadFrom::kAll;
+  std::optional<SpeculationDelay> speculate_after;  ///< nothing: never
   bool is_sloppy = false;  ///< other nodes stand in for owners that are down
   ReadRepair read_repair = ReadRepair::kAfterAnswer;
   Promise promise = Promise::kAuto;
@@ -76,6 +87,7 @@ struct KeyValueOptions {
   Law read;
   Law write;
   Duration timeout{0};
+  std::optional<Duration> read_timeout;  ///< nothing: `timeout`
   Duration eject_for{0};
   double hint_rate = 0;
   std::int64_t hints_max = 0;

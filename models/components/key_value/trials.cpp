@@ -47,6 +47,9 @@ void declare(Trials<KeyValue>& trials) {
   trials.key("dead_after", {"", "500ms"});  // so that nodes join without those that are down
   trials.key("versions", {"last_writer", "vector_clock"});
   trials.key("shard_by", {"ring", "rendezvous", "jump", "maglev"});
+  trials.key("read_from", {"", "quorum"});
+  trials.key("speculate_after", {"", "p99", "2ms"});
+  trials.key("read_timeout", {"", "200ms"});
   trials.tolerates(&tolerances_of);
 }
 

@@ -55,40 +55,26 @@ MessageQueue::Broker::Broker(MessageQueue& queue, Host& host, std::uint32_t numb
       fetch_(host.region().world().operations().id("fetch")),
       report_(host.region().world().operations().id("report")),
       costs_(host.region().seed(), host.name(), "cost") {
-  const QueueLayout& layout = queue.layout_;
-  for (std::uint32_t partition = 0; partition < layout.partitions; ++partition) {
-    const std::uint32_t member = layout.member_on(partition, number);
-    if (member < layout.replicas) {
-      add_partition(partition, member);
-    }
-  }
   host.add_listener(*this);
 }
 
-void MessageQueue::Broker::add_partition(std::uint32_t number, std::uint32_t member) {
+MessageQueue::Broker::Partition& MessageQueue::Broker::add_partition(std::uint32_t number) {
   std::vector<algorithms::DeliveryQueue::Options> consumers;
   for (const ConsumerKeys& keys : queue_.options_.consumers) {
     consumers.push_back(retries_of(keys));
   }
-  partitions_.push_back(std::make_unique<Partition>(
-      number, member, PartitionLog(number, consumers, queue_.book_), consumers.size()));
+  return partitions_
+      .try_emplace(number, number, PartitionLog(number, consumers, queue_.book_), consumers.size())
+      .first->second;
 }
 
 const ConsumerKeys& MessageQueue::Broker::keys(std::size_t consumer) const {
   return queue_.options_.consumers[consumer];
 }
 
-MessageQueue::Broker::Partition& MessageQueue::Broker::partition(std::uint32_t number) const {
-  const auto found = std::lower_bound(
-      partitions_.begin(),
-      partitions_.end(),
-      number,
-      [](const auto& partition, std::uint32_t value) { return partition->number < value; });
-  return **found;
-}
-
-MessageQueue::Broker::Partition& MessageQueue::Broker::partition_of(const Request& request) const {
-  return partition(queue_.partition_of(request.key));
+MessageQueue::Broker::Partition* MessageQueue::Broker::led(std::uint32_t number) {
+  const auto found = partitions_.find(number);
+  return found != partitions_.end() && found->second.followers ? &found->second : nullptr;
 }
 
 /// Calls a consumer in its own region if there is one.
@@ -98,6 +84,7 @@ void MessageQueue::Broker::connect(const Directory& all) {
     const RandomStream random(host().region().seed(), address(), "call " + consumer.call.text());
     callers_.push_back(std::make_unique<Caller>(
         host(), directory.resolve(consumer.call), consumer.policy, random));
+    timeouts_.push_back(consumer.timeout.for_calls_to(*callers_.back()->target().component));
   }
 }
 
@@ -105,10 +92,14 @@ void MessageQueue::Broker::start() {
   if (queue_.options_.flush_every > Duration::zero()) {
     host().run_in_background([this] { return flush_for_ever(); });
   }
-  follow(Content::of(first_decisions(queue_.layout_)));
-  if (queue_.layout_.replicas > 1) {
-    host().run_in_background([this] { return send_heartbeats(); });
+  follow(queue_.in(host().region()).first);
+  if (queue_.elects()) {
+    start_heartbeats();
   }
+}
+
+void MessageQueue::Broker::start_heartbeats() {
+  host().run_in_background([this] { return send_heartbeats(); });
 }
 
 Task<Reply> MessageQueue::Broker::handle(const Request& request, Packet& packet) {
@@ -117,8 +108,7 @@ Task<Reply> MessageQueue::Broker::handle(const Request& request, Packet& packet)
 }
 
 Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Packet& packet) {
-  const Partition& partition = partition_of(request);
-  if (!partition.followers) {
+  if (led(queue_.partition_of(request.key)) == nullptr) {
     co_return redirection();
   }
   packet.reply_early(Reply{});
@@ -132,10 +122,11 @@ Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Pa
 
 Task<Reply> MessageQueue::Broker::publish(const Request& request) {
   const Options& options = queue_.options_;
-  Partition& partition = partition_of(request);
-  if (!partition.followers) {
+  Partition* const found = led(queue_.partition_of(request.key));
+  if (found == nullptr) {
     co_return redirection();
   }
+  Partition& partition = *found;
   const Duration cost = options.publish.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
   if (outcome != ServiceOutcome::kServed) {
@@ -161,9 +152,11 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request) {
     co_return Reply::failed(Status::kUnavailable);
   }
   const PartitionLog::Offset end = partition.log.end();
-  const bool waits = options.acknowledge == Acknowledge::kAll && options.replicas > 1;
-  if (waits && !co_await wait_for_replicas(partition, end, request.deadline)) {
-    co_return Reply::failed(Status::kTimeout);  // in doubt
+  if (options.acknowledge == Acknowledge::kAll && !has_only_copy(partition)) {
+    Reply reply = co_await wait_for_replicas(partition, end, request.deadline);
+    if (!reply.ok()) {
+      co_return reply;  // in doubt
+    }
   }
   queue_.book_.accept(partition.number, *message);
   co_return Reply{.value = end - 1};
@@ -293,7 +286,7 @@ Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
   Request request = message.request;
   request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
   queue_.book_.sent(partition.number, message, consumer);
-  const Reply reply = co_await callers_[consumer]->call(request, keys(consumer).timeout);
+  const Reply reply = co_await callers_[consumer]->call(request, timeouts_[consumer]);
   queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
   co_return is_answer(reply.status);
 }
@@ -309,11 +302,11 @@ Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t co
 Task<void> MessageQueue::Broker::flush_for_ever() {
   while (true) {
     co_await host().sleep(queue_.options_.flush_every);
-    for (const auto& partition : partitions_) {
+    for (auto& [number, partition] : partitions_) {
       if (host().disk() == nullptr) {
-        partition->log.flush();
+        partition.log.flush();
       } else {
-        co_await partition->log.save(host());
+        co_await partition.log.save(host());
       }
     }
   }
@@ -321,8 +314,8 @@ Task<void> MessageQueue::Broker::flush_for_ever() {
 
 std::size_t MessageQueue::Broker::length() const {
   std::size_t length = 0;
-  for (const auto& partition : partitions_) {
-    length += partition->followers || queue_.layout_.replicas == 1 ? partition->log.length() : 0;
+  for (const auto& [number, partition] : partitions_) {
+    length += partition.followers || has_only_copy(partition) ? partition.log.length() : 0;
   }
   return length;
 }

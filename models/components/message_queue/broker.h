@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <vector>    // vector
@@ -16,7 +17,7 @@ namespace napkin::components {
 /// One server of a queue: its copies of partitions, and the delivery of the messages of those that
 /// it leads.
 ///
-/// It knows only its own state and the messages that it received. The control host decides which
+/// It knows only its own state and the messages that it received. The control group decides which
 /// broker leads a partition, see QueueControl. Followers fetch the log from the leader. With
 /// `acknowledge: all`, a publisher gets its reply when all in-sync replicas have the message.
 /// Consumers get a message at that time, regardless of `acknowledge`.
@@ -27,13 +28,20 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   void connect(const Directory& directory);
   /// Starts the background processes.
   void start();
+  /// From now on, the control group decides which partitions it leads.
+  void start_heartbeats();
 
   /// Publishes a message.
   Task<Reply> handle(const Request& request, Packet& packet) override;
 
   [[nodiscard]] std::uint32_t number() const { return number_; }
 
-  /// The endpoint for the messages of the control host and of other brokers.
+  /// Requires: it has a copy of the partition.
+  [[nodiscard]] std::uint64_t term_of(std::uint32_t partition) const {
+    return partitions_.at(partition).term;
+  }
+
+  /// The endpoint for the messages of the control group and of other brokers.
   [[nodiscard]] Endpoint& port() { return port_; }
 
   void restart_statistics() { counts_ = {}; }
@@ -58,34 +66,29 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   /// Its copy of a partition.
   struct Partition {
-    Partition(std::uint32_t number,
-              std::uint32_t member,
-              PartitionLog messages,
-              std::size_t consumers)
-        : number(number),
-          member(member),
-          log(std::move(messages)),
-          active(consumers),
-          generations(consumers) {}
+    Partition(std::uint32_t number, PartitionLog messages, std::size_t consumers)
+        : number(number), log(std::move(messages)), active(consumers), generations(consumers) {}
 
     std::uint32_t number;
-    std::uint32_t member;  // the number of this copy
 
     // On disk.
     PartitionLog log;
-    Term term = 0;  // the latest one that it knows
+    Term term = 0;       // the latest one that it knows
+    BrokerList brokers;  // with a copy; without this broker, the log is out of use
 
     // In memory.
     std::uint64_t version = 0;  // of the latest decision that it knows
-    std::uint32_t leader = Leadership::kNone;
-    std::vector<std::int64_t> active;                     // delivery processes, by consumer
-    std::vector<std::uint64_t> generations;               // of the readers, by consumer
+    BrokerList in_sync;         // by that decision
+    std::uint32_t leader = kNoBroker;
+    std::uint64_t role = 0;                  // rises whenever it stops leading or following
+    std::vector<std::int64_t> active;        // delivery processes, by consumer
+    std::vector<std::uint64_t> generations;  // of the readers, by consumer
     std::optional<algorithms::InSyncReplicas> followers;  // if it leads, with its log
     Signal appended;
     Signal committed;  // more in-sync replicas have the log, or the term has ended
   };
 
-  /// The messages of the control host and of other brokers.
+  /// The messages of the control group and of other brokers.
   class Port final : public Endpoint {
    public:
     explicit Port(Broker& broker) : Endpoint(broker.host(), broker.address()), broker_(broker) {}
@@ -99,26 +102,32 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   };
 
   [[nodiscard]] const ConsumerKeys& keys(std::size_t consumer) const;
-  void add_partition(std::uint32_t number, std::uint32_t member);
-  [[nodiscard]] Partition& partition(std::uint32_t number) const;
-  [[nodiscard]] Partition& partition_of(const Request& request) const;
+  Partition& add_partition(std::uint32_t number);
+  /// Null unless it leads the partition.
+  [[nodiscard]] Partition* led(std::uint32_t number);
+
+  [[nodiscard]] bool has_only_copy(const Partition& partition) const {
+    return partition.brokers.size() == 1 && partition.brokers.front() == number_;
+  }
 
   [[nodiscard]] static bool leads_in(const Partition& partition, Term term) {
     return partition.followers && partition.term == term;
   }
 
   // Messages.
-  /// Rejects a message for another broker, and names the leaders that it knows.
+  /// Rejects a message for another broker, and names the leaders that it knows. After a restart, it
+  /// refuses all messages until the control group has answered.
   [[nodiscard]] Reply redirection() const {
-    return {.status = Status::kUnavailable, .content = decisions_};
+    return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
+            .content = decisions_};
   }
 
   [[nodiscard]] Task<Reply> publish(const Request& request);
   [[nodiscard]] Task<Reply> publish_unconfirmed(const Request& request, Packet& packet);
   [[nodiscard]] std::optional<Message> store(Partition& partition, const Request& request);
-  [[nodiscard]] Task<bool> wait_for_replicas(Partition& partition,
-                                             PartitionLog::Offset end,
-                                             Time deadline);
+  [[nodiscard]] Task<Reply> wait_for_replicas(Partition& partition,
+                                              PartitionLog::Offset end,
+                                              Time deadline);
   void expire(Partition& partition);
   /// Starts a delivery process, unless enough of them run.
   void wake(Partition& partition, std::size_t consumer);
@@ -146,11 +155,12 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   void follow(const Content& decisions);
   void adopt(Partition& partition, const PartitionState& state);
   void lead(Partition& partition, const PartitionState& state);
+  void track_followers(Partition& partition, BrokerList in_sync, PartitionLog::Offset committed);
   void step_down(Partition& partition);
   /// Delivers the messages that all in-sync replicas have.
   void commit(Partition& partition);
   [[nodiscard]] Task<Reply> supply(const Request& request);
-  [[nodiscard]] Task<void> fetch_for_ever(Partition& partition, Term term);
+  [[nodiscard]] Task<void> fetch_for_ever(Partition& partition, std::uint64_t role);
   [[nodiscard]] Request question(const Partition& partition, OperationId operation) const;
   [[nodiscard]] Task<bool> join(Partition& partition, Endpoint& leader);
   [[nodiscard]] Task<bool> fetch(Partition& partition, Endpoint& leader);
@@ -165,10 +175,11 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   OperationId fetch_;
   OperationId report_;
   RandomStream costs_;
-  std::vector<std::unique_ptr<Caller>> callers_;  // by consumer
-  std::vector<std::unique_ptr<Partition>> partitions_;
+  std::vector<std::unique_ptr<Caller>> callers_;   // by consumer
+  std::vector<Duration> timeouts_;                 // by consumer
+  std::map<std::uint32_t, Partition> partitions_;  // by number; none is ever removed
   std::uint64_t starts_ = 0;
-  Content decisions_;  // the latest ones of the control host
+  Content decisions_;  // the latest ones of the control group
   Counts counts_;
 };
 

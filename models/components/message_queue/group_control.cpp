@@ -1,6 +1,7 @@
 #include "models/components/message_queue/group_control.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/component/component.h"
 #include "sim/net/world.h"
@@ -11,7 +12,7 @@ using algorithms::ConsumerGroup;
 
 namespace {
 
-/// How long a new assignment waits for further members, so that all join together at the start.
+/// How long a new assignment waits for further members, so that they join together.
 constexpr Duration kGather = 10ms;
 
 }  // namespace
@@ -40,122 +41,172 @@ void declare(Declaration<GroupKeys>& keys) {
       .help("how partitions are assigned; sticky: members keep theirs if possible");
 }
 
-GroupControl::Group::Group(const GroupKeys& keys, std::uint32_t partitions)
-    : keys(keys),
-      members({.strategy = keys.assign, .session_timeout = keys.session_timeout},
-              {{.topic = 0, .partition_count = partitions}}) {}
-
 /// True if no member reads the partitions of an older generation.
 bool GroupControl::Group::has_stopped() const {
-  return std::ranges::all_of(members.assignment(), [this](const auto& member) {
-    const auto read = reading.find(member.first);
-    return read == reading.end() || read->second == members.generation();
-  });
+  return std::ranges::all_of(reading, [this](const auto& one) { return reads(one.first); });
 }
 
-GroupControl::GroupControl(Host& host,
+/// True if the member reads the partitions of the present generation.
+bool GroupControl::Group::reads(std::uint64_t member) const {
+  const auto found = reading.find(member);
+  return found != reading.end() && found->second == members->generation();
+}
+
+GroupControl::GroupControl(ControlHost& control,
                            std::uint32_t partitions,
-                           const std::vector<std::optional<GroupKeys>>& groups)
-    : Endpoint(host, host.name()), operations_(host.region().world().operations()) {
-  for (std::size_t consumer = 0; consumer < groups.size(); ++consumer) {
-    if (groups[consumer]) {
-      Group& group = groups_.try_emplace(consumer, *groups[consumer], partitions).first->second;
-      host.run_in_background([this, &group] { return watch(group); });
+                           std::map<std::size_t, Founding> groups,
+                           GroupRecord& record)
+    : ControlTopic(control, "group"), partitions_(partitions), record_(record) {
+  for (auto& one : groups) {
+    groups_[one.first].founding = std::move(one.second);
+    control.host().run_in_background([this, consumer = one.first] { return watch(consumer); });
+  }
+  begin();
+  write_record();
+}
+
+void GroupControl::reset() {
+  begin();
+}
+
+/// The state before the first entry: the first members read their partitions.
+void GroupControl::begin() {
+  entries_ = 0;
+  rebalances_ = 0;
+  for (auto& [consumer, group] : groups_) {
+    group.members.emplace(
+        ConsumerGroup::Options{.strategy = group.founding.keys.assign},
+        std::vector<algorithms::TopicSize>{{.topic = 0, .partition_count = partitions_}});
+    group.reading.clear();
+    for (const std::uint64_t member : group.founding.members) {
+      group.members->join({.id = member, .topics = {0}}, now());
+      group.reading[member] = group.founding.members.size();  // the last generation
+      ++rebalances_;
     }
   }
-  host.add_listener(*this);
 }
 
-Task<Reply> GroupControl::handle(const Request& request, Packet&) {
+void GroupControl::elected() {
+  for (auto& [consumer, group] : groups_) {
+    group.heard.clear();
+    for (const auto& [member, partitions] : group.members->assignment()) {
+      group.heard[member] = now();
+    }
+  }
+}
+
+GroupPlace GroupControl::place_of(std::size_t consumer, std::uint64_t member) const {
+  const ConsumerGroup& members = *groups_.at(consumer).members;
+  GroupPlace place{.generation = members.generation()};
+  for (const algorithms::TopicPartition& one : members.assignment().at(member)) {
+    place.partitions.push_back(one.partition);
+  }
+  return place;
+}
+
+void GroupControl::apply(const Content& entry) {
+  const auto& event = entry.as<Event>();
+  Group& group = groups_.at(event.consumer);
+  ConsumerGroup& members = *group.members;
+  const std::uint64_t generation = members.generation();
+  const bool is_new = ++entries_ > record_.entries;
+  for (const std::uint64_t member : event.members) {
+    const bool is_member = members.assignment().contains(member);
+    if (event.type != Event::Type::kReads) {
+      group.reading.erase(member);
+    }
+    if (event.type == Event::Type::kLeft) {
+      (void)members.leave(member);
+    } else if (event.type == Event::Type::kStopped && !is_member) {
+      members.join({.id = member, .topics = {0}}, now());
+      group.heard[member] = now();
+    } else if (event.type == Event::Type::kReads && is_member && group.has_stopped()) {
+      if (is_new && group.reading.empty()) {
+        record_decision(control().host().region(),
+                        DecisionType::kRebalanced,
+                        control().host(),
+                        static_cast<std::int64_t>(generation));
+      }
+      group.reading[member] = generation;
+    }
+  }
+  rebalances_ += members.generation() == generation ? 0 : 1;
+  if (is_new) {
+    write_record();
+  }
+  group.changed.notify();
+}
+
+void GroupControl::write_record() {
+  record_ = {.entries = entries_, .rebalances = rebalances_};
+  for (const auto& [consumer, group] : groups_) {
+    record_.idle += std::ranges::count_if(group.members->assignment(),
+                                          [](const auto& member) { return member.second.empty(); });
+  }
+}
+
+Task<Reply> GroupControl::handle(const Request& request) {
   const GroupQuestion question = request.content.as<GroupQuestion>();
   Group& group = groups_.at(question.consumer);
-  if (request.operation == operations_.join) {
-    co_return co_await join(group, question.member, request.deadline);
+  group.heard[question.member] = now();
+  if (!co_await control().confirm()) {
+    co_return Reply::failed(Status::kUnavailable);
   }
-  co_return request.operation == operations_.leave ? leave(group, question.member)
-                                                   : heart_beat(group, question);
+  if (question.type == GroupQuestion::Type::kJoin) {
+    co_return co_await join(question);
+  }
+  if (question.type == GroupQuestion::Type::kLeave) {
+    const bool has_left = co_await decide(Event::Type::kLeft, question.consumer, {question.member});
+    co_return has_left ? Reply{} : Reply::failed(Status::kUnavailable);
+  }
+  const bool goes_on =
+      group.reads(question.member) && question.generation == group.members->generation();
+  co_return Reply{.value = goes_on ? 0U : 1U};
 }
 
-Task<Reply> GroupControl::join(Group& group, std::uint64_t member, Time deadline) {
-  Kernel& kernel = host().kernel();
-  group.reading.erase(member);
-  if (!group.members.assignment().contains(member)) {
-    group.members.join({.id = member, .topics = {0}}, kernel.now());
+/// Waits at most for a session timeout, as the member does.
+Task<Reply> GroupControl::join(GroupQuestion question) {
+  Host& host = control().host();
+  Group& group = groups_.at(question.consumer);
+  const GroupKeys& keys = group.founding.keys;
+  const Time end = add_checked(now(), keys.session_timeout);
+  if (co_await decide(Event::Type::kStopped, question.consumer, {question.member})) {
+    co_await host.sleep(kGather);
+    while (!group.has_stopped() && now() < end) {
+      co_await group.changed.wait(host.tasks(),
+                                  std::min(end, add_checked(now(), keys.heartbeat_period())));
+      group.heard[question.member] = now();
+    }
+    if (now() < end && co_await decide(Event::Type::kReads, question.consumer, {question.member}) &&
+        group.reads(question.member)) {
+      co_return Reply{.content = Content::of(place_of(question.consumer, question.member))};
+    }
   }
-  group.changed.notify();
-  co_await host().sleep(kGather);
-  while (!group.has_stopped() && kernel.now() < deadline) {
-    const Time next = add_checked(kernel.now(), group.keys.heartbeat_period());
-    co_await group.changed.wait(host().tasks(), std::min(deadline, next));
-    (void)group.members.heart_beat(member, group.members.generation(), kernel.now());
-  }
-  const auto place = group.members.assignment().find(member);
-  if (!group.has_stopped() || place == group.members.assignment().end()) {
-    co_return Reply::failed(Status::kConflict);
-  }
-  GroupPlace answer{.generation = group.members.generation()};
-  for (const algorithms::TopicPartition& one : place->second) {
-    answer.partitions.push_back(one.partition);
-  }
-  const bool is_first = std::ranges::none_of(
-      group.reading, [&](const auto& one) { return one.second == answer.generation; });
-  if (is_first) {
-    record_decision(host().region(),
-                    DecisionType::kRebalanced,
-                    host(),
-                    static_cast<std::int64_t>(answer.generation));
-  }
-  group.reading[member] = answer.generation;
-  co_return Reply{.content = Content::of(std::move(answer))};
-}
-
-Reply GroupControl::heart_beat(Group& group, const GroupQuestion& question) const {
-  const auto result =
-      group.members.heart_beat(question.member, question.generation, host().kernel().now());
-  return result == ConsumerGroup::Result::kDone ? Reply{} : Reply::failed(Status::kConflict);
-}
-
-Reply GroupControl::leave(Group& group, std::uint64_t member) {
-  (void)group.members.leave(member);
-  group.reading.erase(member);
-  group.changed.notify();
-  return Reply{};
+  co_return Reply::failed(Status::kConflict);
 }
 
 /// Removes the members that are silent.
-Task<void> GroupControl::watch(Group& group) {
+Task<void> GroupControl::watch(std::size_t consumer) {
+  Group& group = groups_.at(consumer);
+  const GroupKeys& keys = group.founding.keys;
   while (true) {
-    co_await host().sleep(group.keys.heartbeat_period());
-    for (const std::uint64_t member : group.members.expire_members(host().kernel().now())) {
-      group.reading.erase(member);
-      group.changed.notify();
+    co_await control().host().sleep(keys.heartbeat_period());
+    std::vector<std::uint64_t> silent;
+    for (const auto& [member, partitions] : group.members->assignment()) {
+      if (control().leads() && now() - group.heard[member] >= keys.session_timeout) {
+        silent.push_back(member);
+      }
+    }
+    if (!silent.empty()) {
+      co_await decide(Event::Type::kLeft, consumer, std::move(silent));
     }
   }
 }
 
-void GroupControl::host_restarted() {
-  for (auto& [consumer, group] : groups_) {
-    for (const auto& [member, partitions] : group.members.assignment()) {
-      (void)group.members.heart_beat(member, group.members.generation(), host().kernel().now());
-    }
-  }
-}
-
-std::int64_t GroupControl::rebalances() const {
-  std::int64_t count = 0;
-  for (const auto& [consumer, group] : groups_) {
-    count += static_cast<std::int64_t>(group.members.generation());
-  }
-  return count;
-}
-
-std::int64_t GroupControl::idle() const {
-  std::int64_t count = 0;
-  for (const auto& [consumer, group] : groups_) {
-    count += std::ranges::count_if(group.members.assignment(),
-                                   [](const auto& member) { return member.second.empty(); });
-  }
-  return count;
+Task<bool> GroupControl::decide(Event::Type type,
+                                std::size_t consumer,
+                                std::vector<std::uint64_t> members) {
+  return control().commit(*this, Content::of(Event{type, consumer, std::move(members)}));
 }
 
 }  // namespace napkin::components

@@ -7,6 +7,7 @@
 #include <vector>    // vector
 
 #include "models/algorithms/queue/consumer_group.h"
+#include "models/common/control/control_host.h"
 #include "sim/net/endpoint.h"
 #include "sim/net/operation_table.h"
 #include "sim/schema/declaration.h"
@@ -26,24 +27,27 @@ struct GroupKeys {
 
 void declare(Declaration<GroupKeys>& keys);
 
-/// The messages of members to the control host and to brokers.
+/// The messages of members to the control group and to brokers.
 struct GroupOperations {
   explicit GroupOperations(OperationTable& operations)
-      : join(operations.id("join")),
-        leave(operations.id("leave")),
-        heartbeat(operations.id("heartbeat")),
+      : group(operations.id("group")),
         read(operations.id("read")),
         commit(operations.id("commit")) {}
 
-  OperationId join;
-  OperationId leave;
-  OperationId heartbeat;
+  OperationId group;  ///< with a GroupQuestion
   OperationId read;
   OperationId commit;
 };
 
-/// A message of a member to the control host.
+/// A message of a member to the control group.
 struct GroupQuestion {
+  enum class Type : std::uint8_t {
+    kJoin,       ///< the reply has the place of the member, once the others have stopped
+    kHeartbeat,  ///< the value of the reply is 1 if the member must stop and join again
+    kLeave,      ///< the member has stopped permanently
+  };
+
+  Type type = Type::kJoin;
   std::size_t consumer = 0;
   std::uint64_t member = 0;
   std::uint64_t generation = 0;  ///< of the partitions that it reads
@@ -55,55 +59,81 @@ struct GroupPlace {
   std::vector<std::uint32_t> partitions{};
 };
 
-/// The part of the control host of a queue that coordinates its consumer groups: `mail.control`.
+/// The consumer groups of a queue, for reports. The hosts of the control group write it, and do not
+/// decide by it.
+struct GroupRecord {
+  std::uint64_t entries = 0;    ///< of the log, that it reflects
+  std::int64_t rebalances = 0;  ///< changes of an assignment, over all groups
+  std::int64_t idle = 0;        ///< members without a partition
+};
+
+/// Coordinates the consumer groups of a queue, as a topic of its control group.
 ///
 /// If a member joins, leaves or is silent, the partitions are assigned again. All members stop
 /// reading first, and none of them reads until the last one has stopped. A member that restarts
 /// within its session timeout gets its partitions back, and the others go on. Source: eager
-/// rebalancing and static members (KIP-345) of Kafka. Like QueueControl, it never loses its state.
-class GroupControl final : public Endpoint, private HostListener {
+/// rebalancing and static members (KIP-345) of Kafka.
+///
+/// The members, and which of them read, are in the log of the control group. Only its leader knows
+/// the heartbeats, so a new leader counts the silence from its own election.
+class GroupControl final : public ControlTopic {
  public:
-  /// `groups` has the keys of each consumer; nothing for one without a group.
-  GroupControl(Host& host,
+  /// A group and the members that it has at the start of the run.
+  struct Founding {
+    GroupKeys keys;
+    std::vector<std::uint64_t> members{};
+  };
+
+  /// `groups` are by consumer. `record` must outlive it.
+  GroupControl(ControlHost& control,
                std::uint32_t partitions,
-               const std::vector<std::optional<GroupKeys>>& groups);
+               std::map<std::size_t, Founding> groups,
+               GroupRecord& record);
 
-  /// join: replies with the place of the member when the others have stopped. heartbeat: a conflict
-  /// asks the member to stop and to join again. leave: the member has stopped permanently.
-  Task<Reply> handle(const Request& request, Packet& packet) override;
+  /// Requires: the member is in the group.
+  [[nodiscard]] GroupPlace place_of(std::size_t consumer, std::uint64_t member) const;
 
-  [[nodiscard]] const GroupOperations& operations() const { return operations_; }
-
-  /// Changes of an assignment, over all groups.
-  [[nodiscard]] std::int64_t rebalances() const;
-
-  /// Members without a partition now.
-  [[nodiscard]] std::int64_t idle() const;
+  void apply(const Content& entry) override;
+  void reset() override;
+  void elected() override;
+  Task<Reply> handle(const Request& request) override;
 
  private:
   struct Group {
-    Group(const GroupKeys& keys, std::uint32_t partitions);
-
     [[nodiscard]] bool has_stopped() const;
+    [[nodiscard]] bool reads(std::uint64_t member) const;
 
-    GroupKeys keys;
-    algorithms::ConsumerGroup members;
+    Founding founding;
+    std::optional<algorithms::ConsumerGroup> members{};
     std::map<std::uint64_t, std::uint64_t> reading{};  // the generation of each member that reads
+    std::map<std::uint64_t, Time> heard{};             // on the leader: the last heartbeats
     Signal changed{};
   };
 
-  [[nodiscard]] Task<Reply> join(Group& group, std::uint64_t member, Time deadline);
-  [[nodiscard]] Reply heart_beat(Group& group, const GroupQuestion& question) const;
-  [[nodiscard]] static Reply leave(Group& group, std::uint64_t member);
-  [[nodiscard]] Task<void> watch(Group& group);
+  /// An entry of the log.
+  struct Event {
+    enum class Type : std::uint8_t { kStopped, kReads, kLeft };
 
-  void host_crashed(DiskFate) override {}
+    Type type = Type::kStopped;
+    std::size_t consumer = 0;
+    std::vector<std::uint64_t> members{};
+  };
 
-  /// No heartbeat could arrive while it was down.
-  void host_restarted() override;
+  [[nodiscard]] Task<Reply> join(GroupQuestion question);
+  [[nodiscard]] Task<void> watch(std::size_t consumer);
+  [[nodiscard]] Task<bool> decide(Event::Type type,
+                                  std::size_t consumer,
+                                  std::vector<std::uint64_t> members);
+  void begin();
+  void write_record();
 
-  GroupOperations operations_;
+  [[nodiscard]] Time now() const { return control().host().kernel().now(); }
+
+  std::uint32_t partitions_;
+  GroupRecord& record_;
   std::map<std::size_t, Group> groups_;  // by consumer
+  std::uint64_t entries_ = 0;            // applied
+  std::int64_t rebalances_ = 0;
 };
 
 }  // namespace napkin::components

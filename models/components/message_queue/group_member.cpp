@@ -1,6 +1,7 @@
 #include "models/components/message_queue/group_member.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -28,7 +29,7 @@ MessageQueue::Member::Member(MessageQueue& queue,
       id_(members.first_id + number),
       instance_(instance),
       number_(number),
-      view_(queue.layout_),
+      view_(queue.in(instance.host().region()).first),
       workers_(host().kernel(),
                fmt::format("{}.{}.consumer[{}]", instance.address(), queue.name(), consumer_),
                {.minimum = keys().workers, .maximum = keys().workers}) {
@@ -44,14 +45,7 @@ Task<void> MessageQueue::Member::take_part() {
   generation_ = 0;
   busy_ = 0;
   while (true) {
-    const Reply reply = is_in_use()
-                            ? co_await ask_control(operations().join, keys().group->session_timeout)
-                            : Reply::failed(Status::kRejected);
-    if (!reply.ok()) {
-      co_await host().sleep(std::max(kRetry, keys().group->heartbeat_period()));
-      continue;
-    }
-    const GroupPlace place = reply.content.as<GroupPlace>();
+    const GroupPlace place = co_await join();
     positions_.clear();
     generation_ = place.generation;
     stops_ = false;
@@ -68,19 +62,35 @@ Task<void> MessageQueue::Member::take_part() {
     }
     co_await commit_all();
     if (!is_in_use()) {
-      co_await ask_control(operations().leave, kPatience);
+      co_await ask_control(GroupQuestion::Type::kLeave, kPatience);
     }
   }
 }
 
-Task<Reply> MessageQueue::Member::ask_control(OperationId operation, Duration patience) {
-  const GroupQuestion question{.consumer = consumer_, .member = id_, .generation = generation_};
-  co_return co_await Call(host(),
-                          *queue_.groups_,
-                          {.operation = operation,
-                           .bytes = kQuestionBytes,
-                           .deadline = add_checked(host().kernel().now(), patience),
-                           .content = Content::of(question)});
+Task<GroupPlace> MessageQueue::Member::join() {
+  if (first_place_) {
+    co_return *std::exchange(first_place_, std::nullopt);
+  }
+  while (true) {
+    if (is_in_use()) {
+      const Reply reply =
+          co_await ask_control(GroupQuestion::Type::kJoin, keys().group->session_timeout);
+      if (reply.ok()) {
+        co_return reply.content.as<GroupPlace>();
+      }
+    }
+    co_await host().sleep(std::max(kRetry, keys().group->heartbeat_period()));
+  }
+}
+
+Task<Reply> MessageQueue::Member::ask_control(GroupQuestion::Type type, Duration patience) {
+  const GroupQuestion question{
+      .type = type, .consumer = consumer_, .member = id_, .generation = generation_};
+  return ask_control_leader(
+      host(),
+      queue_.control_->endpoints(),
+      {.operation = operations().group, .bytes = kQuestionBytes, .content = Content::of(question)},
+      patience);
 }
 
 Task<void> MessageQueue::Member::send_heartbeats() {
@@ -90,11 +100,10 @@ Task<void> MessageQueue::Member::send_heartbeats() {
     co_await host().sleep(period);
     const Time sent = host().kernel().now();
     const Reply reply =
-        co_await ask_control(operations().heartbeat, keys().group->session_timeout / 3);
-    if (reply.ok()) {
+        co_await ask_control(GroupQuestion::Type::kHeartbeat, keys().group->session_timeout / 3);
+    if (reply.ok() && reply.value == 0) {
       answered = sent;
-    } else if (reply.status == Status::kConflict ||
-               host().kernel().now() - answered >= keys().group->session_timeout) {
+    } else if (reply.ok() || host().kernel().now() - answered >= keys().group->session_timeout) {
       co_return;  // the others have its partitions, or will have them soon
     }
   }
@@ -104,7 +113,7 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
                                              OperationId operation,
                                              Content content) {
   const Time sent = host().kernel().now();
-  const std::uint32_t broker = view_.choose(partition, sent);
+  const std::uint32_t broker = queue_.choose(view_, partition, sent);
   const Reply reply = co_await Call(host(),
                                     *queue_.ports_[broker],
                                     {.operation = operation,
@@ -179,7 +188,7 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
       break;
     }
     queue_.book_.sent(partition, message, consumer_);
-    request.deadline = add_checked(host().kernel().now(), keys().timeout);
+    request.deadline = add_checked(host().kernel().now(), keys().timeout.time);
     const Time began = host().kernel().now();
     const Reply reply = co_await Call(host(), instance_, request);
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
@@ -262,17 +271,46 @@ void MessageQueue::add_members() {
   }
 }
 
-/// A controller may add instances.
-Task<void> MessageQueue::watch_instances() {
+/// The instances that exist at the start are in their groups from the start.
+void MessageQueue::found_groups() {
+  add_members();
+  std::map<std::size_t, GroupControl::Founding> groups;
+  for (const Members& members : members_) {
+    GroupControl::Founding& group = groups[members.consumer];
+    group.keys = *options_.consumers[members.consumer].group;
+    for (std::size_t number = 0; number < members.list.size(); ++number) {
+      group.members.push_back(members.first_id + number);
+    }
+  }
+  for (std::uint32_t number = 0; number < ControlHost::kHosts; ++number) {
+    groups_.push_back(std::make_unique<GroupControl>(
+        control_->host(number), layout_.partitions, groups, group_record_));
+    control_->host(number).host().run_in_background(
+        [this, number] { return watch_instances(number); });
+  }
+  for (const Members& members : members_) {
+    for (std::size_t number = 0; number < members.list.size(); ++number) {
+      members.list[number]->begin_at(
+          groups_.front()->place_of(members.consumer, members.first_id + number));
+    }
+  }
+}
+
+/// A controller may add instances. Each host of the control group looks for them.
+Task<void> MessageQueue::watch_instances(std::uint32_t control_host) {
   constexpr Duration kPeriod = 100ms;
   while (true) {
-    co_await control_host_->sleep(kPeriod);
+    co_await control_->host(control_host).host().sleep(kPeriod);
     add_members();
   }
 }
 
 void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
   Component::report_warnings(warnings);
+  if (!order_.is_done) {
+    warnings.push_back(fmt::format(
+        "the added or removed brokers of {} have not taken over by the end of the run", name()));
+  }
   for (std::size_t consumer = 0; consumer < has_members_.size(); ++consumer) {
     const ConsumerKeys& keys = options_.consumers[consumer];
     if (keys.has_group() && !has_members(consumer)) {

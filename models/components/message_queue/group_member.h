@@ -4,6 +4,7 @@
 #include <cstdint>   // int64_t, uint32_t, uint64_t
 #include <map>       // map
 #include <optional>  // optional
+#include <utility>
 
 #include "models/algorithms/queue/leader_epochs.h"
 #include "models/components/message_queue/group_control.h"
@@ -49,6 +50,9 @@ class MessageQueue::Member final {
 
   [[nodiscard]] const Pool& workers() const { return workers_; }
 
+  /// A member from the start of the run reads these partitions without asking.
+  void begin_at(GroupPlace place) { first_place_ = std::move(place); }
+
  private:
   using Offset = PartitionLog::Offset;
 
@@ -63,7 +67,7 @@ class MessageQueue::Member final {
 
   [[nodiscard]] const ConsumerKeys& keys() const;
 
-  [[nodiscard]] const GroupOperations& operations() const { return queue_.groups_->operations(); }
+  [[nodiscard]] const GroupOperations& operations() const { return *queue_.group_operations_; }
 
   /// False after its instance was removed, for example by a controller.
   [[nodiscard]] bool is_in_use() const { return number_ < target_.component->instances_in_use(); }
@@ -73,7 +77,8 @@ class MessageQueue::Member final {
   }
 
   [[nodiscard]] Task<void> take_part();
-  [[nodiscard]] Task<Reply> ask_control(OperationId operation, Duration patience);
+  [[nodiscard]] Task<GroupPlace> join();
+  [[nodiscard]] Task<Reply> ask_control(GroupQuestion::Type type, Duration patience);
   /// Ends when it has to stop reading.
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<Reply> ask_leader(std::uint32_t partition, OperationId operation, Content);
@@ -96,6 +101,7 @@ class MessageQueue::Member final {
   std::uint64_t number_;
   LeaderView view_;
   Pool workers_;
+  std::optional<GroupPlace> first_place_;
 
   // In the memory of its host.
   std::uint64_t generation_ = 0;

@@ -19,106 +19,6 @@ const ComponentRegistration<MessageQueue> registration;
 
 }  // namespace
 
-namespace {
-
-void declare_replication(Declaration<MessageQueue::Options>& keys) {
-  using Options = MessageQueue::Options;
-  keys.count("replicas", &Options::replicas)
-      .at_least(1)
-      .at_most(16)
-      .otherwise("1")
-      .help("copies of each partition on different brokers, including the leader");
-  using Acknowledge = MessageQueue::Acknowledge;
-  keys.choice<Acknowledge>("acknowledge",
-                           &Options::acknowledge,
-                           {{"none", Acknowledge::kNone},
-                            {"leader", Acknowledge::kLeader},
-                            {"all", Acknowledge::kAll}})
-      .otherwise("all")
-      .help(
-          "when a publisher gets its reply; none: at once; leader: when the leader has the "
-          "message; all: when all in-sync replicas have it");
-  keys.count("in_sync_min", &Options::in_sync_min)
-      .at_least(1)
-      .at_most(16)
-      .otherwise("1")
-      .help(
-          "with acknowledge: all: copies that must be in sync; with fewer, messages are rejected");
-  keys.duration("lag_max", &Options::lag_max)
-      .more_than("0s")
-      .otherwise("10s")
-      .help("a copy that is behind for this time leaves the in-sync set");
-  keys.duration("fail_over_after", &Options::fail_over_after)
-      .otherwise("5s")
-      .help(
-          "time between the first missing heartbeat of a broker and the choice of other leaders; "
-          "the host NAME.control receives 20 heartbeats in this time, and decides");
-  keys.boolean("idempotent", &Options::idempotent)
-      .otherwise("false")
-      .help("publishers number their messages, so that a repeated one is stored once");
-}
-
-void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) {
-  if (options.brokers > options.partitions) {
-    places.error("brokers", "expected at least one partition per broker");
-  }
-  if (options.replicas > options.brokers) {
-    places.error("replicas", "expected at most one copy of a partition on each broker");
-  }
-  if (options.in_sync_min > options.replicas) {
-    places.error("in_sync_min", "expected at most the number of replicas");
-  }
-}
-
-}  // namespace
-
-void declare(Declaration<MessageQueue::Options>& keys) {
-  using Options = MessageQueue::Options;
-  keys.about("A message queue: a partitioned log between publishers and consumers");
-  keys.count("brokers", &Options::brokers)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(1000)
-      .otherwise("1")
-      .help("servers; partitions are assigned to them in turn");
-  keys.count("partitions", &Options::partitions)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(100000)
-      .otherwise("4")
-      .help("number of partitions; messages with the same key stay in order");
-  declare_replication(keys);
-  keys.count("length", &Options::length)
-      .at_least(1)
-      .at_most(100000000)
-      .otherwise("1M")
-      .help("maximum number of messages in a partition");
-  keys.choice<MessageQueue::WhenFull>("when_full",
-                                      &Options::when_full,
-                                      {{"reject", MessageQueue::WhenFull::kReject},
-                                       {"drop_oldest", MessageQueue::WhenFull::kDropOldest}})
-      .otherwise("reject")
-      .help("when a partition is full: reject the new message, or drop the oldest");
-  keys.duration("retention", &Options::retention)
-      .more_than("0s")
-      .help("how long a message may wait; default: forever");
-  keys.duration("flush_every", &Options::flush_every)
-      .otherwise("0s")
-      .help(
-          "how often messages are flushed to disk; 0s: each message, before it is acknowledged; "
-          "promise of 0s with acknowledge: all: no accepted message is lost, unless a disk is lost "
-          "or retention ends");
-  keys.law("publish", &Options::publish)
-      .otherwise("50us")
-      .help("CPU time to accept a message; without disk, including its flush");
-  declare_disk(keys, &Options::disk);
-  keys.law("deliver", &Options::deliver).otherwise("20us").help("CPU time to deliver a message");
-  keys.list_of("consumers", &Options::consumers, values::object<ConsumerKeys>())
-      .help("consumer groups; each gets every message");
-  keys.include(&Options::host);
-  keys.check(check_sizes);
-}
-
 Profile MessageQueue::profile(const Options& options) {
   constexpr double kPartitionBytes = 2048;
   const auto consumers = static_cast<double>(options.consumers.size());
@@ -126,8 +26,9 @@ Profile MessageQueue::profile(const Options& options) {
   Profile profile = options.host.profile("brokers", options.brokers);
   const bool has_groups = std::ranges::any_of(options.consumers, &ConsumerKeys::has_group);
   if (copies > 0 || has_groups) {
-    profile.instance_steps.front().roles = {"control"};
+    profile.instance_steps.front().roles = ControlGroup::roles();
   }
+  profile.instances = "nodes";
   Profile::Operation publish{.name = "publish",
                              .works = {{options.publish}, {options.deliver, consumers + copies}}};
   for (const ConsumerKeys& consumer : options.consumers) {
@@ -161,6 +62,7 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
       layout_{.brokers = static_cast<std::uint32_t>(options.brokers),
               .partitions = static_cast<std::uint32_t>(options.partitions),
               .replicas = static_cast<std::uint32_t>(options.replicas)},
+      spread_(context.regions.empty() ? std::vector{&context.region} : context.regions),
       times_(options.fail_over_after),
       is_spread_(std::ranges::any_of(
           context.regions, [&](const Region* other) { return other != &context.region; })),
@@ -174,28 +76,37 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
             }
             return work;
           }(),
-          is_spread_ ? &kernel() : nullptr) {
+          is_spread_ ? &kernel() : nullptr),
+      order_{.brokers = layout_.brokers} {
   delivering_.assign(options.consumers.size(), std::vector<Duration>(layout_.partitions));
   for (const auto& one : context.world.regions()) {
     add_region(*one);
   }
   for (std::uint32_t index = 0; index < layout_.brokers; ++index) {
-    Region& place =
-        context.regions.empty() ? region() : *context.regions[index % context.regions.size()];
-    Host::Options machine = options_.host.host(fmt::format("{}[{}]", name(), index), place, index);
-    machine.disk = options_.disk;
-    brokers_.push_back(std::make_unique<Broker>(*this, add_host(place, std::move(machine)), index));
-    options_.host.limit(*brokers_.back());
-    add_endpoint(*brokers_.back());
-    ports_.push_back(&brokers_.back()->port());
+    add_broker();
   }
-  if (layout_.replicas > 1 || std::ranges::any_of(options_.consumers, &ConsumerKeys::has_group)) {
+  if (std::ranges::any_of(options_.consumers, &ConsumerKeys::has_group)) {
+    group_operations_.emplace(context.world.operations());
     add_control();
+  }
+  if (layout_.replicas > 1) {
+    add_elections(in(region()).first);
   }
 }
 
+void MessageQueue::add_broker() {
+  const auto number = static_cast<std::uint32_t>(brokers_.size());
+  Region& place = *spread_[number % spread_.size()];
+  Host::Options machine = options_.host.host(fmt::format("{}[{}]", name(), number), place, number);
+  machine.disk = options_.disk;
+  brokers_.push_back(std::make_unique<Broker>(*this, add_host(place, std::move(machine)), number));
+  options_.host.limit(*brokers_.back());
+  add_endpoint(*brokers_.back());
+  ports_.push_back(&brokers_.back()->port());
+}
+
 void MessageQueue::add_region(Region& region) {
-  InRegion& added = regions_.emplace_back(InRegion{.view = LeaderView(layout_)});
+  InRegion& added = regions_.emplace_back(InRegion{.first = Content::of(first_state(layout_))});
   for (std::size_t index = 0; index < options_.consumers.size(); ++index) {
     const std::int64_t workers = options_.consumers[index].workers;
     added.workers.push_back(
@@ -205,22 +116,61 @@ void MessageQueue::add_region(Region& region) {
   }
 }
 
-/// Not among the hosts of the component: faults of `mail` or of a zone do not affect it.
+/// The group must find a new leader well before brokers or members count as silent.
 void MessageQueue::add_control() {
-  Host::Options machine;
-  machine.name = name() + ".control";
-  machine.in_data_centre = false;
-  Host& host = region().add_host(std::move(machine));
-  host.set_owner(*this);
-  control_host_ = &host;
-  if (layout_.replicas > 1) {
-    control_ = std::make_unique<QueueControl>(host, layout_, times_, ports_);
+  Duration period = times_.period;
+  for (const ConsumerKeys& consumer : options_.consumers) {
+    period = consumer.group ? std::min(period, consumer.group->heartbeat_period()) : period;
   }
-  if (std::ranges::any_of(options_.consumers, &ConsumerKeys::has_group)) {
-    std::vector<std::optional<GroupKeys>> groups;
-    std::ranges::transform(options_.consumers, std::back_inserter(groups), &ConsumerKeys::group);
-    groups_ = std::make_unique<GroupControl>(host, layout_.partitions, groups);
+  algorithms::RaftOptions raft;
+  raft.election_timeout_min = 3 * std::clamp<Duration>(period, 4ms, 100ms);
+  raft.election_timeout_max = 2 * raft.election_timeout_min;
+  raft.heartbeat_period = raft.election_timeout_min / 3;
+  raft.lease_drift_max = 1e-4;
+  control_ = std::make_unique<ControlGroup>(*this, raft);
+}
+
+void MessageQueue::add_elections(const Content& first) {
+  if (!control_) {
+    add_control();
   }
+  for (std::uint32_t number = 0; number < ControlHost::kHosts; ++number) {
+    elections_.push_back(std::make_unique<QueueControl>(
+        control_->host(number),
+        QueueControl::Setup{layout_, first, times_, options_.return_leaders_every},
+        ports_,
+        order_));
+  }
+}
+
+/// A queue without replicas needs elections only from its first change on. They continue with the
+/// terms that the brokers have counted for themselves.
+std::int64_t MessageQueue::resize(std::int64_t by) {
+  const std::int64_t before = order_.brokers;
+  const std::int64_t after =
+      std::clamp(before + by, options_.replicas, std::min(kBrokersMax, options_.partitions));
+  if (after == before) {
+    return 0;
+  }
+  if (!elects()) {
+    QueueState first = first_state(layout_);
+    for (std::uint32_t number = 0; number < layout_.partitions; ++number) {
+      PartitionState& partition = first.partitions[number];
+      partition.term = brokers_[partition.leader]->term_of(number);
+    }
+    add_elections(Content::of(std::move(first)));
+    for (const auto& broker : brokers_) {
+      broker->start_heartbeats();
+    }
+  }
+  while (std::ssize(brokers_) < after) {
+    add_broker();
+    brokers_.back()->connect(*directory_);
+    brokers_.back()->start();
+  }
+  order_.brokers = static_cast<std::uint32_t>(after);
+  order_.is_done = false;
+  return after - before;
 }
 
 MessageQueue::~MessageQueue() = default;
@@ -233,6 +183,7 @@ Directory MessageQueue::seen_from(const Region& region, const Directory& directo
 }
 
 void MessageQueue::connect(const Directory& directory) {
+  directory_.emplace(directory);
   for (const auto& broker : brokers_) {
     broker->connect(directory);
   }
@@ -243,9 +194,8 @@ void MessageQueue::start() {
   for (const auto& broker : brokers_) {
     broker->start();
   }
-  if (groups_) {
-    add_members();
-    control_host_->run_in_background([this] { return watch_instances(); });
+  if (group_operations_) {
+    found_groups();
   }
 }
 
@@ -260,27 +210,38 @@ std::uint32_t MessageQueue::partition_of(std::uint64_t key) const {
                                      static_cast<std::uint32_t>(options_.partitions));
 }
 
+LeaderView& MessageQueue::view_of(const Host& publisher) {
+  InRegion& here = in(entrance(publisher.region()));
+  return here.views.try_emplace(&publisher, here.first).first->second;
+}
+
+std::uint32_t MessageQueue::choose(const LeaderView& view,
+                                   std::uint32_t partition,
+                                   Time now) const {
+  return elects() ? view.choose(partition, static_cast<std::uint32_t>(brokers_.size()), now)
+                  : partition % layout_.brokers;
+}
+
 Endpoint* MessageQueue::route(const Request& request, Host& caller, const Endpoint*) {
-  Region& here = entrance(caller.region());
-  return brokers_[in(here).view.choose(partition_of(request.key), here.kernel().now())].get();
+  const Time now = entrance(caller.region()).kernel().now();
+  return brokers_[choose(view_of(caller), partition_of(request.key), now)].get();
 }
 
 void MessageQueue::on_outcome(Host& caller,
                               Endpoint& chosen,
                               const Reply& reply,
                               Duration latency) {
-  if (layout_.replicas > 1) {
-    Region& here = entrance(caller.region());
-    in(here).view.on_outcome(
-        static_cast<const Broker&>(chosen).number(), reply, latency, here.kernel().now());
+  if (elects()) {
+    const Time now = entrance(caller.region()).kernel().now();
+    view_of(caller).on_outcome(static_cast<const Broker&>(chosen).number(), reply, latency, now);
   }
 }
 
-/// `mail.control` is the control host.
+/// `mail.control[1]` is a host of the control group, and `mail.control.leader` its leader.
 std::vector<Host*> MessageQueue::find_hosts(const Address& address) const {
-  const auto& steps = address.steps();
+  const std::span steps(address.steps());
   if (steps.size() > depth() + 1 && steps[depth() + 1].name == "control") {
-    return control_host_ ? std::vector<Host*>{control_host_} : std::vector<Host*>{};
+    return control_ ? control_->find_hosts(steps.subspan(depth() + 1)) : std::vector<Host*>{};
   }
   return Component::find_hosts(address);
 }
@@ -301,7 +262,7 @@ void MessageQueue::restart_peaks() {
 std::string MessageQueue::layout() const {
   const std::string copies =
       layout_.replicas > 1 ? fmt::format(" x {}", layout_.replicas) : std::string();
-  return fmt::format("{} partitions{} on {} brokers", layout_.partitions, copies, layout_.brokers);
+  return fmt::format("{} partitions{} on {} brokers", layout_.partitions, copies, order_.brokers);
 }
 
 std::vector<Backlog> MessageQueue::backlogs() const {
@@ -379,15 +340,13 @@ void declare(Measures<MessageQueue>& measures) {
       .of_run()
       .direction(Direction::kLowerIsBetter)
       .help("deliveries of a message after the first one");
-  const auto grouped = [](std::int64_t (GroupControl::*read)() const) {
-    return [read](const MessageQueue& queue) {
-      return Reading(queue.groups_ ? (*queue.groups_.*read)() : 0);
-    };
+  const auto grouped = [](std::int64_t GroupRecord::* count) {
+    return [count](const MessageQueue& queue) { return Reading(queue.group_record_.*count); };
   };
-  measures.total("rebalances", "", grouped(&GroupControl::rebalances))
+  measures.total("rebalances", "", grouped(&GroupRecord::rebalances))
       .of_run(0)
       .help("assignments of partitions to the members of consumer groups");
-  measures.level("idle", "members", grouped(&GroupControl::idle))
+  measures.level("idle", "members", grouped(&GroupRecord::idle))
       .of_run(0)
       .help("members of consumer groups that have no partition");
   measures.total("published", "messages", counted(&Broker::Counts::published))

@@ -3,10 +3,13 @@
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
-#include <vector>    // vector
+#include <unordered_map>
+#include <vector>  // vector
 
 #include "models/common/calls/call_keys.h"
+#include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/request_number.h"
+#include "models/common/control/control_group.h"
 #include "models/common/servers/host_keys.h"
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/leader_view.h"
@@ -27,7 +30,7 @@ struct ConsumerKeys {
   std::int64_t attempts = 1;
   Duration retry_delay{0};
   std::int64_t bytes = 0;
-  Duration timeout{0};
+  CallTimeout timeout;
   std::optional<GroupKeys> group;
   PolicyKeys policy;
 
@@ -49,12 +52,13 @@ void declare(Declaration<ConsumerKeys>& keys);
 ///
 /// When a broker crashes, unfinished deliveries are repeated, by another broker that has a copy of
 /// the partition, or after its restart. Messages that were acknowledged and are gone are counted.
-class MessageQueue final : public Component, public NumberedRequests {
+class MessageQueue final : public Component, public NumberedRequests, public GivesCallerDefaults {
  public:
   static constexpr std::string_view kKind = "queue";
   static constexpr std::string_view kSynonyms =
       "kafka rabbitmq sqs pubsub pulsar nats kinesis activemq broker message_queue topic stream";
   static constexpr bool kSpansRegions = true;
+  static constexpr std::int64_t kBrokersMax = 1000;
 
   enum class WhenFull : std::uint8_t { kReject, kDropOldest };
 
@@ -69,7 +73,9 @@ class MessageQueue final : public Component, public NumberedRequests {
     std::int64_t in_sync_min = 1;
     Duration lag_max{0};
     Duration fail_over_after{0};
+    std::optional<Duration> return_leaders_every;
     bool idempotent = false;
+    std::optional<CallerDefaults> publisher;
     std::int64_t length = 1;  ///< messages that wait in a partition
     WhenFull when_full = WhenFull::kReject;
     std::optional<Duration> retention;
@@ -88,6 +94,15 @@ class MessageQueue final : public Component, public NumberedRequests {
 
   void connect(const Directory& directory) override;
   void start() override;
+
+  /// Adds or removes brokers: an order to the control group, which moves the partitions.
+  std::int64_t resize(std::int64_t by) override;
+
+  [[nodiscard]] std::size_t instances_in_use() const override { return order_.brokers; }
+
+  [[nodiscard]] const CallerDefaults* caller_defaults() const override {
+    return options_.publisher ? &*options_.publisher : nullptr;
+  }
 
   /// With brokers in several regions, each region chooses for its own callers.
   [[nodiscard]] Region& entrance(Region& from) const override {
@@ -128,36 +143,53 @@ class MessageQueue final : public Component, public NumberedRequests {
 
   /// The state of one region.
   struct InRegion {
-    LeaderView view;                               ///< of the publishers there
-    std::vector<std::unique_ptr<Pool>> workers{};  ///< by consumer
+    Content first;                                        ///< the QueueState at the start
+    std::unordered_map<const Host*, LeaderView> views{};  ///< by publisher; never iterated
+    std::vector<std::unique_ptr<Pool>> workers{};         ///< by consumer
   };
 
   [[nodiscard]] InRegion& in(const Region& region) {
     return regions_[static_cast<std::size_t>(region.id())];
   }
 
+  [[nodiscard]] LeaderView& view_of(const Host& publisher);
+  [[nodiscard]] std::uint32_t choose(const LeaderView& view,
+                                     std::uint32_t partition,
+                                     Time now) const;
+
+  /// False while each partition is bound to one broker.
+  [[nodiscard]] bool elects() const { return !elections_.empty(); }
+
   void add_region(Region& region);
+  void add_broker();
   /// `directory` as a broker in `region` sees it.
   [[nodiscard]] Directory seen_from(const Region& region, const Directory& directory) const;
   void add_control();
+  void add_elections(const Content& first);
   void connect_members(const Directory& directory);
   void add_members();
-  [[nodiscard]] Task<void> watch_instances();
+  void found_groups();
+  [[nodiscard]] Task<void> watch_instances(std::uint32_t control_host);
 
   /// False if brokers send it the messages.
   [[nodiscard]] bool has_members(std::size_t consumer) const { return has_members_[consumer]; }
 
   Options options_;
-  QueueLayout layout_;
+  QueueLayout layout_;           // at the start
+  std::vector<Region*> spread_;  // the regions of the brokers in turn
+  std::optional<Directory> directory_;
   HeartbeatTimes times_;
   bool is_spread_;  // over several regions
   MessageBook book_;
   std::vector<InRegion> regions_;  // by number
   std::vector<std::unique_ptr<Broker>> brokers_;
-  std::vector<Endpoint*> ports_;           // of the brokers, for messages between them
-  Host* control_host_ = nullptr;           // null without replicas and consumer groups
-  std::unique_ptr<QueueControl> control_;  // null without replicas
-  std::unique_ptr<GroupControl> groups_;   // null without consumer groups
+  std::vector<Endpoint*> ports_;  // of the brokers, for messages between them
+  QueueOrder order_;
+  std::unique_ptr<ControlGroup> control_;  // null without elections and consumer groups
+  std::vector<std::unique_ptr<QueueControl>> elections_;  // by control host, or none
+  std::vector<std::unique_ptr<GroupControl>> groups_;     // by control host, or none
+  std::optional<GroupOperations> group_operations_;       // nothing without consumer groups
+  GroupRecord group_record_;
   std::vector<Members> members_;
   std::vector<bool> has_members_;  // by consumer
   // For reports, by consumer and partition: the time of deliveries, without the wait for a worker.

@@ -1,145 +1,166 @@
 #include "models/components/message_queue/queue_control.h"
 
-#include <optional>
+#include <utility>
 
-#include "models/algorithms/queue/in_sync_replicas.h"
+#include "sim/component/component.h"
 #include "sim/net/call.h"
+#include "sim/net/gather.h"
 #include "sim/net/world.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
-namespace {
-
-constexpr std::uint32_t kMessageBytes = 100;
-
-constexpr std::uint32_t bit(std::uint32_t member) {
-  return std::uint32_t{1} << member;
+Task<Reply> ask_control_leader(Host& host,
+                               const std::vector<Endpoint*>& group,
+                               Request request,
+                               Duration patience) {
+  const Time end = add_checked(host.kernel().now(), patience);
+  request.deadline = end;
+  Gather answers(host, group.size());
+  for (Endpoint* const member : group) {
+    answers.send(*member, request);
+  }
+  co_await answers.until(1, end);
+  for (std::size_t index = 0; index < answers.size(); ++index) {
+    if (answers.reply(index).ok()) {
+      co_return answers.reply(index);
+    }
+  }
+  co_return Reply::failed(Status::kUnavailable);
 }
 
-}  // namespace
-
-QueueState first_decisions(const QueueLayout& layout) {
-  return QueueState(layout.partitions, {.in_sync = bit(layout.replicas) - 1});
+QueueControl::QueueControl(ControlHost& control,
+                           Setup setup,
+                           const std::vector<Endpoint*>& brokers,
+                           QueueOrder& order)
+    : ControlTopic(control, "report"),
+      setup_(std::move(setup)),
+      lead_(control.host().region().world().operations().id("lead")),
+      brokers_(brokers),
+      order_(order),
+      rules_(setup_.layout, setup_.first.as<QueueState>()),
+      state_(setup_.first),
+      silence_(setup_.layout.brokers) {
+  control.host().run_in_background([this] { return watch(); });
 }
 
-QueueControl::QueueControl(Host& host,
-                           const QueueLayout& layout,
-                           HeartbeatTimes times,
-                           const std::vector<Endpoint*>& brokers)
-    : Endpoint(host, host.name()),
-      layout_(layout),
-      times_(times),
-      lead_(host.region().world().operations().id("lead")),
-      addresses_(brokers),
-      brokers_(layout.brokers),
-      partitions_(first_decisions(layout)),
-      decisions_(Content::of(partitions_)) {
-  host.add_listener(*this);
-  host.run_in_background([this] { return watch(); });
+void QueueControl::reset() {
+  rules_ = QueueRules(setup_.layout, setup_.first.as<QueueState>());
+  state_ = setup_.first;
+  entries_ = 0;
 }
 
-Task<Reply> QueueControl::handle(const Request& request, Packet&) {
+void QueueControl::elected() {
+  silence_.assign(silence_.size(), 0);
+  returned_at_ = control().host().kernel().now();
+}
+
+void QueueControl::apply(const Content& entry) {
+  constexpr std::uint32_t kMessageBytes = 100;
+  const auto& event = entry.as<Event>();
+  switch (event.type) {
+    case Event::Type::kHeard:
+      rules_.hear(event.report);
+      break;
+    case Event::Type::kSilent:
+      rules_.declare_dead(event.number);
+      break;
+    case Event::Type::kReturnLeaders:
+      rules_.return_leaders();
+      break;
+    case Event::Type::kResize:
+      rules_.resize(event.number);
+      silence_.resize(std::max<std::size_t>(silence_.size(), event.number));
+      break;
+  }
+  const Content before = std::exchange(state_, Content::of(rules_.state()));
+  if (++entries_ > order_.entries) {
+    order_.entries = entries_;
+    record(event, before.as<QueueState>());
+  }
+  if (control().leads() && rules_.state().routes != before.as<QueueState>().routes) {
+    for (Endpoint* const broker : brokers_) {
+      post(control().host(),
+           *broker,
+           {.operation = lead_, .bytes = kMessageBytes, .content = state_});
+    }
+  }
+}
+
+/// The value of a change of leaders is the version of the state. So the log counts the partitions
+/// that a broker gets at once.
+void QueueControl::record(const Event& event, const QueueState& before) {
+  Region& region = control().host().region();
+  if (event.type == Event::Type::kSilent) {
+    record_decision(region, more_decisions::kSuspected, brokers_[event.number]->host());
+  }
+  const QueueState& after = rules_.state();
+  std::vector<std::vector<DecisionType>> gains(brokers_.size());
+  for (std::size_t number = 0; number < after.partitions.size(); ++number) {
+    const std::uint32_t old = before.partitions[number].leader;
+    const std::uint32_t leader = after.partitions[number].leader;
+    if (leader != old && leader != kNoBroker) {
+      const bool has_failed = event.type == Event::Type::kSilent;
+      gains[leader].push_back(has_failed ? DecisionType::kPromoted : more_decisions::kLeaderMoved);
+    }
+  }
+  for (std::size_t broker = 0; broker < gains.size(); ++broker) {
+    for (const DecisionType type : gains[broker]) {
+      record_decision(
+          region, type, brokers_[broker]->host(), static_cast<std::int64_t>(after.version));
+    }
+  }
+  if (!order_.is_done && rules_.brokers_in_use() == order_.brokers && !rules_.is_moving()) {
+    order_.is_done = true;
+    record_decision(region, DecisionType::kScaled, control().host(), order_.brokers);
+  }
+}
+
+/// A broker that has restarted learns its roles only after the group has noticed the restart.
+Task<Reply> QueueControl::handle(const Request& request) {
   const auto& report = request.content.as<BrokerReport>();
-  Broker& broker = brokers_[report.broker];
-  const bool has_restarted = broker.starts != report.starts;
-  const bool was_away = !broker.is_alive;
-  broker = {.starts = report.starts};
-  if (has_restarted) {
-    remove(report.broker);
+  if (report.broker < silence_.size()) {
+    silence_[report.broker] = 0;
   }
-  for (const BrokerReport::Led& led : report.led) {
-    agree(report.broker, led);
+  if (!co_await control().confirm()) {
+    co_return Reply::failed(Status::kUnavailable);
   }
-  if (has_restarted || was_away) {
-    for (std::uint32_t partition = 0; partition < layout_.partitions; ++partition) {
-      if (partitions_[partition].leader == Leadership::kNone) {
-        elect(partition);
-      }
+  if (rules_.is_news(report)) {
+    Event heard{.report = report};
+    if (!co_await decide(std::move(heard))) {
+      co_return Reply::failed(Status::kUnavailable);
     }
-    announce();
   }
-  co_return Reply{.content = decisions_};
+  co_return Reply{.content = report.version < rules_.state().version ? state_ : Content()};
 }
 
-/// A report based on an outdated decision has no effect. Its sender will repeat it.
-void QueueControl::agree(std::uint32_t broker, const BrokerReport::Led& led) {
-  PartitionState& partition = partitions_[led.partition];
-  if (partition.leader == layout_.member_on(led.partition, broker) &&
-      partition.version == led.version && partition.in_sync != led.in_sync) {
-    partition.in_sync = led.in_sync;
-    ++partition.version;
-    decisions_ = Content::of(partitions_);
-  }
-}
-
-/// Counts periods instead of comparing times. After its own pause, the control host must not count
-/// the heartbeats in its queue as missing.
+/// Counts periods instead of comparing times. After its own pause, the leader must not count the
+/// heartbeats in its queue as missing.
 Task<void> QueueControl::watch() {
+  Host& host = control().host();
   while (true) {
-    co_await host().sleep(times_.period);
-    bool has_news = false;
-    for (std::uint32_t number = 0; number < brokers_.size(); ++number) {
-      Broker& broker = brokers_[number];
-      if (broker.is_alive && ++broker.silence > std::uint32_t{HeartbeatTimes::kPerFailOver}) {
-        broker.is_alive = false;
-        remove(number);
-        has_news = true;
+    co_await host.sleep(setup_.times.period);
+    for (std::uint32_t broker = 0; control().leads() && broker < rules_.brokers(); ++broker) {
+      if (rules_.is_alive(broker) &&
+          ++silence_[broker] > std::uint32_t{HeartbeatTimes::kPerFailOver}) {
+        co_await decide({.type = Event::Type::kSilent, .number = broker});
       }
     }
-    if (has_news) {
-      announce();
+    if (control().leads() && order_.brokers != rules_.brokers_in_use()) {
+      co_await decide({.type = Event::Type::kResize, .number = order_.brokers});
+    }
+    const std::optional<Duration>& every = setup_.return_leaders_every;
+    if (control().leads() && every && host.kernel().now() - returned_at_ >= *every) {
+      returned_at_ = host.kernel().now();
+      if (rules_.can_return_leaders()) {
+        co_await decide({.type = Event::Type::kReturnLeaders});
+      }
     }
   }
 }
 
-void QueueControl::remove(std::uint32_t broker) {
-  for (std::uint32_t partition = 0; partition < layout_.partitions; ++partition) {
-    PartitionState& state = partitions_[partition];
-    const std::uint32_t member = layout_.member_on(partition, broker);
-    if (member >= layout_.replicas) {
-      continue;
-    }
-    if (state.in_sync != bit(member) && (state.in_sync & bit(member)) != 0) {
-      state.in_sync &= ~bit(member);
-      ++state.version;
-    }
-    if (state.leader == member) {
-      elect(partition);
-    }
-  }
-}
-
-void QueueControl::elect(std::uint32_t partition) {
-  using Replicas = std::vector<algorithms::InSyncReplicas::Replica>;
-  Replicas all;
-  Replicas alive;
-  Replicas in_sync;
-  PartitionState& state = partitions_[partition];
-  for (std::uint32_t member = 0; member < layout_.replicas; ++member) {
-    all.push_back(member);
-    if (brokers_[layout_.broker_of(partition, member)].is_alive) {
-      alive.push_back(member);
-    }
-    if ((state.in_sync & bit(member)) != 0) {
-      in_sync.push_back(member);
-    }
-  }
-  state.leader = algorithms::elect_leader(all, alive, in_sync, false).value_or(Leadership::kNone);
-  ++state.term;
-  ++state.version;
-}
-
-void QueueControl::announce() {
-  decisions_ = Content::of(partitions_);
-  for (Endpoint* const broker : addresses_) {
-    post(host(), *broker, {.operation = lead_, .bytes = kMessageBytes, .content = decisions_});
-  }
-}
-
-void QueueControl::host_crashed(DiskFate) {
-  for (Broker& broker : brokers_) {
-    broker.silence = 0;
-  }
+Task<bool> QueueControl::decide(Event event) {
+  return control().commit(*this, Content::of(std::move(event)));
 }
 
 }  // namespace napkin::components

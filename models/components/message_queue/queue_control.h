@@ -1,102 +1,82 @@
 #pragma once
 
-#include <cstddef>  // size_t
-#include <cstdint>  // int64_t, uint32_t, uint64_t
-#include <vector>   // vector
+#include <cstdint>
+#include <optional>
+#include <vector>
 
+#include "models/common/control/control_host.h"
 #include "models/common/control/membership.h"
-#include "sim/net/content.h"
-#include "sim/net/endpoint.h"
+#include "models/components/message_queue/queue_state.h"
 
 namespace napkin::components {
 
-/// The placement of the copies of the partitions: member 0 of partition 5 is on broker 5, member 1
-/// on broker 6, and so on. Member 0 is the first leader.
-struct QueueLayout {
-  std::uint32_t brokers = 1;
-  std::uint32_t partitions = 1;
-  std::uint32_t replicas = 1;
+/// Awaitable: sends `request` to all hosts of a control group, and returns the answer of its
+/// leader. The result is kUnavailable if no leader has answered within `patience`.
+[[nodiscard]] Task<Reply> ask_control_leader(Host& host,
+                                             const std::vector<Endpoint*>& group,
+                                             Request request,
+                                             Duration patience);
 
-  [[nodiscard]] std::uint32_t broker_of(std::uint32_t partition, std::uint32_t member) const {
-    return (partition + member) % brokers;
-  }
+/// What the operator of a queue wants, and what its control group has done so far.
+struct QueueOrder {
+  std::uint32_t brokers = 0;
 
-  /// Returns `replicas` or more if the broker has no copy of the partition.
-  [[nodiscard]] std::uint32_t member_on(std::uint32_t partition, std::uint32_t broker) const {
-    return (broker + brokers - partition % brokers) % brokers;
-  }
+  // For reports. The hosts of the group do not decide by them.
+  std::uint64_t entries = 0;  ///< of the log, whose decisions are recorded
+  bool is_done = true;        ///< the partitions are on `brokers` brokers
 };
 
-/// A decision of the control host about a partition. A later version overrides an earlier one.
-struct PartitionState {
-  std::uint64_t version = 1;
-  std::uint64_t term = 1;     ///< of the leader
-  std::uint32_t leader = 0;   ///< a member, or Leadership::kNone
-  std::uint32_t in_sync = 0;  ///< bit n: member n may become the leader
-};
-
-using QueueState = std::vector<PartitionState>;  // by partition
-
-/// The state at the start of a run: all replicas are in sync.
-[[nodiscard]] QueueState first_decisions(const QueueLayout& layout);
-
-/// The heartbeat of a broker. It also names the in-sync replicas of the partitions that it leads.
-struct BrokerReport {
-  struct Led {
-    std::uint32_t partition = 0;
-    std::uint64_t version = 0;  ///< the latest one that it knows
-    std::uint32_t in_sync = 0;
+/// Chooses the leader of each partition of a queue, and moves partitions to other brokers.
+///
+/// The leader of the control group receives the heartbeats of the brokers. It writes each event
+/// that changes the state to the log of the group, and all hosts apply QueueRules to that log. A
+/// new leader of the group counts the silence of all brokers from its own election.
+class QueueControl final : public ControlTopic {
+ public:
+  struct Setup {
+    QueueLayout layout;
+    Content first;  ///< a QueueState
+    HeartbeatTimes times;
+    std::optional<Duration> return_leaders_every;
   };
 
-  std::uint32_t broker = 0;
-  std::uint64_t starts = 0;  ///< of the broker; a new one may have lost messages
-  std::vector<Led> led{};
-};
+  /// `brokers` receive the decisions; more may be appended. They and `order` must outlive it.
+  QueueControl(ControlHost& control,
+               Setup setup,
+               const std::vector<Endpoint*>& brokers,
+               QueueOrder& order);
 
-/// The host of a queue that chooses the leader of each partition: `mail.control`.
-///
-/// Only an in-sync replica can become the leader. The leader may leave a slow replica out of the
-/// in-sync set when the control host has agreed. A silent broker leaves all in-sync sets, except
-/// where it is the last one.
-///
-/// It stands for a group of controllers: its decisions survive everything, also a lost disk.
-/// Source: the controller of Kafka, KIP-631 and KIP-497.
-class QueueControl final : public Endpoint, private HostListener {
- public:
-  /// `brokers` receive the decisions. They must outlive it.
-  QueueControl(Host& host,
-               const QueueLayout& layout,
-               HeartbeatTimes times,
-               const std::vector<Endpoint*>& brokers);
-
-  /// Receives a heartbeat, and answers with all decisions.
-  Task<Reply> handle(const Request& request, Packet& packet) override;
+  void apply(const Content& entry) override;
+  void reset() override;
+  void elected() override;
+  /// Receives a BrokerReport. The reply has the QueueState, unless the broker knows it.
+  Task<Reply> handle(const Request& request) override;
 
  private:
-  struct Broker {
-    std::uint32_t silence = 0;  // periods since its last heartbeat
-    std::uint64_t starts = 0;
-    bool is_alive = true;
+  /// An entry of the log.
+  struct Event {
+    enum class Type : std::uint8_t { kHeard, kSilent, kReturnLeaders, kResize };
+
+    Type type = Type::kHeard;
+    std::uint32_t number = 0;  ///< of the silent broker, or of all brokers after a resize
+    BrokerReport report{};
   };
 
   [[nodiscard]] Task<void> watch();
-  void agree(std::uint32_t broker, const BrokerReport::Led& led);
-  /// Removes a broker that was silent or has restarted from the in-sync sets.
-  void remove(std::uint32_t broker);
-  void elect(std::uint32_t partition);
-  void announce();
+  [[nodiscard]] Task<bool> decide(Event event);
+  void record(const Event& event, const QueueState& before);
 
-  void host_crashed(DiskFate disk) override;
-
-  void host_restarted() override {}
-
-  QueueLayout layout_;
-  HeartbeatTimes times_;
+  Setup setup_;
   OperationId lead_;
-  const std::vector<Endpoint*>& addresses_;
-  std::vector<Broker> brokers_;
-  QueueState partitions_;
-  Content decisions_;  // a copy of them for the messages
+  const std::vector<Endpoint*>& brokers_;
+  QueueOrder& order_;
+  QueueRules rules_;
+  Content state_;              // a copy of the state for messages
+  std::uint64_t entries_ = 0;  // applied
+
+  // Of the leader of the group.
+  std::vector<std::uint32_t> silence_;  // by broker: periods since its last heartbeat
+  Time returned_at_{0};                 // the last check of the preferred leaders
 };
 
 }  // namespace napkin::components

@@ -27,10 +27,11 @@ bool MessageQueue::Broker::accepts(Partition& partition,
 
 Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
   const ReadQuestion question = request.content.as<ReadQuestion>();
-  Partition& partition = this->partition(question.partition);
-  if (!partition.followers) {
+  Partition* const found = led(question.partition);
+  if (found == nullptr) {
     co_return redirection();
   }
+  Partition& partition = *found;
   if (!accepts(partition, question.consumer, question.generation)) {
     co_return Reply::failed(Status::kConflict);
   }
@@ -64,10 +65,11 @@ Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
 
 Task<Reply> MessageQueue::Broker::accept_offset(const Request& request) {
   const OffsetCommit offset = request.content.as<OffsetCommit>();
-  Partition& partition = this->partition(offset.partition);
-  if (!partition.followers) {
+  Partition* const found = led(offset.partition);
+  if (found == nullptr) {
     co_return redirection();
   }
+  Partition& partition = *found;
   if (!accepts(partition, offset.consumer, offset.generation)) {
     co_return Reply::failed(Status::kConflict);
   }

@@ -1,5 +1,6 @@
 // The work of a broker with other brokers: leadership of partitions, and replication of their logs.
 #include <algorithm>
+#include <utility>
 
 #include "models/components/message_queue/broker.h"
 #include "sim/net/call.h"
@@ -25,7 +26,7 @@ constexpr std::size_t kMessagesMax = 1000;
 /// The request of a follower for the messages after its own last one.
 struct FetchQuestion {
   std::uint32_t partition = 0;
-  std::uint32_t member = 0;
+  std::uint32_t broker = 0;
   std::uint64_t term = 0;
   PartitionLog::Offset from = 0;
 };
@@ -36,24 +37,6 @@ struct PartitionHistory {
   PartitionLog::Offset end = 0;
 };
 
-std::vector<std::uint32_t> others(std::uint32_t replicas, std::uint32_t member) {
-  std::vector<std::uint32_t> members;
-  for (std::uint32_t other = 0; other < replicas; ++other) {
-    if (other != member) {
-      members.push_back(other);
-    }
-  }
-  return members;
-}
-
-std::uint32_t mask_of(const std::vector<std::uint32_t>& members) {
-  std::uint32_t mask = 0;
-  for (const std::uint32_t member : members) {
-    mask |= std::uint32_t{1} << member;
-  }
-  return mask;
-}
-
 }  // namespace
 
 Task<void> MessageQueue::Broker::send_heartbeats() {
@@ -63,25 +46,28 @@ Task<void> MessageQueue::Broker::send_heartbeats() {
   }
 }
 
-/// Also asks the control host to leave slow followers out of the in-sync sets.
+/// Also asks the control group to add followers to the in-sync sets, and to leave slow ones out.
 Task<void> MessageQueue::Broker::send_heartbeat() {
   const Time now = host().kernel().now();
-  BrokerReport report{.broker = number_, .starts = starts_};
-  for (const auto& partition : partitions_) {
-    if (const auto& followers = partition->followers) {
-      report.led.push_back(
-          {.partition = partition->number,
-           .version = partition->version,
-           .in_sync = mask_of(followers->in_sync()) & ~mask_of(followers->lagging(now))});
+  BrokerReport report{.broker = number_,
+                      .starts = starts_,
+                      .version = decisions_.empty() ? 0 : decisions_.as<QueueState>().version};
+  for (const auto& [number, partition] : partitions_) {
+    if (partition.followers) {
+      BrokerList in_sync = partition.followers->in_sync();
+      for (const std::uint32_t slow : partition.followers->lagging(now)) {
+        std::erase(in_sync, slow);
+      }
+      if (in_sync != partition.in_sync) {
+        report.changes.push_back({number, partition.version, std::move(in_sync)});
+      }
     }
   }
-  const Reply reply = co_await Call(host(),
-                                    *queue_.control_,
-                                    {.operation = report_,
-                                     .bytes = kHeartbeatBytes,
-                                     .deadline = add_checked(now, queue_.times_.lease()),
-                                     .content = Content::of(std::move(report))});
-  if (reply.ok()) {
+  Request request{
+      .operation = report_, .bytes = kHeartbeatBytes, .content = Content::of(std::move(report))};
+  const Reply reply = co_await ask_control_leader(
+      host(), queue_.control_->endpoints(), std::move(request), queue_.times_.lease());
+  if (!reply.content.empty()) {
     follow(reply.content);
   }
 }
@@ -90,75 +76,100 @@ Task<Reply> MessageQueue::Broker::receive(const Request& request) {
   if (request.operation == join_ || request.operation == fetch_) {
     return supply(request);
   }
-  if (queue_.groups_ && request.operation == queue_.groups_->operations().read) {
+  if (queue_.group_operations_ && request.operation == queue_.group_operations_->read) {
     return answer_reader(request);
   }
-  if (queue_.groups_ && request.operation == queue_.groups_->operations().commit) {
+  if (queue_.group_operations_ && request.operation == queue_.group_operations_->commit) {
     return accept_offset(request);
   }
   return learn(request);
 }
 
+/// A decision from before the control group has noticed a restart may count on lost messages.
 Task<Reply> MessageQueue::Broker::learn(const Request& request) {
-  follow(request.content);
+  if (!decisions_.empty()) {
+    follow(request.content);
+  }
   co_return Reply{};
 }
 
 void MessageQueue::Broker::follow(const Content& decisions) {
   const auto& state = decisions.as<QueueState>();
+  if (!decisions_.empty() && state.version <= decisions_.as<QueueState>().version) {
+    return;
+  }
   decisions_ = decisions;
-  for (const auto& partition : partitions_) {
-    if (state[partition->number].version > partition->version) {
-      adopt(*partition, state[partition->number]);
+  for (std::uint32_t number = 0; number < state.partitions.size(); ++number) {
+    const PartitionState& decided = state.partitions[number];
+    const auto found = partitions_.find(number);
+    if (found == partitions_.end() && has_broker(decided.brokers, number_)) {
+      adopt(add_partition(number), decided);
+    } else if (found != partitions_.end() && decided.version > found->second.version) {
+      adopt(found->second, decided);
     }
   }
 }
 
 void MessageQueue::Broker::adopt(Partition& partition, const PartitionState& state) {
-  partition.version = state.version;
+  const bool has_other_brokers = partition.brokers != state.brokers;
+  const bool has_copy = has_broker(state.brokers, number_);
   const bool is_new_term = state.term > partition.term;
-  if (is_new_term || partition.leader == Leadership::kNone) {
+  partition.version = state.version;
+  partition.brokers = state.brokers;
+  partition.in_sync = state.in_sync;
+  if (is_new_term || !has_copy || partition.leader == kNoBroker) {
     step_down(partition);
-    partition.term = state.term;
-    if (state.leader == partition.member && is_new_term) {  // it never leads twice in a term
+    partition.term = std::max(partition.term, state.term);
+    if (state.leader == number_ && is_new_term) {  // it never leads twice in a term
       lead(partition, state);
-    } else if (state.leader != partition.member && state.leader != Leadership::kNone) {
+    } else if (has_copy && state.leader != number_ && state.leader != kNoBroker) {
       partition.leader = state.leader;
-      host().tasks().spawn(fetch_for_ever(partition, state.term));
+      host().tasks().spawn(fetch_for_ever(partition, partition.role));
     }
   } else if (partition.followers) {
-    for (const std::uint32_t member : partition.followers->in_sync()) {
-      if (((state.in_sync >> member) & 1U) == 0) {
-        partition.followers->take_out(member);
+    for (const std::uint32_t broker : partition.followers->in_sync()) {
+      if (!has_broker(state.in_sync, broker)) {
+        partition.followers->take_out(broker);
       }
+    }
+    if (has_other_brokers) {
+      track_followers(
+          partition, partition.followers->in_sync(), partition.followers->high_watermark());
+      partition.appended.notify();  // the followers must report their progress again
     }
     commit(partition);
   }
 }
 
 void MessageQueue::Broker::lead(Partition& partition, const PartitionState& state) {
-  const std::uint32_t replicas = queue_.layout_.replicas;
-  std::vector<std::uint32_t> in_sync = others(replicas, partition.member);
-  std::erase_if(in_sync,
-                [&](std::uint32_t member) { return ((state.in_sync >> member) & 1U) == 0; });
-  partition.leader = partition.member;
+  partition.leader = number_;
   partition.log.lead(state.term);
+  track_followers(partition, state.in_sync, partition.log.first());
+  commit(partition);
+}
+
+/// Begins to follow the progress of all other brokers of the partition.
+void MessageQueue::Broker::track_followers(Partition& partition,
+                                           BrokerList in_sync,
+                                           PartitionLog::Offset committed) {
+  BrokerList others = partition.brokers;
+  std::erase(others, number_);
   partition.followers.emplace(
-      partition.member,
-      others(replicas, partition.member),
+      number_,
+      others,
       InSyncReplicas::Options{.in_sync_min = static_cast<std::size_t>(queue_.options_.in_sync_min),
                               .lag_max = queue_.options_.lag_max},
       InSyncReplicas::Takeover{.log_end = partition.log.end(),
-                               .high_watermark = partition.log.first(),
-                               .in_sync = in_sync},
+                               .high_watermark = committed,
+                               .in_sync = std::move(in_sync)},
       host().kernel().now());
-  commit(partition);
 }
 
 /// Messages that wait for replicas are in doubt from now on.
 void MessageQueue::Broker::step_down(Partition& partition) {
   partition.followers.reset();
-  partition.leader = Leadership::kNone;
+  partition.leader = kNoBroker;
+  ++partition.role;
   std::fill(partition.active.begin(), partition.active.end(), 0);
   partition.appended.notify();
   partition.committed.notify();
@@ -173,38 +184,44 @@ void MessageQueue::Broker::commit(Partition& partition) {
   partition.committed.notify();
 }
 
-Task<bool> MessageQueue::Broker::wait_for_replicas(Partition& partition,
-                                                   PartitionLog::Offset end,
-                                                   Time deadline) {
+/// A follower that holds up a message leaves the in-sync set after `lag_max`. If the wait takes
+/// much longer, too few replicas are left, or the control group cannot be reached.
+Task<Reply> MessageQueue::Broker::wait_for_replicas(Partition& partition,
+                                                    PartitionLog::Offset end,
+                                                    Time deadline) {
   const Term term = partition.term;
-  while (leads_in(partition, term) && host().kernel().now() < deadline) {
+  const Time lagged = add_saturating(host().kernel().now(), queue_.options_.lag_max);
+  const Time until = std::min(deadline, add_saturating(lagged, queue_.times_.lease()));
+  while (leads_in(partition, term) && host().kernel().now() < until) {
     if (partition.followers->is_acknowledged(end, InSyncReplicas::Acknowledge::kAllInSync)) {
-      co_return true;
+      co_return Reply{};
     }
-    co_await partition.committed.wait(host().tasks(), deadline);
+    co_await partition.committed.wait(host().tasks(), until);
   }
-  co_return false;
+  co_return leads_in(partition, term) ? Reply::failed(Status::kTimeout) : redirection();
 }
 
 /// Answers a follower. The request also reports the follower's progress.
 Task<Reply> MessageQueue::Broker::supply(const Request& request) {
   const FetchQuestion question = request.content.as<FetchQuestion>();
-  Partition& partition = this->partition(question.partition);
-  if (!leads_in(partition, question.term)) {
+  Partition* const found = led(question.partition);
+  if (found == nullptr || found->term != question.term) {
     co_return Reply::failed(Status::kConflict);
   }
+  Partition& partition = *found;
   if (request.operation == join_) {
     co_return Reply{.content = Content::of(PartitionHistory{.terms = partition.log.terms(),
                                                             .end = partition.log.end()})};
   }
   const Time now = host().kernel().now();
-  if (!partition.followers->on_fetch(question.member, question.from, now)) {
+  if (!partition.followers->on_fetch(question.broker, question.from, now)) {
     co_return Reply::failed(Status::kConflict);
   }
   commit(partition);
   const Time until = add_checked(now, kPoll);
-  while (leads_in(partition, question.term) && question.from >= partition.log.end() &&
-         host().kernel().now() < until) {
+  const std::uint64_t version = partition.version;
+  while (leads_in(partition, question.term) && partition.version == version &&
+         question.from >= partition.log.end() && host().kernel().now() < until) {
     co_await partition.appended.wait(host().tasks(), until);
   }
   if (question.from < partition.log.end()) {
@@ -220,14 +237,13 @@ Task<Reply> MessageQueue::Broker::supply(const Request& request) {
 
 /// Follows the leader of one term: compares the logs, then fetches the missing messages. A later
 /// term may have begun before this process runs.
-Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, Term term) {
-  if (partition.term != term) {
+Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, std::uint64_t role) {
+  if (partition.role != role) {
     co_return;
   }
-  const std::uint32_t broker = queue_.layout_.broker_of(partition.number, partition.leader);
-  Endpoint& leader = *queue_.ports_[broker];
+  Endpoint& leader = *queue_.ports_[partition.leader];
   bool has_joined = false;
-  while (partition.term == term) {
+  while (partition.role == role) {
     has_joined = has_joined ? co_await fetch(partition, leader) : co_await join(partition, leader);
     if (!has_joined) {
       co_await host().sleep(kFetchRetry);
@@ -240,15 +256,15 @@ Request MessageQueue::Broker::question(const Partition& partition, OperationId o
           .bytes = kHeartbeatBytes,
           .deadline = add_checked(host().kernel().now(), kFetchTimeout),
           .content = Content::of(FetchQuestion{.partition = partition.number,
-                                               .member = partition.member,
+                                               .broker = number_,
                                                .term = partition.term,
                                                .from = partition.log.end()})};
 }
 
 Task<bool> MessageQueue::Broker::join(Partition& partition, Endpoint& leader) {
-  const Term term = partition.term;
+  const std::uint64_t role = partition.role;
   const Reply reply = co_await Call(host(), leader, question(partition, join_));
-  if (!reply.ok() || partition.term != term) {
+  if (!reply.ok() || partition.role != role) {
     co_return false;
   }
   const auto& history = reply.content.as<PartitionHistory>();
@@ -258,16 +274,16 @@ Task<bool> MessageQueue::Broker::join(Partition& partition, Endpoint& leader) {
 
 /// Fetches some messages. With `flush_every: 0s`, they are on disk before the next question.
 Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
-  const Term term = partition.term;
+  const std::uint64_t role = partition.role;
   const Reply reply = co_await Call(host(), leader, question(partition, fetch_));
-  if (!reply.ok() || partition.term != term) {
+  if (!reply.ok() || partition.role != role) {
     co_return false;
   }
   const auto& piece = reply.content.as<PartitionLog::Piece>();
   const bool flushes = queue_.options_.flush_every == Duration::zero();
   if (flushes && host().disk() != nullptr && !piece.messages.empty()) {
     co_await host().write_durably(piece.bytes());
-    if (partition.term != term) {
+    if (partition.role != role) {
       co_return false;
     }
   }
@@ -281,36 +297,37 @@ Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
 void MessageQueue::Broker::host_crashed(DiskFate disk) {
   ++starts_;
   decisions_ = Content();
-  for (const auto& partition : partitions_) {
-    partition->followers.reset();
-    partition->version = 0;
-    partition->leader = Leadership::kNone;
-    std::fill(partition->active.begin(), partition->active.end(), 0);
-    std::fill(partition->generations.begin(), partition->generations.end(), 0);
-    partition->log.crash(disk == DiskFate::kLost);
-    if (queue_.layout_.replicas == 1) {
-      partition->log.lead(partition->term);  // no other broker has the lost messages
+  for (auto& [number, partition] : partitions_) {
+    const bool was_alone = partition.followers && has_only_copy(partition);
+    partition.followers.reset();
+    partition.version = 0;
+    partition.leader = kNoBroker;
+    std::ranges::fill(partition.active, 0);
+    std::ranges::fill(partition.generations, 0);
+    partition.log.crash(disk == DiskFate::kLost);
+    if (was_alone) {
+      partition.log.lead(partition.term);  // no other broker has the lost messages
     }
   }
 }
 
-/// A queue with replicas learns its role from the answer to its first heartbeat.
+/// With elections, a broker learns its roles from the answer to its first heartbeat.
 void MessageQueue::Broker::host_restarted() {
-  if (queue_.layout_.replicas == 1) {
-    for (const auto& partition : partitions_) {
-      lead(*partition, {.term = ++partition->term});
+  if (!queue_.elects()) {
+    for (auto& [number, partition] : partitions_) {
+      lead(partition, {.term = ++partition.term});
     }
   }
 }
 
 std::int64_t MessageQueue::Broker::lacking(const Broker& other) const {
   PartitionLog::Offset most = 0;
-  for (const auto& led : partitions_) {
-    const bool has_copy =
-        queue_.layout_.member_on(led->number, other.number_) < queue_.layout_.replicas;
-    if (led->followers && has_copy) {
-      const PartitionLog::Offset end = led->log.end();
-      most = std::max(most, end - std::min(end, other.partition(led->number).log.end()));
+  for (const auto& [number, partition] : partitions_) {
+    if (partition.followers && has_broker(partition.brokers, other.number_)) {
+      const auto copy = other.partitions_.find(number);
+      const PartitionLog::Offset end = partition.log.end();
+      const PartitionLog::Offset has = copy == other.partitions_.end() ? 0 : copy->second.log.end();
+      most = std::max(most, end - std::min(end, has));
     }
   }
   return static_cast<std::int64_t>(most);

@@ -18,7 +18,12 @@ std::vector<Tolerance> tolerances_of(const MessageQueue::Options& options) {
   if (keeps_all) {
     promises.push_back("lost({}) == 0");
   }
-  return {{.faults = harmless_faults(), .promises = promises}};
+  // A move changes the leader, which has the only copy of a message with `acknowledge: leader`.
+  std::vector<std::string> moves;
+  if (options.acknowledge == Acknowledge::kAll || !keeps_all) {
+    moves = {R"(add: {{to: "{}", nodes: 2}})", R"(remove: {{from: "{}", nodes: 1}})"};
+  }
+  return {{.faults = harmless_faults(), .more = moves, .promises = promises}};
 }
 
 const TrialRegistration<MessageQueue> registration;
@@ -35,6 +40,8 @@ void declare(Trials<MessageQueue>& trials) {
   trials.key("when_full", {"", "drop_oldest"});
   trials.key("retention", {"", "1s"});
   trials.key("fail_over_after", {"500ms", "100ms", "2s"});
+  trials.key("return_leaders_every", {"", "300ms", "2s"});
+  trials.key("publisher", {"", "{deadline: 2s, retry: {retries: 5, base: 20ms}}"});
   trials.tolerates(&tolerances_of);
 }
 

@@ -1,6 +1,8 @@
 #include "models/components/key_value/cluster/peer_view.h"
 
+#include "sim/component/component.h"
 #include "sim/net/call.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -14,7 +16,8 @@ PeerView::PeerView(Host& host,
       options_(options),
       gossip_(gossip),
       times_(times),
-      seeds_(host.region().seed(), host.name(), "membership") {
+      seeds_(host.region().seed(), host.name(), "membership"),
+      avoided_({.avoid_for = options.eject_for, .timeouts = kUnansweredMax}) {
   if (options.membership != MembershipMethod::kCalls) {
     host.run_in_background([this] { return watch(); });
   }
@@ -23,7 +26,6 @@ PeerView::PeerView(Host& host,
 void PeerView::meet(const std::vector<Endpoint*>& members) {
   const std::size_t before = members_.size();
   members_ = members;
-  avoided_.resize(members.size());
   if (!detector_) {
     begin();
     return;
@@ -35,7 +37,7 @@ void PeerView::meet(const std::vector<Endpoint*>& members) {
 }
 
 void PeerView::forget() {
-  avoided_.forget();
+  avoided_.clear();
   detector_.reset();
 }
 
@@ -51,9 +53,14 @@ void PeerView::begin() {
 
 void PeerView::learn(std::uint32_t node, Status status) {
   const Time now = host_.kernel().now();
-  if (avoided_.learn(node, status, now, options_.eject_for)) {
-    times_.noticed(node, now);
+  if (avoided_.learn(node, status, now)) {
+    suspect(node);
   }
+}
+
+void PeerView::suspect(std::uint32_t node) {
+  times_.noticed(node, host_.kernel().now());
+  record_decision(host_.region(), more_decisions::kSuspected, members_[node]->host());
 }
 
 void PeerView::receive(const Content& message) {
@@ -95,7 +102,7 @@ void PeerView::notice_failures() {
   for (std::uint32_t node = 0; node < members_.size(); ++node) {
     const bool is_up = node == self_ || detector_->is_up(node, now);
     if (was_up_[node] && !is_up) {
-      times_.noticed(node, now);
+      suspect(node);
     }
     was_up_[node] = is_up;
   }

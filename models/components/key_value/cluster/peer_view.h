@@ -4,7 +4,7 @@
 #include <memory>   // unique_ptr
 #include <vector>   // vector
 
-#include "models/components/key_value/cluster/avoided_nodes.h"
+#include "models/common/servers/avoided_servers.h"
 #include "models/components/key_value/cluster/detection_times.h"
 #include "models/components/key_value/cluster/failure_detector.h"
 #include "models/components/key_value/options.h"
@@ -18,6 +18,9 @@ namespace napkin::components {
 /// and from the protocol of the key `membership`.
 class PeerView {
  public:
+  /// Calls in a row without an answer, after which a node is avoided.
+  static constexpr std::uint32_t kUnansweredMax = 3;
+
   /// All arguments must outlive it. Node `self` runs on `host`.
   PeerView(Host& host,
            std::uint32_t self,
@@ -33,7 +36,7 @@ class PeerView {
            (!detector_ || detector_->is_up(node, host_.kernel().now()));
   }
 
-  /// A call to this node has ended, see AvoidedNodes::learn.
+  /// A call to this node has ended, see AvoidedServers::learn.
   void learn(std::uint32_t node, Status status);
 
   /// False if a successful call would not change the view.
@@ -54,6 +57,7 @@ class PeerView {
   Task<void> watch();
   void send(const std::vector<FailureDetector::Message>& messages);
   void notice_failures();
+  void suspect(std::uint32_t node);
 
   Host& host_;
   std::uint32_t self_;
@@ -62,7 +66,7 @@ class PeerView {
   DetectionTimes& times_;
   RandomStream seeds_;
   std::vector<Endpoint*> members_;
-  AvoidedNodes avoided_;
+  AvoidedServers avoided_;
   std::vector<bool> was_up_;  // for the detector
   std::unique_ptr<FailureDetector> detector_;
   Time wakes_at_{0};

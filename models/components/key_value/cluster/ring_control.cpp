@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/net/gather.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -89,6 +90,13 @@ Task<void> RingChanges::carry_out() {
   if (co_await tell_all(adoption()) &&
       (!copies || co_await tell_all({.operation = operations_.move, .value = ring.epoch}))) {
     done_ = ring.epoch;
+    if (ring.stage == KeyValueRing::Stage::kSettled &&
+        order_.known.as<KeyValueRing>().stage != ring.stage) {
+      record_decision(control().host().region(),
+                      more_decisions::kRingChanged,
+                      control().host(),
+                      std::ssize(ring.nodes));
+    }
     order_.known = now;
   }
 }

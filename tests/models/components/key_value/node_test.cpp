@@ -151,14 +151,14 @@ TEST_F(KeyValueNodeTest, EachNodeLearnsFromItsOwnMessagesWhichOthersAreDown) {
 TEST_F(KeyValueNodeTest, ANodeThatDoesNotAnswerSeveralTimesIsAvoidedToo) {
   options_.eject_for = 10s;
   nodes_[2]->host().crash(CrashManner::kPowerFails);
-  for (std::uint64_t key = 1; key <= AvoidedNodes::kUnansweredMax; ++key) {
+  for (std::uint64_t key = 1; key <= PeerView::kUnansweredMax; ++key) {
     ask(0, {.operation = kPut, .key = key});
   }
-  EXPECT_EQ(nodes_[0]->hints(), AvoidedNodes::kUnansweredMax);
+  EXPECT_EQ(nodes_[0]->hints(), PeerView::kUnansweredMax);
   nodes_[2]->host().restart();
   ask(0, {.operation = kPut, .key = 8});
   EXPECT_EQ(arrived(2, kOperations.store), 0);
-  EXPECT_EQ(nodes_[0]->hints(), AvoidedNodes::kUnansweredMax + 1);
+  EXPECT_EQ(nodes_[0]->hints(), PeerView::kUnansweredMax + 1);
 }
 
 TEST_F(KeyValueNodeTest, ANodeThatMissedOneMessageStillGetsTheNextOne) {

@@ -1,6 +1,6 @@
-#include "models/components/key_value/cluster/avoided_nodes.h"
-
 #include <gtest/gtest.h>
+
+#include "models/components/key_value/cluster/avoided_nodes.h"
 
 namespace napkin::components {
 namespace {

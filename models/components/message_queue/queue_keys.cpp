@@ -1,0 +1,121 @@
+#include "models/components/message_queue/message_queue.h"
+
+namespace napkin::components {
+
+namespace {
+
+void declare_replication(Declaration<MessageQueue::Options>& keys) {
+  using Options = MessageQueue::Options;
+  keys.count("replicas", &Options::replicas)
+      .at_least(1)
+      .at_most(16)
+      .otherwise("1")
+      .help("copies of each partition on different brokers, including the leader");
+  using Acknowledge = MessageQueue::Acknowledge;
+  keys.choice<Acknowledge>("acknowledge",
+                           &Options::acknowledge,
+                           {{"none", Acknowledge::kNone},
+                            {"leader", Acknowledge::kLeader},
+                            {"all", Acknowledge::kAll}})
+      .otherwise("all")
+      .help(
+          "when a publisher gets its reply; none: at once; leader: when the leader has the "
+          "message; all: when all in-sync replicas have it");
+  keys.count("in_sync_min", &Options::in_sync_min)
+      .at_least(1)
+      .at_most(16)
+      .otherwise("1")
+      .help(
+          "with acknowledge: all: copies that must be in sync; with fewer, messages are rejected");
+  keys.duration("lag_max", &Options::lag_max)
+      .more_than("0s")
+      .otherwise("10s")
+      .help("a copy that is behind for this time leaves the in-sync set");
+  keys.duration("fail_over_after", &Options::fail_over_after)
+      .otherwise("5s")
+      .help(
+          "time between the first missing heartbeat of a broker and the choice of other leaders; "
+          "the control group, such as NAME.control[0], receives 20 heartbeats in this time, and "
+          "decides");
+  keys.duration("return_leaders_every", &Options::return_leaders_every)
+      .more_than("0s")
+      .help(
+          "with replicas: how often partitions return to their first leader, if that broker is in "
+          "sync again; default: never");
+  keys.boolean("idempotent", &Options::idempotent)
+      .otherwise("false")
+      .help("publishers number their messages, so that a repeated one is stored once");
+  keys.object("publisher", &Options::publisher)
+      .help(
+          "the client library: defaults for the clients, steps and consumers that call the queue");
+}
+
+void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) {
+  if (options.brokers > options.partitions) {
+    places.error("brokers", "expected at least one partition per broker");
+  }
+  if (options.replicas > options.brokers) {
+    places.error("replicas", "expected at most one copy of a partition on each broker");
+  }
+  if (options.in_sync_min > options.replicas) {
+    places.error("in_sync_min", "expected at most the number of replicas");
+  }
+  if (options.return_leaders_every && options.replicas == 1) {
+    places.error("return_leaders_every",
+                 "a partition without replicas never changes its leader",
+                 "write replicas: 3, or remove return_leaders_every");
+  }
+}
+
+}  // namespace
+
+void declare(Declaration<MessageQueue::Options>& keys) {
+  using Options = MessageQueue::Options;
+  keys.about("A message queue: a partitioned log between publishers and consumers");
+  keys.count("brokers", &Options::brokers)
+      .scales_as(Scaling::kInstances)
+      .at_least(1)
+      .at_most(MessageQueue::kBrokersMax)
+      .otherwise("1")
+      .help(
+          "servers; partitions are assigned to them in turn; a timeline adds and removes them as "
+          "nodes");
+  keys.count("partitions", &Options::partitions)
+      .scales_as(Scaling::kInstances)
+      .at_least(1)
+      .at_most(100000)
+      .otherwise("4")
+      .help("number of partitions; messages with the same key stay in order");
+  declare_replication(keys);
+  keys.count("length", &Options::length)
+      .at_least(1)
+      .at_most(100000000)
+      .otherwise("1M")
+      .help("maximum number of messages in a partition");
+  keys.choice<MessageQueue::WhenFull>("when_full",
+                                      &Options::when_full,
+                                      {{"reject", MessageQueue::WhenFull::kReject},
+                                       {"drop_oldest", MessageQueue::WhenFull::kDropOldest}})
+      .otherwise("reject")
+      .help("when a partition is full: reject the new message, or drop the oldest");
+  keys.duration("retention", &Options::retention)
+      .more_than("0s")
+      .help("how long a message may wait; default: forever");
+  keys.duration("flush_every", &Options::flush_every)
+      .otherwise("0s")
+      .help(
+          "how often messages are flushed to disk; 0s: each message, before it is acknowledged; "
+          "promise of 0s with acknowledge: all: no accepted message is lost, unless a disk is lost "
+          "or retention ends");
+  keys.law("publish", &Options::publish)
+      .otherwise("50us")
+      .help("CPU time to accept a message; without disk, including its flush");
+  declare_disk(keys, &Options::disk);
+  keys.law("deliver", &Options::deliver).otherwise("20us").help("CPU time to deliver a message");
+  keys.list_of("consumers", &Options::consumers, values::object<ConsumerKeys>())
+      .help("consumer groups; each gets every message");
+  keys.include(&Options::host);
+  keys.check(check_sizes);
+}
+
+}  // namespace napkin::components

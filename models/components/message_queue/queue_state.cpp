@@ -1,0 +1,173 @@
+#include "models/components/message_queue/queue_state.h"
+
+#include <iterator>
+#include <utility>
+
+#include "models/algorithms/queue/in_sync_replicas.h"
+
+namespace napkin::components {
+
+BrokerList QueueLayout::brokers_of(std::uint32_t partition) const {
+  BrokerList list;
+  for (std::uint32_t copy = 0; copy < replicas; ++copy) {
+    list.push_back((partition + copy) % brokers);
+  }
+  return list;
+}
+
+QueueState first_state(const QueueLayout& layout) {
+  QueueState state;
+  for (std::uint32_t number = 0; number < layout.partitions; ++number) {
+    const BrokerList brokers = layout.brokers_of(number);
+    state.partitions.push_back({.leader = brokers.front(), .brokers = brokers, .in_sync = brokers});
+    std::ranges::sort(state.partitions.back().in_sync);
+  }
+  return state;
+}
+
+QueueRules::QueueRules(const QueueLayout& layout, QueueState first)
+    : layout_(layout), state_(std::move(first)), brokers_(layout.brokers) {}
+
+bool QueueRules::is_moving() const {
+  return std::ranges::any_of(state_.partitions,
+                             [](const PartitionState& one) { return !one.target.empty(); });
+}
+
+/// A request that rests on an outdated decision has no effect. Its sender will repeat it.
+bool QueueRules::is_valid(std::uint32_t broker, const BrokerReport::Change& change) const {
+  const PartitionState& partition = state_.partitions[change.partition];
+  return partition.leader == broker && partition.version == change.version;
+}
+
+bool QueueRules::is_news(const BrokerReport& report) const {
+  if (report.broker >= brokers_.size() || report.starts < brokers_[report.broker].starts) {
+    return false;  // of a broker that is not added yet, or from before a restart
+  }
+  const Broker& known = brokers_[report.broker];
+  return !known.is_alive || report.starts > known.starts ||
+         std::ranges::any_of(report.changes, [&](const BrokerReport::Change& change) {
+           return is_valid(report.broker, change);
+         });
+}
+
+void QueueRules::hear(const BrokerReport& report) {
+  if (!is_news(report)) {
+    return;
+  }
+  const bool has_restarted = report.starts > brokers_[report.broker].starts;
+  brokers_[report.broker] = {.starts = report.starts};
+  if (has_restarted) {
+    remove(report.broker);
+  }
+  for (const BrokerReport::Change& change : report.changes) {
+    if (is_valid(report.broker, change)) {
+      state_.partitions[change.partition].in_sync = change.in_sync;
+      note_change(state_.partitions[change.partition]);
+    }
+  }
+  for (PartitionState& partition : state_.partitions) {
+    if (partition.leader == kNoBroker && has_broker(partition.in_sync, report.broker)) {
+      appoint(partition, report.broker);
+    }
+    finish_move(partition);
+  }
+}
+
+void QueueRules::declare_dead(std::uint32_t broker) {
+  brokers_[broker].is_alive = false;
+  remove(broker);
+}
+
+/// Removes a broker that was silent or has restarted from the in-sync sets.
+void QueueRules::remove(std::uint32_t broker) {
+  for (PartitionState& partition : state_.partitions) {
+    if (partition.in_sync.size() > 1 && std::erase(partition.in_sync, broker) > 0) {
+      note_change(partition);
+    }
+    if (partition.leader == broker) {
+      appoint(partition, best_of(partition.brokers, partition));
+    }
+  }
+}
+
+bool QueueRules::can_return(const PartitionState& partition) const {
+  const std::uint32_t preferred = partition.brokers.front();
+  return partition.leader != preferred && partition.target.empty() &&
+         best_of({preferred}, partition) == preferred;
+}
+
+bool QueueRules::can_return_leaders() const {
+  return std::ranges::any_of(state_.partitions,
+                             [this](const PartitionState& one) { return can_return(one); });
+}
+
+void QueueRules::return_leaders() {
+  for (PartitionState& partition : state_.partitions) {
+    if (can_return(partition)) {
+      appoint(partition, partition.brokers.front());
+    }
+  }
+}
+
+void QueueRules::resize(std::uint32_t brokers) {
+  layout_.brokers = brokers;
+  brokers_.resize(std::max<std::size_t>(brokers_.size(), brokers));
+  for (std::uint32_t number = 0; number < layout_.partitions; ++number) {
+    PartitionState& partition = state_.partitions[number];
+    const BrokerList target = layout_.brokers_of(number);
+    if (target == (partition.target.empty() ? partition.brokers : partition.target)) {
+      continue;
+    }
+    partition.target = target;
+    for (const std::uint32_t broker : target) {
+      if (!has_broker(partition.brokers, broker)) {
+        partition.brokers.push_back(broker);
+      }
+    }
+    note_change(partition);
+    ++state_.routes;
+    finish_move(partition);
+  }
+}
+
+/// The preferred one of the new brokers takes the lead, so that the load follows the copies.
+void QueueRules::finish_move(PartitionState& partition) {
+  const auto is_in_sync = [&](std::uint32_t one) { return has_broker(partition.in_sync, one); };
+  if (partition.target.empty() || !std::ranges::all_of(partition.target, is_in_sync)) {
+    return;
+  }
+  const std::uint32_t leader = best_of(partition.target, partition);
+  if (leader == kNoBroker) {
+    return;
+  }
+  partition.brokers = std::exchange(partition.target, {});
+  partition.in_sync = partition.brokers;
+  std::ranges::sort(partition.in_sync);
+  note_change(partition);
+  ++state_.routes;
+  if (leader != partition.leader) {
+    appoint(partition, leader);
+  }
+}
+
+std::uint32_t QueueRules::best_of(const BrokerList& candidates,
+                                  const PartitionState& partition) const {
+  BrokerList alive;
+  std::ranges::copy_if(
+      candidates, std::back_inserter(alive), [this](std::uint32_t one) { return is_alive(one); });
+  return algorithms::elect_leader(candidates, alive, partition.in_sync, false).value_or(kNoBroker);
+}
+
+void QueueRules::appoint(PartitionState& partition, std::uint32_t leader) {
+  partition.leader = leader;
+  ++partition.term;
+  note_change(partition);
+  ++state_.routes;
+}
+
+void QueueRules::note_change(PartitionState& partition) {
+  ++partition.version;
+  ++state_.version;
+}
+
+}  // namespace napkin::components
