@@ -47,7 +47,12 @@ std::vector<algorithms::NodeId> KeyValueNode::copies_to_ask(std::uint64_t key,
     first = nodes.begin() + number() % std::ssize(nodes);
   }
   std::ranges::rotate(nodes, first);
-  std::ranges::stable_partition(nodes, [this](algorithms::NodeId node) { return is_near(node); });
+  auto far = nodes.begin();  // the first node of another region; both parts keep their order
+  for (auto node = nodes.begin(); node != nodes.end(); ++node) {
+    if (is_near(*node)) {
+      std::rotate(far++, node, node + 1);
+    }
+  }
   return nodes;
 }
 

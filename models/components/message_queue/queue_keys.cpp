@@ -1,3 +1,4 @@
+#include "models/common/control/server_log.h"
 #include "models/components/message_queue/message_queue.h"
 
 namespace napkin::components {
