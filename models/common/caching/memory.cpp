@@ -59,7 +59,7 @@ void declare(Declaration<CacheMemoryKeys>& keys) {
   keys.check([](const Keys& options, const KeyPlaces& places) {
     if (options.memory && places.given("capacity")) {
       places.error(
-          "capacity", "the cache already has a limit in bytes", "remove capacity or memory");
+          "memory", "the cache already has a limit in objects", "remove capacity or memory");
     }
     if (options.ttl_jitter > 0 && !options.ttl) {
       places.error("ttl_jitter", "the objects have no ttl that could vary", "add ttl, such as 60s");

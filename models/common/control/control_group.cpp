@@ -15,7 +15,7 @@ const char* const kLeader = "leader";
 
 /// A new leader must be found before the leases of the primaries end, also if they are short.
 algorithms::RaftOptions raft_options(HeartbeatTimes times) {
-  const Duration timeout = std::clamp<Duration>(3 * times.period, 10ms, 150ms);
+  const Duration timeout = std::clamp<Duration>(3 * times.step, 10ms, 150ms);
   algorithms::RaftOptions options;
   options.election_timeout_min = timeout;
   options.election_timeout_max = 2 * timeout;
@@ -36,11 +36,11 @@ ControlGroup::ControlGroup(const Component& store, const algorithms::RaftOptions
 ControlGroup::ControlGroup(const Component& store,
                            HeartbeatTimes times,
                            const ShardList& shards,
-                           PrimaryElections::Choice choice)
+                           PrimaryElections::Rules rules)
     : store_(store), record_(shards.size()) {
   for (std::uint32_t number = 0; number < ControlHost::kHosts; ++number) {
     ControlHost& host = add_host(number, raft_options(times));
-    elections_.push_back(std::make_unique<PrimaryElections>(host, times, shards, record_, choice));
+    elections_.push_back(std::make_unique<PrimaryElections>(host, times, shards, record_, rules));
   }
 }
 

@@ -23,7 +23,7 @@ class ControlGroup {
   ControlGroup(const Component& store,
                HeartbeatTimes times,
                const ShardList& shards,
-               PrimaryElections::Choice choice);
+               PrimaryElections::Rules rules);
 
   /// The hosts, which members of the store send heartbeats to.
   [[nodiscard]] const std::vector<Endpoint*>& endpoints() const { return endpoints_; }

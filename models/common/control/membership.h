@@ -1,10 +1,12 @@
 #pragma once
 
-#include <cstddef>  // size_t
-#include <cstdint>  // uint32_t, uint64_t
-#include <deque>    // deque
-#include <string>   // string
-#include <vector>   // vector
+#include <algorithm>  // clamp, min
+#include <cstddef>    // size_t
+#include <cstdint>    // uint32_t, uint64_t
+#include <deque>      // deque
+#include <optional>   // optional
+#include <string>     // string
+#include <vector>     // vector
 
 #include "models/algorithms/replication/write_ahead_log.h"
 #include "models/common/servers/placement.h"
@@ -33,6 +35,8 @@ struct Leadership {
   std::uint64_t term = 1;
   std::uint32_t primary = kNone;  ///< kNone: an election is under way
   std::uint32_t members = 0;      ///< bit n: member n took part in the election
+  /// In the answer to a heartbeat: a shard of the store has no primary that serves.
+  bool lacks_shard = false;
 };
 
 /// The state of a member, carried by its heartbeats and by its answers to the control group.
@@ -44,6 +48,7 @@ struct MemberReport {
   algorithms::LogPosition received;
   algorithms::LogPosition applied;
   bool leads = false;
+  bool is_ready = true;  ///< false during its restart or its promotion
 };
 
 /// The timing of failure detection. A primary is replaced when `fail_over_after` has passed since
@@ -54,11 +59,26 @@ struct HeartbeatTimes {
 
   /// Short fail-over times are rounded up, so that an answer arrives within a lease.
   explicit HeartbeatTimes(Duration fail_over_after)
-      : period(fail_over_after / kPerFailOver < 1ms ? 1ms : fail_over_after / kPerFailOver) {}
+      : period(fail_over_after / kPerFailOver < 1ms ? 1ms : fail_over_after / kPerFailOver),
+        step(period) {}
 
-  [[nodiscard]] Duration lease() const { return kPerFailOver * period; }
+  /// The silence after which the control group replaces a primary.
+  [[nodiscard]] Duration detection() const { return kPerFailOver * step; }
 
-  Duration period;
+  /// Counts from the last heartbeat that was answered.
+  [[nodiscard]] Duration lease() const {
+    return demote_after ? std::min(period + *demote_after, detection()) : detection();
+  }
+
+  /// A member with at most this many steps of silence is expected to answer.
+  [[nodiscard]] std::uint32_t steps_of_reporting() const {
+    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(2 * period / step, 2, kPerFailOver));
+  }
+
+  Duration period;  ///< between two heartbeats
+  Duration step;    ///< the control group counts silence in this unit
+  /// From the first heartbeat without an answer to the end of the lease. Empty: see `detection`.
+  std::optional<Duration> demote_after{};
 };
 
 }  // namespace napkin::components

@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "models/algorithms/replication/log_shipping.h"
+#include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/world.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -14,14 +17,7 @@ using algorithms::NodeId;
 
 namespace {
 
-/// A member with at most this many periods of silence is expected to answer.
-constexpr std::uint32_t kReporting = 2;
-
 constexpr std::uint32_t kElectionBytes = 100;
-
-constexpr bool is_reporting(std::uint32_t periods) {
-  return periods <= kReporting;
-}
 
 /// The member with the most advanced log: the latest term decides, then the library's order.
 std::optional<std::uint32_t> most_advanced(const std::vector<MemberReport>& reports) {
@@ -55,10 +51,10 @@ PrimaryElections::PrimaryElections(ControlHost& control,
                                    HeartbeatTimes times,
                                    const ShardList& shards,
                                    std::vector<PrimaryRecord>& record,
-                                   Choice choice)
+                                   Rules rules)
     : ControlTopic(control, "report"),
       times_(times),
-      choice_(choice),
+      rules_(rules),
       lead_(control.host().region().world().operations().id("lead")),
       addresses_(shards),
       record_(record),
@@ -81,6 +77,7 @@ void PrimaryElections::reset() {
   for (std::size_t number = 0; number < shards_.size(); ++number) {
     shards_[number] = first_state(number);
   }
+  shards_down_ = 0;
 }
 
 void PrimaryElections::apply(const Content& entry) {
@@ -100,26 +97,38 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
     co_return Reply::failed(Status::kUnavailable);
   }
   if (report.term == 0 && report.member == shard.decision.primary) {
-    shard.has_lost_log = true;
+    if (!std::exchange(shard.has_lost_log, true) && report.last_term == 0) {  // else a backup
+      record_decision(control().host().region(),
+                      rules_.replaces_empty ? more_decisions::kReplaced : more_decisions::kReturned,
+                      addresses_[report.shard].members[report.member]->host());
+    }
     if (!shard.elects) {
       begin_election(report.shard);
     }
     co_return Reply::failed(Status::kUnavailable);  // or it would go on with an empty log
   }
-  co_return Reply{.content = Content::of(shard.decision)};
+  if (report.member == shard.decision.primary && report.is_ready) {
+    mark_down(report.shard, false);
+  }
+  Leadership answer = shard.decision;
+  answer.lacks_shard = shards_down_ > 0;
+  co_return Reply{.content = Content::of(answer)};
 }
 
-/// Counts periods instead of comparing times. After its own pause, the leader must not count the
+/// Counts steps instead of comparing times. After its own pause, the leader must not count the
 /// heartbeats in its queue as missing.
 Task<void> PrimaryElections::watch() {
   while (true) {
-    co_await control().host().sleep(times_.period);
+    co_await control().host().sleep(times_.step);
     const bool is_new_leader = control().term() != counted_term_;
     counted_term_ = control().term();
     for (std::size_t number = 0; control().leads() && number < shards_.size(); ++number) {
       Shard& shard = shards_[number];
-      for (std::uint32_t& periods : shard.silence) {
-        periods = is_new_leader ? 0 : periods + 1;
+      for (std::uint32_t& steps : shard.silence) {
+        steps = is_new_leader ? 0 : steps + 1;
+      }
+      if (rules_.needs_all_shards && is_silent(shard)) {
+        mark_down(number, true);
       }
       if (!shard.elects && needs_election(shard)) {
         begin_election(number);
@@ -128,12 +137,35 @@ Task<void> PrimaryElections::watch() {
   }
 }
 
-/// Without a member that reports, an election would have no result.
-bool PrimaryElections::needs_election(const Shard& shard) {
+bool PrimaryElections::is_silent(const Shard& shard) {
   const std::uint32_t primary = shard.decision.primary;
-  const bool is_silent = primary == Leadership::kNone || shard.has_lost_log ||
-                         shard.silence[primary] > std::uint32_t{HeartbeatTimes::kPerFailOver};
-  return is_silent && std::ranges::any_of(shard.silence, is_reporting);
+  return primary == Leadership::kNone ||
+         shard.silence[primary] > std::uint32_t{HeartbeatTimes::kPerFailOver};
+}
+
+/// Without a member that reports, an election would have no result.
+bool PrimaryElections::needs_election(const Shard& shard) const {
+  return (shard.has_lost_log || (rules_.replaces_silent && is_silent(shard))) &&
+         count_reporting(shard) > 0;
+}
+
+std::size_t PrimaryElections::count_reporting(const Shard& shard) const {
+  const std::uint32_t steps_max = times_.steps_of_reporting();
+  return static_cast<std::size_t>(std::ranges::count_if(
+      shard.silence, [steps_max](std::uint32_t steps) { return steps <= steps_max; }));
+}
+
+void PrimaryElections::mark_down(std::size_t number, bool is_down) {
+  if (std::exchange(shards_[number].is_down, is_down) == is_down) {
+    return;
+  }
+  shards_down_ = is_down ? shards_down_ + 1 : shards_down_ - 1;
+  const std::uint32_t primary = shards_[number].decision.primary;
+  if (is_down && primary != Leadership::kNone) {
+    record_decision(control().host().region(),
+                    more_decisions::kSuspected,
+                    addresses_[number].members[primary]->host());
+  }
 }
 
 void PrimaryElections::begin_election(std::size_t number) {
@@ -147,23 +179,33 @@ Task<void> PrimaryElections::elect(std::size_t number) {
   Shard& shard = shards_[number];
   if (co_await control().confirm() && needs_election(shard)) {
     Leadership next{.term = shard.decision.term + 1};
-    if (co_await decide(number, next)) {
+    if (shard.has_lost_log && !rules_.replaces_empty) {
+      next.primary = shard.decision.primary;  // its new records need a new term
+      next.members = ~0U;
+      co_await announce(number, next);
+    } else if (co_await decide(number, next)) {
       std::vector<MemberReport> reports = co_await ask_members(number, next);
       for (const MemberReport& report : reports) {
         next.members |= 1U << report.member;
       }
-      if (choice_ == Choice::kFirst && !reports.empty()) {
+      if (rules_.choice == Choice::kFirst && !reports.empty()) {
         reports.resize(1);
       }
       next.primary = most_advanced(reports).value_or(Leadership::kNone);
-      if (next.primary != Leadership::kNone && co_await decide(number, next)) {
-        for (Endpoint* const member : addresses_[number].members) {
-          post(control().host(), *member, message(next));
-        }
+      if (next.primary != Leadership::kNone) {
+        co_await announce(number, next);
       }
     }
   }
   shard.elects = false;
+}
+
+Task<void> PrimaryElections::announce(std::size_t number, Leadership leadership) {
+  if (co_await decide(number, leadership)) {
+    for (Endpoint* const member : addresses_[number].members) {
+      post(control().host(), *member, message(leadership));
+    }
+  }
 }
 
 /// Waits for the members that sent their last heartbeat in time.
@@ -174,9 +216,8 @@ Task<std::vector<MemberReport>> PrimaryElections::ask_members(std::size_t number
   for (Endpoint* const member : members) {
     answers.send(*member, message(term));
   }
-  const auto reporting = std::ranges::count_if(shards_[number].silence, is_reporting);
-  co_await answers.until(static_cast<std::size_t>(reporting),
-                         add_checked(host.kernel().now(), times_.period));
+  co_await answers.until(count_reporting(shards_[number]),
+                         add_checked(host.kernel().now(), times_.step));
   std::vector<MemberReport> reports;
   for (std::size_t index = 0; index < answers.size(); ++index) {
     if (answers.ended(index) && answers.reply(index).ok()) {

@@ -35,12 +35,19 @@ class PrimaryElections final : public ControlTopic {
   /// How it chooses a primary. kFirst is a deliberate defect, see StoreFlaw.
   enum class Choice : std::uint8_t { kMostAdvanced, kFirst };
 
+  struct Rules {
+    Choice choice = Choice::kMostAdvanced;
+    bool replaces_silent = true;    ///< false: a shard waits for the return of its primary
+    bool replaces_empty = true;     ///< false: a primary that has lost its log keeps its role
+    bool needs_all_shards = false;  ///< members learn whether each shard has a primary
+  };
+
   /// `record` has a place for each of the `shards`. Both must outlive it.
   PrimaryElections(ControlHost& control,
                    HeartbeatTimes times,
                    const ShardList& shards,
                    std::vector<PrimaryRecord>& record,
-                   Choice choice);
+                   Rules rules);
 
   /// A further one has been added to the list.
   void add_shard();
@@ -53,9 +60,10 @@ class PrimaryElections final : public ControlTopic {
  private:
   struct Shard {
     Leadership decision;
-    std::vector<std::uint32_t> silence;  // by member: periods since its last heartbeat
+    std::vector<std::uint32_t> silence;  // by member: steps since its last heartbeat
     bool has_lost_log = false;           // the primary has restarted with an empty disk
     bool elects = false;
+    bool is_down = false;  // the primary was silent, and no primary has been ready since
   };
 
   /// An entry of the log.
@@ -66,19 +74,24 @@ class PrimaryElections final : public ControlTopic {
 
   [[nodiscard]] Shard first_state(std::size_t number) const;
   [[nodiscard]] Task<void> watch();
-  [[nodiscard]] static bool needs_election(const Shard& shard);
+  [[nodiscard]] static bool is_silent(const Shard& shard);
+  [[nodiscard]] bool needs_election(const Shard& shard) const;
+  [[nodiscard]] std::size_t count_reporting(const Shard& shard) const;
+  void mark_down(std::size_t number, bool is_down);
   void begin_election(std::size_t number);
   [[nodiscard]] Task<void> elect(std::size_t number);
+  [[nodiscard]] Task<void> announce(std::size_t number, Leadership leadership);
   [[nodiscard]] Task<std::vector<MemberReport>> ask_members(std::size_t number, Leadership term);
   [[nodiscard]] Task<bool> decide(std::size_t number, Leadership leadership);
   [[nodiscard]] Request message(const Leadership& leadership) const;
 
   HeartbeatTimes times_;
-  Choice choice_;
+  Rules rules_;
   OperationId lead_;
   const ShardList& addresses_;
   std::vector<PrimaryRecord>& record_;
   std::deque<Shard> shards_;
+  std::size_t shards_down_ = 0;     // only with Rules::needs_all_shards
   std::uint64_t counted_term_ = 0;  // the term of the group in which it counts the silence
 };
 

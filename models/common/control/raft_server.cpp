@@ -5,8 +5,10 @@
 #include <set>
 #include <utility>
 
+#include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"
+#include "sim/stats/more_decisions.h"
 
 namespace napkin::algorithms {
 
@@ -43,25 +45,44 @@ RaftServer::RaftServer(Host& host,
       message_(host.region().world().operations().id("raft")),
       admit_(host.region().world().operations().id("admit")),
       seeds_(host.region().seed(), host.name(), "elections") {
-  begin();
+  begin(now());
   host.add_listener(*this);
   host.run_in_background([this] { return keep_time(); });
   host.run_in_background([this] { return seek_admission(); });
 }
 
 /// A server with a new disk is a member that the first ones do not know.
-void RaftServer::begin() {
+void RaftServer::begin(Time start) {
   std::set<NodeId> first;
   for (std::uint32_t server = 0; disk_number_ == 0 && server < count_; ++server) {
     first.insert(NodeId{server});
   }
   raft_ = std::make_unique<Raft>(
-      NodeId{number_ + count_ * disk_number_}, first, options_, seeds_.next(), now(), saved_);
+      NodeId{number_ + count_ * disk_number_}, first, options_, seeds_.next(), start, saved_);
   saved_version_ = raft_->state_version();
   outbox_.clear();
   reads_.clear();
   is_saving_ = false;
   applied_ = 0;
+}
+
+/// The election timeout of the first server has just ended, and the votes of the others are on
+/// their disks.
+void RaftServer::start_with_leader() {
+  has_first_votes_ = number_ == 0;
+  if (!has_first_votes_) {
+    saved_.term = 1;
+    saved_.voted_for = NodeId{0};
+  }
+  begin(has_first_votes_ ? now() - options_.election_timeout_max : now());
+}
+
+void RaftServer::take_first_votes() {
+  static_cast<void>(raft_->tick(now()));  // the requests for the votes
+  for (std::uint32_t voter = 1; voter < count_ && !leads(); ++voter) {
+    const algorithms::RaftVoteReply vote{.granted = true};
+    proceed(raft_->receive({NodeId{voter}, NodeId{0}, 1, vote}, now()));
+  }
 }
 
 std::optional<Reply> RaftServer::receive(const Request& request) {
@@ -82,6 +103,9 @@ bool RaftServer::leads() const {
 
 /// Starts elections and heartbeats when they are due.
 Task<void> RaftServer::keep_time() {
+  if (std::exchange(has_first_votes_, false)) {
+    take_first_votes();
+  }
   while (true) {
     wakes_at_ = raft_->next_deadline();
     if (wakes_at_ <= now()) {
@@ -263,6 +287,10 @@ void RaftServer::apply() {
   const bool is_new_period = known_term_ != raft_->term() || known_lead_ != leads();
   known_term_ = raft_->term();
   if (is_new_period && leads()) {
+    if (raft_->state().log.last_index() > 1) {  // else the group has had no leader before
+      record_decision(
+          host_.region(), more_decisions::kElected, host_, static_cast<std::int64_t>(known_term_));
+    }
     machine_.lead();
   }
   known_lead_ = leads();
@@ -272,6 +300,7 @@ void RaftServer::apply() {
 }
 
 void RaftServer::host_crashed(DiskFate disk) {
+  has_first_votes_ = false;
   if (disk == DiskFate::kLost) {
     saved_ = {};
     ++disk_number_;
@@ -282,7 +311,7 @@ void RaftServer::host_crashed(DiskFate disk) {
 
 void RaftServer::host_restarted() {
   machine_.reset();
-  begin();
+  begin(now());
 }
 
 }  // namespace napkin::components

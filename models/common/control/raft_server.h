@@ -65,6 +65,10 @@ class RaftServer final : private HostListener {
              const algorithms::RaftOptions& options,
              StateMachine& machine);
 
+  /// Starts as if the group had elected its first server before the run. Requires: each server of
+  /// the group calls it, before its first event.
+  void start_with_leader();
+
   /// Handles a message of the group. Returns nothing if the request is something else.
   std::optional<Reply> receive(const Request& request);
 
@@ -98,7 +102,8 @@ class RaftServer final : private HostListener {
  private:
   using Raft = algorithms::BasicRaft<Content, Content>;
 
-  void begin();
+  void begin(Time start);
+  void take_first_votes();
   [[nodiscard]] Task<void> keep_time();
   [[nodiscard]] Task<void> seek_admission();
   void admit(algorithms::NodeId candidate);
@@ -136,6 +141,7 @@ class RaftServer final : private HostListener {
   std::vector<algorithms::RaftRead> reads_;  // decided, and not yet noticed by confirm()
   std::uint64_t known_term_ = 0;
   bool known_lead_ = false;
+  bool has_first_votes_ = false;  // see start_with_leader()
   Time wakes_at_{0};
   Signal earlier_;  // something is due before wakes_at_
   Signal changed_;  // entries were applied, reads were decided, or the leader has changed

@@ -14,11 +14,11 @@ namespace {
 constexpr std::size_t kTimesKept = 4096;
 
 /// As in the paper: timeouts from one to two times the shortest, and two heartbeats in that time.
-algorithms::RaftOptions raft_options(Duration fail_over_after) {
+algorithms::RaftOptions raft_options(const ReplicationKeys& keys) {
   algorithms::RaftOptions options;
-  options.election_timeout_min = std::max<Duration>(fail_over_after / 2, 1ms);
+  options.election_timeout_min = std::max<Duration>(keys.fail_over_after / 2, 1ms);
   options.election_timeout_max = 2 * options.election_timeout_min;
-  options.heartbeat_period = options.election_timeout_min / 2;
+  options.heartbeat_period = keys.heartbeat_every.value_or(options.election_timeout_min / 2);
   return options;
 }
 
@@ -50,8 +50,9 @@ RaftMember::RaftMember(Host& host,
             addresses.members,
             static_cast<std::uint32_t>(rules.replication.replicas),
             number,
-            raft_options(rules.replication.fail_over_after),
+            raft_options(rules.replication),
             *this) {
+  raft_.start_with_leader();
   host.add_listener(*this);
 }
 
@@ -94,8 +95,8 @@ Task<Reply> RaftMember::read(const Request& request) {
 }
 
 Task<Reply> RaftMember::write(const Request& request, Packet&) {
-  const ServiceOutcome outcome =
-      co_await host().work(work_of(request), request.trace, request.priority);
+  const Duration work = work_of(request) + work_to_ship(addresses_.members.size() - 1);
+  const ServiceOutcome outcome = co_await host().work(work, request.trace, request.priority);
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }

@@ -1,8 +1,142 @@
 #include "models/common/replication/replication_keys.h"
 
+#include <string_view>
+
+#include "models/common/control/membership.h"
+
 namespace napkin::components {
 
 using algorithms::ReplicationMode;
+
+namespace {
+
+/// A duration, or `never` for kNever.
+Value<Duration> duration_or_never() {
+  Value<Duration> duration = values::duration();
+  duration.info.choices = {"never"};
+  return {
+      duration.info,
+      [read = duration.read](const Node& node, const ValueInfo& known, const ReadContext& context) {
+        const bool is_never = node.is_scalar() && node.text() == "never";
+        return is_never ? std::optional(kNever) : read(node, known, context);
+      }};
+}
+
+void declare_fail_over(Declaration<ReplicationKeys>& keys) {
+  using Keys = ReplicationKeys;
+  keys.key("fail_over_after", &Keys::fail_over_after, duration_or_never())
+      .otherwise("5s")
+      .help(
+          "silence of a primary until the group NAME.control, three hosts, promotes a replica; "
+          "without the following keys also the lease of the primary, and the whole outage; never: "
+          "the shard waits for its primary; with raft: longest time without a message of the "
+          "leader until a replica starts an election, by chance down to half of it");
+  keys.duration("heartbeat_every", &Keys::heartbeat_every)
+      .at_least("1ms")
+      .help(
+          "time between the heartbeats of a server; the silence counts from the last one; default: "
+          "a twentieth of fail_over_after, with raft a quarter");
+  keys.duration("demote_after", &Keys::demote_after)
+      .more_than("0s")
+      .help(
+          "with fencing: time from the first heartbeat without an answer until a primary stops; "
+          "default: it stops just before a replica is promoted");
+  keys.law("promotion_takes", &Keys::promotion_takes)
+      .otherwise("0s")
+      .help("time until a chosen replica, or a demoted primary, works as the primary");
+  keys.law("discovery_takes", &Keys::discovery_takes)
+      .otherwise("0s")
+      .help("time after a promotion until callers reach the new primary, by DNS or a proxy");
+  keys.law("restart_takes", &Keys::restart_takes)
+      .otherwise("0s")
+      .help(
+          "time in which a restarted server refuses calls; it keeps its role meanwhile; after the "
+          "verb crash, the time begins at the next heartbeat of heartbeat_every");
+  keys.duration("step_down_after", &Keys::step_down_after)
+      .otherwise("0s")
+      .help(
+          "without fencing: how long a replaced primary accepts writes after the others reach it "
+          "again");
+  keys.choice<bool>(
+          "empty_primary", &Keys::replaces_empty_primary, {{"replaced", true}, {"stays", false}})
+      .otherwise("replaced")
+      .help(
+          "a primary that returns without its data before a fail-over; replaced: a replica is "
+          "promoted at once; stays: the replicas drop their data");
+  keys.boolean("needs_all_shards", &Keys::needs_all_shards)
+      .otherwise("false")
+      .help(
+          "true: when a primary has been silent for fail_over_after, all shards refuse calls until "
+          "its shard has a primary again");
+  keys.go_with({"promotion_takes", "discovery_takes", "empty_primary"}, {"replicas"});
+  keys.go_with({"step_down_after"}, {"fencing"});
+  keys.go_with({"needs_all_shards"}, {"shards"});
+}
+
+/// Reports the keys that cannot act with the others.
+void check_places(const ReplicationKeys& keys, const KeyPlaces& places) {
+  const auto refuse = [&places](std::initializer_list<std::string_view> names, const char* why) {
+    for (const std::string_view name : names) {
+      if (places.given(name)) {
+        places.error(name, why, "remove it");
+      }
+    }
+  };
+  const std::initializer_list<std::string_view> of_promotions{
+      "promotion_takes", "discovery_takes", "step_down_after", "empty_primary"};
+  if (keys.replicas == 1) {
+    refuse(of_promotions, "a shard without replicas does not fail over");
+    refuse({"ship"}, "no replica receives the log");
+    if (!keys.needs_control()) {
+      refuse({"heartbeat_every", "demote_after"}, "a server without replicas sends no heartbeats");
+    }
+    if (!keys.replication) {
+      refuse({"needs_all_shards"}, "raft has no control group that watches the shards");
+    }
+  } else if (!keys.replication) {
+    refuse(of_promotions, "with raft, the members elect their primary themselves");
+    refuse({"demote_after", "restart_takes", "needs_all_shards"},
+           "raft has no control group, which this key needs");
+  } else if (!keys.fails_over()) {
+    refuse(of_promotions, "with fail_over_after: never, no replica is promoted");
+  } else if (keys.fencing) {
+    refuse({"step_down_after"}, "with fencing, a primary stops before it is replaced");
+  }
+  if (keys.needs_control() && !keys.fails_over()) {
+    refuse({"heartbeat_every", "demote_after", "needs_all_shards"},
+           "with fail_over_after: never, no silence has an effect");
+  } else if (keys.needs_control() && !keys.fencing) {
+    refuse({"demote_after"}, "without fencing, a primary does not stop by itself");
+  }
+}
+
+void check_times(const ReplicationKeys& keys, const KeyPlaces& places) {
+  if (keys.replicas > 1 && !keys.replication && !keys.fails_over()) {
+    places.error("fail_over_after", "raft always elects a new leader", "write a time, such as 2s");
+  }
+  // Two heartbeats must fit into the shortest silence that has an effect.
+  const Duration longest = keys.fail_over_after / (keys.replication ? 2 : 4);
+  if (keys.heartbeat_every && *keys.heartbeat_every > longest) {
+    places.error("heartbeat_every",
+                 keys.replication ? "expected at most half of fail_over_after"
+                                  : "expected at most a quarter of fail_over_after");
+  }
+  if (keys.demote_after && *keys.demote_after > keys.fail_over_after) {
+    places.error("demote_after",
+                 "expected at most fail_over_after, when a replica is promoted",
+                 "for a primary that goes on, write fencing: false instead");
+  }
+}
+
+}  // namespace
+
+/// Without fail-overs, heartbeats only tell a restarted member its role.
+HeartbeatTimes ReplicationKeys::heartbeat_times() const {
+  HeartbeatTimes times(fails_over() ? fail_over_after : 5s);
+  times.period = heartbeat_every.value_or(times.period);
+  times.demote_after = demote_after;
+  return times;
+}
 
 void declare(Declaration<ReplicationKeys>& keys) {
   using Keys = ReplicationKeys;
@@ -21,26 +155,23 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .otherwise("async")
       .help(
           "what a write waits for; async: no replica; semi_sync: some have received it; sync: all "
-          "that are up have applied it; raft: most servers have it, and they elect their primary "
+          "have applied it; raft: most servers have it, and they elect their primary "
           "themselves");
   keys.count("acknowledgements", &Keys::acknowledgements)
       .at_least(1)
       .at_most(15)
       .otherwise("1")
       .help("with semi_sync: replicas that must have received a write");
-  keys.duration("acknowledge_timeout", &Keys::acknowledge_timeout)
+  keys.key("acknowledge_timeout", &Keys::acknowledge_timeout, duration_or_never())
       .more_than("0s")
       .otherwise("1s")
       .help(
-          "how long a write waits for replicas; then semi_sync succeeds without them, and sync "
-          "fails; promise of more than twice fail_over_after: one fault at a time loses no write");
-  keys.duration("fail_over_after", &Keys::fail_over_after)
-      .otherwise("5s")
-      .help(
-          "time between the first missing heartbeat of a primary and the promotion of a replica; "
-          "the group NAME.control, three hosts, receives 20 heartbeats in this time, and "
-          "decides; with raft: longest time without a message of the leader until a replica starts "
-          "an election, by chance down to half of it");
+          "how long a write waits for replicas, dead or silent; then semi_sync succeeds without "
+          "them, and sync fails; never: it waits for ever, also after a fail-over; promise of more "
+          "than twice fail_over_after: one fault at a time loses no write");
+  keys.law("ship", &Keys::ship)
+      .help("CPU time of a primary to send a change to one replica; default: none");
+  declare_fail_over(keys);
   keys.count("log_length", &Keys::log_length)
       .at_least(1)
       .at_most(1'000'000'000)
@@ -60,6 +191,8 @@ void declare(Declaration<ReplicationKeys>& keys) {
     if (!options.fencing && !options.needs_control()) {
       places.error("fencing", "no control group replaces a primary here", "remove it");
     }
+    check_places(options, places);
+    check_times(options, places);
   });
 }
 

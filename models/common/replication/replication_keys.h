@@ -5,9 +5,12 @@
 
 #include "models/algorithms/replication/log_shipping.h"
 #include "sim/kernel/time.h"
+#include "sim/random/law.h"
 #include "sim/schema/declaration.h"
 
 namespace napkin::components {
+
+struct HeartbeatTimes;
 
 /// The keys of every store whose shards have a primary and replicas.
 struct ReplicationKeys {
@@ -16,13 +19,31 @@ struct ReplicationKeys {
   std::optional<algorithms::ReplicationMode> replication =
       algorithms::ReplicationMode::kAsynchronous;
   std::int64_t acknowledgements = 1;
-  Duration acknowledge_timeout{0};
-  Duration fail_over_after{0};
-  std::int64_t log_length = 0;  ///< applied records that a member keeps for the others
-  bool fencing = true;          ///< a primary stops when the control group may have replaced it
+  Duration acknowledge_timeout{0};  ///< kNever: a write waits for ever
+  Duration fail_over_after{0};      ///< kNever: no replica is promoted
+  std::int64_t log_length = 0;      ///< applied records that a member keeps for the others
+  bool fencing = true;              ///< a primary stops when the control group may have replaced it
+  std::optional<Duration> heartbeat_every{};  ///< empty: a share of `fail_over_after`
+  std::optional<Duration> demote_after{};     ///< empty: the lease lasts `fail_over_after`
+  Duration step_down_after{0};
+  Law promotion_takes{};
+  Law discovery_takes{};
+  Law restart_takes{};
+  bool replaces_empty_primary = true;
+  bool needs_all_shards = false;
+  std::optional<Law> ship{};  ///< CPU time of a primary for each record and replica
 
   /// With Raft, the members elect their primary themselves.
-  [[nodiscard]] bool needs_control() const { return replicas > 1 && replication; }
+  [[nodiscard]] bool needs_control() const {
+    return (replicas > 1 || needs_all_shards) && replication;
+  }
+
+  [[nodiscard]] bool fails_over() const { return fail_over_after != kNever; }
+
+  /// A primary serves only while the control group answers its heartbeats.
+  [[nodiscard]] bool has_lease() const { return fencing && needs_control() && fails_over(); }
+
+  [[nodiscard]] HeartbeatTimes heartbeat_times() const;
 };
 
 void declare(Declaration<ReplicationKeys>& keys);

@@ -1,10 +1,10 @@
-// A member of a shard: its role, and its work as a replica. See shard_primary.cpp for its work as
-// the primary.
+// A member of a shard: the calls that it accepts, and its work as a replica. See shard_role.cpp for
+// its role, and shard_primary.cpp for its work as the primary.
 #include "models/common/replication/shard_member.h"
 
+#include <algorithm>
+
 #include "models/common/replication/caller_view.h"
-#include "sim/component/component.h"
-#include "sim/net/call.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -14,12 +14,6 @@ namespace {
 /// How long the apply thread of a replica waits after its queue was full.
 constexpr Duration kApplyRetry = 100us;
 
-constexpr std::uint32_t kHeartbeatBytes = 100;
-
-/// After this many heartbeats without an answer, a member looks for another leader of the control
-/// group.
-constexpr int kPatience = 3;
-
 }  // namespace
 
 ShardMember::ShardMember(Host& host,
@@ -28,7 +22,8 @@ ShardMember::ShardMember(Host& host,
                          std::uint32_t number,
                          StoreObserver& observer)
     : StoreMember(host, rules, addresses, number, observer),
-      times_(rules.replication.fail_over_after) {
+      times_(rules.replication.heartbeat_times()),
+      delays_(host.region().seed(), address(), "delays") {
   OperationTable& operations = host.region().world().operations();
   replicate_ = operations.id("replicate");
   join_ = operations.id("join");
@@ -39,8 +34,12 @@ ShardMember::ShardMember(Host& host,
   load_backup_ = operations.id("load_backup");
   log_.begin_term(term_);
   host.add_listener(*this);
-  if (rules.replication.replicas > 1) {
-    confirmed_until_ = times_.lease();
+  if (rules.replication.heartbeat_every) {
+    phase_ = Duration{delays_.below(static_cast<std::uint64_t>(times_.period.count()))};
+  }
+  if (rules.replication.needs_control()) {
+    // The first lease outlasts the first election of the control group.
+    confirmed_until_ = std::max(times_.lease(), std::min<Duration>(times_.detection(), 1s));
     host.run_in_background([this] { return send_heartbeats(); });
   }
   if (number_ == 0) {  // the first primary; its replicas have the same log, an empty one
@@ -55,6 +54,9 @@ void ShardMember::hold(MemberData::Factory make) {
 }
 
 std::optional<Reply> ShardMember::handle_at_once(const Request& request, const Packet&) {
+  if (host().kernel().now() < started_at_ && request.operation != lead_) [[unlikely]] {
+    return Reply::failed(Status::kRefused);
+  }
   if (request.operation == replicate_) {
     const bool waits =
         rules_.replication.replication == algorithms::ReplicationMode::kSynchronous ||
@@ -100,97 +102,19 @@ const structures::Movable& ShardMember::movable() {
 }
 
 bool ShardMember::leads() const {
-  return is_primary_ && log_.applied >= led_from_ &&
-         (rules_.replication.replicas == 1 || !rules_.replication.fencing ||
-          host().kernel().now() <= confirmed_until_);
+  const Time now = host().kernel().now();
+  return is_primary_ && log_.applied >= led_from_ && now >= opens_at_ &&
+         (now <= confirmed_until_ || !rules_.replication.has_lease());
 }
 
 bool ShardMember::may_serve(OperationId operation) const {
-  return (rules_.replicas_answer && !rules_.of(operation).changes && takes_part()) || leads();
+  return !lacks_shard_ &&
+         ((rules_.replicas_answer && !rules_.of(operation).changes && takes_part()) ||
+          (leads() && host().kernel().now() >= reachable_at_));
 }
 
 Reply ShardMember::redirection() const {
   return {.status = Status::kUnavailable, .value = CallerView::name_of(known_primary_)};
-}
-
-/// Sends them to the leader of the control group, or to all its hosts if it knows none. They do not
-/// wait for the answer to the previous one, which may take longer than a period.
-Task<void> ShardMember::send_heartbeats() {
-  while (true) {
-    if (host().kernel().now() - answered_ > kPatience * times_.period) {
-      leader_ = nullptr;
-    }
-    for (Endpoint* const control : *addresses_.control) {
-      if (leader_ == nullptr || leader_ == control) {
-        host().tasks().spawn(send_heartbeat(*control));
-      }
-    }
-    co_await host().sleep(times_.period);
-  }
-}
-
-Task<void> ShardMember::send_heartbeat(Endpoint& control) {
-  const Time end_of_lease = add_checked(host().kernel().now(), times_.lease());
-  const Request heartbeat{.operation = report_,
-                          .bytes = kHeartbeatBytes,
-                          .deadline = end_of_lease,
-                          .content = Content::of(report())};
-  const Reply reply = co_await Call(host(), control, heartbeat);
-  if (reply.ok()) {
-    leader_ = &control;
-    answered_ = host().kernel().now();
-    follow(reply.content.as<Leadership>());
-    confirmed_until_ = std::max(confirmed_until_, end_of_lease);
-  } else if (leader_ == &control && reply.status != Status::kTimeout) {
-    leader_ = nullptr;
-  }
-}
-
-MemberReport ShardMember::report() const {
-  return {.shard = addresses_.shard,
-          .member = number_,
-          .term = needs_term_ && !restores_ ? 0 : term_,
-          .last_term = log_.last_term(),
-          .received = log_.durable,
-          .applied = log_.applied,
-          .leads = is_primary_};
-}
-
-void ShardMember::follow(const Leadership& decision) {
-  if (decision.term < term_) {
-    return;
-  }
-  const bool has_other_primary =
-      decision.primary != number_ && decision.primary != Leadership::kNone;
-  needs_term_ &= restores_ || (decision.term == term_ && !has_other_primary);
-  if (decision.term > term_) {
-    step_down();
-    term_ = decision.term;
-  }
-  known_primary_ = decision.primary;
-  if (decision.primary == number_ && !is_primary_ && takes_part()) {
-    lead(decision.members);
-  }
-}
-
-/// Writes that wait for replicas are in doubt from now on, and fail.
-void ShardMember::step_down() {
-  if (is_primary_ && rules_.replication.replicas > 1) {
-    record_decision(
-        host().region(), DecisionType::kSteppedDown, host(), static_cast<std::int64_t>(term_));
-  }
-  resign();
-  progressed_.notify();
-  disconnected_.notify();
-  applied_.notify();
-}
-
-/// It has to apply the rest of its log as a replica.
-void ShardMember::resign() {
-  relayed_ += is_primary_ ? static_cast<std::int64_t>(log_.end - log_.applied) : 0;
-  is_primary_ = false;
-  alone_.set(false, host().kernel().now());
-  connected_ = 0;
 }
 
 /// Rejects a piece of an old primary, and one that would leave a gap.
@@ -239,7 +163,7 @@ Task<Reply> ShardMember::store(const Request& request) {
 /// the data already contains some of them, the reply is "not found": the member needs a copy.
 Reply ShardMember::join(const LogHistory& history) {
   follow({.term = history.term});
-  if (history.term < term_ || !takes_part()) {
+  if (history.term != term_ || !takes_part()) {
     return refusal();
   }
   if (joined_ != history.term) {
@@ -265,7 +189,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
   if (!request.content.empty()) {
     const auto& copy = request.content.as<DataCopy>();
     follow({.term = copy.term});
-    if (copy.term < term_ || !takes_part()) {
+    if (copy.term != term_ || !takes_part()) {
       co_return refusal();
     }
     relayed_ -= backlog();
@@ -330,6 +254,8 @@ void ShardMember::host_crashed(DiskFate disk) {
     observer_.lost_primary(shard(), host().kernel().now());
   }
   resign();
+  crashed_at_ = host().kernel().now();
+  lacks_shard_ = false;
   const bool is_lost = disk == DiskFate::kLost || !rules_.persists;
   if (is_lost) {
     log_ = {};
@@ -350,6 +276,7 @@ void ShardMember::host_crashed(DiskFate disk) {
 
 /// A member with replicas learns its role from the answer to its first heartbeat.
 void ShardMember::host_restarted() {
+  begin_restart();
   start_applying();
   if (rules_.replication.replicas == 1) {
     follow({.term = acknowledged_.back().term + 1, .primary = number_});

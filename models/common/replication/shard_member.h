@@ -3,6 +3,7 @@
 #include <cstddef>   // size_t
 #include <cstdint>   // int64_t, uint32_t, uint64_t
 #include <deque>     // deque
+#include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <vector>    // vector
 
@@ -10,6 +11,7 @@
 #include "models/common/replication/store_member.h"
 #include "sim/net/gather.h"
 #include "sim/station/signal.h"
+#include "sim/stats/decision.h"
 
 namespace napkin::components {
 
@@ -63,12 +65,28 @@ class ShardMember final : public StoreMember, private HostListener {
  private:
   using Member = std::uint32_t;
 
-  // Its role.
+  /// A write that waits for replicas. Its process owns the signal.
+  struct WaitingCommit {
+    Position position;
+    Time deadline{0};
+    Signal* released = nullptr;
+  };
+
+  // Its role, see shard_role.cpp.
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<void> send_heartbeat(Endpoint& control);
+  [[nodiscard]] Time next_heartbeat() const;
   [[nodiscard]] MemberReport report() const;
   void follow(const Leadership& decision);
+  [[nodiscard]] bool ignores(const Leadership& decision);
   void lead(std::uint32_t members);
+  void prepare_to_serve(bool is_promoted, bool is_new_to_callers);
+  [[nodiscard]] Task<void> open_later(bool is_promoted);
+  void open(bool is_promoted);
+  void note_end_of_lease();
+  void begin_restart();
+  [[nodiscard]] Task<void> end_restart();
+  void record(DecisionType type);
   void step_down();
   void resign();
 
@@ -83,10 +101,7 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Position append();
   Position show_committed();
   void apply_next();
-  [[nodiscard]] bool waits_for_replicas() const;
   void publish();
-  [[nodiscard]] Task<void> replicate(Position position);
-  [[nodiscard]] bool commit(Position position);
   [[nodiscard]] Request last_record() const;
   [[nodiscard]] Request piece_after(Position from, std::uint64_t records) const;
   [[nodiscard]] Task<void> supply(Member replica);
@@ -99,13 +114,23 @@ class ShardMember final : public StoreMember, private HostListener {
   }
 
   [[nodiscard]] Task<Reply> copy_data_to(Endpoint& receiver, std::uint64_t bytes);
-  void learn(Member replica, const Reply& reply);
   void disconnect(Member replica);
   [[nodiscard]] Member number_of(const Endpoint* member) const;
 
   [[nodiscard]] bool is_connected(Member replica) const {
     return ((connected_ >> replica) & 1U) != 0;
   }
+
+  // The wait of a write for replicas, see shard_commits.cpp.
+  [[nodiscard]] bool waits_for_replicas() const;
+  [[nodiscard]] Task<void> replicate(Position position);
+  [[nodiscard]] Task<void> await_late_answers(std::unique_ptr<Gather> copies,
+                                              std::size_t needed,
+                                              Time deadline);
+  [[nodiscard]] bool commit(Position position);
+  void learn(const Gather& copies, std::uint64_t term);
+  void learn(Member replica, const Reply& reply);
+  void release_commits();
 
   // The replica.
   [[nodiscard]] Reply receive(const Request& request);
@@ -136,6 +161,8 @@ class ShardMember final : public StoreMember, private HostListener {
   OperationId send_backup_;
   OperationId load_backup_;
   HeartbeatTimes times_;
+  RandomStream delays_;  // of promotions and restarts
+  Duration phase_{0};    // of its heartbeats, with the key heartbeat_every
 
   // On disk.
   std::optional<MemberData> data_;  // the content of the log, if it has one
@@ -145,6 +172,8 @@ class ShardMember final : public StoreMember, private HostListener {
   bool needs_term_ = false;
   std::uint64_t restored_ = 0;  // number of the last restore that has ended
   std::uint64_t joined_ = 1;    // in which its log was last compared with that of the primary
+  Member last_primary_ = 0;     // the last one that it has heard of
+  std::uint32_t awaited_ = 0;   // bit n: writes of its last term as the primary wait for replica n
 
   // In memory.
   bool is_primary_ = false;
@@ -157,10 +186,17 @@ class ShardMember final : public StoreMember, private HostListener {
   std::uint32_t connected_ = 0;                      // bit n: replica n receives each record
   std::deque<Time> written_at_;  // of the last records, which some replica has not applied
   bool applying_ = false;
-  bool restores_ = false;  // a backup replaces its data
-  Signal progressed_;      // a replica has acknowledged records or failed, or the term has ended
-  Signal disconnected_;    // a replica has records missing
-  Signal applied_;         // a record was applied or removed
+  bool restores_ = false;     // a backup replaces its data
+  bool is_demoted_ = false;   // its lease has ended, but it knows no later term
+  bool lacks_shard_ = false;  // see Leadership
+  Time crashed_at_{-1};
+  Time started_at_{0};                 // the end of its restart
+  Time opens_at_{0};                   // from then on, it works as the primary
+  Time reachable_at_{0};               // from then on, callers reach it as the primary
+  std::optional<Time> replaced_at_;    // when this primary first heard of a later term
+  std::deque<WaitingCommit> commits_;  // in the order of the log
+  Signal disconnected_;                // a replica has records missing
+  Signal applied_;                     // a record was applied or removed
 
   std::int64_t relayed_ = 0;  // for reports
 };

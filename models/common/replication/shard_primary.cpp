@@ -1,10 +1,11 @@
 // The work of a member while it is the primary: changes, and the replicas that follow its log.
 #include <algorithm>
+#include <bit>
+#include <utility>
 
 #include "models/algorithms/base/time.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/servers/host_keys.h"
-#include "sim/component/component.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -28,11 +29,13 @@ constexpr std::uint64_t kPartBytes = 1'000'000;
 
 }  // namespace
 
-/// Continues the log. `members` have a bit for each member that writes wait for; another one counts
-/// again as soon as it has answered.
+/// Continues the log. `members` have a bit for each member that took part in the election. Writes
+/// wait for these members, and for another one as soon as it has answered.
 void ShardMember::lead(std::uint32_t members) {
+  const ReplicationKeys& keys = rules_.replication;
   is_primary_ = true;
-  observer_.found_primary(shard(), host().kernel().now());
+  const bool is_promoted = std::exchange(last_primary_, number_) != number_;
+  prepare_to_serve(is_promoted, is_promoted);
   joined_ = term_;
   log_.cut(log_.durable);  // it has confirmed no more
   if (data_) {
@@ -42,16 +45,18 @@ void ShardMember::lead(std::uint32_t members) {
   led_from_ = log_.end;
   connected_ = 0;
   written_at_.clear();
-  if (acknowledged_.empty() || acknowledged_.back().term != term_) {
+  if (last_led() != term_) {
+    awaited_ = 0;
     acknowledged_.push_back({.term = term_, .begin = log_.end, .end = log_.end});
   }
   start_applying();
   if (rules_.replication.replicas == 1) {
     return;
   }
-  if (term_ > 1) {
-    record_decision(
-        host().region(), DecisionType::kPromoted, host(), static_cast<std::int64_t>(term_));
+  awaited_ |= keys.acknowledge_timeout == kNever ? ~0U : members;
+  awaited_ &= (1U << static_cast<Member>(keys.replicas)) - 1 - (1U << number_);
+  if (keys.replication != ReplicationMode::kAsynchronous) {
+    members = awaited_;  // a restart in the same term changes nothing
   }
   shipping_.emplace(algorithms::LogShippingOptions{
       .mode = *rules_.replication.replication,
@@ -93,8 +98,9 @@ ShardMember::Position ShardMember::show_committed() {
 }
 
 Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
-  const ServiceOutcome outcome =
-      co_await host().work(work_of(request), request.trace, request.priority);
+  const Duration work =
+      work_of(request) + work_to_ship(static_cast<std::size_t>(std::popcount(connected_)));
+  const ServiceOutcome outcome = co_await host().work(work, request.trace, request.priority);
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
@@ -170,12 +176,6 @@ ShardMember::Position ShardMember::append() {
   return log_.end;
 }
 
-/// An asynchronous primary does not wait, nor does a semi-synchronous one that continues alone.
-bool ShardMember::waits_for_replicas() const {
-  return rules_.replication.replication != ReplicationMode::kAsynchronous &&
-         !shipping_->is_degraded() && shipping_->replicas_count() > 0;
-}
-
 /// The end of the log. It begins where the slowest replica ended, so that messages may be lost or
 /// overtake each other. A replica that misses earlier commands asks for them.
 Request ShardMember::last_record() const {
@@ -205,73 +205,6 @@ void ShardMember::publish() {
       post(host(), *addresses_.members[member], record);
     }
   }
-}
-
-/// Sends the last record, and waits for as many replicas as the mode requires, or until the
-/// timeout.
-Task<void> ShardMember::replicate(Position position) {
-  const std::uint64_t term = term_;
-  const Time deadline = add_checked(host().kernel().now(), rules_.replication.acknowledge_timeout);
-  Gather copies(host(), addresses_.members.size());
-  Request record = last_record();
-  record.deadline = deadline;
-  for (Member member = 0; member < addresses_.members.size(); ++member) {
-    if (is_connected(member)) {
-      copies.send(*addresses_.members[member], record);
-    }
-  }
-  const std::size_t needed =
-      rules_.replication.replication == ReplicationMode::kSynchronous
-          ? copies.size()
-          : std::min(copies.size(), static_cast<std::size_t>(rules_.replication.acknowledgements));
-  co_await copies.until(needed, deadline);
-  for (std::size_t index = 0; index < copies.size() && term_ == term; ++index) {
-    if (copies.ended(index)) {
-      learn(number_of(copies.server(index)), copies.reply(index));
-    }
-  }
-  while (term_ == term && shipping_->committed(log_.durable) < position &&
-         shipping_->replicas_count() > 0 && host().kernel().now() < deadline) {
-    co_await progressed_.wait(host().tasks(), deadline);
-  }
-}
-
-/// Ends the wait for replicas: a semi-synchronous primary continues without them. A synchronous
-/// write that some replica has not applied is in doubt.
-bool ShardMember::commit(Position position) {
-  if (shipping_->committed(log_.durable) >= position) {
-    return true;
-  }
-  const bool was_alone = shipping_->is_degraded();
-  shipping_->on_wait_timed_out();
-  if (!was_alone && shipping_->is_degraded()) {
-    record_decision(host().region(), DecisionType::kContinuedAlone, host());
-  }
-  alone_.set(shipping_->is_degraded(), host().kernel().now());
-  return shipping_->committed(log_.durable) >= position;
-}
-
-/// Handles the answer to a part of the log.
-void ShardMember::learn(Member replica, const Reply& reply) {
-  const bool is_down = reply.status == Status::kRefused || reply.status == Status::kReset;
-  if (reply.ok()) {
-    shipping_->on_received(NodeId{replica}, {reply.value});
-    if (rules_.replication.replication == ReplicationMode::kSynchronous) {
-      shipping_->on_applied(NodeId{replica}, {reply.version});
-    }
-    alone_.set(shipping_->is_degraded(), host().kernel().now());
-  } else if (reply.status == Status::kConflict && reply.version > term_) {
-    follow({.term = reply.version});  // it has another primary
-    return;
-  } else if (is_down || reply.status == Status::kConflict) {
-    if (is_down) {
-      shipping_->remove_replica(NodeId{replica});
-    }
-    disconnect(replica);
-  } else {
-    return;  // it may only be slow
-  }
-  progressed_.notify();
 }
 
 void ShardMember::disconnect(Member replica) {
@@ -321,6 +254,7 @@ Task<void> ShardMember::connect(Member replica) {
   shipping_->remove_replica(NodeId{replica});
   shipping_->add_replica(NodeId{replica}, {reply.version});
   connected_ |= 1U << replica;
+  awaited_ |= 1U << replica;
   learn(replica, reply);
   const Position received{reply.value};
   if (received < log_.durable) {

@@ -100,6 +100,16 @@ Duration StoreMember::work_of(const Request& request) {
                   Law::kDurationMax);
 }
 
+Duration StoreMember::work_to_ship(std::size_t replicas) {
+  const std::optional<Law>& each = rules_.replication.ship;
+  if (!each) {
+    return Duration{0};
+  }
+  return std::min(algorithms::multiply_saturating(each->sample_duration(costs_),
+                                                  static_cast<std::int64_t>(replicas)),
+                  Law::kDurationMax);
+}
+
 void StoreMember::note_acknowledged(Position position) {
   Acknowledged& writes = acknowledged_.back();
   const Position before{position.records - 1};

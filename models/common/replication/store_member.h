@@ -143,6 +143,8 @@ class StoreMember : public KeyedServer {
   /// Executes an operation of the store, for one key or for several.
   [[nodiscard]] Task<Reply> execute(const Request& request, Packet& packet);
   [[nodiscard]] Duration work_of(const Request& request);
+  /// The CPU time of a primary to send one record to this number of replicas.
+  [[nodiscard]] Duration work_to_ship(std::size_t replicas);
   [[nodiscard]] structures::Command command_of(const Request& request);
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);

@@ -124,8 +124,12 @@ Task<std::optional<Reply>> KeyMover::admit(Request request, bool changes) {
   const Time asked = host().kernel().now();
   Verdict verdict = judge(request, changes, asked);
   while (verdict == Verdict::kWait && host().kernel().now() < request.deadline) {
-    co_await changed_.wait(host().tasks(), request.deadline);
+    co_await changed_.wait(host().tasks(),
+                           std::min(request.deadline, host().kernel().now() + kMoveTimeout));
     verdict = judge(request, changes, asked);
+    if (verdict == Verdict::kWait && !member_.leads()) {  // only a primary learns the map
+      co_return member_.redirection();
+    }
   }
   switch (verdict) {
     case Verdict::kServe:

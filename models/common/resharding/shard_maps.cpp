@@ -4,6 +4,9 @@
 #include <functional>
 #include <utility>
 
+#include "sim/component/component.h"
+#include "sim/stats/more_decisions.h"
+
 namespace napkin::components {
 
 namespace {
@@ -57,7 +60,13 @@ Task<void> ShardMaps::lead() {
     if (!control().leads()) {
       done_ = 0;
     } else if (const std::optional<ShardMap> next = next_map()) {
-      co_await control().commit(*this, Content::of(*next));
+      const bool is_new_phase = next->stage != map().stage || next->step != map().step;
+      if (co_await control().commit(*this, Content::of(*next)) && is_new_phase) {
+        record_decision(control().host().region(),
+                        more_decisions::kPhaseBegun,
+                        control().host(),
+                        static_cast<std::int64_t>(next->stage));
+      }
       continue;
     } else if (done_ != map().epoch) {
       co_await tell_all();

@@ -43,6 +43,9 @@ std::vector<Profile::Work> ShardedStore::works_of_change(const Law& work,
   if (replication.replicas > 1) {
     works.push_back({apply, static_cast<double>(replication.replicas - 1), kReplicas, true});
   }
+  if (replication.ship) {
+    works.push_back({*replication.ship, static_cast<double>(replication.replicas - 1)});
+  }
   return works;
 }
 
@@ -107,11 +110,16 @@ void ShardedStore::add_member(Host& host, const ShardAddresses& addresses, std::
 
 void ShardedStore::add_control_group() {
   const bool is_flawed = options_.rules.flaw == StoreFlaw::kPromotesShorterLog;
+  const ReplicationKeys& keys = options_.rules.replication;
   control_ = std::make_unique<ControlGroup>(
       *this,
-      HeartbeatTimes(options_.rules.replication.fail_over_after),
+      keys.heartbeat_times(),
       addresses_,
-      is_flawed ? PrimaryElections::Choice::kFirst : PrimaryElections::Choice::kMostAdvanced);
+      PrimaryElections::Rules{.choice = is_flawed ? PrimaryElections::Choice::kFirst
+                                                  : PrimaryElections::Choice::kMostAdvanced,
+                              .replaces_silent = keys.fails_over(),
+                              .replaces_empty = keys.fails_over() && keys.replaces_empty_primary,
+                              .needs_all_shards = keys.needs_all_shards});
   for (ShardAddresses& addresses : addresses_) {
     addresses.control = &control_->endpoints();
   }

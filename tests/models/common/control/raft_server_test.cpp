@@ -40,7 +40,7 @@ class RaftServerAlone : public LoneMember {
   void start(std::optional<DiskOptions> disk = {}) {
     rules_ = {.replication = {.replicas = 3, .replication = {}, .fail_over_after = 10s},
               .apply = Law::constant(1ms)};
-    LoneMember::start<RaftMember>(others_, 0, disk);
+    LoneMember::start<RaftMember>(others_, 1, disk);  // the first member would lead
     others_->member = &*node_;
   }
 
@@ -60,7 +60,7 @@ TEST_F(RaftServerAlone, BeginsTheNextElectionSoonAfterADividedOne) {
 TEST_F(RaftServerAlone, AnswersAHeartbeatAtTheEndOfThePresentFlush) {
   start(DiskOptions::hard_disk());
   const auto send = [this](GroupEntries entries) {
-    others_->send({NodeId{1}, NodeId{0}, 1, std::move(entries)});
+    others_->send({NodeId{0}, NodeId{1}, 1, std::move(entries)});
   };
   send({.entries = {{.term = 1, .is_no_op = true}}, .stamp = {.number = 1}});
   run_for(5ms);  // a flush takes 10 ms

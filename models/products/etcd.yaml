@@ -1,0 +1,32 @@
+title: etcd 3.4
+kind: sql
+about: A Raft group with linearizable reads.
+values:
+  - key: replication
+    value: raft
+    basis: measured
+    source: scenarios/drills/etcd_kill.yaml
+  - key: replicas
+    value: 3
+    basis: assumed
+    note: The usual size.
+  - key: fail_over_after
+    value: 2s
+    setting: twice --election-timeout
+    basis: documented
+    source: etcd documentation, Tuning
+    note: An election begins after one to two election timeouts of 1 s.
+  - key: heartbeat_every
+    value: 100ms
+    setting: "--heartbeat-interval"
+    basis: documented
+    source: etcd documentation, Tuning
+  - key: ship
+    value: 30us
+    basis: assumed
+gaps:
+  - what: >-
+      A follower names the leader, and the call fails. A real follower forwards the call, and holds it during an
+      election.
+    when: [kill, crash, pause, isolate, partition]
+  - what: Watches, leases, compaction and the limit of the size of the database are not modelled.

@@ -1,0 +1,59 @@
+title: Patroni 3.0 with PostgreSQL 15
+kind: sql
+extends: postgresql
+about: >-
+  Patroni holds a leader key in etcd, which is NAME.control here. The verb kill ends PostgreSQL and its Patroni. The
+  verb crash ends only PostgreSQL, which Patroni restarts in place.
+values:
+  - key: replicas
+    value: 2
+    basis: assumed
+    note: A primary and one standby.
+  - key: fail_over_after
+    value: 30s
+    setting: ttl
+    basis: documented
+    source: Patroni 3.0.2, patroni/config.py
+  - key: heartbeat_every
+    value: 10s
+    setting: loop_wait
+    basis: documented
+    source: Patroni 3.0.2, patroni/config.py
+  - key: demote_after
+    value: 10s
+    setting: retry_timeout
+    basis: documented
+    source: Patroni 3.0.2, patroni/config.py
+  - key: fencing
+    value: true
+    setting: failsafe_mode = false
+    basis: documented
+    source: Patroni 3.0.2, patroni/config.py
+    note: A primary that cannot reach etcd is demoted.
+  - key: promotion_takes
+    value: 1s
+    basis: assumed
+  - key: restart_takes
+    value: 7s
+    basis: measured
+    source: scenarios/drills/patroni_process_kill.yaml
+    note: >-
+      The mean time from the loop that notices the crash to the first write. Recovery, start and promotion need 2 s,
+      or up to one further loop_wait.
+  - key: acknowledge_timeout
+    value: 5s
+    setting: synchronous_mode
+    basis: assumed
+    note: >-
+      With semi_sync: Patroni releases a dead standby in its next loop, on average after half of loop_wait. For
+      synchronous_mode_strict, write never.
+gaps:
+  - what: >-
+      A replica that lags more than maximum_lag_on_failover is promoted too. With synchronous_mode, so is a replica
+      that was not synchronous.
+    when: [isolate, partition, slow, slow_link]
+  - what: >-
+      Patroni hangs together with its PostgreSQL, and there is no watchdog. If only PostgreSQL hangs, a real Patroni
+      keeps the leader key.
+    when: [pause]
+  - what: A restart in place has no limit (primary_start_timeout). The leader key does not expire while etcd is down.

@@ -1,0 +1,25 @@
+#include "sim/timeline/host_verb.h"
+
+namespace napkin {
+namespace {
+
+/// The host stays up, and a supervisor on it starts the process again.
+struct CrashInPlace final : HostVerb {
+  void start(Host& host) const override {
+    if (host.up()) {
+      host.crash();
+      host.restart();
+    }
+  }
+};
+
+void declare(Declaration<CrashInPlace>& keys) {
+  keys.address<Address>("crash", &CrashInPlace::hosts)
+      .required()
+      .help("hosts whose process crashes and restarts in place, a database in its restart_takes");
+}
+
+const VerbRegistration<CrashInPlace> registration({.past = "crashed", .is_moment = true});
+
+}  // namespace
+}  // namespace napkin
