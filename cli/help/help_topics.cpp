@@ -132,8 +132,14 @@ std::string history_topic_text() {
 std::string choices_text(const std::vector<TrialChoice>& choices) {
   std::string text;
   for (const TrialChoice& choice : choices) {
-    text += fmt::format(
-        "{}{}: {}", text.empty() ? "" : "; ", choice.name, fmt::join(choice.values, ", "));
+    std::vector<std::string> values;  // a value that is listed several times is drawn more often
+    for (const std::string& value : choice.values) {
+      const std::string name = value.empty() ? "default" : value;
+      if (std::ranges::find(values, name) == values.end()) {
+        values.push_back(name);
+      }
+    }
+    text += fmt::format("{}{}: {}", text.empty() ? "" : "; ", choice.name, fmt::join(values, ", "));
   }
   return text;
 }

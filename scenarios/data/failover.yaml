@@ -44,7 +44,7 @@ components:
     kind: sql
     replicas: 3
     replication: semi_sync
-    acknowledge_timeout: 100s                       # it never continues alone
+    acknowledge_timeout: never                      # it never continues alone
     fail_over_after: "{fail_over_after}"
     write: 1ms
     apply: 1ms

@@ -25,7 +25,7 @@ components:
     kind: sql
     replicas: 3
     replication: "{replication}"
-    acknowledge_timeout: 100s                       # semi_sync never continues alone
+    acknowledge_timeout: never                      # semi_sync never continues alone
     fail_over_after: 3s
     fencing: "{fencing}"
     write: 1ms

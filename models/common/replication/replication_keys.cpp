@@ -167,7 +167,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .otherwise("1s")
       .help(
           "how long a write waits for replicas, dead or silent; then semi_sync succeeds without "
-          "them, and sync fails; never: it waits for ever, also after a fail-over; promise of more "
+          "them, and sync fails; never: it waits forever, also after a fail-over; promise of more "
           "than twice fail_over_after: one fault at a time loses no write");
   keys.law("ship", &Keys::ship)
       .help("CPU time of a primary to send a change to one replica; default: none");

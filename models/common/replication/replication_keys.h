@@ -19,7 +19,7 @@ struct ReplicationKeys {
   std::optional<algorithms::ReplicationMode> replication =
       algorithms::ReplicationMode::kAsynchronous;
   std::int64_t acknowledgements = 1;
-  Duration acknowledge_timeout{0};  ///< kNever: a write waits for ever
+  Duration acknowledge_timeout{0};  ///< kNever: a write waits forever
   Duration fail_over_after{0};      ///< kNever: no replica is promoted
   std::int64_t log_length = 0;      ///< applied records that a member keeps for the others
   bool fencing = true;              ///< a primary stops when the control group may have replaced it

@@ -169,6 +169,9 @@ Endpoint* ShardedStore::route_to(std::size_t shard, const Request& request, cons
   const Time now = kernel().now();
   const MemberRules& rules = options_.rules;
   const bool spreads = rules.replicas_answer && !rules.of(request.operation).changes;
+  if (!spreads && !rules.replication.fails_over()) {
+    return &member(shard, 0);  // callers have no reason to look for another primary
+  }
   return &member(
       shard, spreads ? view.choose_replica(shard, routing_, now) : view.choose_primary(shard, now));
 }

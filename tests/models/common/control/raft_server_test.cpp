@@ -11,17 +11,20 @@ using algorithms::NodeId;
 using GroupMessage = algorithms::BasicRaftMessage<Content, Content>;
 using GroupEntries = algorithms::BasicRaftAppendRequest<Content>;
 
-/// Stands for the other members: it notes when messages arrive, and grants no vote.
+/// Stands for the other members: it notes when messages arrive, and grants only trial votes.
 class PlayedMembers final : public Endpoint {
  public:
   explicit PlayedMembers(Host& host) : Endpoint(host, host.name()) {}
 
   Task<Reply> handle(const Request& request, Packet&) override {
     const auto& message = request.content.as<GroupMessage>();
-    arrivals.push_back(host().kernel().now());
-    if (const auto* const vote = std::get_if<algorithms::RaftVoteRequest>(&message.body)) {
-      const algorithms::RaftVoteReply refusal{.is_trial = vote->is_trial};
-      send({message.to, message.from, message.term, refusal});
+    const auto* const vote = std::get_if<algorithms::RaftVoteRequest>(&message.body);
+    if (vote == nullptr || !vote->is_trial) {
+      arrivals.push_back(host().kernel().now());
+    }
+    if (vote != nullptr) {
+      const algorithms::RaftVoteReply reply{.granted = vote->is_trial, .is_trial = vote->is_trial};
+      send({message.to, message.from, message.term, reply});
     }
     co_return Reply{};
   }

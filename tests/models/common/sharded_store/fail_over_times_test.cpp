@@ -45,7 +45,7 @@ TEST(WaitForReplicas, DoesNotDependOnHowTheReplicaFailed) {
   for (const auto& [mode, outage] : outages) {
     for (const char* const fault : {"kill", "power_fails: true, kill", "pause", "isolate"}) {
       const Outcome outcome =
-          run_store(fmt::format("replicas: 2, replication: {}", mode),
+          run_store(fmt::format("replicas: 2, fail_over_after: never, replication: {}", mode),
                     fmt::format(R"({{at: 5.01s, {}: "db.shard[0].node[1]", for: 10s}})", fault));
       EXPECT_GE(outage_of(outcome), outage - 0.15) << mode << ", " << fault;
       // A primary connects a replica again within 1.2 s.
@@ -55,9 +55,10 @@ TEST(WaitForReplicas, DoesNotDependOnHowTheReplicaFailed) {
 }
 
 TEST(WaitForReplicas, AWaitingWriteKeepsItsPlace) {
-  const Outcome outcome =
-      run_store("replicas: 2, replication: semi_sync, acknowledge_timeout: never, requests: 50",
-                R"({at: 5.01s, isolate: "db.shard[0].node[1]", for: 10s})");
+  const Outcome outcome = run_store(
+      "replicas: 2, replication: semi_sync, acknowledge_timeout: never, "
+      "fail_over_after: never, requests: 50",
+      R"({at: 5.01s, isolate: "db.shard[0].node[1]", for: 10s})");
   EXPECT_EQ(outcome.failed("write", "time_out"), 50);
   EXPECT_GE(outcome.failed("write", "overloaded"), 150);
   EXPECT_EQ(outcome.operation("write").failures.total(17s, 30s), 0);
