@@ -11,17 +11,20 @@ using algorithms::NodeId;
 using GroupMessage = algorithms::BasicRaftMessage<Content, Content>;
 using GroupEntries = algorithms::BasicRaftAppendRequest<Content>;
 
-/// Stands for the other members: it notes when messages arrive, and grants no vote.
+/// Stands for the other members: it notes when messages arrive, and grants only trial votes.
 class PlayedMembers final : public Endpoint {
  public:
   explicit PlayedMembers(Host& host) : Endpoint(host, host.name()) {}
 
   Task<Reply> handle(const Request& request, Packet&) override {
     const auto& message = request.content.as<GroupMessage>();
-    arrivals.push_back(host().kernel().now());
-    if (const auto* const vote = std::get_if<algorithms::RaftVoteRequest>(&message.body)) {
-      const algorithms::RaftVoteReply refusal{.is_trial = vote->is_trial};
-      send({message.to, message.from, message.term, refusal});
+    const auto* const vote = std::get_if<algorithms::RaftVoteRequest>(&message.body);
+    if (vote == nullptr || !vote->is_trial) {
+      arrivals.push_back(host().kernel().now());
+    }
+    if (vote != nullptr) {
+      const algorithms::RaftVoteReply reply{.granted = vote->is_trial, .is_trial = vote->is_trial};
+      send({message.to, message.from, message.term, reply});
     }
     co_return Reply{};
   }
@@ -40,7 +43,7 @@ class RaftServerAlone : public LoneMember {
   void start(std::optional<DiskOptions> disk = {}) {
     rules_ = {.replication = {.replicas = 3, .replication = {}, .fail_over_after = 10s},
               .apply = Law::constant(1ms)};
-    LoneMember::start<RaftMember>(others_, 0, disk);
+    LoneMember::start<RaftMember>(others_, 1, disk);  // the first member would lead
     others_->member = &*node_;
   }
 
@@ -60,7 +63,7 @@ TEST_F(RaftServerAlone, BeginsTheNextElectionSoonAfterADividedOne) {
 TEST_F(RaftServerAlone, AnswersAHeartbeatAtTheEndOfThePresentFlush) {
   start(DiskOptions::hard_disk());
   const auto send = [this](GroupEntries entries) {
-    others_->send({NodeId{1}, NodeId{0}, 1, std::move(entries)});
+    others_->send({NodeId{0}, NodeId{1}, 1, std::move(entries)});
   };
   send({.entries = {{.term = 1, .is_no_op = true}}, .stamp = {.number = 1}});
   run_for(5ms);  // a flush takes 10 ms
