@@ -74,7 +74,8 @@ std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
       *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
   const TimePart* const part = find_in(slowest.parts, TimeCause::kTimeout, &TimePart::cause);
   const ComponentResult* const cause =
-      part == nullptr ? nullptr : find_in(result.components, part->component, &ComponentResult::name);
+      part == nullptr ? nullptr
+                      : find_in(result.components, part->component, &ComponentResult::name);
   const auto calls_blamed = [&](const auto& call) { return call.first == blamed.name; };
   const bool is_behind = cause != nullptr && std::ranges::none_of(cause->calls, calls_blamed);
   return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;
@@ -117,8 +118,13 @@ std::string culprit_text(const RunResult& result) {
 }
 
 std::string_view words_for(TimeCause cause) {
-  static constexpr std::string_view kTexts[] = {
-      "waiting for", "work of", "network", "retries at", "time-outs of", "delays at"};
+  static constexpr std::string_view kTexts[] = {"waiting for",
+                                                "work of",
+                                                "network",
+                                                "retries at",
+                                                "time-outs of",
+                                                "delays at",
+                                                "unexplained at"};
   return kTexts[static_cast<std::size_t>(cause)];
 }
 

@@ -1,12 +1,13 @@
 #include "reports/bottleneck_text.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
-#include "sim/base/shell_word.h"
 #include "sim/base/ranges.h"
-#include <algorithm>
+#include "sim/base/shell_word.h"
 
 namespace napkin::reports {
 
@@ -64,9 +65,10 @@ std::string cause_text(const RunResult& result, const Bottleneck& limit) {
   if (limit.cause == Bottleneck::Cause::kHotKey) {
     return text + fmt::format(
                       " Its keys get {} of the requests of {}, so more instances would not help. "
-                      "Cache or spread the popular keys.",
+                      "Cache or spread the popular keys{}.",
                       whole_percent(limit.instance_share),
-                      limit.component);
+                      limit.component,
+                      limit.hot_key.empty() ? "" : ", above all key " + limit.hot_key);
   }
   if (limit.repeated_share >= kWorthAWord) {
     text += fmt::format(" Retries are about {} of these requests.",
@@ -88,6 +90,8 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
     text += fmt::format("; it would be full at about {}, {} times this load",
                         with_unit(two_digits(*limit.full_at), "1/s"),
                         with_prefix(two_digits(limit.times_the_load)));
+  } else if (limit.is_unsure) {
+    text += "; too many requests fail to tell when it would be full";
   }
   return text + ".";
 }

@@ -1,5 +1,7 @@
 #include "reports/fault_story.h"
 
+#include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -7,48 +9,90 @@
 
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 
 namespace napkin::reports {
 
 namespace {
 
-std::string decision_text(const ComponentDecision& decision) {
-  switch (decision.type) {
-    case DecisionType::kEjected:
-      return "callers ejected " + decision.instance;
-    case DecisionType::kPromoted:
-      return decision.instance + " was promoted";
-    case DecisionType::kSteppedDown:
-      return decision.instance + " stepped down";
-    case DecisionType::kContinuedAlone:
-      return decision.instance + " continued without replicas";
-    case DecisionType::kRebalanced:
-      return decision.component + " rebalanced its consumers";
-    case DecisionType::kBreakerOpened:
-      return "a breaker of " + decision.instance + " opened";
-    case DecisionType::kScaled:
-      return fmt::format("{} was scaled to {} instances", decision.component, decision.value);
-    case DecisionType::kDeadLetter:
-      return decision.component + " gave up its first message";
-  }
-  return {};
-}
+/// How the story tells a type of decision.
+struct Telling {
+  DecisionType type;
+  std::string_view sentence;  ///< {0}: the instance, {1}: the component, {2}: the value
+  std::string_view keys{};    ///< that set its time, separated by spaces
+};
 
-/// " (default fail_over_after = 5s)", if the scenario leaves out the key that timed a decision.
-std::string default_text(const RunResult& result, const ComponentDecision& decision) {
-  const std::string_view key = decision.type == DecisionType::kPromoted ? "fail_over_after"
-                               : decision.type == DecisionType::kContinuedAlone
-                                   ? "acknowledge_timeout"
-                               : decision.type == DecisionType::kRebalanced ? "session_timeout"
-                               : decision.type == DecisionType::kDeadLetter ? "attempts"
-                                                                            : "";
-  for (const std::string& setting : result.defaults) {
-    const std::size_t at = setting.find(fmt::format(".{} = ", key));
-    if (at != std::string::npos && setting.starts_with("components." + decision.component + ".")) {
-      return fmt::format(" (default {})", setting.substr(at + 1));
+/// A story that is too long keeps the first ones.
+constexpr Telling kTellings[] = {
+    {DecisionType::kPromoted, "{0} was promoted", "fail_over_after promotion_takes"},
+    {DecisionType::kContinuedAlone, "{0} continued without replicas", "acknowledge_timeout"},
+    {DecisionType::kSteppedDown, "{0} stepped down", "demote_after step_down_after"},
+    {DecisionType::kDeadLetter, "{1} gave up its first message", "attempts"},
+    {DecisionType::kFailedOpen, "{1} failed open, to all its instances"},
+    {DecisionType::kEjected, "callers ejected {0}"},
+    {DecisionType::kRebalanced, "{1} rebalanced its consumers", "session_timeout"},
+    {DecisionType::kBreakerOpened, "a breaker of {0} opened"},
+    {DecisionType::kReplaced, "{0} was replaced"},
+    {DecisionType::kScaled, "{1} was scaled to {2} instances"},
+    {DecisionType::kElected, "{0} was elected for term {2}", "fail_over_after"},
+    {DecisionType::kRestarted, "{0} had restarted in place", "restart_takes"},
+    {DecisionType::kRingChanged, "the ring of {1} settled with {2} nodes"},
+    {DecisionType::kPhaseBegun, "the resharding of {1} entered its next phase"},
+    {DecisionType::kLeaderMoved, "{0} took over partitions"},
+    {DecisionType::kReturned, "{0} was in use again"},
+    {DecisionType::kSuspected, "{0} was taken for dead"}};
+
+/// " (default fail_over_after = 5s)" or " (patroni: fail_over_after = 30s)", for the keys that
+/// timed a decision and that the scenario leaves out.
+std::string default_text(const RunResult& result,
+                         const std::string& component,
+                         std::string_view keys) {
+  constexpr std::string_view kOfProduct = ", product ";
+  std::string text;
+  while (!keys.empty()) {
+    const std::string wanted = fmt::format(".{} = ", take_until(keys, " "));
+    const auto found = std::ranges::find_if(result.defaults, [&](const std::string& setting) {
+      return setting.starts_with("components." + component + ".") &&
+             setting.find(wanted) != std::string::npos && !setting.ends_with(" = 0s");
+    });
+    if (found != result.defaults.end()) {
+      std::string_view rest = std::string_view(*found).substr(found->find(wanted) + 1);
+      const std::string_view setting = take_until(rest, kOfProduct);
+      const std::string origin =
+          rest.empty() ? "default" : std::string(take_until(rest, " ")) + ":";
+      text += text.empty() ? fmt::format(" ({} {}", origin, setting) : fmt::format(", {}", setting);
     }
   }
-  return {};
+  return text.empty() ? text : text + ")";
+}
+
+/// A sentence for each of the `count` most important decisions from `since` on, in the order of
+/// time.
+std::vector<std::string> decision_lines(const RunResult& result,
+                                        std::chrono::nanoseconds since,
+                                        std::size_t count) {
+  std::map<std::size_t, const Telling*> chosen;  // by the index of the decision
+  for (const Telling& telling : kTellings) {
+    std::set<std::string> told;
+    for (std::size_t index = 0; index < result.decisions.size(); ++index) {
+      const ComponentDecision& decision = result.decisions[index];
+      if (decision.type == telling.type && decision.time >= since && chosen.size() < count &&
+          told.insert(decision.component).second) {
+        chosen.emplace(index, &telling);
+      }
+    }
+  }
+  return collected(chosen, [&](const auto& one) {
+    const ComponentDecision* const decision = &result.decisions[one.first];
+    const Telling* const telling = one.second;
+    return fmt::format("At {}, {}{}.",
+                       moment_text(decision->time),
+                       fmt::format(fmt::runtime(telling->sentence),
+                                   decision->instance,
+                                   decision->component,
+                                   decision->value),
+                       default_text(result, decision->component, telling->keys));
+  });
 }
 
 }  // namespace
@@ -89,16 +133,8 @@ std::vector<std::string> fault_story(const RunResult& result) {
   }
   std::vector<std::string> lines{
       fmt::format("At {}, {}.", moment_text(fault->since), event_text(*fault))};
-  std::set<std::pair<std::string, DecisionType>> told;
-  for (const ComponentDecision& decision : result.decisions) {
-    if (decision.time >= fault->since && lines.size() + (losses.empty() ? 0 : 1) < kLinesMax &&
-        told.emplace(decision.component, decision.type).second) {
-      lines.push_back(fmt::format("At {}, {}{}.",
-                                  moment_text(decision.time),
-                                  decision_text(decision),
-                                  default_text(result, decision)));
-    }
-  }
+  lines = joined(std::move(lines),
+                 decision_lines(result, fault->since, kLinesMax - (losses.empty() ? 1 : 2)));
   if (!losses.empty()) {
     lines.push_back(losses);
   }

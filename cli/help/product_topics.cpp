@@ -19,10 +19,11 @@ constexpr std::size_t kDetailColumn = 6;
 std::string product_value_text(const ProductValue& value) {
   std::string key = value.key;
   std::erase(key, '?');
+  const std::string text = value.value.is_scalar() ? value.value.text() : yaml_text(value.value);
   std::string details = value.setting.empty() ? "" : "Its setting: " + value.setting + ". ";
   details += value.note.empty() ? "" : std::string(trimmed(value.note)) + " ";
   details += "Basis: " + value.basis + (value.source.empty() ? "." : " (" + value.source + ").");
-  return name_row("", key + ": " + yaml_text(value.value), 2) +
+  return "  " + wrap(key + ": " + text, kProductWidth, 4, 2) + "\n" +
          name_row("", details, kDetailColumn);
 }
 

@@ -7,7 +7,7 @@
 
 #include "sim/base/printable.h"
 #include "sim/component/directory.h"
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -182,8 +182,8 @@ class Balancer::Machine final : public Endpoint {
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
   template <typename To>
-  [[nodiscard]] TimedCall pass_on(const Request& request, To& to) const {
-    return TimedCall(host(), to, request, add_checked(now(), options_.timeout));
+  [[nodiscard]] Call pass_on(const Request& request, To& to) const {
+    return Call(host(), to, request, add_checked(now(), options_.timeout));
   }
 
   /// Reports an attempt to the view. Returns its result in the terms of `retry` and `eject`, or

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/stats/more_decisions.h"
-
 namespace napkin::components {
 
 namespace {
@@ -114,9 +112,9 @@ void Dns::on_check(Address& address, bool is_up) {
   const bool failed_open = fails_open();
   address.is_up = is_up;
   record_decision(
-      region(), is_up ? more_decisions::kReturned : DecisionType::kEjected, address.server->host());
+      region(), is_up ? DecisionType::kReturned : DecisionType::kEjected, address.server->host());
   if (!failed_open && fails_open()) {
-    record_decision(region(), more_decisions::kFailedOpen, *hosts().front());
+    record_decision(region(), DecisionType::kFailedOpen, *hosts().front());
   }
 }
 

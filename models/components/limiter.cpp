@@ -5,7 +5,7 @@
 #include "models/algorithms/limiters/limiter_registry.h"
 #include "models/algorithms/limiters/token_bucket.h"
 #include "sim/component/directory.h"
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -119,9 +119,9 @@ class RateLimiter::Gate final : public Endpoint {
   }
 
  private:
-  [[nodiscard]] TimedCall pass_on(const Request& request) const {
+  [[nodiscard]] Call pass_on(const Request& request) const {
     const Time end = add_checked(host().kernel().now(), limiter_.options_.timeout);
-    return TimedCall(host(), *limiter_.behind_, request, end);
+    return Call(host(), *limiter_.behind_, request, end);
   }
 
   RateLimiter& limiter_;

@@ -56,6 +56,7 @@ struct StoreMeasures {
         .unit(QuantityKind::kDuration)
         .of_run()
         .direction(Direction::kLowerIsBetter)
+        .over_time()
         .help("age of the oldest message or write that a consumer or replica has not finished");
   }
 };

@@ -168,6 +168,13 @@ Json instance(const InstanceResult& instance) {
                       {"values", collected(instance.values, named_value)}};
 }
 
+Json series(const NamedSeries& series) {
+  return Json::Object{{"name", series.name},
+                      {"times_ns", series.times_ns},
+                      {"unit", series.unit},
+                      {"values", series.values}};
+}
+
 Json component(const ComponentResult& component) {
   std::set<std::string> called;
   for (const auto& [name, operation] : component.calls) {
@@ -178,7 +185,8 @@ Json component(const ComponentResult& component) {
                       {"instances", collected(component.instances, instance)},
                       {"kind", component.kind},
                       {"layout", component.layout},
-                      {"name", component.name}};
+                      {"name", component.name},
+                      {"series", collected(component.series, series)}};
 }
 
 Json timeline_event(const TimelineEvent& event) {
@@ -286,21 +294,19 @@ Json bottleneck(const Bottleneck& limit) {
                       {"cause", kCauses[static_cast<std::size_t>(limit.cause)]},
                       {"component", limit.component},
                       {"full_at_per_s", limit.full_at},
+                      {"hot_key", limit.hot_key},
                       {"resource", limit.resource},
                       {"utilisation", limit.level}};
 }
 
 Json decision(const ComponentDecision& decision) {
-  return Json::Object{
-      {"component", decision.component},
-      {"count", decision.count},
-      {"instance", decision.instance},
-      {"last_time_ns", decision.last_time.count()},
-      {"time_ns", decision.time.count()},
-      {"type",
-       static_cast<int>(decision.type) < 8 ? std::string(to_string(decision.type))
-                                           : std::to_string(static_cast<int>(decision.type))},
-      {"value", decision.value}};
+  return Json::Object{{"component", decision.component},
+                      {"count", decision.count},
+                      {"instance", decision.instance},
+                      {"last_time_ns", decision.last_time.count()},
+                      {"time_ns", decision.time.count()},
+                      {"type", to_string(decision.type)},
+                      {"value", decision.value}};
 }
 
 Json scenario(const ScenarioIdentity& scenario) {

@@ -99,7 +99,8 @@ std::string_view words_for(TimeCause cause) {
                                                 "network, there and back",
                                                 "failed attempts and retries",
                                                 "waiting until the time-out",
-                                                "delays without work"};
+                                                "delays without work",
+                                                "time that no trace explains"};
   return kTexts[static_cast<std::size_t>(cause)];
 }
 
@@ -109,6 +110,8 @@ std::string finding_for(const Cause& cause) {
   switch (cause.second) {
     case TimeCause::kDelay:
       return "on delays at " + name;
+    case TimeCause::kUnexplained:
+      return "at " + name + ", for a reason that no trace shows";
     case TimeCause::kWaiting:
       return "waiting in the queues of " + name;
     case TimeCause::kWork:
@@ -125,7 +128,7 @@ std::string finding_for(const Cause& cause) {
 
 std::string_view colour_of(TimeCause cause) {
   static constexpr std::string_view kTexts[] = {
-      "waiting", "working", "network", "failing", "failing", "waiting"};
+      "waiting", "working", "network", "failing", "failing", "waiting", "waiting"};
   return kTexts[static_cast<std::size_t>(cause)];
 }
 

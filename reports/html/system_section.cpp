@@ -18,8 +18,7 @@ namespace {
 
 constexpr std::size_t kComponentsMax = 40;
 
-/// Requests per second that a component receives from others, or that its users send. It is 0 for
-/// groups that share the name of an operation, because the result has only their sum.
+/// Requests per second that a component receives from others, or that its users send.
 double rate_of(const RunView& view, const ComponentResult& component) {
   std::int64_t arrived = 0;
   const auto is_in = [&component](const auto& operations) {
@@ -35,11 +34,8 @@ double rate_of(const RunView& view, const ComponentResult& component) {
   }
   for (const OperationResult& operation : view.result->operations) {
     const bool is_source = view.graph.sources.contains({component.name, operation.name});
-    const auto sends_it = [&](const auto& source) { return source.second == operation.name; };
-    if (is_source && std::ranges::count_if(view.graph.sources, sends_it) > 1) {
-      return 0;
-    }
-    arrived += is_source ? operation.tally.arrived : 0;
+    const auto own = component.sent.find(operation.name);
+    arrived += !is_source ? 0 : own == component.sent.end() ? operation.tally.arrived : own->second;
   }
   return view.result->per_second(arrived);
 }

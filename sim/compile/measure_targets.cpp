@@ -17,6 +17,7 @@
 #include "sim/component/part_names.h"
 #include "sim/measure/measure_table.h"
 #include "sim/spec/address_book.h"
+#include "sim/spec/lines.h"
 
 namespace napkin {
 
@@ -43,6 +44,9 @@ class MeasuredNames {
   [[nodiscard]] std::optional<Mistake> complete(Measure& measure) const {
     Address& target = measure.target;
     if (target.empty() || is_operation(target.text()) || book_.is_in_region(target)) {
+      return std::nullopt;
+    }
+    if (names_link(measure)) {
       return std::nullopt;
     }
     Address whole = target;
@@ -87,6 +91,26 @@ class MeasuredNames {
       }
     }
     return names;
+  }
+
+  /// The lines between regions that have a bandwidth.
+  [[nodiscard]] std::vector<std::string> links() const {
+    std::vector<std::string> names;
+    for (const LinkKeys& link : plan_.keys.links) {
+      if (link.line.bandwidth && link.between.size() == 2) {
+        names.push_back(link_address(link.between[0], link.between[1]));
+        names.push_back(link_address(link.between[1], link.between[0]));
+      }
+    }
+    return names;
+  }
+
+  [[nodiscard]] bool names_link(const Measure& measure) const {
+    return measure.info.source == MeasureSource::kResource &&
+           measure.kind == QuantityKind::kRatio &&
+           std::ranges::any_of(links(), [&](const std::string& link) {
+             return matches(measure.target, link + ".network");
+           });
   }
 
   [[nodiscard]] bool is_operation(const std::string& name) const {
@@ -207,6 +231,10 @@ class MeasuredNames {
     }
     for (const auto& [region, keys] : plan_.keys.regions) {
       add_once(names, region);
+    }
+    if (!links().empty() && target.root() == "links") {
+      return Mistake{"expected the utilisation of a line between regions",
+                     fmt::format("write utilisation({})", fmt::join(links(), ") or utilisation("))};
     }
     if (!all_ && nearest_name(target.root(), names).empty()) {
       return std::nullopt;

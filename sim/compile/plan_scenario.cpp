@@ -17,6 +17,15 @@ namespace napkin {
 namespace {
 
 void check_links(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  for (const NodeEntry& region : plan.root.at("regions").entries()) {
+    for (const NodeEntry& line : region.value.entries()) {
+      if (const NodeEntry* const bandwidth = line.value.find("bandwidth")) {
+        diagnostics.warn(
+            *bandwidth,
+            "bandwidth has no effect within a region; limit the bandwidth of the components");
+      }
+    }
+  }
   const std::vector<std::string> names = plan.region_names();
   const std::vector<Node>& nodes = plan.root.at("links").items();
   for (std::size_t index = 0; index < plan.keys.links.size(); ++index) {
@@ -112,7 +121,7 @@ ScenarioPlan plan_scenario(const ScenarioTree& tree, Diagnostics& diagnostics) {
     }
   }
   for (const Diagnostic& warning : diagnostics.warnings()) {
-    if (warning.mark.origin() != kProductOrigin) {
+    if (warning.mark.origin() != Origin::kProduct) {
       plan.warnings.push_back(warning);
     }
   }

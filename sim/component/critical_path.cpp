@@ -1,11 +1,11 @@
 #include "sim/component/critical_path.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 #include <utility>
 
 #include "sim/net/endpoint.h"
-#include <map>
 
 namespace napkin {
 
@@ -72,9 +72,9 @@ CriticalPath::Children::const_iterator CriticalPath::first_child_of(std::size_t 
   return std::ranges::lower_bound(children_, hops_[hop].number, {}, &Child::parent);
 }
 
-/// Walks back from the end of a hop. Time that no child covers is network time; for the request
-/// itself it is waiting time of its user. If a call was in flight that was abandoned later, it is
-/// the delay before a second attempt (hedging).
+/// Walks back from the end of a hop. Time that no child covers is network time, or unexplained
+/// while the server had the request; for the request itself it is waiting time of its user. If a
+/// call was in flight that was abandoned later, it is the delay before a second attempt (hedging).
 void CriticalPath::follow(std::size_t hop) {
   const HopSpan& span = hops_[hop].span;
   Causes& own = own_time_[hop];
@@ -107,6 +107,13 @@ void CriticalPath::follow(std::size_t hop) {
     }
   }
   add_gap(span.sent);
+  // The log rounds times, so a short rest counts as network time.
+  constexpr Duration kRounding = std::chrono::microseconds{2};
+  const Duration rest = of(own, TimeCause::kNetwork) - (span.ended_at - span.sent - span.served);
+  if (rest > kRounding && span.status != Status::kTimeout) {
+    of(own, TimeCause::kNetwork) -= rest;
+    of(own, TimeCause::kUnexplained) += rest;
+  }
 }
 
 /// The hop that caused a failure: the last one on the path of the failed hop, if it failed too.

@@ -169,7 +169,7 @@ TraceSpan OperationRecorder::span_of(const CriticalPath& path, std::size_t hop) 
   span.end = called.span.ended_at;
   span.queue_wait = time_for(TimeCause::kWaiting);
   span.work = time_for(TimeCause::kWork) + time_for(TimeCause::kDelay);
-  span.network = time_for(TimeCause::kNetwork);
+  span.network = time_for(TimeCause::kNetwork) + time_for(TimeCause::kUnexplained);
   span.retry = time_for(TimeCause::kRetry);
   span.timeout = time_for(TimeCause::kTimeout);
   span.status = to_string(called.span.status);

@@ -44,6 +44,9 @@ struct PartMeasure {
   /// Of one instance; empty if only the component as a whole knows it.
   std::function<Reading(const Component&, std::size_t instance)> of_instance{};
   std::function<Reading(const Component&)> of_component{};
+  bool is_series = false;  ///< results have it over time
+  /// Of a maximum with a series: the present value.
+  std::function<Reading(const Component&)> now{};
 };
 
 /// The measures of a kind of component. A kind declares them beside its keys:
@@ -85,6 +88,18 @@ class Measures {
       measure_.of_run = true;
       measure_.usual = usual;
       return *this;
+    }
+
+    /// Makes it a main series of the kind. Each run reads it 60 times.
+    Row& over_time() {
+      measure_.is_series = true;
+      return *this;
+    }
+
+    /// The same for a maximum: `read` returns the present value.
+    Row& over_time(Reading (*read)(const Part&)) {
+      measure_.now = [read](const Component& part) { return read(static_cast<const Part&>(part)); };
+      return over_time();
     }
 
    private:

@@ -1,30 +1,17 @@
 #include "sim/net/call.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/net/call_observer.h"
-#include <algorithm>
-#include "sim/net/timeouts/timed_call.h"
 
 namespace napkin {
-
-namespace {
-
-/// Hands the end of a TimedCall to its Call, which takes the value before any other code runs.
-thread_local Time end_of_wait = kTimeMax;
-
-}  // namespace
-
-bool TimedCall::await_suspend(std::coroutine_handle<> waiting) {
-  end_of_wait = end_;
-  return call_.await_suspend(waiting);
-}
 
 bool Call::await_suspend(std::coroutine_handle<> waiting) {
   waiting_ = waiting;
   Region& region = caller_.region();
   sent_ = region.kernel().now();
-  const Time end = std::min(packet_->request().deadline, std::exchange(end_of_wait, kTimeMax));
+  const Time end = std::min(packet_->request().deadline, end_);
   if (end <= sent_) {
     reply_ = Reply::failed(Status::kTimeout);
     return false;
@@ -118,7 +105,8 @@ void Call::withdraw(const Reply& reply) {
                         .status = reply.status,
                         .parent = parent_span_,
                         .sent = sent_,
-                        .ended_at = now});
+                        .ended_at = now,
+                        .served = reply.served});
   }
   if (to_.target != nullptr && to_.server != nullptr) {
     to_.target->on_outcome(caller_, *to_.server, reply, now - sent_);

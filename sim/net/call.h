@@ -13,17 +13,27 @@ namespace napkin {
 ///     const Reply reply = co_await Call(host, target, request);
 ///
 /// Sends the request over the network and returns the reply. The result is kTimeout if the deadline
-/// of the request passes first, and kUnavailable if the target has no instance that could serve it.
-/// A request without a deadline waits without limit.
+/// of the request or `end` passes first, and kUnavailable if the target has no instance that could
+/// serve it. Without both, the call waits without limit.
+///
+/// `end` ends only the wait of the caller. The server does not learn of it, so the abandoned
+/// request keeps its place in queues, its connections and its further calls.
 class Call final : public Event, public PendingCall {
  public:
   /// Calls an instance. `caller` and `server` must outlive the call, but `request` need not.
-  Call(Host& caller, Endpoint& server, const Request& request)
-      : Call(caller, {.server = &server}, request, nullptr) {}
+  Call(Host& caller, Endpoint& server, const Request& request, Time end = kTimeMax)
+      : Call(caller, {.server = &server}, request, end, nullptr) {}
 
   /// Calls a component, which chooses an instance, if possible not `avoid`.
   Call(Host& caller, Target& target, const Request& request, const Endpoint* avoid = nullptr)
-      : Call(caller, {.target = &target}, request, avoid) {}
+      : Call(caller, target, request, kTimeMax, avoid) {}
+
+  Call(Host& caller,
+       Target& target,
+       const Request& request,
+       Time end,
+       const Endpoint* avoid = nullptr)
+      : Call(caller, {.target = &target}, request, end, avoid) {}
 
   ~Call();
 
@@ -36,7 +46,7 @@ class Call final : public Event, public PendingCall {
   /// The chosen instance; null if there is none, or if another region chooses it.
   [[nodiscard]] const Endpoint* server() const { return to_.server; }
 
-  /// The deadline of the request has passed.
+  /// The wait has ended.
   void run() override;
 
   [[nodiscard]] std::string describe() const override { return "time-out of a call"; }
@@ -44,11 +54,13 @@ class Call final : public Event, public PendingCall {
   void on_reply(const Reply& reply) override { finish(reply); }
 
  private:
-  Call(Host& caller, Packet::Destination to, const Request& request, const Endpoint* avoid)
+  Call(
+      Host& caller, Packet::Destination to, const Request& request, Time end, const Endpoint* avoid)
       : caller_(caller),
         to_(to),
         avoid_(avoid),
         packet_(Packet::make(caller, request)),
+        end_(end),
         trace_(request.trace),
         operation_(request.operation) {}
 
@@ -64,6 +76,7 @@ class Call final : public Event, public PendingCall {
   CallId id_;
   TimerId timer_;
   Time sent_{0};
+  Time end_;
   TraceRef trace_;
   std::uint32_t parent_span_ = 0;
   OperationId operation_;

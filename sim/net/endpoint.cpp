@@ -69,6 +69,7 @@ void Endpoint::restart_statistics() {
     counts.by_status.fill(0);
     counts.killed = 0;
     counts.latency.clear();
+    counts.keys = {};
   }
 }
 

@@ -11,6 +11,7 @@
 #include "sim/net/host.h"
 #include "sim/net/request.h"
 #include "sim/stats/deferred_histogram.h"
+#include "sim/stats/frequent_keys.h"
 
 namespace napkin {
 
@@ -25,6 +26,7 @@ struct alignas(64) OperationCounts {
   /// Nanoseconds from arrival to reply, of replies that are answers. The host's `latency_digits`
   /// sets the precision.
   DeferredHistogram latency{2};
+  FrequentKeys keys{};  ///< of a sample of the requests
 };
 
 class Packet;
@@ -107,7 +109,7 @@ class Endpoint {
   }
 
   OperationCounts& add_counts(OperationId operation);
-  void count_arrival(OperationId operation);
+  OperationCounts& count_arrival(OperationId operation);
   void count_reply(OperationId operation, Status status, Duration latency);
   void count_kill(OperationId operation);
 
@@ -119,11 +121,12 @@ class Endpoint {
   SlotCounts slots_;
 };
 
-inline void Endpoint::count_arrival(OperationId operation) {
+inline OperationCounts& Endpoint::count_arrival(OperationId operation) {
   OperationCounts& counts = counts_of(operation);
   ++counts.arrived;
   ++counts.in_flight;
   ++in_flight_;
+  return counts;
 }
 
 inline void Endpoint::count_reply(OperationId operation, Status status, Duration latency) {

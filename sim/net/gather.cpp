@@ -172,7 +172,8 @@ void Gather::close(Part& part, const Reply& reply, Time when) {
                         .status = reply.status,
                         .parent = part.parent_span,
                         .sent = part.sent,
-                        .ended_at = when});
+                        .ended_at = when,
+                        .served = reply.served});
   }
   if (part.to.target != nullptr && part.to.server != nullptr) {
     part.to.target->on_outcome(caller_, *part.to.server, reply, when - part.sent);

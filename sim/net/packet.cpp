@@ -3,14 +3,15 @@
 #include <optional>
 #include <utility>
 
-#include "sim/net/world.h"
 #include "sim/net/timeouts/late_replies.h"
+#include "sim/net/world.h"
 
 namespace napkin {
 
 namespace {
 
 constexpr std::uint32_t kHeaderBytes = 64;  // of a reply that carries nothing else
+constexpr std::int64_t kKeySampling = 31;   // a prime, so that it rarely shares a period with keys
 
 /// Prefetches an object that starts a cache line.
 void fetch(const void* object, std::size_t bytes) {
@@ -152,7 +153,10 @@ void Packet::serve() {
   Kernel& kernel = server.host().kernel();
   kernel.mix((static_cast<std::uint64_t>(request_.operation) << 56U) ^ request_.key);
   const bool admitted = server.admits();
-  server.count_arrival(request_.operation);
+  OperationCounts& counts = server.count_arrival(request_.operation);
+  if (counts.arrived % kKeySampling == 0) [[unlikely]] {
+    counts.keys.add(request_.key);
+  }
   stage_ = Stage::kServing;
   if (!admitted) {
     ++server.slots_.refused;
@@ -230,6 +234,7 @@ void Packet::send_back(const Reply& reply) {
   Host& host = to_.server->host();
   stage_ = Stage::kReply;
   reply_ = reply;
+  reply_.served = host.kernel().now() - arrived_;
   transmit(host, caller_.region(), &caller_, kHeaderBytes + reply.bytes);
 }
 

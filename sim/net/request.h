@@ -50,7 +50,7 @@ struct Request {
   std::uint64_t key = 0;       ///< which row, thread, channel, object
   std::uint64_t user = 0;      ///< the user that the request belongs to
   std::uint64_t value = 0;     ///< the value to write: a message id, a version, an amount
-  Time deadline = kTimeMax;    ///< when the caller stops waiting; handed on to further calls
+  Time deadline = kTimeMax;    ///< when its servers give it up; handed on to further calls
   Time intended{0};            ///< when the user intended to send it; latency is measured from here
   TraceRef trace{};
   Content content{};  ///< everything else: a list, rows, part of a log; usually empty
@@ -74,6 +74,7 @@ struct Reply {
   std::uint64_t value = 0;    ///< the value that was read or made: a message id, a count
   std::uint64_t version = 0;  ///< of the value, where the store keeps versions
   Content content{};          ///< everything else; usually empty
+  Duration served{0};         ///< from the arrival of the request to the reply; its packet sets it
 
   [[nodiscard]] bool ok() const { return status == Status::kOk; }
 

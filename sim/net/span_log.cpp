@@ -20,7 +20,8 @@ constexpr std::uint32_t high(std::uint64_t word) {
   return static_cast<std::uint32_t>(word >> 32U);
 }
 
-// Bits of `Entry::kind`: the operation in the lowest 16, a code in the next 8.
+// Bits of `Entry::kind`: the operation in the lowest 16, a code in the next 8, ticks in the
+// highest 32.
 constexpr std::uint64_t kHasEndpoint = 1U << 24U;
 // The hop has begun, and ends at kTimeMax until a later entry replaces this one. The trace of a
 // request that timed out needs the calls that were in progress.
@@ -70,7 +71,8 @@ void SpanLog::end(const TraceRef& hop, const HopSpan& span) {
          .took_and_back = join(ticks(until - span.sent), 0),
          .span_and_parent = join(hop.span, span.parent),
          .kind = kind_of(span.operation, static_cast<std::uint8_t>(span.status)) |
-                 (has_endpoint ? kHasEndpoint : 0) | (is_open ? kIsOpen : 0)});
+                 (has_endpoint ? kHasEndpoint : 0) | (is_open ? kIsOpen : 0) |
+                 join(0, ticks(span.served))});
 }
 
 void SpanLog::note(const TraceRef& hop, const OwnSpan& span) {
@@ -118,6 +120,7 @@ HopSpan SpanLog::hop_of(const Entry& entry) {
   }
   span.operation = static_cast<OperationId>(entry.kind & 0xFFFFU);
   span.status = static_cast<Status>(code_of(entry.kind));
+  span.served = high(entry.kind) * kTick;
   span.parent = high(entry.span_and_parent);
   span.sent = until - low(entry.took_and_back) * kTick;
   span.ended_at = (entry.kind & kIsOpen) != 0 ? kTimeMax : until;

@@ -23,6 +23,7 @@ struct HopSpan {
   std::uint32_t parent = 0;  ///< the span that caused it
   Time sent{0};              ///< the caller sent it
   Time ended_at{0};          ///< the caller had the answer, or gave up
+  Duration served{0};        ///< the part of this time that the server had the request; 0: unknown
 };
 
 /// Time that a server spent on a hop itself, apart from further calls.
@@ -87,7 +88,7 @@ class SpanLog {
     std::uint64_t took_and_back;    ///< ticks of 16 ns, up to 68 s; entries since the last one of
                                     ///< the trace, 0: none
     std::uint64_t span_and_parent;  ///< span 0: an OwnSpan
-    std::uint64_t kind;             ///< operation and status of a hop, or cause of an OwnSpan
+    std::uint64_t kind;             ///< operation, status and ticks served; or cause of an OwnSpan
   };
 
   static constexpr Duration kTick{16};

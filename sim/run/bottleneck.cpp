@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -144,14 +145,16 @@ const Candidate* root_of(const ScenarioPlan& plan,
 
 void add_headroom(const RunResult& result, const ResourceResult& resource, Bottleneck& found) {
   double load = 0;
+  bool has_failures = false;
   bool is_measurable = result.steady && result.overloads.empty();
   for (const OperationResult& operation : result.operations) {
     load += operation.time_spent.empty() ? 0 : result.per_second(operation.tally.arrived);
-    is_measurable =
-        is_measurable && !operation.closed_loop && operation.tally.error_ratio() <= kFailedMax;
+    is_measurable = is_measurable && !operation.closed_loop;
+    has_failures = has_failures || operation.tally.error_ratio() > kFailedMax;
   }
+  found.is_unsure = is_measurable && has_failures;
   const double demand = std::max(resource.demand, resource.utilisation);
-  if (is_measurable && load > 0 && demand > 0 && demand < 1) {
+  if (is_measurable && !has_failures && load > 0 && demand > 0 && demand < 1) {
     found.full_at = load / demand;
     found.times_the_load = 1 / demand;
   }
@@ -229,6 +232,29 @@ double hot_share(const ScenarioPlan& plan, const Candidate& full) {
   return share * static_cast<double>(part->plan.profile.servers.front().instances) >= 2 ? share : 0;
 }
 
+/// The key with most requests at the full instance; empty if it has less than a tenth of them.
+std::string hottest_key(const ScenarioPlan& plan, const Candidate& full) {
+  constexpr double kShareMin = 0.1;
+  const ScenarioPlan::Part* const part = plan.find_part(full.component->name);
+  std::map<std::uint64_t, double> requests;  // by key
+  double all = 0;
+  for (const InstanceResult& instance : full.component->instances) {
+    for (const InstanceOperation& operation : instance.operations) {
+      // Operations between the servers of a component have keys of another meaning.
+      if (part != nullptr && (&instance == full.instance || full.resource->share_of_work > 0) &&
+          find_in(part->plan.profile.operations, operation.name, &Profile::Operation::name) !=
+              nullptr) {
+        all += static_cast<double>(operation.tally.arrived);
+        requests[operation.top_key] +=
+            operation.top_key_share * static_cast<double>(operation.tally.arrived);
+      }
+    }
+  }
+  const auto top =
+      std::ranges::max_element(requests, {}, [](const auto& one) { return one.second; });
+  return top != requests.end() && top->second > kShareMin * all ? std::to_string(top->first) : "";
+}
+
 void add_advice(const ScenarioPlan& plan,
                 const RunResult& result,
                 const Candidate& full,
@@ -246,6 +272,7 @@ void add_advice(const ScenarioPlan& plan,
   }
   if (found.instance_share > 0) {
     found.cause = Bottleneck::Cause::kHotKey;
+    found.hot_key = hottest_key(plan, full);
     return;
   }
   const CapacityKey& key = full.resource->key;

@@ -11,9 +11,9 @@
 
 #include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
+#include "sim/run/abandoned.h"
 #include "sim/run/counters.h"
 #include "sim/scenario/explain.h"
-#include "sim/run/abandoned.h"
 
 namespace napkin {
 
@@ -46,6 +46,14 @@ InstanceResult instance_of(Endpoint& endpoint, World& world) {
     operation.tally = tally_of(counts);
     operation.latency = counts.latency.histogram();
     operation.latency.compact();
+    const auto top =
+        std::ranges::max_element(counts.keys.counts(), {}, &FrequentKeys::Count::times);
+    if (constexpr std::int64_t kSampleMin = 20;
+        top != counts.keys.counts().end() && counts.keys.total() >= kSampleMin) {
+      operation.top_key = top->key;
+      operation.top_key_share =
+          static_cast<double>(top->times) / static_cast<double>(counts.keys.total());
+    }
     instance.operations.push_back(std::move(operation));
   }
   return instance;
@@ -327,6 +335,10 @@ RunResult collect(const ScenarioPlan& plan,
     ComponentResult& collected =
         result.components.emplace_back(collect_component(*component, world));
     add_levels(*component, load, collected.instances);
+    collected.series = load.series_of(*component);
+    for (const auto& recorder : component->recorders()) {
+      collected.sent[recorder->name()] += recorder->evidence().arrived;
+    }
     collected.caused = failures_caused_by(*component, world);
     add_values(*component, result.values);
     add_abandoned(*component, world, result.values);

@@ -4,7 +4,7 @@
 #include <vector>  // vector
 
 #include "sim/component/component.h"
-#include "sim/run/load_watch.h"
+#include "sim/run/watch/load_watch.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 

@@ -4,9 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/ranges.h"
+#include "sim/run/abandoned.h"
 #include "sim/run/collect.h"
 #include "sim/run/instances.h"
-#include "sim/run/abandoned.h"
+#include "sim/run/watch/load_watch.h"
 
 namespace napkin {
 
@@ -91,6 +93,23 @@ class MeasureReader {
       }
     } else if (measure_.info.source == MeasureSource::kHosts) {
       read_hosts(target, component);
+    }
+  }
+
+  /// The counters of a line start with the run.
+  void read_links() {
+    if (measure_.info.source != MeasureSource::kResource || measure_.target.empty() ||
+        measure_.target.root() != LoadWatch::kLinks) {
+      return;
+    }
+    const Time now = world_.regions().front()->measured_since() + measured_;
+    const auto regions =
+        collected(world_.regions(), [](const auto& region) { return region->name(); });
+    for (const ResourceState& state : link_states(world_, regions, now)) {
+      if (matches(measure_.target, state.address + "." + state.name)) {
+        add(state.address,
+            evidence_of({static_cast<double>(state.busy_ns) / 1e9, to_seconds(now)}));
+      }
     }
   }
 
@@ -271,6 +290,7 @@ Counters read_counters(const Measure& measure,
     }
   }
   MeasureReader reader(measure, world, measured, counters);
+  reader.read_links();
   for (const auto& component : components) {
     if (measure.parts.empty()) {
       reader.read(measure.target, *component);

@@ -4,8 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "sim/stats/more_decisions.h"
-
 namespace napkin {
 
 namespace {
@@ -122,11 +120,11 @@ void InstanceKeeper::replace(std::size_t index) {
   }
   if (auto* const roster = dynamic_cast<Roster*>(&component_)) {
     if (roster->replace_instance(index, places())) {
-      record_decision(component_.region(), more_decisions::kReplaced, host);
+      record_decision(component_.region(), DecisionType::kReplaced, host);
     }
   } else if (!host.up() && places().is_usable(host.options())) {
     host.restart();
-    record_decision(component_.region(), more_decisions::kReplaced, host);
+    record_decision(component_.region(), DecisionType::kReplaced, host);
   }
 }
 

@@ -43,15 +43,13 @@ std::string origin_of_leaf(const Node& node) {
   const Mark& mark = node.mark();
   const std::string name =
       printable(std::filesystem::path(std::string(mark.file())).filename().string());
-  if (mark.origin() == kProductOrigin) {
-    return mark.source->name;
-  }
   switch (mark.origin()) {
     case Origin::kFile:
       return fmt::format("{}:{}{}", name, mark.line, expression_at(node));
     case Origin::kBase:
       return fmt::format("base {}:{}{}", name, mark.line, expression_at(node));
     case Origin::kSetting:
+    case Origin::kProduct:
       return printable(mark.source->name);
     case Origin::kDefault:
     case Origin::kData:
@@ -106,7 +104,7 @@ class Explainer {
                 const std::string& path,
                 std::size_t indent) {
     for (const KeyInfo& key : declaration.keys) {
-      if (!is_default_in_force(key, node)) {
+      if (!is_default_in_force(key, node) || !why_inert(key, declaration, node).empty()) {
         continue;
       }
       const bool object = key.value.type == ValueType::kObject;
@@ -132,7 +130,7 @@ class Explainer {
     const std::string place = child_path(path, key);
     const std::string name = yaml_scalar(key, false) + ":";
     if (!stands_in_lines(value, node)) {
-      if (node && node.mark().origin() == kProductOrigin) {
+      if (node && node.mark().origin() == Origin::kProduct) {
         defaults_in_force.push_back(
             fmt::format("{} = {}, {}", place, yaml_text(node), node.mark().file()));
       }

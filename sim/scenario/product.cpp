@@ -65,7 +65,7 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
   const std::string origin = fmt::format(
       "product {} ({}{}{})", name, value.setting, value.setting.empty() ? "" : ", ", value.basis);
   value.value =
-      placed_at(item.at("value"), {std::make_shared<Source>(Source{origin, {}, kProductOrigin})});
+      placed_at(item.at("value"), {std::make_shared<Source>(Source{origin, {}, Origin::kProduct})});
   return value;
 }
 

@@ -8,8 +8,6 @@
 
 namespace napkin {
 
-inline constexpr Origin kProductOrigin{5};
-
 /// A value that a product gives to a key of its kind.
 struct ProductValue {
   /// A path in the component. A step `name[]` stands for each item of a list, and a step `name?`

@@ -143,7 +143,7 @@ Node with_products(const Node& root, Diagnostics& diagnostics) {
 
 Node without_refused_values(const Node& node, const std::vector<Diagnostic>& mistakes) {
   return pruned(node, [&mistakes](const NodeEntry& entry) {
-    return entry.mark.origin() == kProductOrigin &&
+    return entry.mark.origin() == Origin::kProduct &&
            std::ranges::any_of(mistakes, [&entry](const Diagnostic& mistake) {
              return mistake.mark.source == entry.mark.source;
            });

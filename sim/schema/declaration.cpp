@@ -27,6 +27,16 @@ KeyBuilder& KeyBuilder::unless(std::string_view other_key) {
   return *this;
 }
 
+KeyBuilder& KeyBuilder::acts_with(std::string other_key, std::vector<std::string> values) {
+  key_.conditions.push_back({std::move(other_key), std::move(values), true});
+  return *this;
+}
+
+KeyBuilder& KeyBuilder::acts_unless(std::string other_key, std::vector<std::string> values) {
+  key_.conditions.push_back({std::move(other_key), std::move(values), false});
+  return *this;
+}
+
 KeyBuilder& KeyBuilder::help(std::string_view text) {
   key_.help = text;
   return *this;

@@ -33,6 +33,13 @@ class KeyBuilder final {
   /// The default does not apply if the map contains this key, which determines the value.
   KeyBuilder& unless(std::string_view other_key);
 
+  /// The key has an effect only if another key has one of these values, or without values, if that
+  /// key is given. Otherwise it gets a warning.
+  KeyBuilder& acts_with(std::string other_key, std::vector<std::string> values = {});
+
+  /// The opposite: these values of another key take its effect away.
+  KeyBuilder& acts_unless(std::string other_key, std::vector<std::string> values = {});
+
   /// One line, without a full stop: "objects kept".
   KeyBuilder& help(std::string_view text);
 

@@ -86,6 +86,27 @@ bool is_default_in_force(const KeyInfo& key, const Node& map) {
          (key.goes_with.empty() || std::ranges::any_of(key.goes_with, is_given));
 }
 
+std::string why_inert(const KeyInfo& key, const DeclarationInfo& declaration, const Node& map) {
+  for (const KeyCondition& condition : key.conditions) {
+    const KeyInfo* const other = declaration.find(condition.key);
+    const NodeEntry* const given = other == nullptr ? nullptr : other->find_in(map);
+    if (condition.values.empty()) {
+      if ((given != nullptr) != condition.is_needed) {
+        return (condition.is_needed ? "without " : "with ") + condition.key;
+      }
+      continue;
+    }
+    const std::string value = given != nullptr   ? given->value.text()
+                              : other != nullptr ? other->default_text.value_or("")
+                                                 : "";
+    if ((std::ranges::count(condition.values, value) > 0) != condition.is_needed) {
+      return "with " + condition.key + ": " + value +
+             (condition.is_needed ? "; it needs " + condition.values.front() : "");
+    }
+  }
+  return {};
+}
+
 std::string description_of(const ValueInfo& value) {
   switch (value.type) {
     case ValueType::kText:

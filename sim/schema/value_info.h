@@ -79,6 +79,13 @@ enum class Scaling : std::uint8_t {
   kKeyRange,   ///< a distribution of keys, whose range is an amount
 };
 
+/// A value of another key of the same map, on which the effect of a key depends.
+struct KeyCondition {
+  std::string key;
+  std::vector<std::string> values;  ///< given or by default; empty: any value that is given
+  bool is_needed = true;            ///< false: it takes the effect away
+};
+
 /// A declared key.
 struct KeyInfo {
   std::string name;
@@ -94,6 +101,7 @@ struct KeyInfo {
   /// An old name that scenarios may still use, with a warning; empty: none.
   std::string former_name{};
   Scaling scaling = Scaling::kFixed;
+  std::vector<KeyCondition> conditions{};
 
   /// The key in a map of a scenario, under its present or its old name; null if it is missing.
   [[nodiscard]] const NodeEntry* find_in(const Node& map) const;
@@ -116,6 +124,11 @@ struct DeclarationInfo {
 /// Whether the default of a key applies in a map: the key has a default and is missing, and the map
 /// contains the keys that the default depends on.
 [[nodiscard]] bool is_default_in_force(const KeyInfo& key, const Node& map);
+
+/// Why a key has no effect in a map: "without ttl", "with replication: async". Empty if it has one.
+[[nodiscard]] std::string why_inert(const KeyInfo& key,
+                                    const DeclarationInfo& declaration,
+                                    const Node& map);
 
 /// A description for messages: "a duration such as 5ms", "one of lru, lfu", "a list of durations".
 [[nodiscard]] std::string description_of(const ValueInfo& value);

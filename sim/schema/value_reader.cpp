@@ -357,6 +357,9 @@ std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
       old == entry ? context.diagnostics.warn(*old, renamed)
                    : context.diagnostics.error(*old, renamed, "write only " + key.name);
     }
+    if (const std::string why = given ? why_inert(key, declaration, node) : ""; !why.empty()) {
+      context.diagnostics.warn(*entry, fmt::format("{} has no effect {}", key.name, why));
+    }
     if (!given && key.required) {
       context.diagnostics.error(
           node, "missing key " + quote(key.name), "expected " + description_of(key.value));

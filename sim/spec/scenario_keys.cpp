@@ -70,6 +70,7 @@ void declare(Declaration<LineKeys>& keys) {
       .help("share of messages that are delayed and arrive out of order");
   keys.duration("reorder_delay", &LineKeys::reorder_delay)
       .otherwise("10ms")
+      .acts_unless("reorder", {"0%"})
       .help("delay of these messages");
 }
 
@@ -147,6 +148,7 @@ void declare(Declaration<RunKeys>& keys) {
       .at_least(5)
       .at_most(10000)
       .otherwise("200")
+      .acts_with("until")
       .help("with until: maximum number of replications");
   keys.boolean("trace", &RunKeys::trace)
       .otherwise("true")
@@ -237,8 +239,7 @@ void declare(Declaration<ScenarioKeys>& keys) {
 
 void declare(Declaration<PartKeys>& keys) {
   keys.about("Keys of every component");
-  keys.text("like", &PartKeys::machine)
-      .help("a product that sets the keys; see napkin list products");
+  keys.text("like", &PartKeys::like).help("a product that sets the keys; see napkin list products");
   keys.text("region", &PartKeys::region).help("region of the component; by default the first one");
   keys.node("regions", &PartKeys::regions)
       .help(

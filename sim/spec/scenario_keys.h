@@ -104,6 +104,7 @@ void declare(Declaration<ScenarioKeys>& keys);
 
 /// The keys of every component besides those of its kind. part_reader.cpp reads them.
 struct PartKeys {
+  std::optional<std::string> like;
   std::optional<std::string> region;
   Node regions;
   std::optional<std::string> machine;

@@ -17,6 +17,15 @@ enum class DecisionType : std::uint8_t {
   kBreakerOpened,
   kScaled,
   kDeadLetter,
+  kSuspected,
+  kElected,
+  kPhaseBegun,
+  kRestarted,
+  kReturned,
+  kFailedOpen,
+  kReplaced,
+  kLeaderMoved,
+  kRingChanged,
 };
 
 [[nodiscard]] constexpr std::string_view to_string(DecisionType type) {
@@ -27,7 +36,16 @@ enum class DecisionType : std::uint8_t {
                                          "rebalanced",
                                          "breaker_opened",
                                          "scaled",
-                                         "dead_letter"};
+                                         "dead_letter",
+                                         "suspected",
+                                         "elected",
+                                         "phase_begun",
+                                         "restarted",
+                                         "returned",
+                                         "failed_open",
+                                         "replaced",
+                                         "leader_moved",
+                                         "ring_changed"};
   return kTexts[static_cast<std::size_t>(type)];
 }
 
@@ -37,7 +55,7 @@ struct ComponentDecision {
   DecisionType type = DecisionType::kEjected;
   std::string component{};
   std::string instance{};  ///< the address of the instance that the decision is about
-  std::int64_t value = 0;  ///< a term, a generation or a number of instances; else 0
+  std::int64_t value = 0;  ///< a term, a generation, a phase or a number of instances; else 0
   std::int64_t count = 1;  ///< equal decisions from `time` to `last_time`
   std::chrono::nanoseconds last_time{};
 

@@ -83,11 +83,13 @@ struct Bottleneck {
   /// Requests of users per second at which it is full; nothing if the run cannot show that.
   std::optional<double> full_at{};
   double times_the_load = 0;  ///< `full_at` relative to the load of the run
+  bool is_unsure = false;     ///< failed requests hide the load of the resource
   std::optional<Overload> overload{};
   std::string symptom{};  ///< a full resource whose holders wait for this one: "web.requests"
   Cause cause = Cause::kLoad;
   double repeated_share = 0;  ///< of the arrivals: retries and hedges
   double instance_share = 0;  ///< of the work of the component, for a hot key
+  std::string hot_key{};      ///< empty if no key stands out
   std::string advice{};       ///< a setting that ends the overload: "web.cores=9"; may be empty
 
   friend bool operator==(const Bottleneck&, const Bottleneck&) = default;

@@ -122,7 +122,9 @@ struct OperationResult {
 struct InstanceOperation {
   std::string name{};  // "get"
   Tally tally{};
-  Histogram latency{3};  // nanoseconds from arrival to reply, completed requests
+  Histogram latency{3};       // nanoseconds from arrival to reply, completed requests
+  std::uint64_t top_key = 0;  // the most frequent key in the first replication; in no result file
+  double top_key_share = 0;   // a lower bound of its share of the requests; 0: unknown
 
   friend bool operator==(const InstanceOperation&, const InstanceOperation&) = default;
 };
@@ -156,6 +158,16 @@ struct InstanceResult {
   friend bool operator==(const InstanceResult&, const InstanceResult&) = default;
 };
 
+/// A main measure of a component over time.
+struct NamedSeries {
+  std::string name{};  // "lag"
+  std::string unit{};
+  std::vector<std::int64_t> times_ns{};
+  std::vector<double> values{};
+
+  friend bool operator==(const NamedSeries&, const NamedSeries&) = default;
+};
+
 /// A component of the scenario with its instances, in the order of the scenario.
 struct ComponentResult {
   std::string name{};      // "threads"
@@ -164,6 +176,9 @@ struct ComponentResult {
   FailureCounts caused{};  // failed calls caused by it, as its callers saw them
   std::vector<InstanceResult> instances{};
   std::set<std::pair<std::string, std::string>> calls{};  // component and operation that it calls
+  std::vector<NamedSeries> series{};
+  std::map<std::string, std::int64_t>
+      sent{};  // requests of its users by operation; in no result file
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };

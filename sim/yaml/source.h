@@ -14,6 +14,7 @@ enum class Origin : std::uint8_t {
   kSetting,  ///< `--set path=value`
   kDefault,  ///< the default in a component's declaration
   kData,     ///< a data file that a scenario names; messages do not quote its lines
+  kProduct,  ///< a value that `like` sets
 };
 
 /// A source text, kept so that messages can quote its lines.

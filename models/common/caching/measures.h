@@ -38,6 +38,7 @@ void add_cache_measures(Measures<Part>& measures, Read read) {
              })
       .of_run()
       .direction(Direction::kHigherIsBetter)
+      .over_time()
       .help("lookups that a cache answered, as a share of all");
   measures
       .level("objects",

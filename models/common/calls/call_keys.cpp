@@ -31,10 +31,12 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
       .help("wait before the first retry");
   keys.duration("increment", &RetrySchedule::Options::increment)
       .otherwise("100ms")
+      .acts_with("backoff", {"incremental"})
       .help("with incremental: added to the wait after each retry");
   keys.number("multiplier", &RetrySchedule::Options::multiplier)
       .at_least(1)
       .otherwise("2")
+      .acts_with("backoff", {"exponential"})
       .help("with exponential: factor between one wait and the next");
   keys.duration("cap", &RetrySchedule::Options::cap).otherwise("20s").help("the longest wait");
   keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
@@ -201,7 +203,9 @@ void declare(Declaration<PolicyKeys>& keys) {
   keys.about("How a call is made");
   keys.duration("deadline", &PolicyKeys::deadline)
       .more_than("0s")
-      .help("time limit of all attempts; unlike a timeout, it travels with the request and ends its further calls and its waits for a connection");
+      .help(
+          "time limit of all attempts; unlike a timeout, it travels with the request and ends its "
+          "further calls and its waits for a connection");
   keys.object("retry", &PolicyKeys::retry).help("retry failed calls");
   keys.duration("hedge_after", &PolicyKeys::hedge_after)
       .help("send a second request if no reply came by then");

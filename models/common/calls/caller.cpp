@@ -109,9 +109,9 @@ Time Caller::end_of_attempt(const Request& request, Duration timeout) const {
   return std::min(request.deadline, end_after(timeout));
 }
 
-TimedCall Caller::attempt(const Request& request, Duration timeout) {
+Call Caller::attempt(const Request& request, Duration timeout) {
   count_single();
-  return TimedCall(host_, *target_.component, prepare(request), end_after(timeout));
+  return Call(host_, *target_.component, prepare(request), end_after(timeout));
 }
 
 Task<Reply> Caller::call(Request request, Duration timeout) {
@@ -196,7 +196,7 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
     reply = co_await attempt_in_parts(request, timeout, tried);
   } else {
     ++counts_.attempts;
-    TimedCall call(host_, *target_.component, prepare(request), end_after(timeout), tried);
+    Call call(host_, *target_.component, prepare(request), end_after(timeout), tried);
     reply = co_await call;
     tried = call.server();
   }
@@ -225,7 +225,7 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
   Request sent = prepare(request);
   if (&entrance != &host_.region()) {
     co_await writes_->begin(sent, entrance, end);
-    co_return co_await TimedCall(host_, target, sent, end, tried);
+    co_return co_await Call(host_, target, sent, end, tried);
   }
   Endpoint* const server = target.route(sent, host_, tried);
   if (server == nullptr) {
@@ -235,7 +235,7 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
   Choice choice(target, host_, *server);
   choice.reply = co_await writes_->begin(sent, *server, end);
   if (choice.reply.ok()) {
-    choice.reply = co_await TimedCall(host_, *server, sent, end);
+    choice.reply = co_await Call(host_, *server, sent, end);
   }
   co_return choice.reply;
 }

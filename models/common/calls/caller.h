@@ -6,7 +6,7 @@
 #include "models/common/calls/call_keys.h"
 #include "models/common/calls/call_resources.h"
 #include "sim/component/directory.h"
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 #include "sim/random/random.h"
 #include "sim/station/pool.h"
 
@@ -31,7 +31,7 @@ class alignas(64) Caller {
   /// a coroutine.
   [[nodiscard]] bool is_plain() const { return is_plain_; }
 
-  [[nodiscard]] TimedCall attempt(const Request& request, Duration timeout);
+  [[nodiscard]] Call attempt(const Request& request, Duration timeout);
 
   /// The end of the wait for an attempt that starts now.
   [[nodiscard]] Time end_of_attempt(const Request& request, Duration timeout) const;

@@ -9,7 +9,6 @@
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/world.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -99,7 +98,7 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
   if (report.term == 0 && report.member == shard.decision.primary) {
     if (!std::exchange(shard.has_lost_log, true) && report.last_term == 0) {  // else a backup
       record_decision(control().host().region(),
-                      rules_.replaces_empty ? more_decisions::kReplaced : more_decisions::kReturned,
+                      rules_.replaces_empty ? DecisionType::kReplaced : DecisionType::kReturned,
                       addresses_[report.shard].members[report.member]->host());
     }
     if (!shard.elects) {
@@ -163,7 +162,7 @@ void PrimaryElections::mark_down(std::size_t number, bool is_down) {
   const std::uint32_t primary = shards_[number].decision.primary;
   if (is_down && primary != Leadership::kNone) {
     record_decision(control().host().region(),
-                    more_decisions::kSuspected,
+                    DecisionType::kSuspected,
                     addresses_[number].members[primary]->host());
   }
 }

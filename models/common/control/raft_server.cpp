@@ -8,7 +8,6 @@
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::algorithms {
 
@@ -289,7 +288,7 @@ void RaftServer::apply() {
   if (is_new_period && leads()) {
     if (raft_->state().log.last_index() > 1) {  // else the group has had no leader before
       record_decision(
-          host_.region(), more_decisions::kElected, host_, static_cast<std::int64_t>(known_term_));
+          host_.region(), DecisionType::kElected, host_, static_cast<std::int64_t>(known_term_));
     }
     machine_.lead();
   }

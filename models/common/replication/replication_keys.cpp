@@ -153,6 +153,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
                                                {"sync", ReplicationMode::kSynchronous},
                                                {"raft", std::nullopt}})
       .otherwise("async")
+      .acts_unless("replicas", {"1"})
       .help(
           "what a write waits for; async: no replica; semi_sync: some have received it; sync: all "
           "have applied it; raft: most servers have it, and they elect their primary "
@@ -161,10 +162,14 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .at_least(1)
       .at_most(15)
       .otherwise("1")
+      .acts_with("replication", {"semi_sync"})
+      .acts_unless("replicas", {"1"})
       .help("with semi_sync: replicas that must have received a write");
   keys.key("acknowledge_timeout", &Keys::acknowledge_timeout, duration_or_never())
       .more_than("0s")
       .otherwise("1s")
+      .acts_unless("replication", {"async"})
+      .acts_unless("replicas", {"1"})
       .help(
           "how long a write waits for replicas, dead or silent; then semi_sync succeeds without "
           "them, and sync fails; never: it waits forever, also after a fail-over; promise of more "
@@ -176,6 +181,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .at_least(1)
       .at_most(1'000'000'000)
       .otherwise("65536")
+      .acts_unless("replicas", {"1"})
       .help(
           "changes that each server keeps for replicas that were away; a replica that lacks more "
           "gets a copy of all data");

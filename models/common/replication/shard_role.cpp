@@ -5,7 +5,6 @@
 #include "models/common/replication/shard_member.h"
 #include "sim/component/component.h"
 #include "sim/net/call.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -196,13 +195,13 @@ void ShardMember::begin_restart() {
   if (started_at_ > now) {
     host().tasks().spawn(end_restart());
   } else if (is_in_place) {
-    record(more_decisions::kRestarted);
+    record(DecisionType::kRestarted);
   }
 }
 
 Task<void> ShardMember::end_restart() {
   co_await host().sleep(std::max(started_at_ - host().kernel().now(), Duration{0}));
-  record(more_decisions::kRestarted);
+  record(DecisionType::kRestarted);
 }
 
 void ShardMember::record(DecisionType type) {

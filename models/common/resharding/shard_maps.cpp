@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "sim/component/component.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -63,7 +62,7 @@ Task<void> ShardMaps::lead() {
       const bool is_new_phase = next->stage != map().stage || next->step != map().step;
       if (co_await control().commit(*this, Content::of(*next)) && is_new_phase) {
         record_decision(control().host().region(),
-                        more_decisions::kPhaseBegun,
+                        DecisionType::kPhaseBegun,
                         control().host(),
                         static_cast<std::int64_t>(next->stage));
       }

@@ -7,7 +7,6 @@
 #include "models/algorithms/hash/mix.h"
 #include "sim/component/component.h"
 #include "sim/component/roster.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -170,7 +169,7 @@ void Fleet::update_rotation() {
   const bool fails_open =
       in_use > 0 && static_cast<double>(healthy) / static_cast<double>(in_use) < fail_open_below_;
   if (!std::exchange(fails_open_, fails_open) && fails_open) {
-    record_decision(region_, more_decisions::kFailedOpen, *host_);
+    record_decision(region_, DecisionType::kFailedOpen, *host_);
   }
   for (std::size_t index = 0; index < backends_.size(); ++index) {
     backends_[index].available =
@@ -202,7 +201,7 @@ void Fleet::record(Ejections::Change change, const Endpoint& instance) {
   if (change != Ejections::Change::kNone) {
     const bool is_ejected = change == Ejections::Change::kEjected;
     record_decision(
-        region_, is_ejected ? DecisionType::kEjected : more_decisions::kReturned, instance.host());
+        region_, is_ejected ? DecisionType::kEjected : DecisionType::kReturned, instance.host());
   }
 }
 

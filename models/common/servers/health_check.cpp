@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/base/printable.h"
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -119,7 +119,7 @@ class HealthChecker::Watch {
     const Duration timeout = keys.waits_a_period ? keys.every : keys.timeout;
     const Time end = add_checked(host.kernel().now(), timeout);
     Endpoint& called = keys.call ? server_ : port_;
-    const Reply reply = co_await TimedCall(host, called, {.operation = checker_.operation_}, end);
+    const Reply reply = co_await Call(host, called, {.operation = checker_.operation_}, end);
     if (!keys.call && !is_answer(reply.status) && server_.host().owner() != host.owner()) {
       // The failure was counted against the component, but this check is none of its operations.
       host.region().failures().add(server_.host().owner(), reply.status, -1);

@@ -196,7 +196,7 @@ Status StepRunner::run_at_once(std::span<const StepAction> actions,
 }
 
 // Builds the request here to keep it out of the coroutine frame.
-TimedCall StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Time deadline) {
+Call StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Time deadline) {
   const Duration timeout = action.time.duration(frame, host_.kernel().now(), random_);
   return callers_[action.number]->attempt(request_for(action, frame, deadline), timeout);
 }

@@ -53,6 +53,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .at_least(1)
       .at_most(10000)
       .otherwise("128")
+      .acts_with("shard_by", {"ring"})
       .help("with shard_by ring: points of each server on the ring");
   keys.count("copies", &Options::copies)
       .at_least(1)

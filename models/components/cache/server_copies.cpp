@@ -1,6 +1,6 @@
 // The copies of an object on several servers. See server.h.
 #include "models/components/cache/server.h"
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -65,7 +65,7 @@ Task<std::optional<Reply>> CacheServer::ask(Endpoint& keeper, Request request) {
   request.operation = ask_;
   request.bytes = kMessageBytes;
   constexpr Duration kAskTimeout = 10s;  // without it, a silent server would keep the process
-  const Reply reply = co_await TimedCall(host(), keeper, request, add_checked(now(), kAskTimeout));
+  const Reply reply = co_await Call(host(), keeper, request, add_checked(now(), kAskTimeout));
   if (reply.content.empty()) {
     co_return is_first&& is_answer(reply.status) ? std::optional(reply) : std::nullopt;
   }

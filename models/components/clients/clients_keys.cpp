@@ -107,9 +107,11 @@ void declare(Declaration<Clients::Options>& keys) {
       .help("closed loop: number of users; each waits for its reply");
   keys.law("think_time", &Options::think)
       .formerly("think")
+      .acts_with("population")
       .help("closed loop: time between a reply and the next request");
   keys.duration("ramp_up", &Options::ramp_up)
       .otherwise("0s")
+      .acts_with("population")
       .help("closed loop: time over which the users start, evenly spaced");
   keys.count("users", &Options::users)
       .scales_as(Scaling::kAmount)
@@ -118,10 +120,12 @@ void declare(Declaration<Clients::Options>& keys) {
       .help("number of user ids; each request has a random one");
   keys.law("bytes", &Options::bytes, QuantityKind::kBytes)
       .otherwise("200B")
+      .acts_with("calls")
       .help("with calls: size of the request");
   keys.count("priority", &Options::priority)
       .at_most(kPriorityMax)
       .otherwise("0")
+      .acts_with("calls")
       .help("with calls: priority of the request; larger is more urgent");
   keys.law("access", &Options::access)
       .help("one-way latency of the users' network, such as mobile");

@@ -5,8 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/stats/more_decisions.h"
-
 namespace napkin::components {
 
 namespace {
@@ -152,10 +150,8 @@ std::int64_t KeyValue::resize(std::int64_t by) {
          ++number) {
       GossipedRing& news = *nodes_[static_cast<std::size_t>(number)]->gossip();
       after > before ? news.join() : news.leave();
-      record_decision(region(),
-                      more_decisions::kRingChanged,
-                      *hosts()[static_cast<std::size_t>(number)],
-                      after);
+      record_decision(
+          region(), DecisionType::kRingChanged, *hosts()[static_cast<std::size_t>(number)], after);
     }
   }
   return after - before;

@@ -187,6 +187,7 @@ void declare(Measures<KeyValue>& measures) {
   KeyValue::declare_background(measures);
   declare_engine(measures, &KeyValue::engine_counts);
   measures.level("hints", "writes", of_node(&KeyValueNode::hints))
+      .over_time()
       .help("writes that a server keeps for another one that is down");
   measures.total("hints_dropped", "writes", of_node(&KeyValueNode::hints_dropped))
       .help("writes for a server that was down, and that did not fit into the memory for them");

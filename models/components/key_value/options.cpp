@@ -198,6 +198,7 @@ void declare_background(Declaration<Options>& keys) {
   keys.count("tree_depth", &Options::tree_depth)
       .at_most(20)
       .otherwise("12")
+      .acts_unless("compare_every", {"0s"})
       .help("levels of these trees; the last one has 2^depth hashes");
   keys.choice<MembershipMethod>("membership",
                                 &Options::membership,

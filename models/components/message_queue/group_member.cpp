@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/net/timeouts/timed_call.h"
+#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -189,7 +189,8 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     }
     queue_.book_.sent(partition, message, consumer_);
     const Time began = host().kernel().now();
-    const Reply reply = co_await TimedCall(host(), instance_, request, add_checked(began, keys().timeout.time));
+    const Reply reply =
+        co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     if (is_answer(reply.status) || attempt == keys().attempts) {

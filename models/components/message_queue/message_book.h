@@ -79,6 +79,8 @@ class MessageBook {
   /// The longest time until all consumers were done with a message, in nanoseconds.
   [[nodiscard]] Peak lag(Time now) const;
 
+  [[nodiscard]] Duration oldest(Time now) const;
+
   /// True if opened = removed + lost + open, over all time.
   [[nodiscard]] bool balances() const;
 
@@ -104,7 +106,6 @@ class MessageBook {
 
   void lose(Entries& entries, Entries::iterator entry);
   void close(Entries& entries, Entries::iterator entry);
-  [[nodiscard]] Duration oldest(Time now) const;
 
   [[nodiscard]] OperationRecorder::Place begin(std::size_t consumer, Duration ago) const;
 

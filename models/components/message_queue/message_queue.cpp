@@ -302,6 +302,9 @@ void declare(Measures<MessageQueue>& measures) {
       .unit(QuantityKind::kDuration)
       .of_run()
       .direction(Direction::kLowerIsBetter)
+      .over_time([](const MessageQueue& queue) {
+        return Reading(queue.book_.oldest(queue.kernel().now()).count());
+      })
       .help("the longest time that a message waited until all consumers were done with it");
   measures
       .highest("queue_max",
@@ -314,6 +317,7 @@ void declare(Measures<MessageQueue>& measures) {
              [](const MessageQueue& queue, std::size_t broker) {
                return Reading(static_cast<std::int64_t>(queue.brokers_[broker]->length()));
              })
+      .over_time()
       .help("messages that not all consumers are done with");
   measures
       .level("stored",

@@ -6,7 +6,6 @@
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/world.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -92,7 +91,7 @@ void QueueControl::apply(const Content& entry) {
 void QueueControl::record(const Event& event, const QueueState& before) {
   Region& region = control().host().region();
   if (event.type == Event::Type::kSilent) {
-    record_decision(region, more_decisions::kSuspected, brokers_[event.number]->host());
+    record_decision(region, DecisionType::kSuspected, brokers_[event.number]->host());
   }
   const QueueState& after = rules_.state();
   std::vector<std::vector<DecisionType>> gains(brokers_.size());
@@ -101,7 +100,7 @@ void QueueControl::record(const Event& event, const QueueState& before) {
     const std::uint32_t leader = after.partitions[number].leader;
     if (leader != old && leader != kNoBroker) {
       const bool has_failed = event.type == Event::Type::kSilent;
-      gains[leader].push_back(has_failed ? DecisionType::kPromoted : more_decisions::kLeaderMoved);
+      gains[leader].push_back(has_failed ? DecisionType::kPromoted : DecisionType::kLeaderMoved);
     }
   }
   for (std::size_t broker = 0; broker < gains.size(); ++broker) {

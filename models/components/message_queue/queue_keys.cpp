@@ -26,11 +26,13 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .at_least(1)
       .at_most(16)
       .otherwise("1")
+      .acts_with("acknowledge", {"all"})
       .help(
           "with acknowledge: all: copies that must be in sync; with fewer, messages are rejected");
   keys.duration("lag_max", &Options::lag_max)
       .more_than("0s")
       .otherwise("10s")
+      .acts_unless("replicas", {"1"})
       .help("a copy that is behind for this time leaves the in-sync set");
   keys.duration("fail_over_after", &Options::fail_over_after)
       .otherwise("5s")

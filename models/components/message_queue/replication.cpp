@@ -347,6 +347,7 @@ void declare_copies(Measures<MessageQueue>& measures) {
                return Reading(most);
              })
       .direction(Direction::kLowerIsBetter)
+      .over_time()
       .help("the largest number of messages that a copy of a partition lacks");
 }
 

@@ -333,6 +333,7 @@ void declare(Measures<PushService>& measures) {
              [](const PushService& push, std::size_t server) {
                return Reading(push.servers_[server]->connections);
              })
+      .over_time()
       .help("users with an open connection");
   measures
       .total("wasted",

@@ -112,6 +112,7 @@ void declare(Declaration<Sql::Options>& keys) {
       .at_least(1)
       .at_most(10000)
       .otherwise("128")
+      .acts_with("shard_by", {"ring"})
       .help("with shard_by ring: points of each shard on the ring");
   keys.count("rows", &Options::rows)
       .scales_as(Scaling::kAmount)
@@ -127,6 +128,7 @@ void declare(Declaration<Sql::Options>& keys) {
           &Options::read_from,
           {{"primary", Options::ReadFrom::kPrimary}, {"replicas", Options::ReadFrom::kReplicas}})
       .otherwise("primary")
+      .acts_unless("replicas", {"1"})
       .help(
           "which servers answer reads; promise of primary: a row is linearizable until a "
           "fail-over, with semi_sync and sync also after it; promise of replicas: a read returns "
@@ -139,6 +141,7 @@ void declare(Declaration<Sql::Options>& keys) {
           "the log flush");
   keys.law("apply", &Options::apply)
       .otherwise("{exponential: 1ms}")
+      .acts_unless("replicas", {"1"})
       .help("CPU time to apply a write on a replica");
   keys.map_of("tables", &Options::tables, values::object<TableKeys>())
       .help(
@@ -259,6 +262,7 @@ void declare(Measures<Sql>& measures) {
       .help("keys of a resharding that is not finished, as a share");
   measures.level("copied", "rows", &Sql::copied)
       .of_run(0)
+      .over_time()
       .help("rows that a resharding has copied to other shards");
   measures.level("duplicated", "rows", &Sql::duplicated)
       .of_run(0)

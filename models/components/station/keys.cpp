@@ -65,6 +65,7 @@ void declare_choice(Declaration<Options>& keys) {
       .at_least(1)
       .at_most(static_cast<std::int64_t>(algorithms::PowerOfChoices::kChoicesMax))
       .otherwise("2")
+      .acts_with("choose", {"power_of_choices"})
       .help("with power_of_choices: number of stations that are compared");
   keys.count("copies", &Options::copies)
       .at_least(1)

@@ -1,4 +1,3 @@
-#include "sim/stats/more_decisions.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -108,7 +107,7 @@ TEST(BalancerEjection, CountsRecentFailuresInSpiteOfSuccesses) {
 TEST(BalancerEjection, EndsWithATickOfItsTimer) {
   const std::string twice = R"({at: 10.03s, kill: "web[1]", for: 1s, every: 23s, until: 40s})";
   const std::vector<double> returns =
-      times_of(run(balanced("eject: {every: 10s}", twice)), more_decisions::kReturned);
+      times_of(run(balanced("eject: {every: 10s}", twice)), DecisionType::kReturned);
   ASSERT_EQ(returns.size(), 2U);
   const double distance = returns[1] - returns[0];  // a request comes within 0.2 s of a tick
   EXPECT_NEAR(distance, distance < 25 ? 20 : 30, 0.25);
@@ -127,7 +126,7 @@ TEST(HealthCheck, HasAFixedPeriodAndNeedsItsSuccesses) {
     const Outcome outcome =
         run(balanced("check: {every: 1s, failures: 4, " + more + "}", kOneHangs));
     return std::pair(times_of(outcome, DecisionType::kEjected).at(0),
-                     times_of(outcome, more_decisions::kReturned).at(0));
+                     times_of(outcome, DecisionType::kReturned).at(0));
   };
   // The first check of the pause begins at 10.53 s +- 0.5 s.
   const auto [ejected, returned] = ejected_and_returned("timeout: 900ms, successes: 5");
@@ -152,7 +151,7 @@ TEST(HealthCheck, FailsOpenBelowItsThreshold) {
   EXPECT_LT(failures_with(keys, two_die), 5);
   const Outcome open = run(balanced(keys, two_die + R"(, {at: 20s, kill: "web[2]"})"));
   EXPECT_NEAR(static_cast<double>(open.failed("page")), 20 * 40 * 0.75, 6);
-  EXPECT_THAT(times_of(open, more_decisions::kFailedOpen),
+  EXPECT_THAT(times_of(open, DecisionType::kFailedOpen),
               ElementsAre(testing::DoubleNear(20.25, 0.11)));
 }
 

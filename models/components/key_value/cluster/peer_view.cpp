@@ -2,7 +2,6 @@
 
 #include "sim/component/component.h"
 #include "sim/net/call.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -60,7 +59,7 @@ void PeerView::learn(std::uint32_t node, Status status) {
 
 void PeerView::suspect(std::uint32_t node) {
   times_.noticed(node, host_.kernel().now());
-  record_decision(host_.region(), more_decisions::kSuspected, members_[node]->host());
+  record_decision(host_.region(), DecisionType::kSuspected, members_[node]->host());
 }
 
 void PeerView::receive(const Content& message) {

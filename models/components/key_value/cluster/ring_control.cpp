@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "sim/net/gather.h"
-#include "sim/stats/more_decisions.h"
 
 namespace napkin::components {
 
@@ -93,7 +92,7 @@ Task<void> RingChanges::carry_out() {
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {
       record_decision(control().host().region(),
-                      more_decisions::kRingChanged,
+                      DecisionType::kRingChanged,
                       control().host(),
                       std::ssize(ring.nodes));
     }

@@ -2,7 +2,6 @@
 // length of the outage.
 #include <fmt/format.h>
 
-#include "sim/stats/more_decisions.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -106,7 +105,7 @@ TEST(FailOverTimes, ARestartInPlaceIsNoFailOver) {
                                     R"({at: 5.01s, crash: "db.shard[0].primary"})");
   EXPECT_NEAR(outage_of(outcome), 6, 0.15);
   EXPECT_THAT(decisions_of(outcome, DecisionType::kPromoted), testing::IsEmpty());
-  EXPECT_EQ(decisions_of(outcome, more_decisions::kRestarted).size(), 1);
+  EXPECT_EQ(decisions_of(outcome, DecisionType::kRestarted).size(), 1);
 }
 
 TEST(FailOverTimes, ACrashDoesNotRestartADeadHost) {
@@ -147,7 +146,7 @@ TEST(FailOverTimes, AllShardsRefuseWhileOneHasNoPrimary) {
 TEST(FailOverTimes, ARaftGroupBeginsWithALeaderAndRecordsTheNextOne) {
   EXPECT_EQ(run_store("replicas: 5, replication: raft, disk: flash").failed("write"), 0);
   const Outcome outcome = run_store("replicas: 3, replication: raft", kKillPrimary);
-  const auto elections = decisions_of(outcome, more_decisions::kElected);
+  const auto elections = decisions_of(outcome, DecisionType::kElected);
   ASSERT_EQ(elections.size(), 1);
   EXPECT_GT(elections[0].time, 5s + 2500ms);
 }
@@ -166,7 +165,7 @@ TEST(ReshardingPhases, AreRecordedInTheirOrder) {
   const Outcome outcome =
       run_store("rows: 100", "{at: 1s, do: db.reshard, with: {shards: 2, step: 1s, keep: 1s}}");
   std::vector<std::int64_t> phases;
-  for (const ComponentDecision& phase : decisions_of(outcome, more_decisions::kPhaseBegun)) {
+  for (const ComponentDecision& phase : decisions_of(outcome, DecisionType::kPhaseBegun)) {
     phases.push_back(phase.value);
   }
   EXPECT_THAT(phases, testing::ElementsAre(1, 2, 3, 4, 0));  // copy, read, stop, keep, settled

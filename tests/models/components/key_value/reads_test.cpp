@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/forecast.h"
-#include "sim/stats/more_decisions.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -74,8 +73,8 @@ TEST(KeyValueDecisions, NameSuspectedNodesAndNewRings) {
   std::string suspected;
   std::int64_t nodes = 0;
   for (const ComponentDecision& decision : outcome.result.decisions) {
-    suspected = decision.type == more_decisions::kSuspected ? decision.instance : suspected;
-    nodes = decision.type == more_decisions::kRingChanged ? decision.value : nodes;
+    suspected = decision.type == DecisionType::kSuspected ? decision.instance : suspected;
+    nodes = decision.type == DecisionType::kRingChanged ? decision.value : nodes;
   }
   EXPECT_EQ(suspected, "kv[0]");
   EXPECT_EQ(nodes, 4);

@@ -1,7 +1,6 @@
 // Changes of the leaders and brokers of a queue, and how publishers learn of them.
 #include <fmt/format.h>
 
-#include "sim/stats/more_decisions.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -71,7 +70,7 @@ TEST(QueueLeaders, ReturnOnlyIfTheScenarioSaysSo) {
   const Outcome outcome = publish_to(returns + kPatientLibrary, restart);
   EXPECT_EQ(outcome.failed("publish"), 0);
   EXPECT_EQ(decisions_of(outcome, DecisionType::kPromoted), 4);  // of twelve partitions
-  EXPECT_EQ(decisions_of(outcome, more_decisions::kLeaderMoved), 4);
+  EXPECT_EQ(decisions_of(outcome, DecisionType::kLeaderMoved), 4);
 }
 
 TEST(QueueBrokers, ShareTheLoadAsIfTheyHadBeenThereFromTheStart) {

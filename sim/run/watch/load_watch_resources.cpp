@@ -5,7 +5,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/compile/written_component.h"
-#include "sim/run/load_watch.h"
+#include "sim/run/watch/load_watch.h"
 #include "sim/spec/lines.h"
 
 namespace napkin {
@@ -111,23 +111,33 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
 void LoadWatch::look_at_links() {
   std::vector<ResourceState> states;
   for (std::size_t index = 0; index < plan_.keys.links.size(); ++index) {
-    const std::vector<std::string>& ends = plan_.keys.links[index].between;
-    for (const auto& from : world_.regions()) {
-      for (const auto& to : world_.regions()) {
-        if (from == to || std::ranges::count(ends, from->name()) == 0 ||
-            std::ranges::count(ends, to->name()) == 0) {
-          continue;
-        }
-        const Region::Line& line = from->line_to(to->id());
-        if (line.options.bandwidth_bps > 0) {
-          states.push_back(state_of(line.transmitter, line.options.bandwidth_bps, moments_.back()));
-          states.back().address = fmt::format("{}.{}_to_{}", kLinks, from->name(), to->name());
-          states.back().key.path = fmt::format("links[{}].bandwidth", index);
-        }
-      }
+    for (ResourceState& state :
+         link_states(world_, plan_.keys.links[index].between, moments_.back())) {
+      state.key.path = fmt::format("links[{}].bandwidth", index);
+      states.push_back(std::move(state));
     }
   }
   look_at(nullptr, std::move(states));
+}
+
+std::vector<ResourceState> link_states(World& world,
+                                       const std::vector<std::string>& regions,
+                                       Time now) {
+  std::vector<ResourceState> states;
+  for (const auto& from : world.regions()) {
+    for (const auto& to : world.regions()) {
+      if (from == to || std::ranges::count(regions, from->name()) == 0 ||
+          std::ranges::count(regions, to->name()) == 0) {
+        continue;
+      }
+      const Region::Line& line = from->line_to(to->id());
+      if (line.options.bandwidth_bps > 0) {
+        states.push_back(state_of(line.transmitter, line.options.bandwidth_bps, now));
+        states.back().address = link_address(from->name(), to->name());
+      }
+    }
+  }
+  return states;
 }
 
 ResourceResult LoadWatch::result_of(const Line& line) const {

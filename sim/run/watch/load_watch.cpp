@@ -1,4 +1,4 @@
-#include "sim/run/load_watch.h"
+#include "sim/run/watch/load_watch.h"
 
 #include <algorithm>
 #include <cmath>
@@ -111,6 +111,7 @@ void LoadWatch::restart(Time now) {
   due_ = now;
   moments_.clear();
   lines_.clear();
+  series_.clear();
   look(now);
 }
 
@@ -122,6 +123,7 @@ void LoadWatch::look(Time now) {
   due_ = add_checked(now, width_);
   for (const auto& component : components_) {
     look_at(*component);
+    series_[component->name()].look(*component, now);
     std::vector<ResourceState> states;
     component->add_resources(now, states);
     look_at(component.get(), std::move(states));
@@ -162,6 +164,10 @@ void LoadWatch::look_at(const Component& component) {
                            .turned_away = backlog.turned_away,
                            .waiting = backlog.waiting});
   }
+}
+
+std::vector<NamedSeries> LoadWatch::series_of(const Component& component) const {
+  return series_.at(component.name()).all();
 }
 
 LoadWatch::Line& LoadWatch::line_of(const Component* component,

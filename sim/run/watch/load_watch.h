@@ -10,6 +10,7 @@
 #include <vector>  // vector
 
 #include "sim/component/component.h"
+#include "sim/run/watch/main_series.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
@@ -56,6 +57,8 @@ class LoadWatch {
   /// Adds the resources besides cores and disks to the instances in `result`, and the keys of all.
   void add_resources(RunResult& result) const;
 
+  [[nodiscard]] std::vector<NamedSeries> series_of(const Component& component) const;
+
  private:
   /// The counters of a station or backlog at one sample.
   struct Count {
@@ -101,7 +104,13 @@ class LoadWatch {
   Duration width_{0};
   Time due_{0};
   std::vector<Time> moments_;
-  std::map<std::string, Line> lines_;  // by the name of the station or backlog
+  std::map<std::string, Line> lines_;         // by the name of the station or backlog
+  std::map<std::string, MainSeries> series_;  // by component
 };
+
+/// The state of each line with a bandwidth between these regions, in each direction.
+[[nodiscard]] std::vector<ResourceState> link_states(World& world,
+                                                     const std::vector<std::string>& regions,
+                                                     Time now);
 
 }  // namespace napkin
