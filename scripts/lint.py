@@ -10,8 +10,6 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 EXEMPT = "scripts/lint_exempt.txt"
-# Most of the time of clang-tidy goes into the same headers, so it reads several files at once.
-BATCH_SIZE = 24
 COMPILER_FLAGS = ["-std=c++20", f"-I{ROOT}", "-isystem", "/usr/include/eigen3", '-DNAPKIN_COMPILER=""', "-w"]
 
 
@@ -66,18 +64,20 @@ def tidy(paths: list[str], deep: bool) -> str:
         done = run("clang-tidy-19", "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
                    f"--header-filter={own_files}", *([] if deep else ["--checks=-clang-analyzer-*"]),
                    str(batch), "--", *COMPILER_FLAGS)
+    clashing = [path for path in paths if re.search(f"/{re.escape(path)}:.*clang-diagnostic-error", done.stdout)]
     if "clang-diagnostic-error" in done.stdout and len(paths) > 1:
-        half = len(paths) // 2
-        return tidy(paths[:half], deep) + tidy(paths[half:], deep)
+        apart = clashing if 0 < len(clashing) < len(paths) else paths[:len(paths) // 2]
+        return tidy(apart, deep) + tidy([path for path in paths if path not in apart], deep)
     return done.stdout if done.returncode != 0 else ""
 
 
 def batches_of(paths: list[str]) -> list[list[str]]:
-    by_top_folder: dict[str, list[str]] = {}
+    """Most of the time of clang-tidy goes into the same headers, so it reads many files at once."""
+    groups: dict[str, list[str]] = {}
     for path in paths:
-        by_top_folder.setdefault(path.split("/")[0], []).append(path)
-    return [files[start:start + BATCH_SIZE]
-            for files in by_top_folder.values() for start in range(0, len(files), BATCH_SIZE)]
+        top = path.split("/")[0]
+        groups.setdefault(top if top in ("browser", "sim", "tests") else "others", []).append(path)
+    return sorted(groups.values(), key=len, reverse=True)
 
 
 def findings_of(command: list[str], paths: list[str]) -> str:

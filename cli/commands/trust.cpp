@@ -108,6 +108,7 @@ struct Selection {
   fs::path root;
   std::vector<std::string> judged{};    ///< relative to `root`
   std::vector<std::string> measured{};  ///< relative to `root`; their verdicts do not count
+  std::vector<std::string> drills{};    ///< the same
   RowScenarios rows{};                  ///< in the working folder
 };
 
@@ -121,6 +122,9 @@ Selection select_scenarios(const TrustArguments& arguments) {
                         : std::vector<std::string_view>{"theory/tables", "theory", "published"};
     selection.judged = files_in(selection.root, folders, arguments.only);
     selection.measured = files_in(selection.root, {"field"}, arguments.only);
+    if (!arguments.quick) {
+      selection.drills = files_in(selection.root, {"drills"}, arguments.only);
+    }
     if (const fs::path own = selection.root / "theory/queueing.csv"; fs::exists(own)) {
       choice.file = own;
     }
@@ -167,6 +171,20 @@ std::string errors_by_measure(const std::vector<reports::CheckedScenario>& measu
   return text;
 }
 
+/// "21 of 23 drills agree with the real servers"; empty without drills.
+std::string drills_text(const std::vector<reports::CheckedScenario>& drills) {
+  const auto agrees = [](const reports::CheckedScenario& drill) {
+    return !drill.result.expectations.empty() &&
+           std::ranges::all_of(drill.result.expectations, [](const ExpectationResult& one) {
+             return one.verdict == Verdict::kMet;
+           });
+  };
+  return drills.empty() ? ""
+                        : fmt::format("{} of {} drills agree with the real servers\n",
+                                      std::ranges::count_if(drills, agrees),
+                                      drills.size());
+}
+
 /// Checks the scenarios, beginning in the working folder.
 int check_all(const TrustArguments& arguments, const Selection& selection) {
   CheckArguments check = arguments.check;
@@ -180,14 +198,15 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
   fs::current_path(selection.root);
   check.rows_max = arguments.quick ? 1 : 0;
   const CheckedFiles judged = check_files(check, selection.judged);
-  // Measured systems show how far off the model is. Their verdicts do not count.
+  // Drills and measured systems show how far off the model is. Their verdicts do not count.
+  const CheckedFiles drills = check_files(check, selection.drills);
   check.how.effort = 0;
   const CheckedFiles measured = check_files(check, selection.measured);
-  for (const CheckedFiles* const part : {&judged, &measured}) {
+  for (const CheckedFiles* const part : {&judged, &measured, &drills}) {
     all.scenarios.insert(all.scenarios.end(), part->scenarios.begin(), part->scenarios.end());
   }
   report(check, all.scenarios);
-  fmt::print("{}", errors_by_measure(measured.scenarios));
+  fmt::print("{}{}", errors_by_measure(measured.scenarios), drills_text(drills.scenarios));
   std::fflush(stdout);
   if (output >= 0) {
     dup2(output, STDOUT_FILENO);
@@ -217,10 +236,11 @@ int trust(TrustArguments arguments) {
                skipped.size(),
                skipped.front());
   }
-  if (selection.judged.empty() && selection.measured.empty() && selection.rows.files.empty()) {
+  if (selection.judged.empty() && selection.measured.empty() && selection.drills.empty() &&
+      selection.rows.files.empty()) {
     return refuse(arguments.only.empty() ? "there is nothing to check"
                                          : "--only " + quote(arguments.only) + " selects nothing",
-                  "the scenarios are in theory, theory/tables, published and field");
+                  "the scenarios are in theory, theory/tables, published, field and drills");
   }
   const pid_t runs = fork();
   if (runs < 0) {

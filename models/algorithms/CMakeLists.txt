@@ -19,11 +19,14 @@ function(napkin_add_algorithms name)
   set_target_properties(${name} PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON)
   target_compile_features(${name} PUBLIC cxx_std_20)
   napkin_precompile(${name} standard)
+  napkin_compile_together(${name})
   target_link_libraries(${name} PRIVATE
     $<BUILD_INTERFACE:OpenSSL::Crypto> $<INSTALL_INTERFACE:$<TARGET_NAME_IF_EXISTS:OpenSSL::Crypto>>
     $<BUILD_INTERFACE:napkin_options> $<BUILD_INTERFACE:Boost::headers>)
 endfunction()
 
+# A project that uses no digest needs no OpenSSL.
+set_source_files_properties(hash/digest.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 napkin_add_algorithms(napkin_program_algorithms ${program_sources})
 napkin_add_algorithms(napkin_algorithms ${sources} $<TARGET_OBJECTS:napkin_program_algorithms>)
 add_library(napkin::algorithms ALIAS napkin_algorithms)

@@ -40,6 +40,8 @@ values:
 gaps:
   - what: There is no timeout for connections. A request to an unreachable target waits for timeout.
     when: [isolate, partition]
+    behind: true
   - what: A new target gets requests at once. A real one must first pass a check.
     when: [add]
+    behind: true
   - what: The balancer does not add nodes of its own when the load grows. Slow start is not modelled.

@@ -69,5 +69,6 @@ values:
 gaps:
   - what: There is no connect_timeout. A request to an unreachable host waits for timeout.
     when: [isolate, partition]
+    behind: true
   - what: The panic threshold acts only with check. A successful check does not end an ejection by outlier detection.
   - what: Ejection by success rate, the limit max_retries, retry budgets and the back-off of retries are not modelled.

@@ -70,6 +70,7 @@ gaps:
       There is no timeout connect. A request to an unreachable host waits for timeout and counts as sent, so it is not
       repeated.
     when: [isolate, partition]
+    behind: true
   - what: A check without option httpchk only opens a connection, so a paused server passes it. Here it fails.
   - what: With other algorithms than roundrobin, option redispatch changes the server only for the last retry.
   - what: maxconn of a server with its queue, slowstart, fastinter, downinter, observe and backup servers are not modelled.

@@ -54,10 +54,12 @@ gaps:
       The pods of a silent node get requests until they are replaced. Kubernetes stops the requests
       when the node is no longer ready.
     when: [pause, isolate]
+    behind: true
   - what: >-
       A crashed pod is replaced at the next interval. Kubernetes restarts its container at once, and
       waits longer after each further crash.
     when: [kill]
+    behind: true
   - what: The measure is up to date. The metrics of a real cluster are 15 to 60 s old.
   - what: The utilisation is a share of the cores and ends at 100%. Kubernetes divides by the CPU request.
   - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).

@@ -75,5 +75,6 @@ gaps:
       There is no proxy_connect_timeout. A request to an unreachable host waits for timeout and counts as sent, so a POST
       is not repeated.
     when: [isolate, partition]
+    behind: true
   - what: Each worker process has its own ejections, unless the group has a zone. A replica of the balancer has one view.
   - what: Backup servers, max_conns, and the lower weight of a server after a failure are not modelled.

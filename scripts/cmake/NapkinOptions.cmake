@@ -89,6 +89,7 @@ function(napkin_compile_together target)
     return()
   endif()
   get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")  # napkin-mpi has another main.cpp
   list(TRANSFORM sources REPLACE "/([^/]+)$" " \\1")  # sorts the files of a folder before its subfolders
   list(SORT sources)

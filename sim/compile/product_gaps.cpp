@@ -28,6 +28,29 @@ bool names_part(const Node& node, const ScenarioPlan& plan, const ScenarioPlan::
          std::ranges::any_of(part.spread, is_named);
 }
 
+/// The component, and with `is_behind` those that it calls or changes.
+std::vector<const ScenarioPlan::Part*> concerned_parts(const ScenarioPlan& plan,
+                                                       const ScenarioPlan::Part& part,
+                                                       const ProductGap& gap) {
+  std::vector<const ScenarioPlan::Part*> parts{&part};
+  if (!gap.is_behind) {
+    return parts;
+  }
+  const PartIndex index = plan.part_index();
+  for (const CallReference* const call : part.plan.profile.references()) {
+    if (const auto called = index.resolve(call->component, plan.scope_of(part))) {
+      parts.push_back(&plan.parts[*called]);
+    }
+  }
+  const Control* const control = find_in(plan.controls, part.name, &Control::name);
+  for (const ScenarioPlan::Part& other : plan.parts) {
+    if (control != nullptr && matches(control->component, other.name)) {
+      parts.push_back(&other);
+    }
+  }
+  return parts;
+}
+
 bool touches(const TimelineEntry& entry, const ProductGap& gap) {
   const std::string& verb = entry.kind->name();
   return std::ranges::any_of(gap.when, [&](const std::string& word) {
@@ -47,7 +70,10 @@ std::vector<Diagnostic> touched_gaps(const ScenarioPlan& plan) {
     }
     for (const ProductGap& gap : product->gaps) {
       const auto entry = std::ranges::find_if(plan.keys.timeline, [&](const TimelineEntry& one) {
-        return touches(one, gap) && names_part(one.node, plan, part);
+        return touches(one, gap) &&
+               std::ranges::any_of(concerned_parts(plan, part, gap), [&](const auto* other) {
+                 return names_part(one.node, plan, *other);
+               });
       });
       if (entry == plan.keys.timeline.end()) {
         continue;

@@ -94,9 +94,10 @@ void add_product_file(const std::vector<ProductFile>& files,
     product.values.push_back(std::move(value));
   }
   for (const Node& item : root.at("gaps").items()) {
-    require_keys(item, name, {"what"}, {"when"});
-    product.gaps.push_back(
-        {item.at("what").text(), collected(item.at("when").items(), &Node::text)});
+    require_keys(item, name, {"what"}, {"when", "behind"});
+    product.gaps.push_back({item.at("what").text(),
+                            collected(item.at("when").items(), &Node::text),
+                            item.at("behind").text() == "true"});
   }
 }
 

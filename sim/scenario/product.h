@@ -24,6 +24,7 @@ struct ProductValue {
 struct ProductGap {
   std::string what;
   std::vector<std::string> when;  ///< the verbs and actions of a timeline that touch it
+  bool is_behind = false;         ///< they also touch it at the components that it calls or changes
 };
 
 /// A real product, such as nginx, as values for the keys of a kind: a file in models/products.

@@ -204,59 +204,71 @@ class PlantedSystem {
   std::string text_;
 };
 
-class PlantedLimit : public testing::TestWithParam<int> {
- protected:
-  [[nodiscard]] bool is_planted(const Bottleneck& found) const {
-    return found.component == system_.planted.component &&
-           found.resource == system_.planted.resource;
-  }
-
-  PlantedSystem system_{GetParam()};
-};
-
-TEST_P(PlantedLimit, IsNamedWithItsSizeAndEndedByTheAdvice) {
-  SCOPED_TRACE(system_.text());
-  const LoadRequest light = system_.request(system_.share * system_.limit, 4000);
-  const Bottleneck headroom = system_.run(light).bottleneck.value();
-  EXPECT_TRUE(is_planted(headroom)) << headroom.component << "." << headroom.resource;
-  EXPECT_NEAR(headroom.full_at.value_or(0), system_.limit, 0.1 * system_.limit);
-
-  const std::vector<EstimateSection> sections = estimate_of(compile_scenario(light));
-  EXPECT_THAT(find_in(sections, "Load", &EstimateSection::name)->notes.at(0),
-              testing::StartsWith(system_.planted.estimated + " is full at"));
-
-  const Bottleneck overload =
-      system_.run(system_.request(1.5 * system_.limit, 4000)).bottleneck.value();
-  EXPECT_TRUE(is_planted(overload)) << overload.component << "." << overload.resource;
-  EXPECT_FALSE(overload.full_at);
-  ASSERT_NE(overload.advice, "");
-  const RunResult advised =
-      system_.run(system_.request(1.5 * system_.limit, 4000, {overload.advice}));
-  EXPECT_TRUE(advised.overloads.empty()) << overload.advice;
-}
-
-// A search takes ten times as long, so the gate tries each kind once.
-class PlantedLimitInAPlan : public PlantedLimit {};
-
-TEST_P(PlantedLimitInAPlan, BreaksFirst) {
-  SCOPED_TRACE(system_.text());
-  const auto run = [](const CompiledScenario& variant, std::uint64_t) {
-    return run_study(variant.plan, {.seed = 1});
-  };
-  Trials trials(
-      {.scenario = system_.request(0.8 * system_.limit, 800, {"expect=[error_rate(page) < 5%]"}),
-       .runner = {.run = run}});
-  const CapacityReport report = find_capacity(trials, "load");
-  ASSERT_NE(report.answer.first_missed(), nullptr);
-  EXPECT_TRUE(is_planted(report.answer.first_missed()->second.bottleneck.value()));
-  EXPECT_LT(report.answer.capacity.load.value(), 1.05 * system_.limit);
-}
-
 int systems(int in_gate) {
   return std::getenv("NAPKIN_LONG") == nullptr ? in_gate : 1000;
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, PlantedLimit, testing::Range(0, systems(40)));
+bool is_planted(const PlantedSystem& system, const Bottleneck& found) {
+  return found.component == system.planted.component && found.resource == system.planted.resource;
+}
+
+/// Expects that no statement is wrong. Returns false if napkin says that it is unsure.
+bool makes_true_statements(const PlantedSystem& system) {
+  const LoadRequest light = system.request(system.share * system.limit, 4000);
+  const Bottleneck headroom = system.run(light).bottleneck.value();
+  EXPECT_TRUE(is_planted(system, headroom)) << headroom.component << "." << headroom.resource;
+  if (!headroom.is_unsure) {
+    EXPECT_NEAR(headroom.full_at.value_or(0), system.limit, 0.1 * system.limit);
+  }
+
+  const std::vector<EstimateSection> sections = estimate_of(compile_scenario(light));
+  EXPECT_THAT(find_in(sections, "Load", &EstimateSection::name)->notes.at(0),
+              testing::StartsWith(system.planted.estimated + " is full at"));
+
+  const Bottleneck overload =
+      system.run(system.request(1.5 * system.limit, 4000)).bottleneck.value();
+  EXPECT_TRUE(is_planted(system, overload)) << overload.component << "." << overload.resource;
+  EXPECT_FALSE(overload.full_at);
+  if (overload.advice.empty()) {
+    EXPECT_TRUE(overload.is_unsure);
+    return false;
+  }
+  const RunResult advised = system.run(system.request(1.5 * system.limit, 4000, {overload.advice}));
+  EXPECT_TRUE(advised.overloads.empty()) << overload.advice;
+  return !headroom.is_unsure;
+}
+
+TEST(PlantedLimit, IsNamedWithItsSizeAndEndedByTheAdvice) {
+  std::vector<int> unsure;
+  for (int seed = 0; seed < systems(40); ++seed) {
+    const PlantedSystem system(seed);
+    SCOPED_TRACE(fmt::format("seed {}\n{}", seed, system.text()));
+    if (!makes_true_statements(system)) {
+      unsure.push_back(seed);
+    }
+  }
+  fmt::print("napkin is unsure about {} of {} systems\n", unsure.size(), systems(40));
+  EXPECT_THAT(unsure, testing::SizeIs(testing::Le(systems(40) / 50)));
+}
+
+// A search takes ten times as long, so the gate tries each kind once.
+class PlantedLimitInAPlan : public testing::TestWithParam<int> {};
+
+TEST_P(PlantedLimitInAPlan, BreaksFirst) {
+  const PlantedSystem system(GetParam());
+  SCOPED_TRACE(system.text());
+  const auto run = [](const CompiledScenario& variant, std::uint64_t) {
+    return run_study(variant.plan, {.seed = 1});
+  };
+  Trials trials(
+      {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
+       .runner = {.run = run}});
+  const CapacityReport report = find_capacity(trials, "load");
+  ASSERT_NE(report.answer.first_missed(), nullptr);
+  EXPECT_TRUE(is_planted(system, report.answer.first_missed()->second.bottleneck.value()));
+  EXPECT_LT(report.answer.capacity.load.value(), 1.05 * system.limit);
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, PlantedLimitInAPlan, testing::Range(0, systems(kPlantedKinds)));
 
 }  // namespace

@@ -154,5 +154,69 @@ run: {duration: 20s}
   EXPECT_EQ(spent[1].parts.at(0).component, "slow");
 }
 
+TEST(Resources, AnObjectiveNamesALineBetweenRegions) {
+  const Outcome outcome = run(R"(
+regions: {near: {}, far: {}}
+links: [{between: [near, far], latency: 2ms, bandwidth: 100Mbps}]
+components:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: files.get}
+  files: {kind: service, region: far, on: {get: [{return: ok, bytes: 50kB}]}}
+run: {duration: 20s}
+expect: [utilisation(links.far_to_near) < 50%, utilisation(links.near_to_far.network) < 50%]
+)");
+  EXPECT_NEAR(outcome.result.expectations.at(0).value.value(), 0.4, 0.01);  // 40 Mbps
+  EXPECT_LT(outcome.result.expectations.at(1).value.value(), 0.01);
+}
+
+TEST(Resources, TheHotKeyHasAName) {
+  const Outcome outcome = run(R"(
+components:
+  users:
+    kind: clients
+    arrivals: {poisson: 400/s}
+    requests: [{call: db.read, share: 50%, key: 4711}, {call: db.read, share: 50%, as: other}]
+  db: {kind: sql, shards: 8, cores: 1, read: 6ms}
+run: {duration: 20s}
+)");
+  EXPECT_EQ(outcome.result.bottleneck.value().hot_key, "4711");
+}
+
+TEST(MainSeries, ShowTheBacklogAndTheDeadInstance) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: jobs.publish}
+  jobs: {kind: queue, partitions: 1, consumers: [{call: worker.handle, workers: 1}]}
+  worker: {kind: service, on: {handle: [{wait: 99.5ms}]}}
+  spare: {kind: service, replicas: 3, on: {get: [{work: 1ms}]}}
+run: {duration: 20s}
+timeline: [{at: 10.1s, kill: "spare[0]"}]
+)");
+  const auto series = [&](const char* component, const char* name) {
+    return find_named(outcome.component(component).series, name, &NamedSeries::name).values;
+  };
+  // 20 messages arrive in a second, and 10 leave.
+  EXPECT_NEAR(series("jobs", "length").back(), 200, 5);
+  EXPECT_NEAR(series("jobs", "lag").back(), 10e9, 0.3e9);
+  EXPECT_EQ(series("spare", "instances").at(20), 3);
+  EXPECT_EQ(series("spare", "instances").at(21), 2);
+}
+
+TEST(TimeSpent, TimeInAnotherRegionIsNoNetworkTime) {
+  const Outcome outcome = run(R"(
+regions: {near: {}, far: {}}
+links: [{between: [near, far], latency: 5ms}]
+components:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: api.get}
+  api: {kind: service, region: far, on: {get: [{wait: 30ms}]}}
+run: {duration: 2s}
+)");
+  const std::vector<TimePart>& parts = outcome.operation("get").time_spent.at(0).parts;
+  ASSERT_EQ(parts.size(), 2);
+  EXPECT_EQ(parts[0].cause, TimeCause::kUnexplained);
+  EXPECT_NEAR(parts[0].nanoseconds, 30e6, 1e4);
+  EXPECT_EQ(parts[1].cause, TimeCause::kNetwork);
+  EXPECT_NEAR(parts[1].nanoseconds, 10e6, 1e5);
+}
+
 }  // namespace
 }  // namespace napkin::components
