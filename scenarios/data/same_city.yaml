@@ -81,7 +81,7 @@ claims:
 #     napkin check scenarios/data/same_city.yaml --set components.users.timeout=50ms \
 #       --set 'timeline=[{at: 20s, pause: "orders.shard[0].node[1]", for: 10s}]' \
 #       --set 'expect=["error_rate(buy, 22s..32s) == 0%"]'
-#     error_rate(buy, 22s..32s)  83.1%
+#     error_rate(buy, 22s..32s)  95.8%
 # 5. How to prevent the storm? With two retries instead of five, the servers can keep up.
 #     napkin check scenarios/data/same_city.yaml --set components.users.timeout=50ms \
 #       --set 'timeline=[{at: 20s, pause: "orders.shard[0].node[1]", for: 10s}]' \
