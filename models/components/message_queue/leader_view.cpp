@@ -37,7 +37,11 @@ void LeaderView::on_outcome(std::uint32_t broker, const Reply& reply, Duration l
     avoided_.learn(broker, Status::kRefused, now);
     return;
   }
-  avoided_.end_doubts();
+  if (told > known) {
+    avoided_.clear();  // the control group has chosen brokers that it hears
+  } else {
+    avoided_.end_doubts();
+  }
   avoided_.learn(broker, reply.status, now);
   turn_ = told > known ? 0 : turn_ + 1;
   state_ = reply.content;

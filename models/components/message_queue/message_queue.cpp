@@ -274,7 +274,7 @@ std::vector<Backlog> MessageQueue::backlogs() const {
     }
     backlog.arrived += broker->counts().published;
   }
-  backlog.waiting = book_.waiting();
+  backlog.waiting = options_.consumers.empty() ? 0 : book_.waiting();  // stored, and not owed
   backlog.done = backlog.arrived - backlog.waiting - (book_.lost() - book_.unstored());
   backlog.turned_away += book_.lost();
   backlog.arrived += backlog.turned_away;

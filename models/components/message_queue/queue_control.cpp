@@ -63,14 +63,16 @@ void QueueControl::apply(const Content& entry) {
       rules_.hear(event.report);
       break;
     case Event::Type::kSilent:
-      rules_.declare_dead(event.number);
+      for (const std::uint32_t broker : event.silent) {
+        rules_.declare_dead(broker);
+      }
       break;
     case Event::Type::kReturnLeaders:
       rules_.return_leaders();
       break;
     case Event::Type::kResize:
-      rules_.resize(event.number);
-      silence_.resize(std::max<std::size_t>(silence_.size(), event.number));
+      rules_.resize(event.brokers);
+      silence_.resize(std::max<std::size_t>(silence_.size(), event.brokers));
       break;
   }
   const Content before = std::exchange(state_, Content::of(rules_.state()));
@@ -91,8 +93,8 @@ void QueueControl::apply(const Content& entry) {
 /// that a broker gets at once.
 void QueueControl::record(const Event& event, const QueueState& before) {
   Region& region = control().host().region();
-  if (event.type == Event::Type::kSilent) {
-    record_decision(region, more_decisions::kSuspected, brokers_[event.number]->host());
+  for (const std::uint32_t broker : event.silent) {
+    record_decision(region, more_decisions::kSuspected, brokers_[broker]->host());
   }
   const QueueState& after = rules_.state();
   std::vector<std::vector<DecisionType>> gains(brokers_.size());
@@ -140,14 +142,18 @@ Task<void> QueueControl::watch() {
   Host& host = control().host();
   while (true) {
     co_await host.sleep(setup_.times.period);
+    Event silence{.type = Event::Type::kSilent};
     for (std::uint32_t broker = 0; control().leads() && broker < rules_.brokers(); ++broker) {
       if (rules_.is_alive(broker) &&
           ++silence_[broker] > std::uint32_t{HeartbeatTimes::kPerFailOver}) {
-        co_await decide({.type = Event::Type::kSilent, .number = broker});
+        silence.silent.push_back(broker);
       }
     }
+    if (!silence.silent.empty()) {
+      co_await decide(std::move(silence));
+    }
     if (control().leads() && order_.brokers != rules_.brokers_in_use()) {
-      co_await decide({.type = Event::Type::kResize, .number = order_.brokers});
+      co_await decide({.type = Event::Type::kResize, .brokers = order_.brokers});
     }
     const std::optional<Duration>& every = setup_.return_leaders_every;
     if (control().leads() && every && host.kernel().now() - returned_at_ >= *every) {

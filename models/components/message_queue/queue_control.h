@@ -58,7 +58,8 @@ class QueueControl final : public ControlTopic {
     enum class Type : std::uint8_t { kHeard, kSilent, kReturnLeaders, kResize };
 
     Type type = Type::kHeard;
-    std::uint32_t number = 0;  ///< of the silent broker, or of all brokers after a resize
+    std::uint32_t brokers = 0;  ///< their number after a resize
+    BrokerList silent{};
     BrokerReport report{};
   };
 

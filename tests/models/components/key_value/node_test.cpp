@@ -21,10 +21,10 @@ class KeyValueNodeTest : public testing::Test {
  protected:
   static constexpr std::uint32_t kNodes = 3;
 
-  KeyValueNodeTest() {
+  explicit KeyValueNodeTest(Duration eject_for = 1s) {
     options_.r = options_.w = {.copies = 2};
     options_.timeout = 1s;
-    options_.eject_for = 1s;
+    options_.eject_for = eject_for;
     options_.hint_rate = 64;
     options_.hints_max = 100;
     for (std::uint32_t number = 0; number < kNodes; ++number) {
@@ -134,8 +134,12 @@ TEST_F(KeyValueNodeTest, TwoCoordinatorsNeverGiveTheSameVersion) {
   }
 }
 
-TEST_F(KeyValueNodeTest, EachNodeLearnsFromItsOwnMessagesWhichOthersAreDown) {
-  options_.eject_for = 10s;
+class KeyValueNodeAvoiding : public KeyValueNodeTest {
+ protected:
+  KeyValueNodeAvoiding() : KeyValueNodeTest(10s) {}
+};
+
+TEST_F(KeyValueNodeAvoiding, EachNodeLearnsFromItsOwnMessagesWhichOthersAreDown) {
   nodes_[2]->host().crash();
   EXPECT_EQ(ask(0, {.operation = kPut, .key = 7}).status, Status::kOk);
   nodes_[2]->host().restart();
@@ -148,8 +152,7 @@ TEST_F(KeyValueNodeTest, EachNodeLearnsFromItsOwnMessagesWhichOthersAreDown) {
   EXPECT_EQ(nodes_[2]->copies().version_of(8), nodes_[0]->copies().version_of(8));
 }
 
-TEST_F(KeyValueNodeTest, ANodeThatDoesNotAnswerSeveralTimesIsAvoidedToo) {
-  options_.eject_for = 10s;
+TEST_F(KeyValueNodeAvoiding, ANodeThatDoesNotAnswerSeveralTimesIsAvoidedToo) {
   nodes_[2]->host().crash(CrashManner::kPowerFails);
   for (std::uint64_t key = 1; key <= PeerView::kUnansweredMax; ++key) {
     ask(0, {.operation = kPut, .key = key});
@@ -161,8 +164,7 @@ TEST_F(KeyValueNodeTest, ANodeThatDoesNotAnswerSeveralTimesIsAvoidedToo) {
   EXPECT_EQ(nodes_[0]->hints(), PeerView::kUnansweredMax + 1);
 }
 
-TEST_F(KeyValueNodeTest, ANodeThatMissedOneMessageStillGetsTheNextOne) {
-  options_.eject_for = 10s;
+TEST_F(KeyValueNodeAvoiding, ANodeThatMissedOneMessageStillGetsTheNextOne) {
   nodes_[2]->host().crash(CrashManner::kPowerFails);
   ask(0, {.operation = kPut, .key = 7});
   nodes_[2]->host().restart();

@@ -93,7 +93,8 @@ TEST(QueueBrokers, ShareTheLoadAsIfTheyHadBeenThereFromTheStart) {
       EXPECT_EQ(whole.failed("publish"), 0) << keys(change.before);
       EXPECT_EQ(whole.value("lost(mail)"), 0) << keys(change.before);
       EXPECT_EQ(whole.sum("mail", "length"), 0) << keys(change.before);
-      const Outcome changed = publish_to(keys(change.before), timeline, "8.01s");
+      const Outcome changed =
+          publish_to(keys(change.before), fmt::format("{{at: 3s, {}}}", change.verb), "8.01s");
       const Outcome built = publish_to(keys(change.after), "", "8.01s");
       for (int broker = 0; broker < change.after; ++broker) {
         const std::string address = fmt::format("mail[{}]", broker);
@@ -137,6 +138,17 @@ timeline: [{at: 2s, kill: mail.control.leader}, {at: 6s, kill: "workers[0]"}]
 )");
   EXPECT_EQ(decisions_of(outcome, DecisionType::kRebalanced), 1);
   EXPECT_EQ(outcome.sum("mail", "length"), 0);
+}
+
+TEST(Queue, WithoutConsumersIsNotOverloadedByWhatItStores) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 50/s}, calls: mail.publish}
+  mail: {kind: queue}
+run: {duration: 60s}
+)");
+  EXPECT_GT(outcome.sum("mail", "length"), 2900);
+  EXPECT_TRUE(outcome.result.overloads.empty());
 }
 
 }  // namespace
