@@ -74,7 +74,7 @@ class KeyValue final : public Component, public RecordedStore {
   friend void declare(Measures<KeyValue>& measures);
   static void declare_background(Measures<KeyValue>& measures);
 
-  /// What the callers in one region know about the store.
+  /// The view of the store that the callers in one region have.
   struct View {
     Content ring;
     AvoidedByCaller avoided;

@@ -17,7 +17,7 @@ namespace napkin::components {
                                              Request request,
                                              Duration patience);
 
-/// What the operator of a queue wants, and what its control group has done so far.
+/// The order of a queue's operator, and the progress of the control group.
 struct QueueOrder {
   std::uint32_t brokers = 0;
 

@@ -40,7 +40,8 @@ regions: {{east: {{}}, west: {{}}}}
 links: [{{between: [east, west], latency: 30ms}}]
 components:
   users: {{kind: clients, region: east, arrivals: {{constant: 6k/s}}, calls: kv.get}}
-  kv: {{kind: key_value, regions: {{east: 3, west: 3}}, copies: {{east: 3, west: 3}}, cores: 1, read: 1ms, {}}}
+  kv: {{kind: key_value, regions: {{east: 3, west: 3}}, copies: {{east: 3, west: 3}},
+       cores: 1, read: 1ms, {}}}
 )",
                                                   keys),
                                       diagnostics);

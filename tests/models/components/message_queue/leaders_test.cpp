@@ -112,7 +112,8 @@ TEST(QueuePublishers, GetTheDefaultsOfTheLibraryUnlessTheyHaveTheirOwn) {
 components:
   users: {{kind: clients, arrivals: {{constant: 10/s}}, calls: api.order, timeout: 20s}}
   api: {{kind: service, on: {{order: [{}]}}}}
-  mail: {{kind: queue, publisher: {{timeout: 5s, retry: {{retries: 1, backoff: fixed, base: 4s, jitter: none}}}}}}
+  mail: {{kind: queue, publisher: {{timeout: 5s,
+         retry: {{retries: 1, backoff: fixed, base: 4s, jitter: none}}}}}}
 run: {{duration: 20s}}
 timeline: [{{at: 2.05s, {}: mail, for: 3s}}]
 )",
