@@ -136,7 +136,7 @@ components:
 Outcome run_with_fault(const std::string& fault, const std::string& web = "cores: 1") {
   return run(R"(
 regions: {eu: {zones: 2}}
-machines: {box: {count: 8, vcpus: 1}}
+machines: {box: {count: 8, type: m7i.large}}
 components:
   users: {kind: clients, arrivals: {constant: 24/s}, calls: front.get}
   front: {kind: balancer, to: [web.get]}
