@@ -74,7 +74,8 @@ std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
       *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
   const TimePart* const part = find_in(slowest.parts, TimeCause::kTimeout, &TimePart::cause);
   const ComponentResult* const cause =
-      part == nullptr ? nullptr : find_in(result.components, part->component, &ComponentResult::name);
+      part == nullptr ? nullptr
+                      : find_in(result.components, part->component, &ComponentResult::name);
   const auto calls_blamed = [&](const auto& call) { return call.first == blamed.name; };
   const bool is_behind = cause != nullptr && std::ranges::none_of(cause->calls, calls_blamed);
   return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;

@@ -1,12 +1,13 @@
 #include "reports/bottleneck_text.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
-#include "sim/base/shell_word.h"
 #include "sim/base/ranges.h"
-#include <algorithm>
+#include "sim/base/shell_word.h"
 
 namespace napkin::reports {
 

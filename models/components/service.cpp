@@ -1,12 +1,12 @@
 #include "models/components/service.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "models/common/calls/tied_server.h"
 #include "sim/base/printable.h"
 #include "sim/component/machines.h"
-#include <span>
 
 namespace napkin::components {
 

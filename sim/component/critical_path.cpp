@@ -1,11 +1,11 @@
 #include "sim/component/critical_path.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 #include <utility>
 
 #include "sim/net/endpoint.h"
-#include <map>
 
 namespace napkin {
 

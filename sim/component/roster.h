@@ -16,7 +16,7 @@ class Roster {
  public:
   /// Tells where an instance can run.
   struct Places {
-    std::function<bool(const Host&)> is_live;            ///< for an instance that was removed
+    std::function<bool(const Host&)> is_live;             ///< for an instance that was removed
     std::function<bool(const Host::Options&)> is_usable;  ///< the zone and machine of a new host
   };
 

@@ -1,9 +1,9 @@
 #include "sim/net/call.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/net/call_observer.h"
-#include <algorithm>
 #include "sim/net/timeouts/timed_call.h"
 
 namespace napkin {

@@ -3,8 +3,8 @@
 #include <optional>
 #include <utility>
 
-#include "sim/net/world.h"
 #include "sim/net/timeouts/late_replies.h"
+#include "sim/net/world.h"
 
 namespace napkin {
 

@@ -3,9 +3,9 @@
 #include <optional>
 
 #include "sim/net/packet.h"
+#include "sim/net/timeouts/late_replies.h"
 #include "sim/net/user_links.h"
 #include "sim/net/world.h"
-#include "sim/net/timeouts/late_replies.h"
 
 namespace napkin {
 

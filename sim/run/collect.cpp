@@ -11,9 +11,9 @@
 
 #include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
+#include "sim/run/abandoned.h"
 #include "sim/run/counters.h"
 #include "sim/scenario/explain.h"
-#include "sim/run/abandoned.h"
 
 namespace napkin {
 

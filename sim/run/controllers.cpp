@@ -1,8 +1,10 @@
 #include "sim/run/controllers.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -10,8 +12,6 @@
 #include "sim/base/quantity.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/run/counters.h"
-#include <functional>
-#include <set>
 #include "sim/run/damping.h"
 #include "sim/run/instances.h"
 
@@ -321,9 +321,7 @@ class Controllers::Loop {
   Time cool_until_{0};
 };
 
-Controllers::Controllers(const ScenarioPlan& plan,
-                         World& world,
-                         const Components& components) {
+Controllers::Controllers(const ScenarioPlan& plan, World& world, const Components& components) {
   for (const Control& control : plan.controls) {
     loops_.push_back(std::make_unique<Loop>(control, plan, world, components));
   }

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "sim/run/abandoned.h"
 #include "sim/run/collect.h"
 #include "sim/run/instances.h"
-#include "sim/run/abandoned.h"
 
 namespace napkin {
 

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "sim/component/component_kind.h"
-#include "sim/spec/timeline_check.h"
 #include "sim/spec/scaling_rules.h"
+#include "sim/spec/timeline_check.h"
 
 namespace napkin {
 
@@ -16,7 +16,9 @@ void declare(Declaration<StepRules>& keys) {
   keys.about("Damping of a controller in one direction");
   keys.duration("window", &StepRules::window)
       .otherwise("0s")
-      .help("stabilisation window: the size changes only as far as all recommendations of this time agree");
+      .help(
+          "stabilisation window: the size changes only as far as all recommendations of this time "
+          "agree");
   keys.count("instances", &StepRules::instances)
       .at_most(10000)
       .help("most instances to add or remove in a period; default: no limit");
@@ -35,7 +37,9 @@ void declare(Declaration<ScalingRules>& keys) {
   keys.object("scale_down", &ScalingRules::down).help("with keep: delays and limits shrinking");
   keys.duration("replace_after", &ScalingRules::replace_after)
       .otherwise("30s")
-      .help("an instance that is silent for this time is replaced; a crashed process is replaced at the next interval");
+      .help(
+          "an instance that is silent for this time is replaced; a crashed process is replaced at "
+          "the next interval");
 }
 
 namespace {
@@ -68,7 +72,8 @@ class Controller final : public Component {
 
   static Profile profile(const Options&) { return {}; }
 
-  Controller(const ComponentContext& context, const Options& options) : Component(context), scaling_(options.scaling) {}
+  Controller(const ComponentContext& context, const Options& options)
+      : Component(context), scaling_(options.scaling) {}
 
   [[nodiscard]] const ScalingRules& scaling() const { return scaling_; }
 

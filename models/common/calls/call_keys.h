@@ -88,7 +88,8 @@ void declare(Declaration<PolicyKeys>& keys);
                                                     std::string_view callee);
 
 /// `timeout`, beside the policy of a call: how long one attempt waits.
-inline constexpr std::string_view kTimeoutHelp = "how long one attempt waits for its reply; the server continues to work on it";
+inline constexpr std::string_view kTimeoutHelp =
+    "how long one attempt waits for its reply; the server continues to work on it";
 
 template <class Options>
 void declare_timeout(Declaration<Options>& keys, Duration Options::* member) {

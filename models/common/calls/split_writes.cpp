@@ -74,7 +74,8 @@ Task<Reply> SplitWrites::begin(Request& request, const Region& region, Time end)
   const Law& latency = host_.region().line_to(region.id()).options.latency;
   const Duration there = latency.sample_duration(host_.network_random());
   const Duration back = latency.sample_duration(host_.network_random());
-  const Time acknowledged = add_saturating(add_saturating(since, there), add_saturating(back, *delay));
+  const Time acknowledged =
+      add_saturating(add_saturating(since, there), add_saturating(back, *delay));
   co_await host_.sleep(std::min(acknowledged, end) - since);
   host_.note(request.trace, TimeCause::kNetwork, since);
   co_return Reply{};

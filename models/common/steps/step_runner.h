@@ -82,7 +82,9 @@ class StepRunner {
   [[nodiscard]] Duration sample_work(const StepAction& action, const StepFrame& frame);
   [[nodiscard]] static bool takes_no_time(std::span<const StepAction> actions);
   Status run_at_once(std::span<const StepAction> actions, StepFrame& frame, Time deadline);
-  [[nodiscard]] TimedCall plain_call(const StepAction& action, const StepFrame& frame, Time deadline);
+  [[nodiscard]] TimedCall plain_call(const StepAction& action,
+                                     const StepFrame& frame,
+                                     Time deadline);
   [[nodiscard]] Task<Reply> guarded_call(const StepAction& action,
                                          const StepFrame& frame,
                                          Time deadline);

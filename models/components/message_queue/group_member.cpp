@@ -180,7 +180,8 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     }
     queue_.book_.sent(partition, message, consumer_);
     const Time began = host().kernel().now();
-    const Reply reply = co_await TimedCall(host(), instance_, request, add_checked(began, keys().timeout));
+    const Reply reply =
+        co_await TimedCall(host(), instance_, request, add_checked(began, keys().timeout));
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     if (is_answer(reply.status) || attempt == keys().attempts) {

@@ -9,9 +9,9 @@
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/message_queue.h"
 #include "models/components/message_queue/partition_log.h"
+#include "sim/component/roster.h"
 #include "sim/station/pool.h"
 #include "sim/station/signal.h"
-#include "sim/component/roster.h"
 
 namespace napkin::components {
 

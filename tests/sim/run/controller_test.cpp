@@ -171,7 +171,7 @@ TEST(Controller, ReplacesInstancesThatAreNotLive) {
 TEST(Controller, StartsInstancesInAZoneThatIsUp) {
   const std::string faults = "kill: 'eu.zone[1]'}, {at: 150s, kill: 'eu.zone[1]'";
   expect_recovery(run_with_fault(faults), faults);
-  expect_recovery(run_with_fault(faults, "machine: box"), faults);
+  expect_recovery(run_with_fault(faults, "machine: box, cores: 1"), faults);
 }
 
 TEST(Controller, StartsNoInstanceInARegionThatIsDown) {
@@ -192,13 +192,14 @@ TEST(Controller, LimitsItsSteps) {
 
 // The last recommendation of 8 is that of 60 s.
 TEST(Controller, KeepsTheHighestRecommendationOfItsWindow) {
-  EXPECT_THAT(changes_of(run_fleet("keep: 50%, cool_down: 0s, scale_down: {window: 2min, instances: 4}",
-                                   "timeline: [{at: 60s, set: users.rate, to: 100/s}]")),
-              ElementsAre(HasSubstr("users.rate"),
-                          "15s: set web.replicas to 4 (fleet)",
-                          "30s: set web.replicas to 8 (fleet)",
-                          "180s: set web.replicas to 4 (fleet)",
-                          "195s: set web.replicas to 2 (fleet)"));
+  EXPECT_THAT(
+      changes_of(run_fleet("keep: 50%, cool_down: 0s, scale_down: {window: 2min, instances: 4}",
+                           "timeline: [{at: 60s, set: users.rate, to: 100/s}]")),
+      ElementsAre(HasSubstr("users.rate"),
+                  "15s: set web.replicas to 4 (fleet)",
+                  "30s: set web.replicas to 8 (fleet)",
+                  "180s: set web.replicas to 4 (fleet)",
+                  "195s: set web.replicas to 2 (fleet)"));
 }
 
 TEST(Controller, WaitsUntilItsWindowAgreesWithGrowth) {

@@ -77,7 +77,8 @@ components:
   rows: {kind: sql, cores: 16, read: 200ms}
 run: {duration: 60s}
 timeline: [{at: 10s, set: users.rate_factor, to: 2, for: 10s}]
-expect: ["failed(page, )" + window + ") == 0\"]")
+expect: ["failed(page, )" +
+                window + ") == 0\"]")
                 .result.expectations.front()
                 .value;
   };
