@@ -76,7 +76,8 @@ set_tests_properties(Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/appl
 
 # Random faults: 200 seeds for each store. scripts/faults tries more.
 napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm.sh)
-foreach(store sql tables accounts resharding splitting key_value key_value_regions queue payments structures)
+foreach(store sql tables accounts resharding splitting key_value key_value_regions queue payments structures
+    balancer)
   napkin_add_cli_test(Swarm.KeepsPromises/${store} keeps_promises.sh ${store}.yaml 200)
 endforeach()
 
