@@ -91,7 +91,7 @@ claims:
 #
 # 1. How to move the users sooner? Resolvers that ask every 5 s need half of that on average, instead of 15 s.
 #     napkin check scenarios/data/region_lost.yaml --set params.ttl=5s
-#     failed(buy)  690
+#     failed(buy)  734
 # 2. Does it help to try again? No: the resolver still knows only the address of the lost region.
 #     napkin check scenarios/data/region_lost.yaml --set components.users.retry.retries=1
 #     failed(buy)  1.93k

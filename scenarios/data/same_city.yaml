@@ -5,9 +5,11 @@
 #
 #   users -> balancer -> site -> orders       two balancers, four servers and the database are spread over both
 #
-# Estimate: all writes fail until the replica has taken over, 3 s later. The requests of the last second wait for that.
-# The others fail: 1k/s x (3 s - 1 s) = 2,000. No order is lost, because the replica has each one before its buyer gets
-# an answer. Afterwards, half of the servers do all the work.
+# Estimate: all writes fail until the replica has taken over, 3.2 s after the line broke. Every second attempt of a user
+# reaches the live balancer and waits for 1 s, so the last one comes after 2 s. Earlier requests fail: 1k/s x (3.2 s - 2 s)
+# = 1,200. The balancer needs about 3.6 s to eject both dead servers, and until then half of the last attempts go there:
+# 1k/s x 0.4 s / 2 = 200 more. No order is lost, because the replica has each one before its buyer gets an answer.
+# Afterwards, half of the servers do all the work.
 #
 # The price is the way to the other data centre and back, for each write. In one city it is small. Data centres that are
 # far apart write only locally and copy later, see region_lost.yaml.
@@ -60,7 +62,7 @@ claims:
      measure: "mean(orders.write, 0s..20s)", value: 4ms, within: 50%}
   - {says: the replica takes over after 3 s, from: fail_over_after,
      measure: fail_over_time(orders), value: 3s, within: 10%}
-  - {says: 2000 requests fail, from: 1k/s x (3 s - 1 s), measure: failed(buy), value: 2000, within: 30%}
+  - {says: 1400 requests fail, from: 1k/s x (1.2 s + 0.2 s), measure: failed(buy), value: 1400, within: 30%}
   - {says: half of the servers do all the work, from: 1k/s x 2 ms / 4 cores,
      measure: "utilisation(site, 30s..60s)", value: 50%, within: 10%}
 
