@@ -76,7 +76,7 @@ claims:
 #     mean(orders.write, 0s..20s)  101ms
 # 3. Is it better to take over after 1 s? Fewer requests fail, but any short disturbance has the same effect.
 #     napkin check scenarios/data/same_city.yaml --set params.fail_over_after=1s
-#     failed(buy)  591
+#     failed(buy)  364
 # 4. What if the replica is silent for 10 s, and users give up after 50 ms? The database goes on alone after 1 s.
 #    Each user has sent six requests by then, not one. The servers still answer the old requests, although no user waits
 #    for them. So new requests are late, too. This retry storm lasts much longer than its cause.
