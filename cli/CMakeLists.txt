@@ -42,14 +42,13 @@ if(sources)
 
   # The manual page and the completions come from the program itself, so that they are never old.
   set(made "${PROJECT_BINARY_DIR}/share")
-  add_custom_command(OUTPUT "${made}/napkin.1" "${made}/napkin.bash" "${made}/_napkin" "${made}/napkin.fish"
+  add_custom_command(TARGET napkin POST_BUILD
+    BYPRODUCTS "${made}/napkin.1" "${made}/napkin.bash" "${made}/_napkin" "${made}/napkin.fish"
     COMMAND ${CMAKE_COMMAND} -E make_directory "${made}"
     COMMAND napkin manual > "${made}/napkin.1"
     COMMAND napkin completion bash > "${made}/napkin.bash"
     COMMAND napkin completion zsh > "${made}/_napkin"
-    COMMAND napkin completion fish > "${made}/napkin.fish"
-    DEPENDS napkin)
-  add_custom_target(napkin_manual ALL DEPENDS "${made}/napkin.1")
+    COMMAND napkin completion fish > "${made}/napkin.fish")
 
   # The program of the packages (scripts/package): linked statically, so that it needs nothing of its system.
   add_executable(napkin_static EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/scripts/cmake/fmt_functions.cpp")

@@ -19,8 +19,10 @@
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/shipped_files.h"
 #include "reports/files/atomic_file.h"
 #include "sim/yaml/diagnostic.h"
+#include "sim/yaml/files.h"
 
 namespace napkin::cli {
 
@@ -64,6 +66,7 @@ int run(int argc, char** argv) {
   report_crashes();
   keep_freed_memory();
   use_large_pages();
+  set_shipped_files(shipped_file);
   const std::function<int()> action = read_command_line(program(), argc, argv);
   Interrupt::install();
   const int status = action();

@@ -15,6 +15,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/compile/slice.h"
+#include "sim/yaml/files.h"
 
 namespace napkin::cli {
 
@@ -52,7 +53,7 @@ void add_setting_options(Command& command, ScenarioArguments& arguments) {
 void add_scenario_options(Command& command, ScenarioArguments& arguments) {
   command.add("file",
               &arguments.file,
-              "Scenario, such as scenarios/first/three_tier.yaml",
+              "Scenario file, or a name such as first/three_tier",
               {.type = "FILE", .required = true});
   add_setting_options(command, arguments);
 }
@@ -145,7 +146,7 @@ LoadedScenario load(const ScenarioArguments& arguments) {
 }
 
 std::string file_name_of(const ScenarioArguments& arguments) {
-  return std::filesystem::path(arguments.file).filename().string();
+  return scenario_path(arguments.file).filename().string();
 }
 
 }  // namespace napkin::cli

@@ -54,15 +54,39 @@ as_root() {
 }
 
 need_packages() {
-  local wanted missing
+  local wanted missing one whole=()
   mapfile -t wanted < <(packages_of "$@")
   [ ${#wanted[@]} -gt 0 ] || die "no packages in scripts/packages.txt for the group: $*"
   command -v dpkg-query >/dev/null || {
     say "This system is not Debian. napkin needs these packages, or their equivalents: ${wanted[*]}"
     return
   }
-  mapfile -t missing < <(missing_packages "${wanted[@]}")
+  for one in "${wanted[@]}"; do
+    [[ $one == */* ]] || whole+=("$one")
+  done
+  mapfile -t missing < <(missing_packages "${whole[@]}")
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
+  for one in "${wanted[@]}"; do
+    [[ $one != */* ]] || need_program "${one%/*}" "${one#*/}"
+  done
+}
+
+# need_program PACKAGE PROGRAM: unpacks this program of the package to build/tools, unless it is there or installed.
+need_program() {
+  local program=$NAPKIN_ROOT/build/tools/$2 download
+  [ -x "$program" ] || command -v "$2" >/dev/null && return
+  say "Unpacking $2 from the Debian package $1"
+  download=$(mktemp -d)
+  mkdir -p "${program%/*}"
+  (
+    cd "$download" || exit
+    # The lists of packages may be missing or old.
+    apt-get -qq download "$1" 2>/dev/null || { as_root apt-get -qq update && apt-get -qq download "$1"; } || exit
+    dpkg-deb --fsys-tarfile ./*.deb | tar --extract "./usr/bin/$2" && mv "usr/bin/$2" "$program.new" &&
+      mv "$program.new" "$program"
+  ) </dev/null >&2 || true
+  rm -rf "$download"
+  [ -x "$program" ] || die "Could not unpack $2 from the package $1."
 }
 
 install_packages() {

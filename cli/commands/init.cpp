@@ -12,8 +12,10 @@
 #include "cli/init/traced_system.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/shipped_files.h"
 #include "cli/shipped_scenarios.h"
 #include "reports/files/atomic_file.h"
+#include "reports/files/format_registry.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -56,10 +58,23 @@ void write_schema_beside(const std::filesystem::path& file) {
   }
 }
 
-/// A copy of a shipped scenario with this name.
-std::string copy_of(const ShippedScenario& shipped, const std::string& name) {
+/// Copies a shipped scenario under the name of `file`, and the files that it needs to a new folder.
+/// Returns the text of the scenario. Throws FileError if the folder exists.
+std::string copy_of(const ShippedScenario& shipped, const std::filesystem::path& file) {
+  const std::string name = file.stem().string();
+  const std::filesystem::path folder = file.parent_path() / reports::slug(name + "_files");
+  const ShippedCopy copy = copy_with_files(shipped, folder.filename().string());
+  if (!copy.files.empty()) {
+    if (!std::filesystem::create_directory(folder)) {
+      throw reports::FileError(folder, "already exists; choose another name");
+    }
+    for (const ShippedCopy::File& needed : copy.files) {
+      reports::write_file_atomically(folder / needed.name, needed.text);
+    }
+    fmt::print("Created the folder {}.\n", printable(folder.string()));
+  }
   const std::string text =
-      with_line(std::string(shipped.text),
+      with_line(copy.text,
                 "# yaml-language-server:",
                 fmt::format("# yaml-language-server: $schema=./{}", kSchemaFile));
   return with_line(text, "name:", "name: " + yaml_scalar(name, true));
@@ -73,11 +88,6 @@ int init(const InitArguments& arguments) {
     return refuse("there is no shipped scenario " + quote(arguments.from),
                   nearest_scenario(arguments.from));
   }
-  if (shipped->text.find("\nextends:") != std::string_view::npos ||
-      shipped->text.find("from: ../") != std::string_view::npos) {
-    return refuse(quote(arguments.from) + " uses other files",
-                  "copy a scenario without extends and from, such as " + std::string(kStarter));
-  }
   std::filesystem::path file = arguments.name;
   if (file.extension() != ".yaml" && file.extension() != ".yml") {
     file += ".yaml";
@@ -88,7 +98,7 @@ int init(const InitArguments& arguments) {
   const std::string name = file.stem().string();
   reports::write_file_atomically(file,
                                  arguments.traces.empty()
-                                     ? copy_of(*shipped, name)
+                                     ? copy_of(*shipped, file)
                                      : scenario_of(read_system(arguments.traces), name));
   write_schema_beside(file);
   const std::string shown = printable(file.string());

@@ -1,6 +1,7 @@
 #include "cli/sweep/sweep_inputs.h"
 
 #include <set>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -17,6 +18,12 @@
 namespace napkin::cli {
 
 namespace {
+
+void throw_if_ended() {
+  if (!command_goes_on()) {
+    throw BudgetSpent(Interrupt::signal() != 0 ? "interrupted" : Deadline::reason());
+  }
+}
 
 /// Throws unless every axis still has its value after the overrides that follow it. A value is in
 /// force if setting it again changes nothing, however the paths are spelled.
@@ -56,9 +63,7 @@ void check_axis(const ScenarioArguments& scenario,
   bool has_effect = false;
   bool varies = false;
   for (const std::string& value : axis.values) {
-    if (!command_goes_on()) {
-      throw BudgetSpent(Interrupt::signal() != 0 ? "interrupted" : Deadline::reason());
-    }
+    throw_if_ended();
     point[number].value = value;
     settings[number] = axis.path + "=" + value;
     const std::string text =
@@ -76,6 +81,23 @@ void check_axis(const ScenarioArguments& scenario,
   }
 }
 
+/// Reads the scenario with all combinations of the values of these axes.
+void read_combinations(const ScenarioArguments& scenario,
+                       const Grid& grid,
+                       std::span<const std::size_t> axes,
+                       std::vector<std::string> settings) {
+  if (axes.empty()) {
+    throw_if_ended();
+    static_cast<void>(load_with(scenario, settings));
+    return;
+  }
+  const Axis& axis = grid.axes()[axes.front()];
+  for (const std::string& value : axis.values) {
+    settings[axes.front()] = axis.path + "=" + value;
+    read_combinations(scenario, grid, axes.subspan(1), settings);
+  }
+}
+
 }  // namespace
 
 LoadedScenario load_with(ScenarioArguments scenario, const std::vector<std::string>& settings) {
@@ -85,7 +107,7 @@ LoadedScenario load_with(ScenarioArguments scenario, const std::vector<std::stri
 
 std::string check_inputs(const ScenarioArguments& scenario, const Grid& grid) {
   std::set<std::string> known;
-  std::string data;  // the hashes of the data files, in the order of their first use
+  std::string data;  // the hashes of the files, in the order of their first use
   const DataFileWatch watch([&](std::string_view content) {
     const std::string hash = reports::sha256_hex(content);
     data += known.insert(hash).second ? hash : "";
@@ -93,8 +115,17 @@ std::string check_inputs(const ScenarioArguments& scenario, const Grid& grid) {
   ScenarioArguments timeless = scenario;  // a sweep may be resumed with another deadline
   timeless.budget.wall.clear();
   const Node root = load(timeless).plan.root;
+  read_combinations(scenario, grid, {}, grid.settings(0));
+  std::vector<std::size_t> choosing;  // the axes whose values choose further files
   for (std::size_t axis = 0; axis < grid.axes().size(); ++axis) {
+    const std::size_t files_before = known.size();
     check_axis(scenario, root, grid, axis);
+    if (known.size() > files_before) {
+      choosing.push_back(axis);
+    }
+  }
+  if (choosing.size() > 1) {  // they may form one name: "{site}_{day}.csv"
+    read_combinations(scenario, grid, choosing, grid.settings(0));
   }
   return reports::sha256_hex(yaml_text(root) + data);
 }

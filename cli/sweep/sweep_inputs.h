@@ -13,7 +13,7 @@ namespace napkin::cli {
                                        const std::vector<std::string>& settings);
 
 /// Reads the scenario once with each value of each axis, so that mistakes are found before the
-/// first run. Returns a hash of the scenario and of the data files that these variants read.
+/// first run. Returns a hash of the scenario and of the files that its variants read or import.
 ///
 /// Throws UsageError for a value that a run would not use, ScenarioError for other mistakes, and
 /// BudgetSpent after a signal or the deadline.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/algorithms/hash/mix.h"
+#include "sim/history/check_alarm.h"
 #include "sim/history/order_search.h"
 
 namespace napkin::structures {
@@ -119,7 +120,8 @@ HistoryVerdict check_history(const StructureKind& kind,
   }
   HistoryVerdict verdict;
   for (const auto& [key, calls] : by_key) {
-    const OrderVerdict order = judge(calls, start);
+    const OrderVerdict order =
+        CheckAlarm::stops_check() ? OrderVerdict::kUndecided : judge(calls, start);
     verdict.violations += order == OrderVerdict::kNone ? 1 : 0;
     verdict.undecided += order == OrderVerdict::kUndecided ? 1 : 0;
   }

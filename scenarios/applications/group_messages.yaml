@@ -58,7 +58,7 @@ expect:
   - error_rate(to_online) == 0%                     # also during the crash
 
 claims:
-  - {says: 490 of 500 messages reach nobody, from: rule of thumb,
+  - {says: 490 of 500 messages go to members who are offline, from: rule of thumb,
      measure: wasted(push), value: "{20 * 30 * (members - online)}"}
   - {says: with a channel only the members online get a message, from: rule of thumb,
      measure: "rate(channel_push.push, 0s..10s)", value: "{20/s * online}", within: 15%}

@@ -83,7 +83,7 @@ claims:
      measure: lag(mail), is: at_most, value: 2s}
   - {says: messages wait until their provider is back, from: the design, measure: lag(sms),
      value: 10s, within: 30%}
-  - {says: nobody sees an event twice because its id is known, from: rule of thumb,
+  - {says: an event is never shown twice if its id is checked, from: rule of thumb,
      measure: added(shown_twice), value: 0, within: 0%, known: refuted}
   - {says: a message whose reply is lost is shown twice, from: the estimate,
      measure: added(shown_twice), value: 60, within: 40%}

@@ -63,7 +63,7 @@ expect:
   - length(later) < 10                            # at the end: all comments are written
 
 claims:
-  - {says: nobody must write a comment again, from: "rule of thumb: write later",
+  - {says: every comment is accepted while the database is slow, from: "rule of thumb: write later",
      measure: "availability(comment, 10s..40s)", value: 100%, within: 0.1%}
   - {says: the switch brings the database back below its limit, from: "rule of thumb: poll less",
      measure: "rate(rows.read, 20s..40s)", value: 320/s, within: 5%}

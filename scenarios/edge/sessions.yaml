@@ -70,7 +70,7 @@ claims:
      measure: "completed(sticky_accounts.log_in, 30s..60s)", value: 250, within: 15%}
   - {says: a server that comes back logs them out again, from: "its memory is empty",
      measure: "completed(sticky_accounts.log_in, 60s..90s)", value: 250, within: 15%}
-  - {says: without sticky sessions nobody is logged out, from: rule of thumb,
+  - {says: a shared session store keeps all users logged in, from: rule of thumb,
      measure: "completed(stateless_accounts.log_in, 30s..90s)", value: 0, within: 0%}
 
 # Questions:

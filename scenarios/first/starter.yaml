@@ -36,7 +36,7 @@ components:
     read: {p50: 2ms, p99: 20ms}     # a distribution, given by two percentiles
     write: {mean: 6ms, cv: 1}
 
-run: {seed: 1, duration: 30s, warm_up: 5s}
+run: {seed: 1, duration: 90s, warm_up: 5s}
 
 timeline:
   - {at: 15s, kill: "web[0]", for: 5s}   # how does it affect users?

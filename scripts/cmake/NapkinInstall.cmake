@@ -22,6 +22,13 @@ endif()
 
 if(TARGET napkin_algorithms)
   set(package_dir "${CMAKE_INSTALL_LIBDIR}/cmake/napkin")
+  if(TARGET napkin)
+    # scripts/run builds only the program. The following rules then do not apply.
+    install(CODE "if(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS \"$<TARGET_FILE:napkin_algorithms>\")
+      message(STATUS \"The library is left out: the target napkin_algorithms was not built\")
+      set(CMAKE_INSTALL_COMPONENT napkin)
+    endif()" COMPONENT algorithms)
+  endif()
   install(TARGETS napkin_algorithms EXPORT napkin
     ARCHIVE COMPONENT algorithms
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/napkin" COMPONENT algorithms

@@ -9,6 +9,7 @@
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/compile/slice.h"
+#include "sim/yaml/files.h"
 
 namespace napkin {
 
@@ -34,7 +35,7 @@ ScenarioTree load_tree(const LoadRequest& request,
                        const std::vector<Setting>& settings,
                        Diagnostics& diagnostics) {
   return request.source ? load_scenario(request.source, settings, diagnostics)
-                        : load_scenario(request.file, settings, diagnostics);
+                        : load_scenario(scenario_path(request.file), settings, diagnostics);
 }
 
 ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
@@ -106,6 +107,15 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
   loaded.plan = plan_further(loaded.tree, diagnostics);
   if (!request.slice.empty() && diagnostics.empty()) {
     slice(request, settings, loaded, diagnostics);
+  }
+  // The user may have meant an own file, in a folder that is missing.
+  if (!request.source && request.file.ends_with(".yaml") &&
+      scenario_path(request.file) != request.file) {
+    loaded.plan.warnings.push_back(
+        {loaded.plan.root.mark(),
+         1,
+         "there is no file " + quote(request.file) + ", so napkin reads its shipped scenario",
+         {}});
   }
   for (const ValueRange& range : loaded.tree.ranges) {
     if (!request.evaluates_ranges) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/mix.h"
+#include "sim/history/check_alarm.h"
 
 namespace napkin {
 
@@ -214,7 +215,7 @@ OrderVerdict find_order(std::span<const CallSpan> calls,
   const bool has_reads = std::ranges::any_of(calls, &CallSpan::only_reads);
   bool tries_reads = has_reads;  // the first of two passes over the open calls
   for (std::size_t step = 0; !open.is_empty(); ++step) {
-    if (step == steps_max) {
+    if (step == steps_max || CheckAlarm::stops_check()) {
       return OrderVerdict::kUndecided;
     }
     if (open.begins(place)) {

@@ -52,6 +52,19 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
   }
 }
 
+/// A failed audit shows a defect of the simulator, so the values prove nothing.
+void withdraw_verdicts(RunResult& result) {
+  constexpr const char* kReason = "the audit failed";
+  for (ExpectationResult& objective : result.expectations) {
+    objective.verdict = Verdict::kInconclusive;
+    objective.reason = kReason;
+  }
+  for (ClaimResult& claim : result.claims) {
+    claim.verdict = ClaimVerdict::kInconclusive;
+    claim.reason = kReason;
+  }
+}
+
 std::vector<NamedEstimate> estimates_of(const ClusteredOperation& operation) {
   return {{"mean", "ns", operation.mean()},
           {"p50", "ns", operation.quantile(0.5)},
@@ -119,6 +132,9 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   judge_expectations(plan.expectations, replications, result);
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
+  if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {
+    withdraw_verdicts(result);
+  }
   result.bottleneck = find_bottleneck(plan, result);
   return result;
 }

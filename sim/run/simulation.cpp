@@ -5,6 +5,7 @@
 
 #include "sim/analysis/theory.h"
 #include "sim/component/machines.h"
+#include "sim/history/check_alarm.h"
 #include "sim/kernel/sanitizer.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
@@ -132,6 +133,7 @@ RunResult Simulation::simulate() {
                                 .go_on = options_.go_on,
                                 .machine = options_.machine,
                                 .alarm = options_.alarm});
+  CheckAlarm check_alarm(guard_->alarm());
   load_watch_.restart(Time{0});
   bool complete = true;
   Duration warm_up = warm_up_;
@@ -155,11 +157,16 @@ RunResult Simulation::simulate() {
   RunResult result = collect(plan_, world_, components_, load_watch_);
   result.seed = options_.seed;
   result.replication = options_.replication;
-  result.complete = complete;
-  result.incomplete_reason = std::move(reason);
   result.warm_up = warm_up;
   result.warm_up_rule = "as written";
   result.evidence = measurement_->finish(result.duration);
+  if (complete && check_alarm.has_stopped_a_check()) {
+    // The alarm is set, so the guard ends the run and finds the cause.
+    complete = guard_->may_go_on(*world_.regions().front(), keys.duration);
+    reason = in_words(guard_->stop()->cause, keys.budget) + ". A history was not checked";
+  }
+  result.complete = complete;
+  result.incomplete_reason = std::move(reason);
   result.steady = is_steady();
   result.timeline = timeline_->events();
   std::ranges::move(controllers_->events(), std::back_inserter(result.timeline));

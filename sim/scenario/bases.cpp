@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/schema/data_file_watch.h"
 #include "sim/schema/law_reader.h"
 #include "sim/schema/value_reader.h"
 #include "sim/yaml/files.h"
@@ -94,7 +95,11 @@ Node load_named(const Node& name, Diagnostics& diagnostics) {
   if (root && !root.is_map()) {
     diagnostics.error(root, "a scenario is a map of keys");
   }
-  return diagnostics.count() == mistakes_before ? root : Node();
+  if (diagnostics.count() != mistakes_before) {
+    return {};
+  }
+  DataFileWatch::note_import(root);
+  return root;
 }
 
 Node with_bases(const Node& root, Diagnostics& diagnostics) {

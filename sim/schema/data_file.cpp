@@ -2,7 +2,6 @@
 
 #include <array>
 #include <cerrno>
-#include <fstream>
 #include <memory>
 #include <system_error>
 #include <utility>
@@ -108,7 +107,7 @@ TableOptions table_options_of(const Node& map, TableKind kind, const ReadContext
                        .value_or(Quantity{})
                        .value;
   }
-  options.spread = !map.at("spread") || map.at("spread").text() == "true";
+  options.spread = !map.at("spread") || read_boolean(map.at("spread"), context) == true;
   return options;
 }
 
@@ -117,14 +116,14 @@ void read_located(const Node& name,
                   const TableOptions& options,
                   Diagnostics& diagnostics,
                   const std::function<void(const DataFile&)>& read) {
-  std::ifstream input(path, std::ios::binary);
-  if (!input) {
+  const std::unique_ptr<std::istream> input = open_file(path);
+  if (!*input) {
     diagnostics.error(
         name, quote(name.text()) + " cannot be read: " + std::generic_category().message(errno));
     return;
   }
   DataFileWatch::note(path);
-  const DataFile file{input,
+  const DataFile file{*input,
                       options,
                       {std::make_shared<Source>(Source{path.string(), {}, Origin::kData})},
                       diagnostics};

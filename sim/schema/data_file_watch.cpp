@@ -1,8 +1,10 @@
 #include "sim/schema/data_file_watch.h"
 
-#include <fstream>
 #include <sstream>
 #include <utility>
+
+#include "sim/yaml/files.h"
+#include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
@@ -24,8 +26,14 @@ DataFileWatch::~DataFileWatch() {
 void DataFileWatch::note(const std::filesystem::path& file) {
   if (watch_of_thread != nullptr) {
     std::ostringstream content;
-    content << std::ifstream(file, std::ios::binary).rdbuf();
+    content << open_file(file)->rdbuf();
     watch_of_thread->see_(content.view());
+  }
+}
+
+void DataFileWatch::note_import(const Node& root) {
+  if (watch_of_thread != nullptr) {
+    watch_of_thread->see_(yaml_text(root));
   }
 }
 

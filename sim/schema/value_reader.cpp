@@ -153,11 +153,15 @@ std::optional<bool> read_boolean(const Node& node, const ReadContext& context) {
   if (!expect_scalar(node, "true or false", context)) {
     return std::nullopt;
   }
-  if (node.text() == "true" || node.text() == "false") {
-    return node.text() == "true";
+  // The spellings of YAML 1.2.
+  if (node.text() == "true" || node.text() == "True" || node.text() == "TRUE") {
+    return true;
   }
-  constexpr std::array<std::string_view, 6> kYes = {"yes", "on", "y", "Yes", "On", "True"};
-  constexpr std::array<std::string_view, 6> kNo = {"no", "off", "n", "No", "Off", "False"};
+  if (node.text() == "false" || node.text() == "False" || node.text() == "FALSE") {
+    return false;
+  }
+  constexpr std::array<std::string_view, 5> kYes = {"yes", "on", "y", "Yes", "On"};
+  constexpr std::array<std::string_view, 5> kNo = {"no", "off", "n", "No", "Off"};
   const bool yes = std::ranges::find(kYes, node.text()) != kYes.end();
   const bool no = std::ranges::find(kNo, node.text()) != kNo.end();
   context.diagnostics.error(node,

@@ -1,8 +1,11 @@
 #include "sim/yaml/files.h"
 
 #include <algorithm>
+#include <fstream>
 #include <iterator>
+#include <sstream>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 #include "sim/base/nearest_name.h"
@@ -12,6 +15,26 @@ namespace napkin {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr std::string_view kShippedFolder = "<shipped>";
+
+// A registry: the program sets it once, at its start.
+constinit FindShippedFile find_shipped_file = nullptr;
+
+bool is_shipped(const fs::path& path) {
+  return find_shipped_file != nullptr && !path.empty() && *path.begin() == kShippedFolder;
+}
+
+std::optional<std::string_view> shipped_text(const fs::path& path) {
+  return is_shipped(path) ? find_shipped_file(path.lexically_relative(kShippedFolder).string())
+                          : std::nullopt;
+}
+
+/// Also true if the system does not tell, so that a shipped file never hides one of the user.
+bool may_exist(const fs::path& path) {
+  std::error_code error;
+  return fs::symlink_status(path, error).type() != fs::file_type::not_found;
+}
 
 fs::path root_of(const fs::path& folder) {
   for (fs::path around = folder; around.has_relative_path(); around = around.parent_path()) {
@@ -57,18 +80,10 @@ std::vector<std::string> names_in(const fs::path& folder, bool is_file) {
   return names;
 }
 
-}  // namespace
-
-Parsed<fs::path> locate(const Source& source, std::string_view name) {
+Parsed<fs::path> locate_on_disk(const fs::path& start, std::string_view name, std::string hint) {
   const fs::path relative(name);
-  if (source.folder.empty()) {
-    return Mistake{"files cannot be used here"};
-  }
-  if (name.empty() || name.find('\0') != std::string_view::npos || relative.is_absolute()) {
-    return Mistake{quote(name) + " is not a relative path", "write a path relative to this file"};
-  }
   std::error_code error;
-  const fs::path folder = fs::weakly_canonical(source.folder, error);
+  const fs::path folder = fs::weakly_canonical(start, error);
   const fs::path target = error ? fs::path() : fs::weakly_canonical(folder / relative, error);
   if (error) {
     return Mistake{quote(name) + " cannot be read: " + error.message()};
@@ -84,10 +99,59 @@ Parsed<fs::path> locate(const Source& source, std::string_view name) {
         "scenarios"};
   }
   if (!fs::is_regular_file(target, error)) {
-    return Mistake{"there is no file " + quote(name),
-                   "the path is relative to the folder of " + printable(source.name)};
+    return Mistake{"there is no file " + quote(name), std::move(hint)};
   }
-  return (fs::path(source.folder) / relative).lexically_normal();
+  return (start / relative).lexically_normal();
+}
+
+}  // namespace
+
+void set_shipped_files(FindShippedFile find) {
+  find_shipped_file = find;
+}
+
+fs::path scenario_path(const fs::path& name) {
+  if (find_shipped_file == nullptr || name.empty() || may_exist(name)) {
+    return name;
+  }
+  const fs::path file = name.has_extension() ? name : fs::path(name.string() + ".yaml");
+  const bool has_root = *file.begin() == "scenarios";
+  const fs::path shipped =
+      kShippedFolder / (has_root ? file.lexically_relative("scenarios") : file);
+  const bool is_own = may_exist(name.has_extension() ? *file.begin() : file);
+  return !is_own && file.extension() == ".yaml" && shipped_text(shipped) ? shipped : name;
+}
+
+std::unique_ptr<std::istream> open_file(const fs::path& path) {
+  if (const std::optional<std::string_view> text = shipped_text(path)) {
+    return std::make_unique<std::istringstream>(std::string(*text));
+  }
+  return std::make_unique<std::ifstream>(path, std::ios::binary);
+}
+
+Parsed<fs::path> locate(const Source& source, std::string_view name) {
+  const fs::path relative(name);
+  const fs::path folder(source.folder);
+  if (folder.empty()) {
+    return Mistake{"files cannot be used here"};
+  }
+  if (name.empty() || name.find('\0') != std::string_view::npos || relative.is_absolute()) {
+    return Mistake{quote(name) + " is not a relative path", "write a path relative to this file"};
+  }
+  if (is_shipped(folder)) {
+    const fs::path shipped = (folder / relative).lexically_normal();
+    const bool is_own = source.origin == Origin::kSetting && may_exist(relative);
+    if (!is_own && shipped_text(shipped)) {
+      return shipped;
+    }
+    return locate_on_disk(".", name, "the path is relative to the working folder");
+  }
+  const fs::path part = kShippedFolder / relative;
+  if (*relative.begin() == "parts" && shipped_text(part) && !may_exist(folder / "parts")) {
+    return part;
+  }
+  return locate_on_disk(
+      folder, name, "the path is relative to the folder of " + printable(source.name));
 }
 
 std::string hint_for_missing(const fs::path& path) {

@@ -1,6 +1,9 @@
 #pragma once
 
 #include <filesystem>
+#include <istream>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -9,10 +12,28 @@
 
 namespace napkin {
 
+/// The text of a file that the program contains, by its path below the folder `scenarios`.
+using FindShippedFile = std::optional<std::string_view> (*)(std::string_view path);
+
+/// Makes these files readable, below a folder that messages call `<shipped>`. Call it before any
+/// scenario is read.
+void set_shipped_files(FindShippedFile find);
+
+/// The path of the scenario that a user names. If the user has no such file, `first/failover` is a
+/// shipped scenario. So are `first/failover.yaml` and `scenarios/first/failover.yaml`, if their
+/// first folder does not exist.
+[[nodiscard]] std::filesystem::path scenario_path(const std::filesystem::path& name);
+
+/// Opens a file on disk or a shipped file. After a failure, the stream is false and errno is set.
+[[nodiscard]] std::unique_ptr<std::istream> open_file(const std::filesystem::path& path);
+
 /// Finds the file that a source refers to as `name`, relative to the folder of the source.
 /// Scenarios are untrusted, so the file must be inside the scenarios folder, also after symbolic
 /// links: the nearest parent folder called `scenarios`, or else the folder of the source. Hidden
 /// files and folders (names that begin with a dot) are rejected, because they may hold passwords.
+///
+/// Without a folder `parts` beside the source, `parts/NAME.yaml` is a shipped file. A setting for a
+/// shipped scenario names a file of the working folder, or else a shipped file.
 [[nodiscard]] Parsed<std::filesystem::path> locate(const Source& source, std::string_view name);
 
 /// A hint for the path of a missing scenario: the closest name for the first part of the path that

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <fstream>
 #include <sstream>
 #include <string_view>
 #include <system_error>
@@ -168,12 +167,36 @@ bool is_indented_with_tab(std::string_view line) {
   return line.substr(0, line.find_first_not_of(" \t")).find('\t') != std::string_view::npos;
 }
 
+/// Reports what a copy from a web page leaves in this line. Returns whether there is such a cause.
+bool report_copied_text(const Mark& mark, Diagnostics& diagnostics) {
+  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+  const std::string_view line = line_of(*mark.source, mark.line);
+  if (line.starts_with("```")) {
+    diagnostics.error(Mark{mark.source, mark.line, 1}, "a fence of Markdown", "remove the line");
+    return true;
+  }
+  const std::size_t at = line.find(kNoBreakSpace);
+  const bool is_syntax = at != line.npos && (at == line.find_first_not_of(' ') ||
+                                             line[at - 1] == ':' || line[at - 1] == '-');
+  if (is_syntax) {
+    diagnostics.error(Mark{mark.source, mark.line, static_cast<std::uint32_t>(at + 1)},
+                      "a no-break space",
+                      "write an ordinary space");
+  }
+  return is_syntax;
+}
+
 void report(const YAML::Exception& error,
             const std::shared_ptr<const Source>& source,
             Diagnostics& diagnostics) {
   const Mark mark{source, one_based(error.mark.line), one_based(error.mark.column)};
   if (is_indented_with_tab(line_of(*source, mark.line))) {
     diagnostics.error(mark, "a tab in the indentation", "indent with spaces");
+    return;
+  }
+  // The parser may notice the mistake only in the next line.
+  if ((mark.line > 1 && report_copied_text({source, mark.line - 1, 1}, diagnostics)) ||
+      report_copied_text(mark, diagnostics)) {
     return;
   }
   const std::optional<WordAt> address = unquoted_address(source);
@@ -250,10 +273,13 @@ Node load_text(std::shared_ptr<const Source> source,
   const bool empty =
       !builder.has_root() || (builder.root().is_null() && builder.root().text().empty());
   if (empty && diagnostics.count() == mistakes_before) {
-    const std::uint32_t line =
-        source->origin == Origin::kSetting ? 0 : 1;  // a value on the command line has no lines
-    diagnostics.error(
-        Mark{source, line, 1}, "the scenario is empty", "create one with napkin init");
+    if (source->origin == Origin::kSetting) {  // a value on the command line has no lines
+      diagnostics.error(Mark{source, 0, 1},
+                        "expected a value, found " + quote(source->text),
+                        source->text.starts_with('#') ? "quote a text that starts with #" : "");
+    } else {
+      diagnostics.error(Mark{source, 1, 1}, "the scenario is empty", "create one with napkin init");
+    }
     return {};
   }
   return builder.root();
@@ -277,6 +303,13 @@ bool claims_to_be_scenario(std::string_view text) {
   return false;
 }
 
+/// In YAML, a carriage return alone also ends a line. The parser does not know that.
+void replace_lone_returns(std::string& text) {
+  for (std::size_t at = text.find('\r'); at != text.npos; at = text.find('\r', at + 1)) {
+    text[at] = text[at + 1] == '\n' ? '\r' : '\n';
+  }
+}
+
 std::string folder_of(const std::filesystem::path& path) {
   const std::filesystem::path parent = path.parent_path();
   return parent.empty() ? "." : parent.string();
@@ -294,8 +327,8 @@ Node load_file(const std::filesystem::path& path,
     diagnostics.error(Mark{source}, "expected a scenario file, found a folder");
     return {};
   }
-  std::ifstream file(path, std::ios::binary);
-  if (!file) {
+  const std::unique_ptr<std::istream> file = open_file(path);
+  if (!*file) {
     const int reason = errno;
     diagnostics.error(Mark{source},
                       "cannot be read: " + std::generic_category().message(reason),
@@ -304,12 +337,13 @@ Node load_file(const std::filesystem::path& path,
   }
   // Read one byte more than the limit, to detect larger files.
   source->text.resize(limits.file_bytes_max + 1);
-  file.read(source->text.data(), static_cast<std::streamsize>(source->text.size()));
-  source->text.resize(static_cast<std::size_t>(file.gcount()));
+  file->read(source->text.data(), static_cast<std::streamsize>(source->text.size()));
+  source->text.resize(static_cast<std::size_t>(file->gcount()));
   if (source->text.starts_with(kByteOrderMark)) {
     source->text.erase(0,
                        kByteOrderMark.size());  // keeps the columns of the first line correct
   }
+  replace_lone_returns(source->text);
   source->text.shrink_to_fit();
   const bool is_chosen_by_scenario = origin == Origin::kBase || std::filesystem::is_symlink(path);
   if (is_chosen_by_scenario && !claims_to_be_scenario(source->text)) {

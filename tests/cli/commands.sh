@@ -52,6 +52,7 @@ done
 told init.txt init shop
 head -1 shop.yaml | grep -q 'schema=./napkin.schema.json' || fail "shop.yaml does not name its schema"
 "$napkin" schema | cmp - napkin.schema.json || fail "the schema beside it is another"
+"$napkin" run shop.yaml >run.txt || fail "the first run gives no clear answer: $(cat run.txt)"
 "$napkin" check shop.yaml >check.txt || fail "the starter does not meet its objectives: $(cat check.txt)"
 grep -q '^4 met, 0 missed' check.txt || fail "the starter promises little: $(cat check.txt)"
 echo mine >>shop.yaml
@@ -64,7 +65,6 @@ told init.txt init 'my "store" {x}: #' --from help/cache
 "$napkin" validate 'my "store" {x}: #.yaml' >out || fail "a strange name breaks it: $(cat out)"
 "$napkin" init x --from help/cahce 2>err >out && fail "init copies what is not there"
 grep -q 'did you mean "help/cache"?' err || fail "no hint for help/cahce: $(cat err)"
-"$napkin" init x --from first/failover >out 2>err && fail "init copies half a scenario"
 [ ! -e x.yaml ] || fail "a refused init writes"
 
 # The shells understand what completes them; bash completes.

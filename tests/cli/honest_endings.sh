@@ -49,6 +49,19 @@ for part in 1 2; do
   ends 0 sweep web.yaml --vary 'web.on.page[0].work=1ms,{empirical: {file: times.txt}}' --shard "$part/2" --out "p$part"
 done
 ends 2 merge p1 p2 && says 'another sweep' err
+# The identity covers the files that only a variant imports, also if two axes form the name. Comments do not count.
+scenario sites.yaml <<'YAML'
+params: {site: a, size: x}
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: site.web.page}
+groups: {site: {from: "{site}_{size}.yaml"}}
+run: {duration: 1s}
+YAML
+site() { scenario "$1.yaml" <<<"components: {web: {kind: service, on: {page: [{work: $2}]}}}"; }
+sites() { ends 0 sweep sites.yaml --vary site=a,b --vary size=x,y --shard "$1/2" --out "sites$1" --force; }
+site a_x 1ms && site a_y 2ms && site b_x 3ms && site b_y 4ms && sites 1
+echo '# a comment' >>b_y.yaml && sites 2 && ends 0 merge sites1 sites2 --out sites
+site b_y 5ms && sites 2 && ends 2 merge sites1 sites2 --out sites && says 'another sweep' err
 
 # The first message is the cause.
 ends 2 sweep web.yaml --vary web.replicas=1..1000000000 && first_error 'has more than'

@@ -30,7 +30,7 @@ ends 0 swarm shop.yaml --seeds 50 --quiet -j 4 && cmp one out || fail "the numbe
 ends 2 swarm missing.yaml
 ends 4 swarm shop.yaml --seeds 100000 --max-wall 100ms --quiet
 
-# What fails without faults is no broken promise.
+# The swarm raises no alarm for an objective that is also missed in the run without random faults.
 sed -i -e '/^timeline/d' -e 's/replicas: 3, replication: async/rows: 100, backup: {every: 1s}/' shop.yaml
 ends 0 swarm shop.yaml --seeds 10 --set 'timeline=[{at: 2500ms, do: db.restore}]' && says 'Missed even without faults'
 for example in limits registry counters record groups; do

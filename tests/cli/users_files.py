@@ -85,6 +85,8 @@ plain = {key: value for key, value in yaml.safe_load(steady).items() if not key.
 dumped = yaml.safe_dump(plain, sort_keys=False)
 assert "true:" in dumped and "*id" in dumped
 assert run(dumped)["fingerprint"] == fingerprint
+assert run("# Lines of an old Mac\r" + steady.replace("\n", "\r"))["fingerprint"] == fingerprint
+assert [bool(run(steady, f"run.trace={word}")["traces"]) for word in ("True", "FALSE")] == [True, False]
 
 run(steady, "run.replications=5")
 assert not first & identities()

@@ -18,8 +18,10 @@ namespace napkin::algorithms {
 ///     presence.heart_beat(user, now);                          // every 10 s
 ///     if (presence.is_online(friend_of_user, now)) { ... }
 ///
-/// A HeartbeatTable of users, in ticks: O(1) per call, about 35 bytes per user online. Source: the
-/// online status of the chat chapters (pull with the heartbeat each 10 s, offline after a minute).
+/// Users who are numbered densely from 0 take 4 to 5 bytes each, in an array. The array grows only
+/// while an eighth of its users are online. Other users are in a HeartbeatTable, at about 35 bytes
+/// per user online. A call takes O(log ticks of the timeout). Source: the online status of the chat
+/// chapters (pull with the heartbeat each 10 s, offline after a minute).
 class PresenceTable final {
  public:
   using Tick = std::uint32_t;
@@ -29,46 +31,52 @@ class PresenceTable final {
     Tick timeout_ticks = 60;
   };
 
-  explicit PresenceTable(Options options)
-      : timeout_(std::int64_t{options.timeout_ticks} + 1), users_({.timeout = timeout_}) {}
+  explicit PresenceTable(Options options);
 
   /// Notes a heartbeat of `user`. A tick earlier than the latest one counts as the latest.
-  void heart_beat(std::uint32_t user, Tick now) { users_.beat(user, Time{now}); }
+  void heart_beat(std::uint32_t user, Tick now);
 
   /// Logs the user out. The user is offline immediately.
-  void leave(std::uint32_t user) { users_.leave(user); }
+  void leave(std::uint32_t user);
 
-  /// Whether `user` is online at `now`, which is not before the latest online_count().
-  [[nodiscard]] bool is_online(std::uint32_t user, Tick now) const {
-    const auto heard = users_.last_beat(user);
-    return heard.has_value() && Time{now} < *heard + timeout_;
-  }
+  /// Whether `user` is online at `now`. For a user outside the array, `now` must not be before the
+  /// latest online_count().
+  [[nodiscard]] bool is_online(std::uint32_t user, Tick now) const;
 
-  /// Number of users online at `now`. Removes the others.
-  [[nodiscard]] std::size_t online_count(Tick now) {
-    static_cast<void>(users_.expire(Time{now}));
-    return users_.size();
-  }
+  /// Number of users online at `now`. Removes the others from the HeartbeatTable.
+  [[nodiscard]] std::size_t online_count(Tick now);
 
   /// Calls visit(user) for the users online at `now`, in order of their numbers. O(users log
   /// users).
   template <class Visit>
   void for_each_online(Tick now, Visit&& visit) const {
-    std::vector<std::uint32_t> online;
-    users_.for_each([&](std::uint64_t user, Time heard) {
-      if (Time{now} < heard + timeout_) {
-        online.push_back(static_cast<std::uint32_t>(user));
-      }
-    });
-    std::sort(online.begin(), online.end());
-    std::for_each(online.begin(), online.end(), visit);
+    for (const std::uint32_t user : online_users(now)) {
+      visit(user);
+    }
   }
 
-  [[nodiscard]] std::size_t memory_bytes() const { return users_.memory_bytes(); }
+  [[nodiscard]] std::size_t memory_bytes() const;
 
  private:
-  Duration timeout_;  // a tick is a nanosecond here
-  HeartbeatTable users_;
+  /// The users of the array whose last heartbeat has this tick.
+  struct TickCount {
+    Tick tick = 0;
+    std::uint32_t users = 0;
+  };
+
+  [[nodiscard]] bool is_recent(Tick heard, Tick now) const;
+  [[nodiscard]] bool is_online_in_array(std::uint32_t user, Tick now) const;
+  [[nodiscard]] std::vector<std::uint32_t> online_users(Tick now) const;
+  void advance(Tick now);
+  void count_at_latest();
+
+  Tick timeout_ticks_;
+  Tick latest_ = 0;
+  std::vector<Tick> last_heard_;   // by user: tick + 1; 0: the user is not in the array
+  std::vector<TickCount> counts_;  // sorted by tick
+  std::size_t first_recent_ = 0;   // in counts_; earlier ticks have expired
+  std::size_t online_in_array_ = 0;
+  HeartbeatTable others_;  // a tick is a nanosecond here
 };
 
 }  // namespace napkin::algorithms

@@ -14,6 +14,7 @@
 #include "reports/files/format_registry.h"
 #include "tests/hostile_texts.h"
 #include "tests/reports/example_result.h"
+#include "tests/source_folder.h"
 
 namespace napkin::reports {
 namespace {
@@ -120,10 +121,11 @@ TEST(MetricsText, IsReadByPrometheus) {
   std::string pattern = testing::TempDir() + "napkin-metrics-XXXXXX";
   const std::filesystem::path folder = ::mkdtemp(pattern.data());
   std::ofstream(folder / "metrics.txt") << metrics(example_result());
-  const std::string command = "promtool tsdb create-blocks-from openmetrics " +
+  const std::string command = "PATH=\"$PATH\":'" + (source_folder() / "build/tools").string() +
+                              "' promtool tsdb create-blocks-from openmetrics " +
                               (folder / "metrics.txt").string() + " " + (folder / "data").string() +
                               " > " + (folder / "log").string() + " 2>&1";
-  EXPECT_EQ(std::system(command.c_str()), 0) << "promtool is in the Debian package prometheus";
+  EXPECT_EQ(std::system(command.c_str()), 0) << "scripts/test unpacks promtool to build/tools";
   EXPECT_TRUE(std::filesystem::exists(folder / "data"));
   std::filesystem::remove_all(folder);
 }

@@ -3,6 +3,8 @@
 #include <cmath>
 
 #include "sim/measure/comparison.h"
+#include "sim/run/conclude.h"
+#include "sim/run/simulation.h"
 #include "sim/stats/analysis/warm_up.h"
 #include "tests/scenario_run.h"
 
@@ -25,6 +27,25 @@ components:
          work + R"(}}]}}
 run: )" + run +
          "\n";
+}
+
+TEST(Study, GivesNoVerdictAfterAFailedAudit) {
+  Diagnostics diagnostics;
+  const ScenarioPlan plan = plan_of(single_server("{duration: 2s}") + R"(
+expect: [p50(serve) < 1s]
+claims: [{says: all requests are served, measure: rate(serve), value: 500/s}]
+)",
+                                    diagnostics);
+  diagnostics.throw_if_any();
+  std::vector<RunResult> runs{Simulation(plan, {.seed = 1}).simulate()};
+  const RunResult sound = conclude(plan, runs);
+  EXPECT_EQ(sound.expectations.at(0).verdict, Verdict::kMet);
+  EXPECT_EQ(sound.claims.at(0).verdict, ClaimVerdict::kConfirmed);
+  runs.front().audit.at(0).ok = false;
+  const RunResult broken = conclude(plan, runs);
+  EXPECT_EQ(broken.expectations.at(0).verdict, Verdict::kInconclusive);
+  EXPECT_EQ(broken.claims.at(0).verdict, ClaimVerdict::kInconclusive);
+  EXPECT_EQ(broken.expectations.at(0).value, sound.expectations.at(0).value);
 }
 
 TEST(Study, IsTheSameOnAnyNumberOfThreads) {

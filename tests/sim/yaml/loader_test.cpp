@@ -89,6 +89,8 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{"", ":1:1", "the scenario is empty"},
         Mistake{"# only a comment\n", ":1:1", "the scenario is empty"},
         Mistake{"---\n", ":1:1", "the scenario is empty"},
+        Mistake{"```yaml\na: 1\n```\n", ":1:1", "a fence of Markdown"},
+        Mistake{"a:\u00a01\nb: 2\n", ":1:3", "a no-break space"},
         Mistake{"a: &a [*a]", ":1:8", "inside the value that it repeats"},
         Mistake{"a: *unknown", ":1:4", "has no anchor (&)"},
         Mistake{"a: !!str 1", ":1:4", "tags (!)"},

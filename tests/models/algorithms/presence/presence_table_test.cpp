@@ -66,6 +66,28 @@ TEST(PresenceTable, TakesRoomOnlyForUsersOnline) {
   EXPECT_LT(bytes, 61U * 45 + 500);
 }
 
+TEST(PresenceTable, TakesFourBytesPerUser) {
+  PresenceTable presence({.timeout_ticks = 60});
+  for (std::uint32_t user = 0; user < 100'000; ++user) {
+    presence.heart_beat(user, 0);
+  }
+  EXPECT_LT(presence.memory_bytes(), 100'000 * 5 + 1'000);
+}
+
+TEST(PresenceTable, CountsAUserOnceWhenTheArrayReachesItsNumber) {
+  PresenceTable presence({.timeout_ticks = 60});
+  presence.heart_beat(500, 0);
+  presence.heart_beat(600, 0);
+  for (std::uint32_t user = 0; user < 1'000; user += 4) {
+    presence.heart_beat(user == 600 ? 604 : user, 30);
+  }
+  EXPECT_EQ(presence.online_count(60), 250U);
+  EXPECT_TRUE(presence.is_online(600, 60));
+  EXPECT_EQ(presence.online_count(61), 249U);
+  presence.heart_beat(4, 0xFFFF'FFFF);
+  EXPECT_EQ(presence.online_count(0xFFFF'FFFF), 1U);
+}
+
 class PresenceTableModel : public ::testing::TestWithParam<std::uint32_t> {};
 
 TEST_P(PresenceTableModel, AgreesWithAMapOverRandomOperations) {
@@ -76,7 +98,8 @@ TEST_P(PresenceTableModel, AgreesWithAMapOverRandomOperations) {
   for (int i = 0; i < 100'000; ++i) {
     now += random() % 8 == 0 ? static_cast<std::uint32_t>(random() % (GetParam() / 2 + 2)) : 0;
     now += random() % 500 == 0 ? 3 * GetParam() : 0;
-    const auto user = static_cast<std::uint32_t>(random() % 50);
+    const auto number = static_cast<std::uint32_t>(random() % 50);
+    const std::uint32_t user = number * number * number / 100;  // dense at first, then sparse
     const std::uint64_t choice = random() % 8;
     if (choice < 4) {
       presence.heart_beat(user, now);
