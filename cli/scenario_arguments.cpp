@@ -9,12 +9,14 @@
 
 #include <fmt/format.h>
 
+#include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/process/watchdog.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/compile/slice.h"
+#include "sim/schema/table_reading.h"
 #include "sim/yaml/files.h"
 
 namespace napkin::cli {
@@ -66,7 +68,11 @@ std::optional<Watchdog::Reason> reason_to_stop_reading(const ScenarioArguments& 
                                                        const MachineUse& use) {
   const std::optional<StopCause> cause = spent(budget, use);
   if (!cause) {
-    return std::nullopt;
+    const bool is_late = TableReading::is_in_progress() && Deadline::has_passed() &&
+                         budget.wall == reading_budget({}).wall;
+    return is_late
+               ? std::optional(Watchdog::Reason{"napkin: " + Deadline::reason() + ".", kStopped})
+               : std::nullopt;
   }
   const bool is_wall = cause == StopCause::kWall;
   const std::string& given = is_wall ? arguments.budget.wall : arguments.budget.memory;
@@ -87,21 +93,31 @@ std::optional<Watchdog::Reason> reason_to_stop_reading(const ScenarioArguments& 
 
 /// Measures the time for reading a scenario. Unless the user sets a lower budget, it counts
 /// processor time, so that a busy machine rejects no scenario. It counts at least a tenth of the
-/// real time, because a file may never end.
+/// real time, because a file may never end. The first ten minutes of tables do not count.
 class ReadingTime {
  public:
   explicit ReadingTime(const BudgetKeys& budget)
       : is_real_(budget.wall < reading_budget({}).wall), before_(std::clock()) {}
 
-  [[nodiscard]] Duration of(Duration real) const {
+  /// Must be called often, because it samples whether a table is being read.
+  [[nodiscard]] Duration of(Duration real) {
+    if (is_real_) {
+      return real;
+    }
+    constexpr Duration kTablesMax = std::chrono::minutes(10);
     const std::chrono::duration<double> computed(static_cast<double>(std::clock() - before_) /
                                                  CLOCKS_PER_SEC);
-    return is_real_ ? real : std::max(std::chrono::duration_cast<Duration>(computed), real / 10);
+    const Duration all = std::max(std::chrono::duration_cast<Duration>(computed), real / 10);
+    const Duration step = all - std::exchange(last_, all);
+    for_tables_ += TableReading::is_in_progress() ? step : Duration::zero();
+    return all - std::min(for_tables_, kTablesMax);
   }
 
  private:
   bool is_real_;
   std::clock_t before_;
+  Duration last_{0};
+  Duration for_tables_{0};
 };
 
 }  // namespace
@@ -126,7 +142,7 @@ LoadedScenario load(const ScenarioArguments& arguments,
   const Interrupt::AtOnce nothing_to_save;
   const BudgetKeys budget = reading_budget(arguments.budget);
   const std::int64_t memory_before = loaded.machine.use().memory_bytes;
-  const ReadingTime time(budget);
+  ReadingTime time(budget);
   const Watchdog watchdog(loaded.machine, {.find_reason = [&](MachineUse use) {
                             use.wall = time.of(loaded.machine.age());
                             use.memory_bytes -= memory_before;

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
@@ -75,6 +76,19 @@ std::vector<NamedEstimate> estimates_of(const ClusteredOperation& operation) {
           {"error_ratio", "ratio", operation.error_ratio()}};
 }
 
+/// A component may report a distribution as numbered values, which are no measures: `inside_0`.
+void add_numbered_values(const ComponentResult& component, std::vector<NamedValue>& values) {
+  if (component.instances.empty()) {
+    return;
+  }
+  for (const NamedValue& value : component.instances.front().values) {
+    if (parse_number<std::size_t>(value.name.substr(value.name.rfind('_') + 1))) {
+      values.push_back(value);
+      values.back().name = fmt::format("value({}.{})", component.name, value.name);
+    }
+  }
+}
+
 /// The values of each replication, for paired comparisons of two scenarios.
 std::vector<NamedValue> values_of(const RunResult& replication) {
   std::vector<NamedValue> values;
@@ -95,6 +109,9 @@ std::vector<NamedValue> values_of(const RunResult& replication) {
     add("error_rate", operation.tally.error_ratio(), "ratio");
   }
   values.insert(values.end(), replication.values.begin(), replication.values.end());
+  for (const ComponentResult& component : replication.components) {
+    add_numbered_values(component, values);
+  }
   return values;
 }
 

@@ -9,6 +9,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/schema/data_file_watch.h"
+#include "sim/schema/table_reading.h"
 #include "sim/table/table_mistake.h"
 #include "sim/yaml/files.h"
 
@@ -122,6 +123,7 @@ void read_located(const Node& name,
         name, quote(name.text()) + " cannot be read: " + std::generic_category().message(errno));
     return;
   }
+  const TableReading reading;
   DataFileWatch::note(path);
   const DataFile file{*input,
                       options,

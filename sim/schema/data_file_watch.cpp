@@ -1,6 +1,6 @@
 #include "sim/schema/data_file_watch.h"
 
-#include <sstream>
+#include <string>
 #include <utility>
 
 #include "sim/yaml/files.h"
@@ -24,10 +24,17 @@ DataFileWatch::~DataFileWatch() {
 }
 
 void DataFileWatch::note(const std::filesystem::path& file) {
-  if (watch_of_thread != nullptr) {
-    std::ostringstream content;
-    content << open_file(file)->rdbuf();
-    watch_of_thread->see_(content.view());
+  if (watch_of_thread == nullptr) {
+    return;
+  }
+  // A file may be larger than the memory. Each piece is followed by its number.
+  constexpr std::size_t kPieceBytes = std::size_t{1} << 16U;
+  const std::unique_ptr<std::istream> input = open_file(file);
+  std::string piece(kPieceBytes, '\0');
+  for (std::size_t number = 0; *input; ++number) {
+    input->read(piece.data(), static_cast<std::streamsize>(piece.size()));
+    watch_of_thread->see_(piece.substr(0, static_cast<std::size_t>(input->gcount())) + " " +
+                          std::to_string(number));
   }
 }
 

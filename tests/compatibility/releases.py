@@ -13,9 +13,8 @@ from surface import HERE, SWEEP, run, surface
 
 PROGRAM, SOURCE = sys.argv[1:3]
 RELEASES = sorted((HERE / "releases").iterdir())
+FIRST = HERE / "releases/3342a21"
 SECOND = HERE / "releases/5a3ff8fa"
-# Of the release 3342a21, only the names of the library and the scenario keys are recorded.
-WITH_FILES = [release for release in RELEASES if release.name != "3342a21"]
 # The schema has only the present name of a renamed key. former_keys.yaml uses the former names.
 RENAMED = {"think": "think_time", "renew": "renew_on_read", "admit": "requests_max", "wait_as": "record_wait_as",
            "levels": "occupancy_levels"}
@@ -43,7 +42,7 @@ class Library(unittest.TestCase):
 class Surface(unittest.TestCase):
     def test_commands_keys_fields_and_columns_exist(self):
         for subject, now in surface(PROGRAM).items():
-            for release in RELEASES if subject == "keys" else WITH_FILES:
+            for release in RELEASES:
                 with self.subTest(f"{subject} of {release.name}"):
                     lost = stored(release, subject) - now
                     if subject == "keys":
@@ -70,16 +69,13 @@ class InFolder(unittest.TestCase):
 
 class Results(InFolder):
     def test_every_stored_value_is_compared(self):
-        for release in WITH_FILES:
+        for release in RELEASES:
             changes = json.loads(self.ends(0, "compare", release, release, "--json").stdout)["changes"]
             self.assertEqual({change["verdict"] for change in changes}, {"equal"})
             self.assertLessEqual({"p99(serve)", "rate(ask)", "inside(desk)"}, {change["name"] for change in changes})
 
     def test_percentiles_without_failures_are_not_compared_with_those_that_count_them(self):
-        result = json.loads((SECOND / "result.json").read_text())
-        del result["warnings"]  # the mark of a file of 3342a21
-        (self.folder / "result.json").write_text(json.dumps(result))
-        for pair in ((".", SECOND), (SECOND, "."), (".", HERE / "desk.yaml")):
+        for pair in ((FIRST, SECOND), (SECOND, FIRST), (FIRST, HERE / "desk.yaml")):
             done = run(PROGRAM, "compare", *pair, "--json", "--fail-if", "p99(serve) > +5%", folder=self.folder)
             self.assertEqual(done.returncode, 3, done.stderr)
             self.assertIn("Not compared: p50(serve), p99(serve), p99.9(serve).", done.stderr)
@@ -132,7 +128,7 @@ class Sweeps(InFolder):
         return (self.folder / name).read_bytes()
 
     def test_parts_and_journals_are_merged_with_all_values(self):
-        for release in (one for one in WITH_FILES if "sweep" in stored(one, "commands")):
+        for release in (one for one in RELEASES if "sweep" in stored(one, "commands")):
             rows = lines_of(release / "part1/sweep.jsonl")[1:] + lines_of(release / "part2/sweep.jsonl")[1:]
             for first in ("part1", "half.journal", "half"):
                 self.ends(0, "merge", release / first, release / "part2", "--out", "all")

@@ -21,9 +21,9 @@ struct Package {
 const std::vector<Package>& packages() {
   static const std::vector<Package> kPackages{
       {"yaml-cpp/", {"sim/yaml"}},
-      {"Eigen/", {"sim/analysis", "sim/stats/analysis"}},
+      {"Eigen/", {"sim/analysis"}},
       {"CLI/", {"cli/options.cpp"}},
-      {"boost/graph/", {"sim/net", "sim/analysis", "models/algorithms"}},
+      {"boost/graph/", {"sim/analysis", "models/algorithms"}},
       {"boost/math/", {"sim/stats", "sim/analysis", "sim/run"}},
       {"mpi.h", {"cli/mpi"}},
       {"fmt/", {"sim", "models", "reports", "cli"}},
