@@ -9,6 +9,7 @@
 
 #include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
+#include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/bottleneck.h"
@@ -50,6 +51,17 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
     missed.verdict = Verdict::kMissed;
     missed.reason = "did not happen: there was no such host at " + format_quantity(event.since);
     result.expectations.push_back(std::move(missed));
+  }
+}
+
+void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    ExpectationResult& objective = result.expectations[index];
+    if (plan.expectations[index].measure.function == kHistoryMeasure && !objective.value) {
+      objective.reason = result.complete ? "the history could not be judged: too many calls "
+                                           "overlap, or the store keeps too little of it"
+                                         : "the history was not checked";
+    }
   }
 }
 
@@ -147,6 +159,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     result.replicated[index].values = values_of(replications[index]);
   }
   judge_expectations(plan.expectations, replications, result);
+  explain_unjudged_histories(plan, result);
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
   if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {

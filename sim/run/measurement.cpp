@@ -93,7 +93,7 @@ class Measurement::Question {
       }
     }
     if (readings_ > 0 && !counters.all.empty()) {
-      keep(std::move(interval));
+      keep(std::move(interval), is_unknown(counters));
     }
     read_at_ = measured;
   }
@@ -123,9 +123,17 @@ class Measurement::Question {
   }
 
  private:
-  void keep(Evidence interval) {
+  /// True if a store could not judge its history, and no store has found a violation.
+  [[nodiscard]] bool is_unknown(const Counters& counters) const {
+    const auto is_unjudged = [](const Counter& one) { return one.evidence.value.size == 0; };
+    const auto is_broken = [](const Counter& one) { return one.evidence.value.amount > 0; };
+    return measure_.function == kHistoryMeasure && std::ranges::any_of(counters.all, is_unjudged) &&
+           std::ranges::none_of(counters.all, is_broken);
+  }
+
+  void keep(Evidence interval, bool is_without_value) {
     if (pooling_ == Pooling::kLatest) {
-      interval.value.size = 1;
+      interval.value.size = is_without_value ? 0 : 1;
       intervals_kept_.clear();
     }
     if (!intervals_kept_.empty()) {

@@ -85,6 +85,18 @@ within_limit 4 sweep web.yaml --vary run.seed=1..900000 --max-wall 300ms
 within_limit 4 plan web.yaml --min cost --vary web.replicas=1..50 "${long[@]}"
 within_limit 4 estimate web.yaml --run "${long[@]}"
 within_limit 4 swarm web.yaml "${long[@]}"
+scenario overlap.yaml <<'YAML'
+components:
+  users: {kind: clients, users: 100k, arrivals: {poisson: 4000/s}, calls: web.pay}
+  web:
+    kind: service
+    on: {pay: [{call: books.post, key: value, changes: [{key: user, add: -5}, {key: 9, add: 5}]}, {call: books.balance, key: 9}]}
+  books: {kind: ledger, start: 1M}
+regions: {here: {same_zone: {latency: {exponential: 2ms}}}}
+run: {duration: 2s, trace: false}
+expect: [violations(books) == 0]
+YAML
+within_limit 4 check overlap.yaml --max-wall 500ms && says 'the history was not checked'
 ends 4 learn queue --answer a --max-events 100
 ends 4 sweep web.yaml --vary run.duration=1s,10min --set load=500/s -j 1 --max-wall 300ms --out late
 ends 0 sweep web.yaml --vary run.duration=1s,10min --set load=500/s --resume --out late && says '2 points'

@@ -35,9 +35,9 @@ ends 0 sweep language/replay --vary run.seed=1,2
 ends 0 swarm language/replay --seeds 1
 
 # The files of the user come first.
-printf '0.5s\n' >recorded.csv
-[ "$(fingerprint language/replay --set users.arrivals.trace=recorded.csv)" != "$original" ] ||
-  fail "a setting does not name the file in the working folder"
+printf '0.5s, read, 1\n' >recorded.csv
+own=$(fingerprint language/replay --set users.arrivals.trace=recorded.csv) || exit 1
+[ "$own" != "$original" ] || fail "a setting does not name the file in the working folder"
 ends 0 validate first/shop.yaml
 grep -q 'reads its shipped scenario' err || fail "a missing file is replaced silently"
 mkdir first
