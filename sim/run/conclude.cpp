@@ -7,7 +7,9 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
+#include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/bottleneck.h"
@@ -52,6 +54,30 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
   }
 }
 
+void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    ExpectationResult& objective = result.expectations[index];
+    if (plan.expectations[index].measure.function == kHistoryMeasure && !objective.value) {
+      objective.reason = result.complete ? "the history could not be judged: too many calls "
+                                           "overlap, or the store keeps too little of it"
+                                         : "the history was not checked";
+    }
+  }
+}
+
+/// A failed audit shows a defect of the simulator, so the values prove nothing.
+void withdraw_verdicts(RunResult& result) {
+  constexpr const char* kReason = "the audit failed";
+  for (ExpectationResult& objective : result.expectations) {
+    objective.verdict = Verdict::kInconclusive;
+    objective.reason = kReason;
+  }
+  for (ClaimResult& claim : result.claims) {
+    claim.verdict = ClaimVerdict::kInconclusive;
+    claim.reason = kReason;
+  }
+}
+
 std::vector<NamedEstimate> estimates_of(const ClusteredOperation& operation) {
   return {{"mean", "ns", operation.mean()},
           {"p50", "ns", operation.quantile(0.5)},
@@ -60,6 +86,19 @@ std::vector<NamedEstimate> estimates_of(const ClusteredOperation& operation) {
           {"p999", "ns", operation.quantile(0.999)},
           {"rate", "1/s", operation.rate()},
           {"error_ratio", "ratio", operation.error_ratio()}};
+}
+
+/// A component may report a distribution as numbered values, which are no measures: `inside_0`.
+void add_numbered_values(const ComponentResult& component, std::vector<NamedValue>& values) {
+  if (component.instances.empty()) {
+    return;
+  }
+  for (const NamedValue& value : component.instances.front().values) {
+    if (parse_number<std::size_t>(value.name.substr(value.name.rfind('_') + 1))) {
+      values.push_back(value);
+      values.back().name = fmt::format("value({}.{})", component.name, value.name);
+    }
+  }
 }
 
 /// The values of each replication, for paired comparisons of two scenarios.
@@ -82,6 +121,9 @@ std::vector<NamedValue> values_of(const RunResult& replication) {
     add("error_rate", operation.tally.error_ratio(), "ratio");
   }
   values.insert(values.end(), replication.values.begin(), replication.values.end());
+  for (const ComponentResult& component : replication.components) {
+    add_numbered_values(component, values);
+  }
   return values;
 }
 
@@ -117,8 +159,12 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     result.replicated[index].values = values_of(replications[index]);
   }
   judge_expectations(plan.expectations, replications, result);
+  explain_unjudged_histories(plan, result);
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
+  if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {
+    withdraw_verdicts(result);
+  }
   result.bottleneck = find_bottleneck(plan, result);
   return result;
 }

@@ -49,6 +49,19 @@ for part in 1 2; do
   ends 0 sweep web.yaml --vary 'web.on.page[0].work=1ms,{empirical: {file: times.txt}}' --shard "$part/2" --out "p$part"
 done
 ends 2 merge p1 p2 && says 'another sweep' err
+# The identity covers the files that only a variant imports, also if two axes form the name. Comments do not count.
+scenario sites.yaml <<'YAML'
+params: {site: a, size: x}
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: site.web.page}
+groups: {site: {from: "{site}_{size}.yaml"}}
+run: {duration: 1s}
+YAML
+site() { scenario "$1.yaml" <<<"components: {web: {kind: service, on: {page: [{work: $2}]}}}"; }
+sites() { ends 0 sweep sites.yaml --vary site=a,b --vary size=x,y --shard "$1/2" --out "sites$1" --force; }
+site a_x 1ms && site a_y 2ms && site b_x 3ms && site b_y 4ms && sites 1
+echo '# a comment' >>b_y.yaml && sites 2 && ends 0 merge sites1 sites2 --out sites
+site b_y 5ms && sites 2 && ends 2 merge sites1 sites2 --out sites && says 'another sweep' err
 
 # The first message is the cause.
 ends 2 sweep web.yaml --vary web.replicas=1..1000000000 && first_error 'has more than'
@@ -72,6 +85,18 @@ within_limit 4 sweep web.yaml --vary run.seed=1..900000 --max-wall 300ms
 within_limit 4 plan web.yaml --min cost --vary web.replicas=1..50 "${long[@]}"
 within_limit 4 estimate web.yaml --run "${long[@]}"
 within_limit 4 swarm web.yaml "${long[@]}"
+scenario overlap.yaml <<'YAML'
+components:
+  users: {kind: clients, users: 100k, arrivals: {poisson: 4000/s}, calls: web.pay}
+  web:
+    kind: service
+    on: {pay: [{call: books.post, key: value, changes: [{key: user, add: -5}, {key: 9, add: 5}]}, {call: books.balance, key: 9}]}
+  books: {kind: ledger, start: 1M}
+regions: {here: {same_zone: {latency: {exponential: 2ms}}}}
+run: {duration: 2s, trace: false}
+expect: [violations(books) == 0]
+YAML
+within_limit 4 check overlap.yaml --max-wall 500ms && says 'the history was not checked'
 ends 4 learn queue --answer a --max-events 100
 ends 4 sweep web.yaml --vary run.duration=1s,10min --set load=500/s -j 1 --max-wall 300ms --out late
 ends 0 sweep web.yaml --vary run.duration=1s,10min --set load=500/s --resume --out late && says '2 points'
