@@ -90,7 +90,7 @@ planning::Runner runner_of(const ScenarioArguments& scenario, const SimulateArgu
     how.effort = static_cast<int>(effort);
     RunResult result = simulate_on(Machine(), variant, file_name_of(scenario), how).result;
     if (!result.complete && Deadline::has_passed()) {
-      throw BudgetSpent(Deadline::reason());  // a search must not judge a run that was cut short
+      result.incomplete_reason = Deadline::reason();
     }
     return result;
   };

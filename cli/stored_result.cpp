@@ -69,6 +69,30 @@ std::vector<OperationWindow> windows_of(const json& windows) {
   return result;
 }
 
+/// Adds the clusters within the runs.
+void add_operations(const json& document, ComparedResult& result) {
+  const std::chrono::nanoseconds warm_up{document.at("warm_up_ns").get<std::int64_t>()};
+  const std::chrono::nanoseconds duration{document.at("duration_ns").get<std::int64_t>()};
+  result.measured_seconds = to_seconds(duration - warm_up);
+  result.is_steady = document.value("steady", true);
+  for (const json& stored : document.at("operations")) {
+    ComparedResult::Operation operation{stored.at("name").get<std::string>(), {}};
+    for (OperationWindow& window : windows_of(stored.at("windows"))) {
+      window.replications = static_cast<std::uint32_t>(result.replications.size());
+      if (window.since >= warm_up && window.until > window.since) {
+        operation.windows.push_back(window);
+      }
+    }
+    for (const json& estimate : stored.value("estimates", json::array())) {
+      if (estimate.at("name") == "mean" && !estimate.at("lowest").is_null()) {
+        operation.mean = {.lowest = estimate.at("lowest").get<double>(),
+                          .highest = estimate.at("highest").get<double>()};
+      }
+    }
+    result.operations.push_back(std::move(operation));
+  }
+}
+
 reports::html::ComparedRun run_of(const json& document) {
   reports::html::ComparedRun run;
   run.scenario = document.at("scenario").at("name").get<std::string>();
@@ -125,6 +149,7 @@ ComparedSide read_stored_result(const std::filesystem::path& folder) {
     ComparedSide side{.values = values_of(document),
                       .run = run_of(document),
                       .counts_failures = document.contains("warnings")};
+    add_operations(document, side.values);
     if (!side.counts_failures) {
       side.without_failures = percentiles_without_failures(document);
     }
@@ -150,6 +175,7 @@ std::vector<std::string> withhold_incomparable(const ComparedSide& first,
       change.verdict = ChangeVerdict::kUndecided;
       change.difference = {.value = change.difference.value,
                            .withheld = "the older result leaves out failed requests"};
+      change.joint = change.bounds = change.difference;
       names.push_back(change.name);
     }
   }

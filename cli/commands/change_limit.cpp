@@ -8,6 +8,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/measure/comparison_gate.h"
 
 namespace napkin::cli {
 
@@ -67,19 +68,20 @@ LimitVerdict judge_limit(const ChangeLimit& limit, const std::vector<Change>& ch
   }
   const double most = limit_in(limit, *change);
   if (change->verdict == ChangeVerdict::kEqual) {
-    return (limit.is_upper ? 0 > most : 0 < most) ? LimitVerdict::kBroken : LimitVerdict::kHeld;
+    return {(limit.is_upper ? 0 > most : 0 < most) ? Verdict::kMissed : Verdict::kMet};
   }
-  if (!change->difference.has_interval()) {
-    return LimitVerdict::kUndecided;
+  const Estimate& joint = change->joint;
+  if (!joint.has_interval()) {
+    return {};
   }
-  // List the forbidden direction first.
-  const double near =
-      limit.is_upper ? *change->difference.lowest - most : most - *change->difference.highest;
-  const double far =
-      limit.is_upper ? *change->difference.highest - most : most - *change->difference.lowest;
-  return near > 0   ? LimitVerdict::kBroken
-         : far <= 0 ? LimitVerdict::kHeld
-                    : LimitVerdict::kUndecided;
+  if (limit.is_upper ? *joint.lowest > most : *joint.highest < most) {
+    return {Verdict::kMissed};
+  }
+  if (limit.is_upper ? *change->bounds.highest <= most : *change->bounds.lowest >= most) {
+    return {Verdict::kMet};
+  }
+  const bool looks_broken = limit.is_upper == (*joint.value > most);
+  return {Verdict::kInconclusive, times_to_decide(looks_broken ? joint : change->bounds, most)};
 }
 
 }  // namespace napkin::cli

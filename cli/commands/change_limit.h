@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/measure/comparison.h"
+#include "sim/stats/verdict.h"
 
 namespace napkin::cli {
 
@@ -19,7 +20,10 @@ struct ChangeLimit {
 /// Reads `VALUE > CHANGE` or `VALUE < CHANGE`. Throws std::invalid_argument with the reason.
 [[nodiscard]] ChangeLimit read_change_limit(std::string_view text);
 
-enum class LimitVerdict : std::uint8_t { kHeld, kBroken, kUndecided };
+struct LimitVerdict {
+  Verdict verdict = Verdict::kInconclusive;
+  double times_longer = 0;  ///< about how much more data would decide; 0 if that is not known
+};
 
 /// Compares the whole confidence interval of the change with the limit. A percentage is relative to
 /// the first result; for a ratio, such as an error rate, it means percentage points. Throws

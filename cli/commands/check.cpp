@@ -110,13 +110,8 @@ Checked check_scenario(const CheckArguments& arguments,
     prepare_result_folder(*folder, arguments.folder.force);
   }
   FinishedRun run = simulate(loaded, file_name_of(scenario), how);
-  try {
-    if (row.capacity && run.result.complete) {
-      check_capacity(scenario, how, row, run.result);
-    }
-  } catch (const BudgetSpent& error) {
-    run.result.complete = false;
-    run.result.incomplete_reason = error.what();
+  if (row.capacity && run.result.complete) {
+    check_capacity(scenario, how, row, run.result);
   }
   std::string trouble;
   if (folder) {

@@ -26,8 +26,10 @@
 #include "reports/terminal/comparison_summary.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/measure/comparison.h"
+#include "sim/measure/comparison_gate.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/run_result.h"
 
@@ -45,32 +47,35 @@ struct CompareArguments {
   std::vector<std::string> limits;  ///< `--fail-if`
   BudgetArguments budget;
   SimulateArguments how;
+  int effort = 20'000'000;
   bool json = false;
   std::string colour = "auto";
 };
 
-/// Without `--fail-if`, the command fails if a value is worse by more than this share of the first
-/// result.
-constexpr double kWorseMax = 0.05;
-
 /// Scenarios run for a comparison get at least five replications. Short ones get more, as long as
 /// the total stays below about this number of events.
 constexpr std::uint64_t kCheapEvents = 2'000'000;
-constexpr std::uint64_t kReplicationsMost = 20;
+constexpr std::uint64_t kReplicationsCheap = 20;
+constexpr std::uint64_t kReplicationsMost = 1000;
+/// The number of times that the replications of two scenarios are judged.
+constexpr int kLooksMax = 4;
 
-/// Runs a scenario. The first side raises `replications` if necessary, and the second side uses the
-/// same number, because only equal numbers can be compared in pairs.
+/// Runs a scenario. `replications` is 0 for the first side, which then chooses the number. The
+/// other side uses the same number, because only equal numbers can be compared in pairs.
 ComparedSide simulate_side(const std::string& file,
                            const std::vector<std::string>& settings,
                            const CompareArguments& arguments,
-                           std::uint32_t& replications) {
+                           std::uint32_t replications,
+                           bool warns) {
   ScenarioArguments scenario;
   scenario.file = file;
   scenario.settings = settings;
   scenario.seed = arguments.seed;
   scenario.budget = arguments.budget;
   LoadedScenario loaded = load(scenario);
-  print_warnings(loaded.plan);
+  if (warns) {
+    print_warnings(loaded.plan);
+  }
   std::uint32_t& count = loaded.plan.keys.run.replications;
   const bool is_chosen = sets_replications(arguments.settings);
   const bool is_first = replications == 0;
@@ -80,63 +85,120 @@ ComparedSide simulate_side(const std::string& file,
   FinishedRun run = simulate(loaded, file_name_of(scenario), arguments.how);
   const std::uint64_t affordable =
       kCheapEvents / std::max<std::uint64_t>(run.result.events / count, 1);
-  replications = count;
   if (run.result.complete && !is_chosen && is_first &&
-      std::min(affordable, kReplicationsMost) > count) {
-    count = static_cast<std::uint32_t>(std::min(affordable, kReplicationsMost));
+      std::min(affordable, kReplicationsCheap) > count) {
+    count = static_cast<std::uint32_t>(std::min(affordable, kReplicationsCheap));
     FinishedRun longer = simulate(loaded, file_name_of(scenario), arguments.how);
     if (longer.result.complete) {  // a budget may allow only the first run
       run = std::move(longer);
-      replications = count;
     }
   }
-  return {.values = {run.result.seed, run.result.replicated},
+  return {.values = compared_result(run.result),
           .run = reports::html::compared_run(run.result),
           .status = run.result.complete ? int{kMet} : exit_status_of(run.result)};
 }
 
-ComparedSide side_of(const std::string& what,
-                     const std::vector<std::string>& settings,
-                     const CompareArguments& arguments,
-                     std::uint32_t& replications) {
-  if (!std::filesystem::is_directory(what)) {
-    return simulate_side(what, settings, arguments, replications);
+/// Both sides and their differences.
+struct Sides {
+  ComparedSide before;
+  ComparedSide after;
+  std::vector<Change> changes{};
+  std::vector<std::string> incomparable{};
+
+  [[nodiscard]] int status() const { return worse_of(before.status, after.status); }
+
+  [[nodiscard]] std::uint32_t replications() const {
+    return static_cast<std::uint32_t>(
+        std::max(before.values.replications.size(), after.values.replications.size()));
   }
-  ComparedSide side = read_stored_result(what);
-  replications = static_cast<std::uint32_t>(side.values.replications.size());
-  return side;
+};
+
+const std::string& second_of(const CompareArguments& arguments) {
+  return arguments.second.empty() ? arguments.first : arguments.second;
 }
 
-/// Checks the `--fail-if` limits, or the default limit, and prints the reasons. Returns the exit
-/// status.
-int judge(const std::vector<ChangeLimit>& limits,
-          const std::vector<Change>& changes,
-          const std::vector<std::string>& incomparable,
-          FILE* out) {
-  bool is_broken = false;
-  bool is_undecided = false;
+/// Replications can be added only if both sides are scenarios.
+bool may_add_replications(const CompareArguments& arguments) {
+  return !std::filesystem::is_directory(arguments.first) &&
+         !std::filesystem::is_directory(second_of(arguments)) &&
+         !sets_replications(arguments.settings);
+}
+
+/// A scenario gets as many replications as a stored result has. With 0, it chooses the number.
+Sides sides_of(const CompareArguments& arguments, std::uint32_t replications) {
+  const std::string& second = second_of(arguments);
+  const bool warns = replications == 0;
+  Sides sides;
+  if (std::filesystem::is_directory(arguments.first)) {
+    sides.before = read_stored_result(arguments.first);
+  }
+  if (std::filesystem::is_directory(second)) {
+    sides.after = read_stored_result(second);
+  }
+  if (sides.before.values.replications.empty()) {
+    sides.before =
+        simulate_side(arguments.first,
+                      arguments.second.empty() ? std::vector<std::string>() : arguments.settings,
+                      arguments,
+                      std::max(replications, sides.replications()),
+                      warns);
+  }
+  if (sides.after.values.replications.empty() && sides.status() == kMet) {
+    sides.after = simulate_side(second, arguments.settings, arguments, sides.replications(), warns);
+  }
+  if (sides.status() == kMet) {
+    sides.changes = compare_results(
+        sides.before.values, sides.after.values, may_add_replications(arguments) ? kLooksMax : 1);
+    sides.incomparable = withhold_incomparable(sides.before, sides.after, sides.changes);
+  }
+  return sides;
+}
+
+/// The verdict of the `--fail-if` limits, or of the default gate. Throws std::invalid_argument.
+GateVerdict gate_of(const std::vector<ChangeLimit>& limits, const std::vector<Change>& changes) {
+  if (limits.empty()) {
+    return judge_changes(changes);
+  }
+  GateVerdict gate;
   for (const ChangeLimit& limit : limits) {
-    const LimitVerdict verdict = judge_limit(limit, changes);
-    is_broken = is_broken || verdict == LimitVerdict::kBroken;
-    is_undecided = is_undecided || verdict == LimitVerdict::kUndecided;
-    const bool is_older = std::ranges::find(incomparable, limit.value) != incomparable.end();
-    const char* const undecided =
-        is_older ? "undecided; run the older scenario again" : "undecided; run more replications";
-    fmt::print(out,
-               "{}: {}\n",
-               printable(limit.text),
-               verdict == LimitVerdict::kBroken      ? "FAILED"
-               : verdict == LimitVerdict::kUndecided ? undecided
-                                                     : "holds");
-  }
-  for (const Change& change : changes) {
-    if (limits.empty() && change.verdict == ChangeVerdict::kWorse &&
-        change.relative() > kWorseMax) {
-      is_broken = true;
-      fmt::print(out, "FAILED: {} is worse by more than 5%\n", printable(change.name));
+    const LimitVerdict one = judge_limit(limit, changes);
+    if (one.verdict != Verdict::kMet) {
+      (one.verdict == Verdict::kMissed ? gate.failed : gate.undecided).push_back(limit.text);
     }
+    gate.times_longer = std::max(gate.times_longer, one.times_longer);
   }
-  return is_broken ? kMissed : is_undecided ? kInconclusive : kMet;
+  gate.verdict = !gate.failed.empty()     ? Verdict::kMissed
+                 : gate.undecided.empty() ? Verdict::kMet
+                                          : Verdict::kInconclusive;
+  return gate;
+}
+
+/// Adds replications until the gate is decided, or until `--effort` is spent.
+void decide(const CompareArguments& arguments,
+            const std::vector<ChangeLimit>& limits,
+            Sides& sides) {
+  auto left = static_cast<std::uint64_t>(arguments.effort);
+  for (int look = 2; look <= kLooksMax && may_add_replications(arguments); ++look) {
+    const GateVerdict gate = gate_of(limits, sides.changes);
+    const std::uint64_t present = sides.replications();
+    const std::uint64_t each = 1 + sides.before.values.replications.front().events +
+                               sides.after.values.replications.front().events;
+    const double times = std::clamp(gate.times_longer, 2.0, 6.0);
+    const std::uint64_t wanted =
+        std::min({static_cast<std::uint64_t>(times * static_cast<double>(present)),
+                  left / each,
+                  kReplicationsMost});
+    if (gate.verdict != Verdict::kInconclusive || gate.undecided.empty() || wanted <= present) {
+      return;
+    }
+    left -= wanted * each;
+    Sides more = sides_of(arguments, static_cast<std::uint32_t>(wanted));
+    if (more.status() != kMet) {
+      sides.after.status = more.status();
+      return;
+    }
+    sides = std::move(more);
+  }
 }
 
 /// "results/compare-shop-web-replicas-8", or the folder that the user named.
@@ -147,17 +209,6 @@ std::filesystem::path folder_of(const CompareArguments& arguments) {
   std::string name = "compare-" + stem_of(arguments.first);
   name += arguments.second.empty() ? "" : "-" + stem_of(arguments.second);
   return result_folder_of(arguments.folder, name, arguments.settings);
-}
-
-/// A partial run is not compared, because its values would mislead.
-int status_after(const ComparedSide& side) {
-  if (Interrupt::signal() != 0) {
-    return Interrupt::exit_status();
-  }
-  if (side.status != kMet) {
-    std::fputs("napkin: nothing was compared, because a run did not finish\n", stderr);
-  }
-  return side.status;
 }
 
 void explain_incomparable(const std::vector<std::string>& names,
@@ -221,41 +272,45 @@ int compare(const CompareArguments& arguments) {
   if (!arguments.folder.folder.empty()) {
     prepare_result_folder(folder, arguments.folder.force);
   }
-  const std::vector<std::string> none;
-  std::uint32_t replications = 0;
-  const std::string& second = variant ? arguments.first : arguments.second;
-  const ComparedSide before =
-      side_of(arguments.first, variant ? none : arguments.settings, arguments, replications);
-  if (const int status = status_after(before); status != kMet) {
-    return status;
+  Sides sides = sides_of(arguments, 0);
+  if (Interrupt::signal() != 0) {
+    return Interrupt::exit_status();
   }
-  const ComparedSide after = side_of(second, arguments.settings, arguments, replications);
-  if (const int status = status_after(after); status != kMet) {
-    return status;
+  if (sides.status() != kMet) {  // the values of a partial run would mislead
+    std::fputs("napkin: nothing was compared, because a run did not finish\n", stderr);
+    return sides.status();
   }
-  std::vector<Change> changes = compare_results(before.values, after.values);
-  const std::vector<std::string> incomparable = withhold_incomparable(before, after, changes);
-  const reports::ComparisonText text{
+  reports::ComparisonText text{
       .first = arguments.first,
       .second =
           variant ? fmt::format("with {}", fmt::join(arguments.settings, " ")) : arguments.second,
-      .paired = are_paired(before.values, after.values),
-      .replications = before.values.replications.size()};
-  const std::string output = arguments.json ? reports::comparison_json(text, changes)
-                                            : reports::comparison_summary(
-                                                  text, changes, summary_options(arguments.colour));
-  std::fputs(output.c_str(), stdout);
-  explain_incomparable(incomparable, arguments);
-  const int saved =
-      save(folder,
-           {{"comparison.json", reports::comparison_json(text, changes)},
-            {"report.html", reports::html::comparison_page(text, changes, before.run, after.run)}},
-           arguments);
+      .limits = arguments.limits};
   try {
-    return worse_of(saved, judge(limits, changes, incomparable, arguments.json ? stderr : stdout));
+    decide(arguments, limits, sides);
+    text.gate = gate_of(limits, sides.changes);
   } catch (const std::invalid_argument& mistake) {
     return refuse(mistake.what());
   }
+  const auto& [before, after, changes, incomparable] = sides;
+  const auto components = [](const ComparedSide& side) {
+    return collected(side.run.loads, &reports::html::ComparedRun::Load::component);
+  };
+  text.paired = are_paired(before.values, after.values);
+  text.replications = before.values.replications.size();
+  text.has_other_names = components(before) != components(after);
+  text.steady_seconds = after.values.is_steady ? after.values.measured_seconds : 0;
+  const reports::SummaryOptions options = summary_options(arguments.colour);
+  const std::string json = reports::comparison_json(text, changes);
+  std::fputs((arguments.json ? json : reports::comparison_summary(text, changes, options)).c_str(),
+             stdout);
+  explain_incomparable(incomparable, arguments);
+  const int saved =
+      save(folder,
+           {{"comparison.json", json},
+            {"report.html", reports::html::comparison_page(text, changes, before.run, after.run)}},
+           arguments);
+  std::fputs(reports::gate_text(text, options).c_str(), arguments.json ? stderr : stdout);
+  return worse_of(worse_of(saved, sides.status()), status_of(text.gate.verdict));
 }
 
 std::string mistake_in_limit(const std::string& text) {
@@ -274,9 +329,9 @@ Command compare_command() {
       .about = "Show the differences between two results",
       .run = [arguments] { return compare(*arguments); },
       .footer =
-          "Status: 0 nothing is worse by more than 5%, or every --fail-if holds; 1\n"
-          "otherwise; 2 bad input; 3 a --fail-if is undecided; 4 a budget stopped a run.\n"
-          "Scenarios run with at least 5 replications."};
+          "Status: 0 nothing is worse, or every --fail-if holds; 1 a value is worse by more\n"
+          "than 5%, or a --fail-if is broken; 2 bad input; 3 undecided; 4 a budget stopped\n"
+          "a run. Scenarios get replications until the comparison is decided."};
   command.add("first",
               &arguments->first,
               "Folder of a result, or a scenario to run",
@@ -297,6 +352,10 @@ Command compare_command() {
               {.type = "CHANGE", .check = mistake_in_limit});
   add_budget_options(command, arguments->budget);
   add_simulate_options(command, arguments->how);
+  command.add("--effort",
+              &arguments->effort,
+              "Additional events while it is undecided (20M)",
+              {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_result_folder_options(command, arguments->folder);
   command.add("--json", &arguments->json, "Print JSON instead of a table");
   add_colour_option(command, arguments->colour);

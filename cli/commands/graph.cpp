@@ -16,6 +16,7 @@
 #include "reports/files/result_folder.h"
 #include "reports/html/run_view.h"
 #include "reports/html/system_files.h"
+#include "reports/planning/search_text.h"
 #include "reports/text/sparkline.h"
 #include "reports/text/table.h"
 #include "sim/analysis/topology.h"
@@ -68,7 +69,11 @@ SystemPicture picture_of(const ScenarioPlan& plan,
 /// "SINGLE POINTS OF FAILURE front and rows", or that there is none.
 std::string answer(const ScenarioPlan& plan,
                    const std::vector<ComponentTrial>& trials,
+                   const std::string& stop_reason,
                    const reports::SummaryOptions& options) {
+  if (!stop_reason.empty()) {
+    return wrap(printable(reports::stopped_text(stop_reason)), options.width) + "\n";
+  }
   std::vector<std::string> names;
   for (const ComponentTrial& trial : trials) {
     if (trial.is_single_point()) {
@@ -78,8 +83,9 @@ std::string answer(const ScenarioPlan& plan,
   if (trials.empty()) {
     return "The scenario has no instances that can fail.\n";
   }
-  const bool is_known =
-      std::ranges::all_of(trials, [](const ComponentTrial& trial) { return trial.worst.is_known; });
+  const bool is_known = std::ranges::all_of(trials, [](const ComponentTrial& trial) {
+    return trial.worst.is_known && trial.untried == 0;
+  });
   if (names.empty() && !is_known) {
     return "No single point of failure was found, but some instances could not be judged.\n";
   }
@@ -100,14 +106,20 @@ Table trials_table(const std::vector<ComponentTrial>& trials) {
     const std::string killed =
         more == 0 ? trial.addresses.front()
                   : fmt::format("{} and {} more, one by one", trial.addresses.front(), more);
-    const std::string loss = fmt::format("{} of {} requests get no answer",
-                                         reports::whole_percent(trial.worst.unanswered),
-                                         trial.worst.operation);
-    const std::string peers = !trial.worst.is_known ? "too few requests to tell"
-                              : trial.peers == 0    ? "no request fails without it"
-                              : trial.peers == 1    ? "the other one takes over"
-                                                    : "others take over";
-    table.add_row({{printable(killed)},
+    const std::string loss = !trial.worst.is_lasting || trial.overloads
+                                 ? "the others cannot carry the load"
+                                 : fmt::format("{} of {} requests get no answer",
+                                               reports::whole_percent(trial.worst.unanswered),
+                                               trial.worst.operation);
+    const std::string peers = !trial.worst.is_known
+                                  ? (trial.worst.is_lasting ? "no answers until the short run ends"
+                                                            : "too few requests to tell")
+                              : trial.peers == 0 ? "no request fails without it"
+                              : trial.peers == 1 ? "the other one takes over"
+                                                 : "others take over";
+    const std::string untried =
+        trial.untried == 0 ? "" : fmt::format("; {} not tried", trial.untried);
+    table.add_row({{printable(killed + untried)},
                    {printable(trial.is_single_point() ? loss : peers),
                     trial.is_single_point() ? Colour::kRed : Colour::kNone}});
   }
@@ -123,7 +135,7 @@ std::string path_text(const ScenarioPlan& plan, const std::vector<Topology::Hop>
     text += hop.work_ns > 0 ? " " + reports::duration(reports::two_digits(hop.work_ns)) : "";
     total_ns += hop.work_ns + hop.network_ns;
   }
-  return fmt::format("{}; {} with the network, without waiting",
+  return fmt::format("{}; {} with the network, without queues",
                      text,
                      reports::duration(reports::two_digits(total_ns)));
 }
@@ -140,10 +152,11 @@ std::string cycles_text(const ScenarioPlan& plan, const Topology& topology) {
 std::string summary(const ScenarioPlan& plan,
                     const Topology& topology,
                     const std::vector<ComponentTrial>& trials,
+                    const std::string& stop_reason,
                     const reports::SummaryOptions& options) {
   const std::string table =
       trials_table(trials).render({.width = options.width, .indent = 2, .colour = options.colour});
-  return answer(plan, trials, options) + "\n" + (trials.empty() ? "" : table + "\n") +
+  return answer(plan, trials, stop_reason, options) + "\n" + (trials.empty() ? "" : table + "\n") +
          name_row("Critical path", path_text(plan, topology.critical_path), kColumn) +
          name_row("Cycles", cycles_text(plan, topology), kColumn);
 }
@@ -160,10 +173,11 @@ int graph(const GraphArguments& arguments) {
   const Topology topology = topology_of(Traffic(plan));
   planning::Trials variants = trials_of(arguments.scenario, {.quiet = true}, false);
   planning::FaultTrials outages(variants, {}, planning::FaultTrials::Depth::kServiceOnly);
-  const std::vector<ComponentTrial> trials = find_single_points(topology, outages, variants);
+  const std::vector<ComponentTrial> trials = find_single_points(plan, topology, outages, variants);
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
+  const int status = variants.stop_reason().empty() ? kMet : kStopped;
   const SystemPicture picture = picture_of(plan, topology, outages.healthy(), trials);
   const std::vector<reports::OutputFile> files{
       {"graph.svg", reports::html::svg_file(picture)},
@@ -173,17 +187,25 @@ int graph(const GraphArguments& arguments) {
     const auto file =
         std::ranges::find(files, "graph." + arguments.format, &reports::OutputFile::name);
     std::fputs(file->bytes.c_str(), stdout);
-    return kMet;
+    if (status == kStopped) {
+      fmt::print(stderr, "napkin: {}.\n", printable(variants.stop_reason()));
+    }
+    return status;
   }
   reports::write_result_folder(folder, files, {.force = arguments.folder.force});
   const reports::SummaryOptions options = summary_options(arguments.colour);
   const std::string text =
-      summary(plan, topology, trials, options) +
+      summary(plan, topology, trials, variants.stop_reason(), options) +
+      (outages.load_share() < 1 ? name_row("Load",
+                                           reports::whole_percent(outages.load_share()) +
+                                               " of the scenario's; plan --survive tries all of it",
+                                           kColumn)
+                                : "") +
       name_row("Picture",
                printable((folder / "graph.svg").string()) + ", also graph.mermaid and graph.dot",
                kColumn);
   std::fputs((options.ascii ? reports::drawn_in_ascii(text) : text).c_str(), stdout);
-  return kMet;
+  return status;
 }
 
 Command graph_command() {
@@ -194,7 +216,8 @@ Command graph_command() {
       .run = [arguments] { return graph(*arguments); },
       .footer =
           "Each instance that no other one replaces is killed in a short run. Of the\n"
-          "other components, one instance is killed, to see whether the rest takes over."};
+          "other components, the first and the busiest instance are killed, to see whether\n"
+          "the rest takes over."};
   add_scenario_options(command, arguments->scenario);
   command.add("--format",
               &arguments->format,

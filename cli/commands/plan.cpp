@@ -12,6 +12,7 @@
 #include "cli/warnings.h"
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/cost_findings.h"
+#include "reports/planning/fix_findings.h"
 #include "reports/planning/survival_findings.h"
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
@@ -21,8 +22,9 @@ namespace napkin::cli {
 namespace {
 
 constexpr const char* kPlanFooter =
-    "Status: 0 the system handles the load, or survives; 1 it does not; 3 noise hides\n"
-    "the answer. Example: napkin plan scenarios/first/shop.yaml --max load";
+    "Status: 0 the system handles the load, survives, or has a fix; 1 it does not;\n"
+    "3 napkin cannot tell; 4 a budget stopped the search.\n"
+    "Example: napkin plan scenarios/first/shop.yaml --max load";
 
 /// Arguments of `napkin plan`.
 struct PlanArguments {
@@ -33,6 +35,7 @@ struct PlanArguments {
   std::string min;                ///< "cost"
   std::vector<std::string> vary;  ///< "web.replicas=2..20", for `min`
   std::string target;             ///< "load=5k/s": the load to plan for
+  bool fix = false;
   bool json = false;
   std::string page;  ///< file for the answer as HTML; empty: none
   std::string colour = "auto";
@@ -44,7 +47,11 @@ int print_answer(const PlanArguments& arguments,
                  const std::string& question,
                  const Report& report,
                  const reports::Findings& answer) {
-  const int status = status_of(report.verdict());
+  const bool is_stopped = !report.stop_reason.empty() && Interrupt::signal() == 0;
+  const int status = is_stopped ? int{kStopped} : status_of(report.verdict());
+  if (is_stopped && arguments.json) {
+    std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
+  }
   const std::string text = arguments.json ? reports::json_of(report).pretty() + "\n"
                                           : answer.text(summary_options(arguments.colour));
   std::fputs(text.c_str(), text_stream({arguments.page}));
@@ -53,17 +60,6 @@ int print_answer(const PlanArguments& arguments,
                  answer.page(file_name_of(arguments.scenario), question, status != kMet));
   }
   return status;
-}
-
-/// A search has no answer after a signal, or if a budget has cut one of its runs short.
-int status_without_answer(const planning::Trials& trials) {
-  if (!trials.go_on()) {
-    return Interrupt::exit_status();
-  }
-  const std::string text =
-      "napkin: no answer, because a run of the search was " + printable(trials.stop_reason()) + ".";
-  std::fputs((wrap(text, 80) + "\n").c_str(), stderr);
-  return kStopped;
 }
 
 planning::Trials plan_trials(const PlanArguments& arguments) {
@@ -76,9 +72,6 @@ int plan_capacity(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::CapacityReport report =
       planning::find_capacity(trials, arguments.max, arguments.target);
-  if (report.answer.trials.empty() || (trials.go_on() && !trials.stop_reason().empty())) {
-    return status_without_answer(trials);
-  }
   return print_answer(arguments,
                       "largest " + arguments.max,
                       report,
@@ -89,41 +82,47 @@ int plan_cost(const PlanArguments& arguments) {
   const Grid grid = planning::read_configurations(arguments.vary);
   planning::Trials trials = plan_trials(arguments);
   const planning::CostReport report = planning::find_cheapest(trials, grid, arguments.target);
-  return trials.go_on() && trials.stop_reason().empty()
-             ? print_answer(
-                   arguments, "lowest " + arguments.min, report, reports::findings_of(report))
-             : status_without_answer(trials);
+  return print_answer(arguments, "lowest " + arguments.min, report, reports::findings_of(report));
 }
 
 int plan_survival(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::SurvivalReport report =
       planning::find_survival(trials, arguments.survive, arguments.target);
-  return trials.go_on() && trials.stop_reason().empty()
-             ? print_answer(
-                   arguments, "survives " + arguments.survive, report, reports::findings_of(report))
-             : status_without_answer(trials);
+  return print_answer(
+      arguments, "survives " + arguments.survive, report, reports::findings_of(report));
+}
+
+int plan_fix(const PlanArguments& arguments) {
+  planning::Trials trials = plan_trials(arguments);
+  const planning::FixReport report = planning::find_fixes(trials, arguments.target);
+  return print_answer(arguments,
+                      "what to change",
+                      report,
+                      reports::findings_of(report, request_of(arguments.scenario)));
 }
 
 int plan(const PlanArguments& arguments) {
-  const int questions =
-      int{!arguments.max.empty()} + int{!arguments.min.empty()} + int{!arguments.survive.empty()};
+  const int questions = int{!arguments.max.empty()} + int{!arguments.min.empty()} +
+                        int{!arguments.survive.empty()} + int{arguments.fix};
   if (questions != 1) {
     throw UsageError(
         "napkin: plan expects one question\n"
-        "  hint: write --max load, --min cost, or --survive \"any 1 of web, rows\"\n");
+        "  hint: write --max load, --min cost, --fix, or --survive \"any 1 of web, rows\"\n");
   }
   if (arguments.min.empty() != arguments.vary.empty()) {
     throw UsageError(
         "napkin: --min and --vary belong together\n"
         "  hint: write --min cost --vary web.replicas=2..8\n");
   }
-  if (!arguments.min.empty() && !arguments.scenario.slice.empty()) {
-    throw UsageError("napkin: --min needs the whole system\n  hint: remove --slice\n");
+  if ((!arguments.min.empty() || arguments.fix) && !arguments.scenario.slice.empty()) {
+    throw UsageError(std::string("napkin: ") + (arguments.fix ? "--fix" : "--min") +
+                     " needs the whole system\n  hint: remove --slice\n");
   }
   check_outputs({arguments.page}, {arguments.scenario.file});
   return !arguments.max.empty()   ? plan_capacity(arguments)
          : !arguments.min.empty() ? plan_cost(arguments)
+         : arguments.fix          ? plan_fix(arguments)
                                   : plan_survival(arguments);
 }
 
@@ -148,6 +147,7 @@ Command plan_command() {
               &arguments->survive,
               "What may fail, such as \"any 1 of web, zone\"",
               {.type = "PARTS"});
+  command.add("--fix", &arguments->fix, "Find changes that meet the objectives");
   command.add("--for",
               &arguments->target,
               "Load to plan for (that of the scenario): load=5k/s",

@@ -103,15 +103,16 @@ struct Headline {
   std::string text;
 };
 
-Headline headline_of(const std::vector<Change>& changes) {
+Headline headline_of(const std::vector<Change>& changes, const GateVerdict& gate) {
   const auto has = [&changes](ChangeVerdict verdict) {
     return std::ranges::find(changes, verdict, &Change::verdict) != changes.end();
   };
   const Change* const change = main_change(changes);
+  if (gate.failed.empty() && !gate.undecided.empty()) {
+    return {"Undecided.", "open", "The comparison needs more replications."};
+  }
   if (change == nullptr) {
-    return has(ChangeVerdict::kUndecided)
-               ? Headline{"Undecided.", "open", "A comparison needs more replications."}
-               : Headline{"No difference.", "", "All differences can be chance."};
+    return {"No difference.", "", "All differences can be chance."};
   }
   const std::string text = change_text(*change);
   const bool is_worse = has(ChangeVerdict::kWorse);
@@ -283,7 +284,9 @@ std::string basis(const ComparisonText& text, const ComparedRun& first, const Co
                   : "The runs had different random numbers, so noise does not cancel.";
   return section(
       "How sure this is",
-      how + " A difference counts if its 95% interval does not contain 0.",
+      how +
+          " A difference counts only if equal designs would show one in at most 1% of such tables. "
+          "That needs more than its 95% interval.",
       fmt::format("<table class=\"facts\"><tbody><tr><td>Before</td><td>{}</td><td class=\"r\">"
                   "fingerprint {}</td></tr>\n<tr><td>After</td><td>{}</td><td class=\"r\">"
                   "fingerprint {}</td></tr></tbody></table>\n",
@@ -315,7 +318,7 @@ std::string comparison_page(const ComparisonText& text,
                             const std::vector<Change>& changes,
                             const ComparedRun& first,
                             const ComparedRun& second) {
-  const Headline headline = headline_of(changes);
+  const Headline headline = headline_of(changes, text.gate);
   const Change* const change = main_change(changes);
   std::string operation = change == nullptr ? "" : change->measure.target;
   if (std::ranges::find(second.operations, operation, &ComparedRun::Operation::name) ==

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
@@ -21,29 +22,95 @@ using planning::CapacityAnswer;
 using planning::CapacityReport;
 using planning::PartLimit;
 
-std::string headline(const CapacityAnswer& answer, double wanted) {
+std::string rounded_text(const CapacityAnswer& answer, double load) {
+  return answer.parameter.text(answer.parameter.round(load));
+}
+
+/// The first line if no load is confirmed.
+std::string headline_without_load(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
   const Capacity& capacity = answer.capacity;
-  const auto text = [&answer](double load) {
-    return answer.parameter.text(answer.parameter.round(load));
-  };
-  if (!capacity.load) {
-    return fmt::format("No load meets the objectives, not even {}.",
-                       text(answer.trials.begin()->first));
+  if (!report.stop_reason.empty()) {
+    return stopped_text(report.stop_reason);
   }
-  if (!capacity.highest) {
-    return fmt::format("Handles {} and more; you asked for {}. The load is not what limits it.",
-                       text(*capacity.load),
-                       text(wanted));
+  if (report.recovery) {
+    return fmt::format("No load recovers from a burst, not even {}.",
+                       answer.text(*report.recovery->too_high));
   }
-  std::string words = fmt::format("Handles {}", text(*capacity.load));
+  if (const planning::Confirmation* const last = report.confirmation()) {
+    return fmt::format(
+        "Cannot tell: short runs suggest {}, but no full run confirms that, not even at {}.",
+        answer.text(*capacity.lowest),
+        answer.text(last->load));
+  }
   if (capacity.lowest) {
-    words += fmt::format(" ({} to {})", text(*capacity.lowest), text(*capacity.highest));
+    return fmt::format("Unconfirmed: short runs suggest {}, but a full run would take too long.",
+                       answer.text(*capacity.lowest));
   }
-  const double spare = *capacity.load / wanted - 1;
-  return words + fmt::format("; you asked for {}: {:.0f}% {}.",
-                             text(wanted),
-                             100 * std::abs(spare),
-                             spare < 0 ? "too much" : "to spare");
+  if (capacity.load) {
+    return fmt::format(
+        "Cannot tell: about {}, but noise hides whether any load meets the objectives. Try a "
+        "longer run.duration, or more --effort.",
+        answer.text(*capacity.load));
+  }
+  const bool is_certain = capacity.highest == answer.trials.begin()->first;
+  return fmt::format("No load {}meets the objectives, not even {}.",
+                     is_certain ? "" : "certainly ",
+                     rounded_text(answer, answer.trials.begin()->first));
+}
+
+std::string capacity_headline(const CapacityReport& report) {
+  const auto text = [&report](double load) { return rounded_text(report.answer, load); };
+  const std::optional<double> load = report.load();
+  if (!load) {
+    return headline_without_load(report);
+  }
+  const std::optional<double> highest = report.too_high();
+  const std::string handles =
+      highest ? fmt::format("Handles {0} ({0} to {1})", text(*load), text(*highest))
+              : fmt::format("Handles {} and more", text(*load));
+  if (const std::optional<double> least = report.least_load()) {
+    return fmt::format(
+        "{}, but {} the {} that you asked for. The system needs more load: {} is enough.",
+        handles,
+        report.verdict() == Verdict::kMissed ? "not" : "perhaps not",
+        text(report.wanted),
+        text(*least));
+  }
+  if (!highest) {
+    return fmt::format(
+        "{}; you asked for {}. The load is not what limits it.", handles, text(report.wanted));
+  }
+  const double spare = *load / report.wanted - 1;
+  if (spare < 0 && report.wanted < *highest) {
+    return fmt::format("{}; you asked for {}: too close to tell.", handles, text(report.wanted));
+  }
+  return fmt::format("{}; you asked for {}: {:.0f}% {}.",
+                     handles,
+                     text(report.wanted),
+                     100 * std::abs(spare),
+                     spare < 0 ? "too much" : "to spare");
+}
+
+/// Both figures of a system with retries.
+std::string recovery_text(const CapacityReport& report) {
+  if (!report.recovery) {
+    return "";
+  }
+  const planning::Recovery& recovery = *report.recovery;
+  const std::string burst = fmt::format("a burst of {} for {}",
+                                        rounded_text(report.answer, recovery.burst_load),
+                                        exact_duration(recovery.burst_length.count()));
+  if (!recovery.too_high) {
+    return fmt::format("At this load, the system recovers from {}.", burst);
+  }
+  return fmt::format(
+      "A steady load of {} holds, but after {}, the system {} within a minute. A retry budget may "
+      "help.",
+      report.answer.text(*report.confirmed),
+      burst,
+      recovery.load ? fmt::format("recovers only at up to {}", report.answer.text(*recovery.load))
+                    : "does not recover");
 }
 
 /// "1.05k/s x 3.6ms = 3.8 of 4 cores".
@@ -148,29 +215,45 @@ AnswerText load_text(const CapacityAnswer& answer) {
   };
 }
 
-/// How the answer was found if the runs were not those of the whole scenario.
+/// How the answer was found and tested.
 std::string search_text(const CapacityReport& report) {
-  if (!report.reduction) {
-    return "";
+  std::string text;
+  if (report.reduction) {
+    text = fmt::format("Each run of the search was {}, without faults. ", report.reduction->text());
+  } else if (!report.slice.empty()) {
+    text = fmt::format("Each run of the search was {} of the system. ", report.slice);
   }
-  std::string text =
-      fmt::format("Each run of the search was {}, without faults.", report.reduction->text());
-  if (const std::optional<planning::Confirmation>& full = report.confirmation) {
-    text += fmt::format(
-        " A run of the whole system for {} at {} {}",
-        exact_duration(full->duration.count()),
-        report.answer.text(full->load),
-        full->verdict == Verdict::kMet ? "confirms the answer: all objectives hold."
-        : full->verdict == Verdict::kMissed
-            ? fmt::format("refutes the answer: {}.", trouble_text(full->shortfall))
-            : fmt::format("does not decide all objectives: {}.", trouble_text(full->shortfall)));
+  const planning::Confirmation* const full = report.confirmation();
+  if (full == nullptr) {
+    return text.substr(0, text.rfind(' '));
   }
-  return text;
+  if (const planning::Confirmation& first = report.confirmations.front();
+      first.verdict != Verdict::kMet) {
+    text += fmt::format("A full run {} {}: {}. ",
+                        first.verdict == Verdict::kMissed ? "refuted" : "did not confirm",
+                        report.answer.text(first.load),
+                        trouble_text(first.shortfall));
+  }
+  if (!report.confirmed) {
+    return text.substr(0, text.rfind(' '));
+  }
+  return text + fmt::format("The whole system sustains {} in {} x {} with another seed.",
+                            report.answer.text(full->load),
+                            full->replications,
+                            exact_duration(full->duration.count()));
+}
+
+/// The loads that a stopped search has judged.
+std::string progress_text(const CapacityAnswer& answer) {
+  const std::vector<std::string> loads = collected(answer.trials, [&answer](const auto& one) {
+    return fmt::format("{} {}", answer.text(one.first), to_string(one.second.judged.verdict));
+  });
+  return loads.empty() ? "" : fmt::format("Short runs so far: {}.", fmt::join(loads, ", "));
 }
 
 /// The command that shows the whole system at the largest load that certainly meets the objectives.
-std::string check_text(const CapacityAnswer& answer, const LoadRequest& scenario) {
-  const std::vector<std::string> load = answer.parameter.settings(*answer.capacity.lowest);
+std::string check_text(const CapacityReport& report, const LoadRequest& scenario) {
+  const std::vector<std::string> load = report.answer.parameter.settings(*report.load());
   return command_line("Check: napkin check", scenario.file, joined(scenario.settings, load));
 }
 
@@ -180,7 +263,13 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   const CapacityAnswer& found = report.answer;
   const std::string missed = breaks_first_text(found);
   Findings answer;
-  answer.say(headline(found, report.wanted));
+  answer.say(capacity_headline(report));
+  if (!report.stop_reason.empty()) {
+    answer.say(progress_text(found));
+    answer.note(effort_text(report.effort) + ".");
+    return answer;
+  }
+  answer.say(recovery_text(report));
   answer.say(report.uncertain ? range_text(*report.uncertain, load_text(found)) : "");
   answer.say(missed.empty() ? "" : missed + ".");
   answer.say(bottleneck_text(found));
@@ -191,9 +280,10 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   if (!report.has_own_objectives) {
     answer.note("The scenario has no objectives: less than 1% of the requests may fail.");
   }
+  answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(search_text(report));
   answer.note(effort_text(report.effort) + ".");
-  answer.note(found.capacity.lowest ? check_text(found, scenario) : "");
+  answer.note(report.load() ? check_text(report, scenario) : "");
   return answer;
 }
 
@@ -205,11 +295,21 @@ Json json_of(const CapacityReport& report) {
                         {"full_at", limit.full_at},
                         {"name", limit.name()}};
   });
+  const Json::Array tried = collected(answer.trials, [](const auto& one) -> Json {
+    return Json::Object{{"load", one.first}, {"verdict", to_string(one.second.judged.verdict)}};
+  });
   Json::Object document{{"asked", report.wanted},
                         {"breaks_first", breaks_first_text(answer)},
-                        {"highest", answer.capacity.highest},
-                        {"load", answer.capacity.load},
-                        {"lowest", answer.capacity.lowest},
+                        {"complete", report.stop_reason.empty()},
+                        {"highest", report.too_high()},
+                        {"holds", report.confirmed},
+                        {"incomplete_reason", report.stop_reason},
+                        {"likely", answer.capacity.load},
+                        {"load", report.load()},
+                        {"lowest", report.load()},
+                        {"recovers", report.recovery ? report.recovery->load : std::nullopt},
+                        {"tried", tried},
+                        {"verdict", to_string(report.verdict())},
                         {"parts", parts}};
   if (report.uncertain) {
     document["uncertain"] = json_of(*report.uncertain);
@@ -217,10 +317,10 @@ Json json_of(const CapacityReport& report) {
   if (report.reduction) {
     document["searched_on"] = report.reduction->text();
   }
-  if (report.confirmation) {
-    document["full_run"] = Json::Object{{"load", report.confirmation->load},
-                                        {"trouble", trouble_text(report.confirmation->shortfall)},
-                                        {"verdict", to_string(report.confirmation->verdict)}};
+  if (const planning::Confirmation* const full = report.confirmation()) {
+    document["full_run"] = Json::Object{{"load", full->load},
+                                        {"trouble", trouble_text(full->shortfall)},
+                                        {"verdict", to_string(full->verdict)}};
   }
   return document;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/planning/search_text.h"
 #include "reports/planning/sweep_table.h"
@@ -20,8 +21,26 @@ using planning::SweepRow;
 using planning::SweepValue;
 using State = Configuration::State;
 
-std::string dollars(double amount) {
-  return fmt::format("${}", grouped(static_cast<std::uint64_t>(amount + 0.5)));
+std::string misfit_text(const MachineMisfit& misfit) {
+  return misfit.is_memory
+             ? fmt::format("the components on {} need {} of memory, and a machine has {}",
+                           misfit.machine,
+                           with_unit(misfit.needed, "B"),
+                           with_unit(misfit.available, "B"))
+             : fmt::format("{} is {} busy, and its type allows {} for long",
+                           misfit.machine,
+                           whole_percent(misfit.needed),
+                           whole_percent(misfit.available));
+}
+
+/// "web.replicas=3, rows.shards=2".
+std::string values_text(const Grid& grid, const Configuration& one) {
+  std::string values;
+  for (std::size_t axis = 0; axis < grid.axes().size(); ++axis) {
+    values += fmt::format(
+        "{}{}={}", values.empty() ? "" : ", ", grid.axes()[axis].path, one.values[axis]);
+  }
+  return values;
 }
 
 /// The cheapest one that certainly meets the objectives; null if there is none.
@@ -36,6 +55,8 @@ std::string last_trouble(const CostReport& search) {
   for (const Configuration& one : search.configurations) {
     if (one.state == State::kMissed || one.state == State::kFull) {
       trouble = one.state == State::kFull ? one.overload : trouble_text(one.shortfall);
+    } else if (one.state == State::kMisfit) {
+      trouble = misfit_text(*one.misfit);
     }
   }
   return trouble;
@@ -45,6 +66,16 @@ std::string headline(const CostReport& search) {
   const Grid& grid = search.grid;
   const std::vector<const Configuration*> found = search.found();
   const Configuration* const cheapest = cheapest_of(found);
+  if (!search.stop_reason.empty()) {
+    return stopped_text(search.stop_reason);
+  }
+  if (const Configuration* const unpriced = search.unranked()) {
+    return fmt::format(
+        "Cannot tell: with {}, there is no price for {}. Place it on an entry of machines that has "
+        "a price.",
+        values_text(grid, *unpriced),
+        fmt::join(unpriced->without_price, ", "));
+  }
   if (cheapest == nullptr) {
     return found.empty() ? fmt::format(
                                "No configuration meets the objectives. With the most "
@@ -53,14 +84,28 @@ std::string headline(const CostReport& search) {
                          : "No configuration certainly meets the objectives; noise hides whether "
                            "these do. Try a longer run, with --set run.duration=...";
   }
-  std::string values;
-  for (std::size_t axis = 0; axis < grid.axes().size(); ++axis) {
-    values += fmt::format(
-        "{}{}={}", values.empty() ? "" : ", ", grid.axes()[axis].path, cheapest->values[axis]);
-  }
   return fmt::format("The cheapest configuration that meets the objectives costs {} a month: {}.",
                      dollars(cheapest->cost),
-                     values);
+                     values_text(grid, *cheapest));
+}
+
+/// Why cheaper configurations are not the answer, if a run alone does not show it.
+std::string cheaper_text(const CostReport& search) {
+  const Configuration* const cheapest = cheapest_of(search.found());
+  std::string text;
+  for (const Configuration& one : search.configurations) {
+    if (cheapest == nullptr || &one == cheapest) {
+      break;
+    }
+    if (one.state == State::kUnsure && one.cost < cheapest->cost) {
+      text = fmt::format("{} is cheaper, but undecided: {}.",
+                         values_text(search.grid, one),
+                         trouble_text(one.shortfall));
+    } else if (one.state == State::kMisfit) {
+      text = fmt::format("With {}, {}.", values_text(search.grid, one), misfit_text(*one.misfit));
+    }
+  }
+  return text;
 }
 
 /// True if the intervals of all p99 overlap.
@@ -92,7 +137,10 @@ std::string states_text(const CostReport& search) {
   add(State::kFull, "with too few cores by arithmetic");
   add(State::kMissed, "that missed an objective");
   add(State::kExceeded, "no larger than one that missed");
-  add(State::kOpen, "more expensive than these");
+  add(State::kMisfit, "on machines that are too small");
+  add(State::kUnpriced,
+      search.unranked() != nullptr ? "without a price" : "too large to have a price");
+  add(State::kOpen, search.verdict() == Verdict::kMet ? "more expensive than these" : "not tried");
   return text;
 }
 
@@ -112,12 +160,17 @@ Findings findings_of(const CostReport& report) {
   headings.insert(headings.begin(), "a month");
   Findings answer;
   answer.say(headline(report));
+  answer.say(report.stays_down
+                 ? "It does not recover from a burst of twice the load. A retry budget may help."
+                 : "");
+  answer.say(cheaper_text(report));
   answer.say(tie_text(report.found()));
   answer.say(report.uncertain ? range_text(*report.uncertain, cost_text) : "");
   answer.add(sweep_table(rows, headings));
   if (report.uncertain) {
     answer.add(effects_table(*report.uncertain, "then costs", cost_text));
   }
+  answer.note(report.moves_peaks ? kMovedPeaks : "");
   answer.note(states_text(report) + ". " + effort_text(report.effort) + ".");
   answer.note("Costs are those of the machines, without disks and data transfer.");
   return answer;
@@ -140,7 +193,13 @@ Json json_of(const CostReport& report) {
                      {"values", values},
                      {"verdict", one->state == State::kMet ? "met" : "inconclusive"}});
   }
-  Json::Object document{{"configurations", configurations}};
+  Json::Object document{{"complete", report.stop_reason.empty()},
+                        {"configurations", configurations},
+                        {"incomplete_reason", report.stop_reason},
+                        {"verdict", to_string(report.verdict())},
+                        {"without_price",
+                         report.unranked() == nullptr ? std::vector<std::string>()
+                                                      : report.unranked()->without_price}};
   if (report.uncertain) {
     document["uncertain"] = json_of(*report.uncertain);
   }

@@ -29,7 +29,8 @@ std::string effort_text(const planning::SearchEffort& effort) {
 }
 
 std::string trouble_text(const planning::Shortfall& shortfall) {
-  if (const std::optional<ExpectationResult>& unmet = shortfall.unmet) {
+  if (const std::optional<ExpectationResult>& unmet = shortfall.unmet;
+      unmet && (unmet->verdict == Verdict::kMissed || !(shortfall.overload || shortfall.full))) {
     return unmet->text + (unmet->value ? ": " + with_unit(*unmet->value, unmet->unit) : "");
   }
   if (shortfall.overload) {
@@ -39,6 +40,14 @@ std::string trouble_text(const planning::Shortfall& shortfall) {
              ? fmt::format(
                    "{} is {} busy", shortfall.full->name, whole_percent(shortfall.full->busy))
              : "";
+}
+
+std::string stopped_text(const std::string& reason) {
+  return fmt::format("No answer: the search was {}.", reason);
+}
+
+std::string dollars(double amount) {
+  return fmt::format("${}", grouped(static_cast<std::uint64_t>(amount + 0.5)));
 }
 
 std::string range_text(const planning::UncertainAnswer& uncertain, const AnswerText& text) {

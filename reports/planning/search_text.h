@@ -19,6 +19,15 @@ namespace napkin::reports {
 /// "rows is overloaded". Empty if all is well.
 [[nodiscard]] std::string trouble_text(const planning::Shortfall& shortfall);
 
+/// "No answer: the search was stopped by ...".
+[[nodiscard]] std::string stopped_text(const std::string& reason);
+
+/// "$1,234".
+[[nodiscard]] std::string dollars(double amount);
+
+inline constexpr const char* kMovedPeaks =
+    "The run of the scenario ends before the peak of its load, so these runs had that peak.";
+
 /// Writes an answer, also "none" for 0 or infinity.
 using AnswerText = std::function<std::string(double answer)>;
 

@@ -1,6 +1,7 @@
 #include "reports/planning/survival_findings.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -25,55 +26,91 @@ std::string reason_of(const Survival& one) {
   if (!one.decisive.empty()) {
     return "depends on " + one.decisive;
   }
+  const planning::Outage& outage = one.outage;
+  if (outage.is_lasting && !one.shortfall.overload) {
+    return fmt::format("{} of {} unanswered", whole_percent(outage.unanswered), outage.operation);
+  }
   const std::string trouble = trouble_text(one.shortfall);
-  return trouble.empty() && one.outage.is_lasting
-             ? fmt::format("{} of {} stay unanswered",
-                           whole_percent(one.outage.unanswered),
-                           one.outage.operation)
-             : trouble;
+  return !trouble.empty()               ? trouble
+         : one.verdict == Verdict::kMet ? "sustains the load"
+                                        : "too few requests";
 }
 
 Table table_of(const std::vector<Survival>& survivals) {
   Table table({{"If this dies", Table::Align::kLeft, 12},
                {"survives", Table::Align::kLeft},
+               {"outage", Table::Align::kRight},
                {"failed", Table::Align::kRight},
-               {"down", Table::Align::kRight},
-               {"objective", Table::Align::kLeft, 16}});
+               {"afterwards", Table::Align::kLeft, 16}});
   for (const Survival& one : survivals) {
-    table.add_row({{printable(one.failure.text())},
-                   verdict_cell(one.verdict),
-                   {percent(one.failed)},
-                   {duration(1e9 * one.down_seconds)},
-                   {printable(reason_of(one))}});
+    const planning::Outage& outage = one.outage;
+    table.add_row(
+        {{printable(one.failure.text())},
+         verdict_cell(one.verdict),
+         {outage.is_lasting ? "no end" : exact_duration(outage.length.count())},
+         {outage.is_lasting ? "-" : grouped(static_cast<std::uint64_t>(std::ceil(outage.failed)))},
+         {printable(reason_of(one))}});
   }
   return table;
 }
 
-/// "Survives the loss of web; not of rows."
-std::string headline(const std::vector<Survival>& survivals, const std::string& question) {
-  const auto count = [&survivals](Verdict verdict) {
-    return std::ranges::count(survivals, verdict, &Survival::verdict);
+/// "Survives any 1 of web: ...".
+std::string survival_headline(const planning::SurvivalReport& report) {
+  const auto count = [&report](Verdict verdict) {
+    return std::ranges::count(report.cases, verdict, &Survival::verdict);
   };
-  const std::int64_t met = count(Verdict::kMet);
-  const auto all = static_cast<std::int64_t>(survivals.size());
-  if (met == all) {
-    return fmt::format("Survives {}: all {} cases meet the objectives.", question, all);
+  if (!report.stop_reason.empty()) {
+    return stopped_text(report.stop_reason);
   }
+  const std::int64_t met = count(Verdict::kMet);
   const std::int64_t open = count(Verdict::kInconclusive);
-  return fmt::format("{} {}: {} of {} cases meet the objectives{}.",
-                     met + open == all ? "May or may not survive" : "Does not survive",
-                     question,
-                     met,
-                     all,
+  const auto all = static_cast<std::int64_t>(report.cases.size());
+  const std::string cases = report.samples.empty() ? "cases" : "sampled cases";
+  const std::string counts = met == all ? fmt::format("all {} {}", all, cases)
+                                        : fmt::format("{} of {} {}", met, all, cases);
+  const std::string answer = !report.slice.empty()
+                                 ? fmt::format("Unconfirmed, on {} of the system,", report.slice)
+                             : met == all        ? "Survives"
+                             : met + open == all ? "May or may not survive"
+                                                 : "Does not survive";
+  return fmt::format("{} {}: {} meet the objectives afterwards{}.",
+                     answer,
+                     report.question,
+                     counts,
                      open > 0 ? fmt::format(", {} are inconclusive", open) : "");
+}
+
+/// The longest outage that ends; empty if no request fails.
+std::string outage_text(const std::vector<Survival>& cases) {
+  const Survival* worst = nullptr;
+  for (const Survival& one : cases) {
+    if (!one.outage.is_lasting &&
+        one.outage.failed > (worst == nullptr ? 0 : worst->outage.failed)) {
+      worst = &one;
+    }
+  }
+  return worst == nullptr
+             ? ""
+             : fmt::format("The worst outage that ends is that of {}: {}, with {} failed requests.",
+                           worst->failure.text(),
+                           exact_duration(worst->outage.length.count()),
+                           grouped(static_cast<std::uint64_t>(std::ceil(worst->outage.failed))));
 }
 
 }  // namespace
 
 Findings findings_of(const planning::SurvivalReport& report) {
   Findings answer;
-  answer.say(headline(report.cases, report.question));
+  answer.say(survival_headline(report));
+  answer.say(outage_text(report.cases));
   answer.add(table_of(report.cases));
+  for (const planning::InstanceSample& sample : report.samples) {
+    answer.note(fmt::format(
+        "A sample of {} stands for the {} instances of {}. It has the busiest one and every role.",
+        sample.chosen,
+        sample.all,
+        sample.name));
+  }
   answer.note(fmt::format("Each part dies at {} and stays dead. {}.",
                           exact_duration(report.failure_time.count()),
                           effort_text(report.effort)));
@@ -82,16 +119,29 @@ Findings findings_of(const planning::SurvivalReport& report) {
 
 Json json_of(const planning::SurvivalReport& report) {
   const Json::Array cases = collected(report.cases, [](const Survival& one) -> Json {
+    const planning::Outage& outage = one.outage;
     return Json::Object{
         {"depends_on", one.decisive},
-        {"down_seconds", one.down_seconds},
+        {"down_seconds", to_seconds(outage.down)},
+        {"failed_requests", outage.is_lasting ? Json() : Json(outage.failed)},
+        {"outage_seconds", outage.is_lasting ? Json() : Json(to_seconds(outage.length))},
         {"failed", one.failed},
         {"kills", one.failure.addresses},
         {"missed", trouble_text(one.shortfall)},
         {"service_returns", one.outage.is_known ? Json(!one.outage.is_lasting) : Json()},
         {"verdict", to_string(one.verdict)}};
   });
-  return Json::Object{{"cases", cases}};
+  const Json::Array samples =
+      collected(report.samples, [](const planning::InstanceSample& one) -> Json {
+        return Json::Object{{"all", std::uint64_t{one.all}},
+                            {"chosen", std::uint64_t{one.chosen}},
+                            {"name", one.name}};
+      });
+  return Json::Object{{"cases", cases},
+                      {"complete", report.stop_reason.empty()},
+                      {"incomplete_reason", report.stop_reason},
+                      {"samples", samples},
+                      {"verdict", to_string(report.verdict())}};
 }
 
 }  // namespace napkin::reports

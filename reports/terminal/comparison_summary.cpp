@@ -1,8 +1,10 @@
 #include "reports/terminal/comparison_summary.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/files/json.h"
 #include "reports/text/table.h"
@@ -10,6 +12,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/stats/analysis/clusters.h"
 
 namespace napkin::reports {
 
@@ -24,14 +27,16 @@ std::string signed_text(double value, std::string_view unit) {
 }
 
 std::string interval_text(const Change& change) {
-  const Estimate& difference = change.difference;
+  const Estimate& difference = change.joint;
   if (change.verdict == ChangeVerdict::kEqual) {
     return "0";
   }
   if (!difference.has_interval() || !std::isfinite(*difference.highest - *difference.lowest)) {
     return "-";
   }
-  return "+-" + with_unit((*difference.highest - *difference.lowest) / 2, change.unit);
+  // The interval of a latency is skewed. Its end towards 0 decides the verdict.
+  const double end = *difference.value > 0 ? *difference.lowest : *difference.highest;
+  return "+-" + with_unit(std::abs(*difference.value - end), change.unit);
 }
 
 Table::Cell verdict_cell(ChangeVerdict verdict) {
@@ -52,16 +57,33 @@ Table::Cell verdict_cell(ChangeVerdict verdict) {
   return {"undecided"};
 }
 
+/// "About 40 replications, or runs of about 6min,".
+std::string deciding_text(const ComparisonText& text) {
+  const double runs =
+      std::ceil(std::max(text.gate.times_longer, 2.0) * static_cast<double>(text.replications));
+  const std::string replications =
+      fmt::format("About {:.0f} replications", std::max(runs, 2.0 * kReplicationsMin));
+  return text.steady_seconds > 0 && text.gate.times_longer > 0
+             ? fmt::format("{}, or one run of about {} on each side,",
+                           replications,
+                           duration(1e9 * two_digits(runs * text.steady_seconds)))
+             : replications;
+}
+
 }  // namespace
 
 std::string comparison_summary(const ComparisonText& text,
                                const std::vector<Change>& changes,
                                const SummaryOptions& options) {
   const std::string how =
-      text.paired ? fmt::format("{} pair{} of replications under common random numbers",
-                                text.replications,
-                                text.replications == 1 ? "" : "s")
-                  : "independent samples: seeds or replications differ, so noise does not cancel";
+      text.paired
+          ? fmt::format("{} pair{} of replications {}",
+                        text.replications,
+                        text.replications == 1 ? "" : "s",
+                        text.has_other_names
+                            ? "with one seed; components with other names draw other random numbers"
+                            : "under common random numbers")
+          : "independent samples: seeds or replications differ, so noise does not cancel";
   std::string result =
       wrap(fmt::format("{} -> {}: {}.", printable(text.first), printable(text.second), how),
            options.width) +
@@ -70,7 +92,7 @@ std::string comparison_summary(const ComparisonText& text,
                {"first", Table::Align::kRight},
                {"second", Table::Align::kRight},
                {"change", Table::Align::kRight},
-               {"at 95%", Table::Align::kRight},
+               {"noise", Table::Align::kRight},
                {"verdict", Table::Align::kLeft}});
   for (const Change& change : changes) {
     table.add_row({{printable(change.name)},
@@ -81,11 +103,41 @@ std::string comparison_summary(const ComparisonText& text,
                    verdict_cell(change.verdict)});
   }
   result += table.render({.width = options.width, .colour = options.colour});
-  if (!changes.empty() && !changes.front().difference.withheld.empty()) {
-    result += wrap("No interval: " + changes.front().difference.withheld +
-                       ", such as --set run.replications=10.",
-                   options.width) +
-              "\n";
+  std::string notes = fmt::format("Equal designs show a WORSE in at most {} of such tables.",
+                                  percent(kFalseAlarms));
+  if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
+    notes += fmt::format(" Undecided: {}.", open->difference.withheld);
+  }
+  return result + wrap(notes, options.width) + "\n";
+}
+
+std::string gate_text(const ComparisonText& text, const SummaryOptions& options) {
+  const GateVerdict& gate = text.gate;
+  std::vector<std::string> lines = collected(text.limits, [&gate](const std::string& limit) {
+    return limit + (find_in(gate.failed, limit) != nullptr      ? ": FAILED"
+                    : find_in(gate.undecided, limit) != nullptr ? ": undecided"
+                                                                : ": holds");
+  });
+  if (text.limits.empty()) {
+    lines = collected(gate.failed, [](const std::string& name) {
+      return fmt::format("FAILED: {} is worse by more than {}", name, whole_percent(kWorseMax));
+    });
+  }
+  if (gate.verdict == Verdict::kMet && text.limits.empty()) {
+    lines.push_back(fmt::format("PASSED: no mean, p50, p99, rate or error rate is worse by {}.",
+                                whole_percent(kExcludedChange)));
+  } else if (gate.verdict == Verdict::kInconclusive && gate.undecided.empty()) {
+    lines.emplace_back("UNDECIDED: the results have no value in common.");
+  } else if (gate.verdict == Verdict::kInconclusive) {
+    const std::string what = text.limits.empty() ? fmt::format(" {} may be worse by {}.",
+                                                               fmt::join(gate.undecided, ", "),
+                                                               whole_percent(kExcludedChange))
+                                                 : "";
+    lines.push_back(fmt::format("UNDECIDED:{} {} would decide.", what, deciding_text(text)));
+  }
+  std::string result;
+  for (const std::string& line : lines) {
+    result += wrap(printable(line), options.width) + "\n";
   }
   return result;
 }
@@ -95,6 +147,8 @@ std::string comparison_json(const ComparisonText& text, const std::vector<Change
     return Json::Object{{"difference", change.difference.value},
                         {"first", change.first},
                         {"highest", change.difference.highest},
+                        {"joint_highest", change.joint.highest},
+                        {"joint_lowest", change.joint.lowest},
                         {"lowest", change.difference.lowest},
                         {"name", change.name},
                         {"second", change.second},
@@ -103,9 +157,14 @@ std::string comparison_json(const ComparisonText& text, const std::vector<Change
                         {"withheld", change.difference.withheld}};
   });
   return Json(Json::Object{{"changes", array},
+                           {"failed", text.gate.failed},
+                           {"false_alarms", kFalseAlarms},
                            {"first", text.first},
                            {"paired", text.paired},
-                           {"second", text.second}})
+                           {"second", text.second},
+                           {"times_longer", text.gate.times_longer},
+                           {"undecided", text.gate.undecided},
+                           {"verdict", to_string(text.gate.verdict)}})
              .pretty() +
          "\n";
 }

@@ -5,6 +5,7 @@
 
 #include "reports/terminal/terminal_summary.h"
 #include "sim/measure/comparison.h"
+#include "sim/measure/comparison_gate.h"
 
 namespace napkin::reports {
 
@@ -13,13 +14,20 @@ struct ComparisonText {
   std::string first;  ///< names as given by the user
   std::string second;
   bool paired = false;
-  std::size_t replications = 1;  ///< of the first result
+  std::size_t replications = 1;       ///< of the first result
+  bool has_other_names = false;       ///< of components, which therefore draw other random numbers
+  double steady_seconds = 0;          ///< measured in each run; 0 if its load or its system changes
+  std::vector<std::string> limits{};  ///< `--fail-if`; empty: the default gate
+  GateVerdict gate{};
 };
 
 /// One line per value with difference, interval and verdict. No line is wider than requested.
 [[nodiscard]] std::string comparison_summary(const ComparisonText& text,
                                              const std::vector<Change>& changes,
                                              const SummaryOptions& options);
+
+/// The verdict of the gate, and the length of a run that would decide it.
+[[nodiscard]] std::string gate_text(const ComparisonText& text, const SummaryOptions& options);
 
 /// The same data as JSON.
 [[nodiscard]] std::string comparison_json(const ComparisonText& text,

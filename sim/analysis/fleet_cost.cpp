@@ -2,23 +2,22 @@
 
 #include <algorithm>
 #include <optional>
-#include <string_view>
 
+#include "sim/analysis/fleet_bill.h"
 #include "sim/component/machines.h"
 
 namespace napkin {
 
 namespace {
 
-/// Machines whose vCPUs are physical cores, as the cores of components are.
-constexpr std::string_view kFamily = "m7g.";
-
-/// The cheapest machine of the family with this number of cores; null if all are smaller.
-const PriceItem* machine_with(std::int64_t cores) {
+/// The cheapest machine with these cores and this memory; null if all are smaller. The vCPUs of
+/// both families are physical cores, as the cores of components are.
+const PriceItem* machine_with(std::int64_t cores, double memory_bytes) {
   const PriceItem* best = nullptr;
   for (const PriceItem& item : price_list()) {
-    const bool fits =
-        item.machine && item.item.starts_with(kFamily) && item.machine->vcpus >= cores;
+    const bool fits = item.machine &&
+                      (item.item.starts_with("m7g.") || item.item.starts_with("r7g.")) &&
+                      item.machine->vcpus >= cores && item.machine->memory_bytes >= memory_bytes;
     if (fits && (best == nullptr || item.dollars < best->dollars)) {
       best = &item;
     }
@@ -53,7 +52,7 @@ void add_component(const ScenarioPlan::Part& part, FleetCost& cost) {
     count += servers.instances;
     cores = std::max(cores, servers.each);
   }
-  const PriceItem* const type = cores > 0 ? machine_with(cores) : nullptr;
+  const PriceItem* const type = cores > 0 ? machine_with(cores, memory_of_instance(part)) : nullptr;
   if (type != nullptr) {
     cost.machines.push_back({part.name, count, type->item, type->dollars, type->date});
   } else if (profile.sources.empty()) {

@@ -82,10 +82,10 @@ class RequestGraph {
     for (std::size_t index = 0; index < traffic.operations().size(); ++index) {
       const Traffic::Operation& operation = traffic.operations()[index];
       for (const Traffic::Callee& callee : operation.callees) {
-        add(index + 1,
-            callee.region,
-            callee.operation,
-            times(*operation.profile, operation.profile->calls[callee.call].times));
+        const Profile::Call& call = operation.profile->calls[callee.call];
+        if (call.is_awaited) {
+          add(index + 1, callee.region, callee.operation, times(*operation.profile, call.times));
+        }
       }
     }
     for (const auto& [ends, times] : calls_) {
@@ -127,7 +127,7 @@ class RequestGraph {
   }
 
   [[nodiscard]] double work_ns(const Profile::Operation& operation) const {
-    double sum = 0;
+    double sum = operation.delay_ns;
     for (const Profile::Work& work : operation.works) {
       sum += work.time.mean() * times(operation, work.times);
       if (operation.precision != Profile::Precision::kTimes) {
@@ -139,7 +139,9 @@ class RequestGraph {
 
   void add(std::size_t caller, std::size_t region, std::size_t callee, double times) {
     const Traffic::Operation& called = traffic_.operations()[callee];
-    const LinkOptions line = line_between(traffic_.plan(), region, called.part->region);
+    const bool is_local = std::ranges::count(called.part->spread, region) > 0;
+    const LinkOptions line =
+        line_between(traffic_.plan(), region, is_local ? region : called.part->region);
     auto& [work, network] = calls_[{caller, callee + 1}];
     work += times * work_ns(*called.profile);
     network += times * 2 * line.latency.mean();

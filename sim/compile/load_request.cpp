@@ -68,6 +68,7 @@ void slice(const LoadRequest& request,
   if (!diagnostics.empty()) {
     return;
   }
+  const std::vector<Diagnostic> popular = popular_keys(loaded.plan);
   Diagnostics outside;
   apply(parts, outside);
   std::vector<std::string> left_out;
@@ -81,6 +82,7 @@ void slice(const LoadRequest& request,
   for (std::string& small : small_fleets(loaded.plan)) {
     loaded.plan.warnings.push_back({mark, 1, std::move(small), {}});
   }
+  loaded.plan.warnings = joined(std::move(loaded.plan.warnings), popular);
   loaded.settings.push_back("slice=" + request.slice);
 }
 

@@ -1,14 +1,17 @@
 #include "sim/compile/slice.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "sim/base/parse_number.h"
+#include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/compile/written_component.h"
+#include "sim/random/math.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
@@ -27,6 +30,20 @@ class Slicer {
     slice_map(ComponentKinds::find(component.node.at("kind").text())->keys(),
               component.path,
               component.node);
+  }
+
+  /// All instances share the machines and the links between regions.
+  void slice_shared(const ScenarioKeys& keys) {
+    for (const auto& [name, machines] : keys.machines) {
+      divide_instances("machines." + name, "count", machines.count);
+    }
+    for (std::size_t index = 0; index < keys.links.size(); ++index) {
+      if (const std::optional<double> bandwidth = keys.links[index].line.bandwidth) {
+        const double part = std::ceil(*bandwidth / static_cast<double>(parts_));
+        settings_.push_back({fmt::format("links[{}].bandwidth", index),
+                             format_quantity(QuantityKind::kBandwidth, part)});
+      }
+    }
   }
 
   /// Reports the numbers of instances that cannot be divided.
@@ -137,7 +154,67 @@ bool contains(const Node& node, const Mark& mark) {
   return found;
 }
 
+/// The share of the requests that the most popular key gets; 0 if keys are even, or not known.
+double top_share(const Node& key) {
+  if (key.is_scalar()) {
+    return parse_quantity(key.text(), QuantityKind::kCount) ? 1 : 0;
+  }
+  const Node zipf = key.at("zipf");
+  const std::optional<Quantity> count = number_at(zipf, "n", QuantityKind::kCount);
+  if (!count) {
+    return 0;
+  }
+  // The sum of rank^-s: its first terms, and an integral for the others.
+  constexpr std::int64_t kTerms = 100;
+  const double s = number_at(zipf, "s", QuantityKind::kNumber).value_or(Quantity{.value = 1}).value;
+  double sum = 0;
+  for (std::int64_t rank = 1; rank <= std::min(count->whole, kTerms); ++rank) {
+    sum += math::pow(static_cast<double>(rank), -s);
+  }
+  const double from = kTerms + 0.5;
+  const double to = std::max(count->value + 0.5, from);
+  sum += s == 1 ? math::log(to / from) : (math::pow(to, 1 - s) - math::pow(from, 1 - s)) / (1 - s);
+  return 1 / sum;
+}
+
+/// The largest number of instances among which keys choose; 0 if no key chooses an instance.
+std::int64_t most_shards(const ScenarioPlan& plan) {
+  std::int64_t most = 0;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const Profile& profile = part.plan.profile;
+    const bool has_keys = std::ranges::any_of(profile.operations, [](const auto& operation) {
+      return operation.shard_key == Profile::ShardKey::kKey;
+    });
+    if (has_keys && !profile.instance_steps.empty()) {
+      most = std::max(most, profile.instance_steps.front().count);
+    }
+  }
+  return most;
+}
+
 }  // namespace
+
+std::vector<Diagnostic> popular_keys(const ScenarioPlan& whole) {
+  constexpr double kExtraLoadMax = 0.1;  // of the instance that has the key
+  const auto shards = static_cast<double>(most_shards(whole));
+  std::vector<Diagnostic> found;
+  for (const WrittenComponent& component : written_components(whole)) {
+    const Node requests = component.node.at("requests");
+    for (const Node& owner : joined(requests.items(), std::vector{component.node})) {
+      const Node key = owner.at("key");
+      const double share = key ? top_share(key) : 0;
+      if (share * shards > kExtraLoadMax) {
+        found.push_back({key.mark(),
+                         key.length(),
+                         fmt::format("one key gets {:.3g}% of these requests; a slice divides its "
+                                     "load, and the whole system cannot",
+                                     100 * share),
+                         "remove --slice"});
+      }
+    }
+  }
+  return found;
+}
 
 std::optional<std::int64_t> read_slice(std::string_view text) {
   const bool has_one = take_until(text, "/") == "1";
@@ -152,6 +229,7 @@ std::vector<Setting> slice_settings(const ScenarioPlan& plan,
   for (const WrittenComponent& component : written_components(plan)) {
     slicer.slice(component);
   }
+  slicer.slice_shared(plan.keys);
   return std::move(slicer).take(plan.root.at("components"));
 }
 

@@ -8,24 +8,40 @@
 
 #include "sim/measure/measure_table.h"
 #include "sim/stats/estimate.h"
+#include "sim/stats/operation_windows.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin {
 
 /// The part of a result that a comparison needs.
 struct ComparedResult {
+  /// The clusters within the runs, for results with few replications.
+  struct Operation {
+    std::string name;
+    std::vector<OperationWindow> windows;  ///< after the warm-up
+    Estimate mean{};                       ///< of the latency, with its interval at 95%
+  };
+
   std::uint64_t seed = 0;
   std::vector<ReplicationResult> replications;
+  std::vector<Operation> operations{};
+  double measured_seconds = 0;  ///< of one replication
+  bool is_steady = true;
 };
+
+[[nodiscard]] ComparedResult compared_result(const RunResult& result);
+
+/// The probability that a comparison of equal designs reports any value as worse.
+inline constexpr double kFalseAlarms = 0.01;
 
 /// Whether the difference between two results is more than noise.
 enum class ChangeVerdict : std::uint8_t {
   kEqual,      ///< the same in every replication
-  kNoise,      ///< the confidence interval of the difference contains 0
+  kNoise,      ///< the joint interval of the difference contains 0
   kWorse,      ///< it does not contain 0, and the second value is worse
   kBetter,     ///< it does not contain 0, and the second value is better
   kChange,     ///< it does not contain 0; the value is neither good nor bad
-  kUndecided,  ///< too few replications for an interval
+  kUndecided,  ///< too few replications or clusters for an interval
 };
 
 /// "equal", "noise", "worse", "better", "change" or "undecided".
@@ -37,9 +53,13 @@ struct Change {
   std::string unit;
   double first = 0;  ///< mean over replications
   double second = 0;
-  Estimate difference;  ///< second minus first
+  Estimate difference;  ///< second minus first, with the interval of this value alone
   ChangeVerdict verdict = ChangeVerdict::kUndecided;
   MeasureName measure{};  ///< the fields of `name`
+  /// The difference with an interval so wide that the whole table has kFalseAlarms.
+  Estimate joint{};
+  /// The same with ends that each hold with 99%, for the proof that a limit is kept.
+  Estimate bounds{};
 
   /// The difference relative to the first value; infinite if that is 0.
   [[nodiscard]] double relative() const;
@@ -58,8 +78,12 @@ struct Change {
 /// Paired replications are subtracted from each other, which removes their common noise; others are
 /// compared as independent samples. Sources: Law, "Simulation modeling and analysis", 5th ed.,
 /// sections 10.2 (paired t, Welch) and 11.2 (common random numbers).
+///
+/// With fewer than kReplicationsMin replications, spans of time within the runs take their place.
+/// The joint intervals follow Bonferroni's inequality, over all values and over the `looks` that
+/// the caller may take while it adds replications.
 [[nodiscard]] std::vector<Change> compare_results(const ComparedResult& first,
                                                   const ComparedResult& second,
-                                                  double confidence = 0.95);
+                                                  int looks = 1);
 
 }  // namespace napkin

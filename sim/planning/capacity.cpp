@@ -13,6 +13,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/measure_table.h"
 #include "sim/measure/result_queries.h"
+#include "sim/planning/recovery.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
@@ -85,57 +86,82 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
   return limits;
 }
 
+/// A load test accepts a part that is nearly full; a plan does not.
+enum class Standard : std::uint8_t { kSustained, kLoadTest };
+
 CapacityTrial run_trial(Trials& trials,
-                        const LoadParameter& parameter,
+                        const CompiledScenario& scenario,
                         double load,
-                        const std::vector<std::string>& settings,
-                        bool refuses_full) {
-  const CompiledScenario scenario = trials.load(joined(settings, parameter.settings(load)));
+                        Standard standard) {
+  constexpr double kIdle = 0.4;
   const RunResult result = trials.run(scenario);
-  CapacityTrial trial{judge_trial(result),
-                      shortfall_of(result),
-                      part_limits(result, scenario.plan, load),
-                      result.bottleneck};
+  CapacityTrial trial{
+      standard == Standard::kSustained ? judge_trial(result) : judge_load_test(result),
+      shortfall_of(result),
+      part_limits(result, scenario.plan, load),
+      result.bottleneck,
+      size_of(result)};
   for (const PartLimit& limit : trial.limits) {
     const double full_at = load / std::max(limit.busy, limit.forecast);
     double& lowest = trial.judged.full_at;
     lowest = lowest == 0 ? full_at : std::min(lowest, full_at);
   }
-  std::optional<FullPart> full = full_part(result);
-  for (const PartLimit& limit : trial.limits) {
-    if (!full && limit.resource == kLog && limit.busy > kBusyMost) {
-      full = {limit.name(), limit.busy};
-    }
-  }
-  if (full && refuses_full) {
-    trial.shortfall.full = full;
-    trial.judged.holds = false;
-    if (trial.judged.verdict == Verdict::kMet) {
-      trial.judged.verdict = Verdict::kInconclusive;
-    }
-  }
+  const double level = result.bottleneck ? result.bottleneck->level : 0;
+  trial.judged.is_idle = standard == Standard::kSustained && result.overloads.empty() &&
+                         level < kIdle &&
+                         (trial.judged.full_at == 0 || load < kIdle * trial.judged.full_at);
   return trial;
 }
 
-/// Searches from the load `start` on. `settings` apply to all runs.
-CapacityAnswer search_capacity(Trials& trials,
-                               const LoadParameter& parameter,
-                               double start,
-                               const std::vector<std::string>& settings,
-                               bool refuses_full = true) {
-  CapacityAnswer answer{parameter, {}, {}};
-  const auto run = [&](double load) {
-    const auto [trial, is_new] =
-        answer.trials.emplace(load, run_trial(trials, parameter, load, settings, refuses_full));
-    return trial->second.judged;
+/// Searches from the load `start` on, and keeps `answer` current. `settings` apply to all runs.
+void search_capacity(Trials& trials,
+                     CapacityAnswer& answer,
+                     double start,
+                     const std::vector<std::string>& settings,
+                     Standard standard = Standard::kSustained) {
+  const LoadParameter& parameter = answer.parameter;
+  const auto run = [&](double load) -> LoadTrial {
+    std::optional<CompiledScenario> scenario;
+    try {
+      scenario = trials.load(joined(settings, parameter.settings(load)));
+    } catch (const ScenarioError&) {
+      if (load == start) {
+        throw;
+      }
+      return {.is_valid = false};  // beyond the bounds of a key
+    }
+    return answer.trials.emplace(load, run_trial(trials, *scenario, load, standard))
+        .first->second.judged;
   };
-  answer.capacity =
-      LoadSearch(run,
-                 {.start = start,
-                  .round = [&](double load) { return parameter.round(load); },
-                  .go_on = [&] { return trials.go_on() && trials.stop_reason().empty(); }})
-          .find();
-  return answer;
+  LoadSearch::Options options{.start = start,
+                              .round = [&](double load) { return parameter.round(load); }};
+  if (standard == Standard::kSustained) {
+    options.precision_above = 0.06;
+    options.aim = kBusyMost - 0.015;
+  }
+  LoadSearch search(run, options);
+  try {
+    answer.capacity = search.find();
+  } catch (const SearchStopped&) {
+    answer.capacity = search.found();
+    throw;
+  }
+}
+
+/// The parameter is a count if the scenario refuses a fraction for it.
+LoadParameter find_parameter(const Trials& trials, const std::string& name) {
+  Diagnostics diagnostics;
+  const std::optional<LoadParameter> found =
+      LoadParameter::find(trials.whole_plan(), name, diagnostics);
+  diagnostics.throw_if_any();
+  try {
+    if (found->may_be_count()) {
+      static_cast<void>(trials.whole_plan(found->settings(found->value() + 0.0137)));
+    }
+    return *found;
+  } catch (const ScenarioError&) {
+    return found->as_count();
+  }
 }
 
 /// The load that the user asks for: that of `--for`, else that of the scenario.
@@ -158,19 +184,58 @@ double wanted_load(const LoadParameter& parameter,
   return *load;
 }
 
-UncertainAnswer vary_capacity(Trials& trials, const CapacityAnswer& answer) {
+UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
   const double middle = *answer.capacity.load;
-  const std::pair noise(answer.capacity.lowest.value_or(middle),
-                        answer.capacity.highest.value_or(middle));
+  const std::pair noise(report.load().value_or(middle), answer.capacity.highest.value_or(middle));
   return vary_ranges(trials.ranges(), middle, noise, [&](const std::vector<std::string>& settings) {
-    return search_capacity(trials, answer.parameter, middle, settings).capacity.load.value_or(0);
+    CapacityAnswer other{answer.parameter, {}, {}};
+    search_capacity(trials, other, middle, settings);
+    return other.capacity.load.value_or(0);
   });
 }
 
-Confirmation confirm(Trials& trials, const CapacityAnswer& answer) {
-  const double load = answer.capacity.lowest.value_or(*answer.capacity.load);
-  const RunResult result = trials.run_whole(answer.parameter.settings(load));
-  return {load, result.duration, judge_trial(result).verdict, shortfall_of(result)};
+/// Lowers the load until a longer run of the whole system meets the objectives.
+void confirm(Trials& trials, CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
+  const double start = *answer.capacity.lowest;
+  const bool is_costly = trials.reduction().has_value();
+  const Descent descent{.start = start,
+                        .step = 0.03,
+                        .precision = is_costly ? 0.15 : 0.05,
+                        .tries = is_costly ? 5 : 9,
+                        .round = [&](double load) { return answer.parameter.round(load); }};
+  report.confirmed = descent.find([&](double load) {
+    const std::optional<RunResult> result =
+        trials.confirm(answer.parameter.settings(load), answer.trials.at(start).size);
+    if (result) {
+      report.confirmations.push_back({load,
+                                      result->duration,
+                                      judge_trial(*result).verdict,
+                                      shortfall_of(*result),
+                                      result->replications});
+    }
+    return result && report.confirmations.back().verdict == Verdict::kMet;
+  });
+}
+
+/// The burst has the same size at every load: twice the load that holds.
+Recovery find_recovery(Trials& trials,
+                       const LoadParameter& parameter,
+                       double holding,
+                       const Burst& burst) {
+  Recovery recovery{.burst_load = burst.times * holding, .burst_length = burst.length};
+  const Descent descent{
+      .start = holding, .step = 0.3, .precision = 0.05, .tries = 12, .round = [&](double load) {
+        return parameter.round(load);
+      }};
+  recovery.load = descent.find([&](double load) {
+    const bool passes =
+        recovers(trials, parameter.settings(load), {burst.length, recovery.burst_load / load});
+    recovery.too_high = passes ? recovery.too_high : load;
+    return passes;
+  });
+  return recovery;
 }
 
 }  // namespace
@@ -180,8 +245,9 @@ std::string PartLimit::name() const {
 }
 
 const std::vector<PartLimit>& CapacityAnswer::limits() const {
-  const auto at = trials.find(capacity.load.value_or(parameter.value()));
-  return at == trials.end() ? trials.begin()->second.limits : at->second.limits;
+  static const std::vector<PartLimit> kNone;
+  const auto at = trials.find(capacity.lowest.value_or(capacity.load.value_or(parameter.value())));
+  return trials.empty() ? kNone : (at == trials.end() ? trials.begin() : at)->second.limits;
 }
 
 const std::pair<const double, CapacityTrial>* CapacityAnswer::first_missed() const {
@@ -189,48 +255,84 @@ const std::pair<const double, CapacityTrial>* CapacityAnswer::first_missed() con
   return next == trials.end() ? nullptr : &*next;
 }
 
-Verdict CapacityReport::verdict() const {
-  Capacity limits = answer.capacity;
-  if (uncertain) {
-    limits.lowest = uncertain->lowest > 0 ? std::optional(uncertain->lowest) : std::nullopt;
-    limits.highest = uncertain->highest;
+std::optional<double> CapacityReport::load() const {
+  return !stop_reason.empty() ? std::nullopt : recovery ? recovery->load : confirmed;
+}
+
+std::optional<double> CapacityReport::too_high() const {
+  if (recovery && recovery->too_high) {
+    return recovery->too_high;
   }
-  if (limits.highest && wanted >= *limits.highest) {
+  std::optional<double> lowest = answer.capacity.highest;
+  for (const Confirmation& one : confirmations) {
+    if (one.verdict == Verdict::kMissed) {
+      lowest = std::min(lowest.value_or(one.load), one.load);
+    }
+  }
+  return lowest;
+}
+
+std::optional<double> CapacityReport::least_load() const {
+  const auto met = std::ranges::find(
+      answer.trials, Verdict::kMet, [](const auto& one) { return one.second.judged.verdict; });
+  return answer.capacity.lowest && met->first > wanted ? std::optional(met->first) : std::nullopt;
+}
+
+const Confirmation* CapacityReport::confirmation() const {
+  return confirmed               ? find_in(confirmations, *confirmed, &Confirmation::load)
+         : confirmations.empty() ? nullptr
+                                 : &confirmations.back();
+}
+
+Verdict CapacityReport::verdict() const {
+  if (!stop_reason.empty()) {
+    return Verdict::kInconclusive;
+  }
+  if (least_load()) {
+    return answer.trials.at(wanted).judged.verdict;
+  }
+  const std::optional<double> highest =
+      uncertain && !(recovery && recovery->too_high) ? uncertain->highest : too_high();
+  if (highest && wanted >= *highest) {
     return Verdict::kMissed;
   }
-  const bool is_refuted = confirmation && confirmation->verdict != Verdict::kMet;
-  return limits.lowest && wanted <= *limits.lowest && !is_refuted ? Verdict::kMet
-                                                                  : Verdict::kInconclusive;
+  const double lowest = std::min(load().value_or(0), uncertain ? uncertain->lowest : wanted);
+  return wanted <= lowest ? Verdict::kMet : Verdict::kInconclusive;
 }
 
 CapacityReport find_capacity(Trials& trials,
                              const std::string& parameter,
                              const std::string& target) {
-  Diagnostics diagnostics;
-  const std::optional<LoadParameter> load =
-      LoadParameter::find(trials.whole_plan(), parameter, diagnostics);
-  diagnostics.throw_if_any();
-  const double wanted = wanted_load(*load, parameter, target);
-  CapacityReport report{.answer = search_capacity(trials, *load, wanted, {}),
-                        .wanted = wanted,
+  const LoadParameter load = find_parameter(trials, parameter);
+  CapacityReport report{.answer = {load, {}, {}},
+                        .wanted = wanted_load(load, parameter, target),
                         .reduction = trials.reduction(),
+                        .slice = trials.slice(),
+                        .moves_peaks = trials.moves_peaks(),
                         .has_own_objectives = trials.has_own_objectives()};
-  if (report.answer.capacity.load && !trials.ranges().empty()) {
-    report.uncertain = vary_capacity(trials, report.answer);
-  }
-  if (report.answer.capacity.load && trials.reduction() && trials.go_on()) {
-    report.confirmation = confirm(trials, report.answer);
-  }
+  trials.until_stopped([&] {
+    search_capacity(trials, report.answer, report.wanted, {});
+    if (report.answer.capacity.lowest) {
+      confirm(trials, report);
+    }
+    if (const std::optional<Burst> burst = burst_for(trials.whole_plan());
+        burst && report.confirmed) {
+      report.recovery = find_recovery(trials, load, *report.confirmed, *burst);
+    }
+    if (report.answer.capacity.load && !trials.ranges().empty()) {
+      report.uncertain = vary_capacity(trials, report);
+    }
+  });
+  report.stop_reason = trials.stop_reason();
   report.effort = trials.effort();
   return report;
 }
 
 Capacity load_test_capacity(Trials& trials, const std::string& parameter) {
-  Diagnostics diagnostics;
-  const std::optional<LoadParameter> load =
-      LoadParameter::find(trials.whole_plan(), parameter, diagnostics);
-  diagnostics.throw_if_any();
-  return search_capacity(trials, *load, load->value(), {}, false).capacity;
+  CapacityAnswer answer{find_parameter(trials, parameter), {}, {}};
+  trials.until_stopped(
+      [&] { search_capacity(trials, answer, answer.parameter.value(), {}, Standard::kLoadTest); });
+  return answer.capacity;
 }
 
 ClaimResult capacity_claim(const std::string& name,

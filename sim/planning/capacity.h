@@ -42,13 +42,14 @@ struct CapacityTrial {
   Shortfall shortfall;
   std::vector<PartLimit> limits;
   std::optional<Bottleneck> bottleneck{};
+  RunSize size{};
 };
 
 /// The largest load of a system, and its bottlenecks.
 struct CapacityAnswer {
   LoadParameter parameter;
   Capacity capacity;
-  std::map<double, CapacityTrial> trials;  ///< by load; at least one
+  std::map<double, CapacityTrial> trials;  ///< by load; empty only if the search was stopped
 
   /// The components at the largest load that meets the objectives.
   [[nodiscard]] const std::vector<PartLimit>& limits() const;
@@ -60,12 +61,21 @@ struct CapacityAnswer {
   [[nodiscard]] std::string text(double load) const { return parameter.text(load); }
 };
 
-/// The run of the whole system that confirms a search on a part of it, or refutes it.
+/// A longer run of the whole system with other random numbers, which tests an answer of the search.
 struct Confirmation {
   double load = 0;
   Duration duration{0};
   Verdict verdict = Verdict::kInconclusive;
   Shortfall shortfall{};
+  std::uint32_t replications = 1;
+};
+
+/// The largest load at which a system with retries recovers from a burst.
+struct Recovery {
+  double burst_load = 0;
+  Duration burst_length{0};
+  std::optional<double> load{};      ///< nothing if it recovers at no load that was tried
+  std::optional<double> too_high{};  ///< the lowest load at which it does not recover
 };
 
 /// The answer to "how much can it take?", with everything that belongs to it.
@@ -74,9 +84,26 @@ struct CapacityReport {
   double wanted = 0;
   std::optional<UncertainAnswer> uncertain{};
   std::optional<Reduction> reduction{};
-  std::optional<Confirmation> confirmation{};
+  std::vector<Confirmation> confirmations{};  ///< in the order of their runs
+  std::optional<double> confirmed{};          ///< the largest load that holds in one of them
+  std::optional<Recovery> recovery{};
+  std::string slice{};  ///< of the runs of the search; empty: the whole system
+  bool moves_peaks = false;
+  std::string stop_reason{};  ///< empty if the search has ended by itself
   bool has_own_objectives = true;
   SearchEffort effort{};
+
+  /// The answer: the confirmed load, or the load at which the system recovers if that is lower.
+  [[nodiscard]] std::optional<double> load() const;
+
+  /// The lowest load above the answer that the system certainly does not sustain.
+  [[nodiscard]] std::optional<double> too_high() const;
+
+  /// The lowest load that is met, if the wanted load is lower and is not met.
+  [[nodiscard]] std::optional<double> least_load() const;
+
+  /// The run that confirms the answer, else the last one that tried; null if there was none.
+  [[nodiscard]] const Confirmation* confirmation() const;
 
   /// Whether the system handles the wanted load.
   [[nodiscard]] Verdict verdict() const;

@@ -3,14 +3,17 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "sim/analysis/fleet_cost.h"
 #include "sim/analysis/forecast.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/written_component.h"
 #include "sim/planning/load_parameter.h"
+#include "sim/planning/recovery.h"
 
 namespace napkin::planning {
 
@@ -22,6 +25,38 @@ constexpr std::size_t kPointsMax = 2000;
 
 using State = Configuration::State;
 
+/// The keys for which a larger value never hurts: those that raise the capacity of hardware, and
+/// the numbers of instances among which callers choose freely. Pools, timeouts and retries are not
+/// among them. Empty if an objective demands busy hardware.
+std::set<std::string> monotone_keys(const ScenarioPlan& plan, const RunResult& result) {
+  std::set<std::string> keys;
+  for (const Expectation& objective : plan.expectations) {
+    const bool is_upper = objective.comparison == Comparison::kLess ||
+                          objective.comparison == Comparison::kLessOrEqual;
+    if (objective.measure.info.source == MeasureSource::kResource && !is_upper) {
+      return keys;
+    }
+  }
+  for (const ComponentResult& component : result.components) {
+    const ScenarioPlan::Part* const part = plan.find_part(component.name);
+    if (part == nullptr || component.instances.empty()) {
+      continue;
+    }
+    const Profile& profile = part->plan.profile;
+    const bool has_lock =
+        std::ranges::any_of(profile.operations, [](const auto& one) { return one.serial_ns > 0; });
+    for (const ResourceResult& resource : component.instances.front().resources) {
+      if (resource.role == ResourceRole::kHardware && !has_lock) {
+        keys.insert(resource.key.path);
+      }
+    }
+    if (profile.are_instances_interchangeable) {
+      keys.insert(path_in_components(plan, part->node) + "." + profile.instances);
+    }
+  }
+  return keys;
+}
+
 /// The configurations of a question, the cheapest first.
 class Search {
  public:
@@ -31,76 +66,133 @@ class Search {
     for (std::size_t point = 0; point < grid.size(); ++point) {
       const CompiledScenario scenario = trials_.load(settings(point));
       const std::vector<ForecastLoad> overloads = forecast_overloads(scenario.plan);
+      const FleetBill bill = fleet_bill(scenario.plan, nullptr);
+      const std::optional<MachineMisfit> misfit = lack_of_memory(scenario.plan);
       configurations_.push_back({.point = point,
                                  .values = grid.values(point),
-                                 .cost = fleet_cost(scenario.plan).dollars_per_month(),
-                                 .state = overloads.empty() ? State::kOpen : State::kFull,
-                                 .overload = overloads.empty() ? "" : overloads[0].in_words()});
+                                 .cost = bill.dollars,
+                                 .state = !overloads.empty()           ? State::kFull
+                                          : misfit                     ? State::kMisfit
+                                          : bill.without_price.empty() ? State::kOpen
+                                                                       : State::kUnpriced,
+                                 .overload = overloads.empty() ? "" : overloads[0].in_words(),
+                                 .misfit = misfit,
+                                 .without_price = bill.without_price});
     }
-    std::ranges::sort(configurations_, {}, [](const Configuration& one) {
-      return std::pair(one.cost, one.point);
-    });
+    sort();
   }
 
-  /// Simulates the cheapest ones until `wanted` of them meet the objectives.
+  /// Simulates the cheapest ones until `wanted` of them meet the objectives. A run may raise the
+  /// cost of a configuration, so the order is renewed after each run.
   void run(std::size_t wanted) {
     if (count(State::kOpen) > wanted) {
-      try_largest();
+      // If the largest one misses the objectives, the smaller ones miss them too.
+      simulate(*std::ranges::find(
+          configurations_.rbegin(), configurations_.rend(), State::kOpen, &Configuration::state));
     }
-    for (Configuration& next : configurations_) {
-      if (count(State::kMet) == wanted || !trials_.go_on()) {
-        return;
+    while (Configuration* const next = next_of(wanted)) {
+      if (next->state == State::kOpen) {
+        simulate(*next);
+      } else {
+        confirm(*next);
       }
-      if (next.state == State::kOpen) {
-        simulate(next);
-      }
     }
   }
 
-  /// Dollars a month for the cheapest one that meets the objectives; infinite if none does.
-  [[nodiscard]] double lowest_cost() const {
-    const auto met = std::ranges::find(configurations_, State::kMet, &Configuration::state);
-    return met == configurations_.end() ? std::numeric_limits<double>::infinity() : met->cost;
-  }
-
-  [[nodiscard]] std::size_t count(State state) const {
-    return static_cast<std::size_t>(
-        std::ranges::count(configurations_, state, &Configuration::state));
-  }
-
-  [[nodiscard]] std::vector<Configuration> take() && { return std::move(configurations_); }
-
- private:
-  /// Simulates the most expensive open configuration. If it misses the objectives, the smaller ones
-  /// miss them too.
-  void try_largest() {
-    Configuration& largest = *std::ranges::find(
-        configurations_.rbegin(), configurations_.rend(), State::kOpen, &Configuration::state);
-    simulate(largest);
-    if (largest.state != State::kMissed) {
-      largest.state = State::kOpen;  // it is not the answer unless the others fail
-    }
+  /// The cheapest one that meets the objectives; null if none does.
+  [[nodiscard]] const Configuration* cheapest() const {
+    return find_in(configurations_, State::kMet, &Configuration::state);
   }
 
   [[nodiscard]] std::vector<std::string> settings(std::size_t point) const {
     return joined(common_, grid_.settings(point));
   }
 
-  void simulate(Configuration& next) {
-    const RunResult result = trials_.run(trials_.load(settings(next.point)));
-    const std::optional<FullPart> full = full_part(result);
-    const Verdict verdict = full ? Verdict::kMissed : judge_trial(result).verdict;
-    next.row = sweep_row(next.point, next.values, result);
-    next.shortfall = shortfall_of(result);
-    next.shortfall.full = full;
-    next.state = verdict == Verdict::kMet      ? State::kMet
-                 : verdict == Verdict::kMissed ? State::kMissed
-                                               : State::kUnsure;
-    for (Configuration& other : configurations_) {
-      if (next.state == State::kMissed && other.state == State::kOpen &&
-          is_at_most(other.values, next.values)) {
-        other.state = State::kExceeded;
+  /// Leaves out the runs of configurations that cost more than the `wanted` cheapest good ones.
+  [[nodiscard]] std::vector<Configuration> take(std::size_t wanted) && {
+    sort();
+    std::size_t met = 0;
+    for (Configuration& one : configurations_) {
+      if (met >= wanted && (one.state == State::kMet || one.state == State::kUnsure)) {
+        one.state = State::kOpen;
       }
+      met += one.state == State::kMet ? 1 : 0;
+    }
+    return std::move(configurations_);
+  }
+
+ private:
+  [[nodiscard]] std::size_t count(State state) const {
+    return static_cast<std::size_t>(
+        std::ranges::count(configurations_, state, &Configuration::state));
+  }
+
+  void sort() {
+    std::ranges::sort(configurations_, {}, [](const Configuration& one) {
+      return std::pair(one.cost, one.point);
+    });
+  }
+
+  /// The next one to simulate, or the cheapest good one if a longer run has not confirmed it.
+  [[nodiscard]] Configuration* next_of(std::size_t wanted) {
+    sort();
+    std::size_t met = 0;
+    for (Configuration& one : configurations_) {
+      const bool is_met = one.state == State::kMet;
+      if (one.state == State::kOpen || (is_met && met == 0 && unconfirmed_.contains(one.point))) {
+        return &one;
+      }
+      met += is_met ? 1 : 0;
+      if (met == wanted || (met == 0 && one.state == State::kUnpriced)) {
+        break;
+      }
+    }
+    return nullptr;
+  }
+
+  static void judge(Configuration& one, const RunResult& result) {
+    const Verdict verdict = judge_trial(result).verdict;
+    one.row = sweep_row(one.point, one.values, result);
+    one.shortfall = shortfall_of(result);
+    one.state = verdict == Verdict::kMet      ? State::kMet
+                : verdict == Verdict::kMissed ? State::kMissed
+                                              : State::kUnsure;
+  }
+
+  void confirm(Configuration& one) {
+    if (const auto result = trials_.confirm(settings(one.point), unconfirmed_.at(one.point))) {
+      judge(one, *result);
+    } else {
+      one.state = State::kUnsure;
+    }
+    unconfirmed_.erase(one.point);
+  }
+
+  void simulate(Configuration& next) {
+    const CompiledScenario scenario = trials_.load(settings(next.point));
+    const RunResult result = trials_.run(scenario);
+    judge(next, result);
+    unconfirmed_[next.point] = size_of(result);
+    next.cost = fleet_bill(scenario.plan, &result).dollars;
+    if (next.state == State::kMissed) {
+      prune_below(next, monotone_keys(scenario.plan, result));
+    } else if (next.misfit = lack_of_processor(scenario.plan, result); next.misfit) {
+      next.state = State::kMisfit;
+    }
+  }
+
+  void prune_below(const Configuration& missed, const std::set<std::string>& monotone) {
+    constexpr std::string_view kOptional = "components.";
+    for (Configuration& other : configurations_) {
+      bool is_smaller = other.state == State::kOpen && is_at_most(other.values, missed.values);
+      for (std::size_t axis = 0; axis < other.values.size(); ++axis) {
+        const std::string& path = grid_.axes()[axis].path;
+        is_smaller =
+            is_smaller &&
+            (other.values[axis] == missed.values[axis] ||
+             monotone.contains(path.substr(path.starts_with(kOptional) ? kOptional.size() : 0)));
+      }
+      other.state = is_smaller ? State::kExceeded : other.state;
     }
   }
 
@@ -108,6 +200,7 @@ class Search {
   const Grid& grid_;
   std::vector<std::string> common_;
   std::vector<Configuration> configurations_;
+  std::map<std::size_t, RunSize> unconfirmed_;  // by point
 };
 
 /// The cheapest configuration at the ends of the uncertain inputs.
@@ -119,7 +212,8 @@ UncertainAnswer vary(Trials& trials,
       trials.ranges(), cost, {cost, cost}, [&](const std::vector<std::string>& ends) {
         Search search(trials, grid, joined(load, ends));
         search.run(1);
-        return search.lowest_cost();
+        const Configuration* const cheapest = search.cheapest();
+        return cheapest == nullptr ? std::numeric_limits<double>::infinity() : cheapest->cost;
       });
 }
 
@@ -139,7 +233,17 @@ std::vector<const Configuration*> CostReport::found() const {
   return found;
 }
 
+const Configuration* CostReport::unranked() const {
+  const auto first = std::ranges::find_if(configurations, [](const Configuration& one) {
+    return one.state == State::kMet || one.state == State::kUnpriced;
+  });
+  return first != configurations.end() && first->state == State::kUnpriced ? &*first : nullptr;
+}
+
 Verdict CostReport::verdict() const {
+  if (!stop_reason.empty() || unranked() != nullptr) {
+    return Verdict::kInconclusive;
+  }
   if (count(State::kMet) > 0 && (!uncertain || std::isfinite(uncertain->highest))) {
     return Verdict::kMet;
   }
@@ -164,12 +268,24 @@ CostReport find_cheapest(Trials& trials, const Grid& grid, const std::string& ta
   const std::vector<std::string> load = load_settings(trials.load({}).plan, target, diagnostics);
   diagnostics.throw_if_any();
   Search search(trials, grid, load);
-  search.run(kWanted);
-  std::optional<UncertainAnswer> uncertain;
-  if (search.count(State::kMet) > 0 && !trials.ranges().empty()) {
-    uncertain = vary(trials, grid, load, search.lowest_cost());
-  }
-  return {grid, std::move(search).take(), uncertain, trials.effort()};
+  CostReport report{.grid = grid, .configurations = {}, .moves_peaks = trials.moves_peaks()};
+  trials.until_stopped([&] {
+    search.run(kWanted);
+    const Configuration* const cheapest = search.cheapest();
+    if (cheapest == nullptr) {
+      return;
+    }
+    const std::vector<std::string> settings = search.settings(cheapest->point);
+    const std::optional<Burst> burst = burst_for(trials.whole_plan(settings));
+    report.stays_down = burst && !recovers(trials, settings, *burst);
+    if (!trials.ranges().empty()) {
+      report.uncertain = vary(trials, grid, load, cheapest->cost);
+    }
+  });
+  report.configurations = std::move(search).take(kWanted);
+  report.stop_reason = trials.stop_reason();
+  report.effort = trials.effort();
+  return report;
 }
 
 }  // namespace napkin::planning

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/fleet_bill.h"
 #include "sim/planning/grid.h"
 #include "sim/planning/judgement.h"
 #include "sim/planning/range_effects.h"
@@ -20,18 +21,22 @@ struct Configuration {
     kOpen,      ///< not simulated
     kFull,      ///< the arithmetic needs more cores than it has
     kMissed,    ///< simulated, and it missed an objective
-    kExceeded,  ///< a configuration with at least its values missed one
+    kExceeded,  ///< a configuration with at least its capacity missed one
+    kMisfit,    ///< a machine lacks memory, or may not be so busy for long
+    kUnpriced,  ///< a part has no price
     kMet,
     kUnsure,  ///< noise hides whether it meets all objectives
   };
 
   std::size_t point = 0;
   std::vector<std::string> values;
-  double cost = 0;  ///< dollars a month
+  double cost = 0;  ///< dollars a month; a lower bound until it is simulated
   State state = State::kOpen;
   SweepRow row{};          ///< if it was simulated
   Shortfall shortfall{};   ///< if it was simulated
   std::string overload{};  ///< the forecast that rules it out, for kFull
+  std::optional<MachineMisfit> misfit{};
+  std::vector<std::string> without_price{};
 };
 
 /// The answer to "which configuration is the cheapest?".
@@ -40,6 +45,13 @@ struct CostReport {
   std::vector<Configuration> configurations;  ///< the cheapest first
   std::optional<UncertainAnswer> uncertain{};
   SearchEffort effort{};
+  bool moves_peaks = false;
+  bool stays_down = false;    ///< the cheapest one does not recover from a burst
+  std::string stop_reason{};  ///< empty if the search has ended by itself
+
+  /// A configuration without a price that may be cheaper than all that meet the objectives; null
+  /// if there is none. Then there is no ranking.
+  [[nodiscard]] const Configuration* unranked() const;
 
   [[nodiscard]] std::size_t count(Configuration::State state) const;
 

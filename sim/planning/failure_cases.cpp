@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 
@@ -10,7 +11,9 @@
 #include <fmt/ranges.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/measure/result_queries.h"
 #include "sim/spec/address_book.h"
 
 namespace napkin {
@@ -44,38 +47,82 @@ std::optional<std::size_t> take_count(std::string_view& text) {
   return count;
 }
 
-/// The addresses of the hosts below `stem`: `rows.shard[0].primary`, `rows.shard[0].node[1]`, ...
+/// An instance of a component.
+struct Instance {
+  std::string address;     ///< as results name it: "rows.shard[0].node[0]"
+  std::string with_role;   ///< as cases name it: "rows.shard[0].primary"
+  std::string data;        ///< equal for the copies of a shard; else the address
+  bool is_needed = false;  ///< in every sample
+};
+
 void add_instances(const std::string& stem,
                    std::span<const InstanceStep> steps,
-                   std::vector<std::string>& addresses) {
+                   std::vector<Instance>& instances) {
   if (steps.empty()) {
-    addresses.push_back(stem);
+    instances.push_back({stem, stem, stem});
     return;
   }
   const InstanceStep& step = steps.front();
-  for (std::int64_t index = 0; index < std::min(step.count, kInstancesMax); ++index) {
-    const std::int64_t chosen =
-        step.count <= kInstancesMax ? index : index * step.count / kInstancesMax;
-    const bool has_role =
-        steps.size() == 1 && index == 0 && !step.name.empty() && !step.roles.empty();
-    const std::string own = has_role            ? "." + step.roles.front()
-                            : step.name.empty() ? fmt::format("[{}]", chosen)
-                                                : fmt::format(".{}[{}]", step.name, chosen);
-    add_instances(stem + own, steps.subspan(1), addresses);
+  for (std::int64_t index = 0; index < step.count; ++index) {
+    add_instances(fmt::format("{}{}{}[{}]", stem, step.name.empty() ? "" : ".", step.name, index),
+                  steps.subspan(1),
+                  instances);
+    if (steps.size() == 1 && !step.name.empty() && !step.roles.empty()) {
+      instances.back().data = stem;
+      if (index == 0) {
+        instances.back().with_role = stem + "." + step.roles.front();
+      }
+    }
   }
 }
 
-/// At most kInstancesMax, evenly chosen.
-std::vector<std::string> thinned(const std::vector<std::string>& addresses) {
-  const auto most = static_cast<std::size_t>(kInstancesMax);
-  if (addresses.size() <= most) {
-    return addresses;
+/// Marks the busiest instances and the copies of their data, which have every role.
+void mark_busiest(const std::vector<std::string>& busiest, std::span<Instance> instances) {
+  std::set<std::string> data;
+  for (const std::string& address : busiest) {
+    if (const Instance* const instance = find_in(instances, address, &Instance::address)) {
+      data.insert(instance->data);
+    }
   }
-  std::vector<std::string> kept;
-  for (std::size_t index = 0; index < most; ++index) {
-    kept.push_back(addresses[index * addresses.size() / most]);
+  if (data.empty()) {
+    data.insert(instances.front().data);
   }
-  return kept;
+  for (Instance& instance : instances) {
+    instance.is_needed = data.contains(instance.data);
+  }
+}
+
+/// The needed instances, and evenly chosen others up to `most` in all.
+std::vector<std::string> sample_of(const std::vector<Instance>& instances, std::size_t most) {
+  const auto others =
+      static_cast<std::size_t>(std::ranges::count(instances, false, &Instance::is_needed));
+  const std::size_t free = std::min(others, most - std::min(most, instances.size() - others));
+  std::vector<std::string> addresses;
+  std::size_t seen = 0;
+  for (const Instance& instance : instances) {
+    if (instance.is_needed || seen++ * free % others < free) {
+      addresses.push_back(instance.with_role);
+    }
+  }
+  return addresses;
+}
+
+/// The instances of all parts with this name; a component may have a part in each region or group.
+std::vector<Instance> instances_named(const ScenarioPlan& plan,
+                                      const RunResult& healthy,
+                                      const std::string& name) {
+  std::vector<Instance> instances;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (part.name == name || part.name.starts_with(name + ".") ||
+        part.name.starts_with(name + "[")) {
+      const std::size_t first = instances.size();
+      add_instances(part.name, part.plan.profile.instance_steps, instances);
+      if (instances.size() > first) {
+        mark_busiest(busiest_addresses(healthy, part.name), std::span(instances).subspan(first));
+      }
+    }
+  }
+  return instances;
 }
 
 std::vector<std::string> zones_of(const ScenarioPlan& plan) {
@@ -88,21 +135,10 @@ std::vector<std::string> zones_of(const ScenarioPlan& plan) {
   return zones;
 }
 
-/// The addresses that a name stands for. A component may have a part in each region or group.
-/// Reports a name that refers to nothing.
+/// The addresses for a name that is not a component. Reports a name that refers to nothing.
 std::vector<std::string> addresses_of(const ScenarioPlan& plan,
                                       const std::string& name,
                                       Diagnostics& diagnostics) {
-  std::vector<std::string> instances;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    if (part.name == name || part.name.starts_with(name + ".") ||
-        part.name.starts_with(name + "[")) {
-      add_instances(part.name, part.plan.profile.instance_steps, instances);
-    }
-  }
-  if (!instances.empty()) {
-    return thinned(instances);
-  }
   if (name == "zone") {
     const std::vector<std::string> zones = zones_of(plan);
     if (zones.empty()) {
@@ -152,15 +188,41 @@ std::string FailureCase::text() const {
   return fmt::format("{}", fmt::join(addresses, " and "));
 }
 
-std::vector<FailureCase> read_failure_cases(const ScenarioPlan& plan,
-                                            const std::string& text,
-                                            Diagnostics& diagnostics) {
+std::vector<std::string> busiest_addresses(const RunResult& result, const std::string& component) {
+  std::vector<std::string> addresses;
+  const ComponentResult* const found =
+      find_in(result.components, component, &ComponentResult::name);
+  if (found == nullptr || found->instances.empty()) {
+    return addresses;
+  }
+  addresses.push_back(std::ranges::max_element(found->instances, {}, [](const InstanceResult& one) {
+                        return one.tally().arrived;
+                      })->address);
+  if (const std::optional<BusiestInstance> busiest = busiest_instance(*found)) {
+    add_once(addresses, busiest->instance->address);
+  }
+  return addresses;
+}
+
+FailureCases read_failure_cases(const ScenarioPlan& plan,
+                                const RunResult& healthy,
+                                const std::string& text,
+                                Diagnostics& diagnostics) {
+  constexpr std::uint64_t kCheapEvents = 200'000;
   std::string_view rest = trimmed(text);
   const std::optional<std::size_t> count = take_count(rest);
+  const std::size_t most = count == 1 && healthy.events < kCheapEvents ? 16 : 6;
   std::vector<Candidate> candidates;
+  std::vector<InstanceSample> samples;
   while (count && !rest.empty()) {
     const std::string name(trimmed(take_until(rest, ",")));
-    for (std::string& address : addresses_of(plan, name, diagnostics)) {
+    const std::vector<Instance> instances = instances_named(plan, healthy, name);
+    std::vector<std::string> addresses =
+        instances.empty() ? addresses_of(plan, name, diagnostics) : sample_of(instances, most);
+    if (addresses.size() < instances.size()) {
+      samples.push_back({name, addresses.size(), instances.size()});
+    }
+    for (std::string& address : addresses) {
       candidates.push_back({name, std::move(address)});
     }
   }
@@ -183,7 +245,7 @@ std::vector<FailureCase> read_failure_cases(const ScenarioPlan& plan,
                       fmt::format("there are more than {} combinations", kCasesMax),
                       "name fewer parts, or let fewer of them fail");
   }
-  return cases;
+  return {cases, samples};
 }
 
 }  // namespace napkin

@@ -4,6 +4,7 @@
 #include <vector>  // vector
 
 #include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
 
 namespace napkin {
 
@@ -16,17 +17,34 @@ struct FailureCase {
   [[nodiscard]] std::string text() const;
 };
 
+/// A component of which only some instances fail in the cases.
+struct InstanceSample {
+  std::string name;
+  std::size_t chosen = 0;
+  std::size_t all = 0;
+};
+
+struct FailureCases {
+  std::vector<FailureCase> cases{};
+  std::vector<InstanceSample> samples{};
+};
+
 /// Reads `any 1 of web, rows, zone`, and returns each combination of as many instances. `web`
 /// stands for each instance of this component, `zone` for each zone, and `region` for each region;
 /// an address stands for itself. Without `any N of`, one part fails at a time.
 ///
-/// A component with many instances is represented by kInstancesMax of them, evenly chosen. Reports
-/// unknown names, and more than kCasesMax combinations.
-[[nodiscard]] std::vector<FailureCase> read_failure_cases(const ScenarioPlan& plan,
-                                                          const std::string& text,
-                                                          Diagnostics& diagnostics);
+/// A component with many instances is represented by a sample: the busiest instances in the
+/// `healthy` run, all copies of their data, and evenly chosen others. Reports unknown names, and
+/// more than kCasesMax combinations.
+[[nodiscard]] FailureCases read_failure_cases(const ScenarioPlan& plan,
+                                              const RunResult& healthy,
+                                              const std::string& text,
+                                              Diagnostics& diagnostics);
 
-inline constexpr std::int64_t kInstancesMax = 6;
+/// The addresses of the instances with the highest utilisation and with the most requests.
+[[nodiscard]] std::vector<std::string> busiest_addresses(const RunResult& result,
+                                                         const std::string& component);
+
 inline constexpr std::size_t kCasesMax = 100;
 
 }  // namespace napkin

@@ -10,37 +10,43 @@
 
 namespace napkin::planning {
 
-/// The requests that get no answer long after a fault.
+/// The requests that get no answer because of a fault.
 struct Outage {
   bool is_known = false;    ///< enough requests arrive afterwards
   bool is_lasting = false;  ///< service does not return
   std::string operation{};  ///< the one that suffers most; empty if there are no requests
-  double unanswered = 0;    ///< share of its requests that have no answer because of the fault
-  Duration observed{0};     ///< the time from the fault to the end of the longest run
+  double unanswered = 0;    ///< share of its requests that still have no answer at the end
+  Duration observed{0};     ///< the time from the fault to the end of the run
+  Duration length{0};       ///< from the fault to the last second with failed requests
+  Duration down{0};         ///< the time in which most requests of an operation fail
+  double failed = 0;        ///< requests that fail during `length`, beyond the usual ones
 };
 
-/// The run of a scenario with one failure.
+/// The effect of one failure.
 struct FaultTrial {
-  RunResult result;
+  RunResult result;  ///< measures the time after the outage
   Outage outage;
+  Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
 };
 
-/// Kills parts of a system for good, each failure in a run of its own, and compares with a run
+/// Kills parts of a system for good, each failure in runs of its own, and compares with a run
 /// without faults. `plan --survive` and `graph` both use these trials.
 ///
-/// The failure replaces the faults of the scenario; planned changes stay. The last third of the
-/// time after the failure shows whether service returns. If it has not, a longer run gives replicas
-/// three minutes to take over.
+/// The failure replaces the faults of the scenario; planned changes stay. The lengths of the runs
+/// follow from the load and from the outage, not from `run.duration`. A run measures after a time
+/// to settle. If the system is not well then, longer runs give it at least three minutes.
 class FaultTrials {
  public:
   enum class Depth : std::uint8_t {
-    kObjectives,   ///< the runs of the scenario, which also judge its objectives
+    kObjectives,   ///< also judges the objectives
     kServiceOnly,  ///< short runs without objectives; a large system gets less load
   };
 
-  /// Runs the scenario without faults. `trials` must outlive this object. `settings` apply to all
-  /// runs.
+  /// `trials` must outlive this object. `settings` apply to all runs.
   FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth);
+
+  /// Runs the scenario without faults. Call it before `kill`.
+  void run_healthy();
 
   /// `further` are settings of this trial alone.
   [[nodiscard]] FaultTrial kill(const FailureCase& failure,
@@ -51,12 +57,23 @@ class FaultTrials {
   /// The run without faults, with the load of the scenario.
   [[nodiscard]] const RunResult& healthy() const { return healthy_; }
 
+  /// The load of the trials as a share of the load of the scenario.
+  [[nodiscard]] double load_share() const { return load_share_; }
+
  private:
   [[nodiscard]] RunResult run_briefly(const std::vector<std::string>& settings,
-                                      Duration duration,
+                                      Time since,
+                                      Time until,
                                       std::int64_t events_max,
                                       bool traces = false);
-  void reduce_load();
+  [[nodiscard]] FaultTrial observe(const std::vector<std::string>& settings,
+                                   Duration settling,
+                                   Duration measured,
+                                   double allowed);
+  void judge_totals(const std::vector<std::string>& settings, FaultTrial& trial);
+  void reduce_load(double share);
+  [[nodiscard]] Duration affordable() const;
+  [[nodiscard]] Duration time_to_return(const FailureCase& failure) const;
   [[nodiscard]] std::string timeline_with(const FailureCase& failure) const;
   [[nodiscard]] double allowed_share(const FailureCase& failure) const;
   [[nodiscard]] Outage outage_in(const RunResult& result, double allowed) const;
@@ -66,8 +83,10 @@ class FaultTrials {
   Depth depth_;
   ScenarioPlan plan_;
   Topology topology_;
-  Duration duration_;
-  Time failure_time_{0};
+  Time warm_up_;
+  Time failure_time_;
+  Duration measured_{0};  // of each run
+  double load_share_ = 1;
   RunResult healthy_;
   RunResult compared_;  // without faults, and with the load of the trials
 };

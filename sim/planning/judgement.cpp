@@ -1,6 +1,7 @@
 #include "sim/planning/judgement.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 
 #include "sim/measure/result_queries.h"
@@ -19,21 +20,20 @@ bool holds(const ExpectationResult& objective) {
 }
 
 std::optional<FullPart> full_part(const RunResult& result) {
-  const auto busiest = busiest_instance(result);
-  if (!busiest || busiest->resource->utilisation <= kBusyMost ||
-      std::ranges::any_of(result.operations, std::identity(), &OperationResult::closed_loop)) {
-    return std::nullopt;
+  std::optional<FullPart> full;
+  if (std::ranges::any_of(result.operations, std::identity(), &OperationResult::closed_loop)) {
+    return full;
   }
   for (const ComponentResult& component : result.components) {
-    const auto own = busiest_instance(component);
-    if (own && own->instance == busiest->instance) {
-      return FullPart{component.name, busiest->resource->utilisation};
+    const auto busiest = busiest_instance(component);
+    if (busiest && busiest->resource->utilisation > (full ? full->busy : kBusyMost)) {
+      full = {component.name, busiest->resource->utilisation};
     }
   }
-  return std::nullopt;
+  return full;
 }
 
-LoadTrial judge_trial(const RunResult& result) {
+LoadTrial judge_load_test(const RunResult& result) {
   LoadTrial trial{.verdict = Verdict::kMet, .holds = true};
   if (!result.overloads.empty()) {
     return {.verdict = Verdict::kMissed, .holds = false};
@@ -49,8 +49,33 @@ LoadTrial judge_trial(const RunResult& result) {
   return trial;
 }
 
+LoadTrial judge_trial(const RunResult& result) {
+  constexpr double kAlwaysBusy = 0.99;
+  LoadTrial trial = judge_load_test(result);
+  if (const std::optional<FullPart> full = full_part(result)) {
+    const bool is_missed = trial.verdict == Verdict::kMissed || full->busy >= kAlwaysBusy;
+    trial.verdict = is_missed ? Verdict::kMissed : Verdict::kInconclusive;
+    trial.holds = false;
+  }
+  return trial;
+}
+
+SpanRequests requests_between(const OperationResult& operation, Time since, Time until) {
+  const auto arrived = static_cast<double>(operation.arrivals.total(since, until));
+  const auto completed = static_cast<double>(operation.completions.total(since, until));
+  return {arrived, std::max(arrived - completed, 0.0)};
+}
+
+double excess_of(const SpanRequests& requests, double usual) {
+  const double expected = usual * requests.arrived;
+  const double more = requests.unanswered - expected;
+  // Counts of rare events vary with their square root.
+  return more >= 5 + 4 * std::sqrt(expected + requests.unanswered * (1 - requests.share())) ? more
+                                                                                            : 0;
+}
+
 Shortfall shortfall_of(const RunResult& result) {
-  Shortfall shortfall;
+  Shortfall shortfall{.full = full_part(result)};
   for (const ExpectationResult* const objective : by_urgency(result)) {
     if (!shortfall.unmet && objective->verdict != Verdict::kMet) {
       shortfall.unmet = *objective;

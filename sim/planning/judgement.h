@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/kernel/time.h"
 #include "sim/planning/load_search.h"
 #include "sim/stats/run_result.h"
 
@@ -12,7 +13,11 @@ namespace napkin::planning {
 [[nodiscard]] bool holds(const ExpectationResult& objective);
 
 /// The verdict about all objectives together. A part that is still overloaded at the end misses
-/// them, because its queue grows without limit.
+/// them, because its queue grows without limit. A load test judges a run in this way.
+[[nodiscard]] LoadTrial judge_load_test(const RunResult& result);
+
+/// The test of stability for all questions: the load is sustained if the objectives hold, no
+/// backlog grows, and no resource is full. A resource that is nearly full leaves it undecided.
 [[nodiscard]] LoadTrial judge_trial(const RunResult& result);
 
 /// Above this utilisation, a queue needs longer than a run to build up.
@@ -36,10 +41,24 @@ struct Shortfall {
   std::optional<ExpectationResult>
       broken{};  ///< the most urgent one whose measured value misses it
   std::optional<Overload> overload{};
-  std::optional<FullPart> full{};  ///< set only by searches that refuse a nearly full component
+  std::optional<FullPart> full{};
 };
 
-/// Leaves `full` empty.
 [[nodiscard]] Shortfall shortfall_of(const RunResult& result);
+
+/// The requests of an operation in a span of time.
+struct SpanRequests {
+  double arrived = 0;
+  double unanswered = 0;  ///< they failed, or they still wait
+
+  [[nodiscard]] double share() const { return arrived > 0 ? unanswered / arrived : 0; }
+};
+
+[[nodiscard]] SpanRequests requests_between(const OperationResult& operation,
+                                            Time since,
+                                            Time until);
+
+/// The unanswered requests beyond the `usual` share; 0 if chance explains them.
+[[nodiscard]] double excess_of(const SpanRequests& requests, double usual);
 
 }  // namespace napkin::planning

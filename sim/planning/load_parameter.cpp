@@ -91,6 +91,10 @@ std::optional<LoadParameter> LoadParameter::of_all_users(const ScenarioPlan& pla
   return load;
 }
 
+bool LoadParameter::may_be_count() const {
+  return written_.kind == QuantityKind::kNumber && written_.value == std::floor(written_.value);
+}
+
 double LoadParameter::round(double load) const {
   const double rounded = round_to_digits(load, 3);
   return is_whole(written_.kind) ? std::max(1.0, std::round(rounded)) : rounded;

@@ -23,6 +23,14 @@ class LoadParameter {
   /// The load of the scenario as written, in base units.
   [[nodiscard]] double value() const { return written_.value; }
 
+  /// The same parameter with whole values only, because the scenario uses it as a count.
+  [[nodiscard]] LoadParameter as_count() const {
+    return {path_, make_quantity(QuantityKind::kCount, written_.value)};
+  }
+
+  /// True for a whole number without a unit, which may be a count.
+  [[nodiscard]] bool may_be_count() const;
+
   /// The nearest load that the scenario can have: three digits, and whole if the parameter is.
   [[nodiscard]] double round(double load) const;
 

@@ -2,6 +2,7 @@
 
 #include <optional>  // optional
 #include <string>    // string
+#include <vector>
 
 #include "sim/spec/scenario_plan.h"
 
@@ -23,7 +24,20 @@ struct Reduction {
 /// Nothing for a system whose runs are short enough. `may_slice`: false if it is a slice already.
 [[nodiscard]] std::optional<Reduction> reduction_for(const ScenarioPlan& plan, bool may_slice);
 
-/// Ends the run of a large system as soon as its faults are over and its objectives are measured.
-void end_after_faults(ScenarioPlan& plan);
+/// Shortens the run of a large system, but keeps its faults, its peaks and the windows of its
+/// objectives. Returns false if the run is still too long for a search.
+[[nodiscard]] bool fit_whole_run(ScenarioPlan& plan);
+
+/// The time in which a run must contain the peaks of the load.
+struct PeakWindow {
+  std::optional<Time> since{};  ///< nothing: a peak during the warm-up may stay there
+  Time until{0};
+  bool holds_curves = false;  ///< also if their peaks are in the window
+};
+
+/// The overrides that bring each peak of the load into the window: a curve, a ramp or a day stays
+/// at its highest rate, and spikes come earlier. Empty if the window contains all peaks.
+[[nodiscard]] std::vector<std::string> peak_settings(const ScenarioPlan& plan,
+                                                     const PeakWindow& window);
 
 }  // namespace napkin::planning

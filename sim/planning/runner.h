@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
+#include <stdexcept>
 
 #include "sim/compile/load_request.h"
 #include "sim/stats/run_result.h"
@@ -25,6 +27,20 @@ struct Runner {
   };
   /// Ends the search if it returns false. The answer is then incomplete.
   std::function<bool()> go_on = [] { return true; };
+};
+
+/// A budget or the caller has ended a search. The search catches it, and returns what it knows.
+class SearchStopped : public std::runtime_error {
+ public:
+  explicit SearchStopped(const RunResult& partial)
+      : std::runtime_error(partial.incomplete_reason),
+        partial_(std::make_shared<RunResult>(partial)) {}
+
+  /// The run that was cut short.
+  [[nodiscard]] const RunResult& partial() const { return *partial_; }
+
+ private:
+  std::shared_ptr<const RunResult> partial_;
 };
 
 /// The cost of a search.

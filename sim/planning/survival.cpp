@@ -1,48 +1,28 @@
 #include "sim/planning/survival.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "sim/planning/load_parameter.h"
 #include "sim/planning/range_effects.h"
-#include "sim/stats/operation_windows.h"
 
 namespace napkin::planning {
 
 namespace {
 
-/// The longest total time in which an operation fails for most of its users.
-double down_seconds(const RunResult& result) {
-  double longest = 0;
-  for (const OperationResult& operation : result.operations) {
-    double seconds = 0;
-    for (const OperationWindow& window :
-         operation_windows(operation, result.duration, result.replications)) {
-      const bool is_down = window.failed > window.completed && window.since >= result.warm_up;
-      seconds += is_down ? window.seconds() : 0;
-    }
-    longest = std::max(longest, seconds);
-  }
-  return longest;
-}
-
-/// A system survives if service returns and the objectives hold.
-Verdict verdict_of(const FaultTrial& trial) {
-  return trial.outage.is_lasting ? Verdict::kMissed : judge_trial(trial.result).verdict;
-}
-
 Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
   const RunResult& result = trial.result;
-  Survival survival{.failure = failure,
-                    .verdict = verdict_of(trial),
-                    .down_seconds = down_seconds(result),
-                    .outage = trial.outage};
-  Tally all;
+  double failed = 0;
+  double completed = 0;
   for (const OperationResult& operation : result.operations) {
-    all.merge(operation.tally);
+    failed += static_cast<double>(operation.failures.total(Time{0}, result.duration));
+    completed += static_cast<double>(operation.completions.total(Time{0}, result.duration));
   }
-  survival.failed = all.error_ratio();
-  survival.shortfall = shortfall_of(result);
-  return survival;
+  return {.failure = failure,
+          .verdict = trial.sustained,
+          .failed = failed / std::max(failed + completed, 1.0),
+          .outage = trial.outage,
+          .shortfall = shortfall_of(result)};
 }
 
 /// Simulates a failure. An uncertain input makes the verdict inconclusive if one of its ends
@@ -54,7 +34,7 @@ Survival judge(FaultTrials& faults,
   for (const ValueRange& range : ranges) {
     const auto [lowest, highest] = ends_of(range);
     for (const std::string& end : {lowest, highest}) {
-      const Verdict other = verdict_of(faults.kill(failure, {end}));
+      const Verdict other = faults.kill(failure, {end}).sustained;
       if (other != survival.verdict) {
         survival.verdict = Verdict::kInconclusive;
         survival.decisive = end;
@@ -71,9 +51,12 @@ Verdict SurvivalReport::verdict() const {
   const auto any = [this](Verdict verdict) {
     return std::ranges::count(cases, verdict, &Survival::verdict) > 0;
   };
-  return any(Verdict::kMissed)         ? Verdict::kMissed
-         : any(Verdict::kInconclusive) ? Verdict::kInconclusive
-                                       : Verdict::kMet;
+  if (!slice.empty()) {
+    return Verdict::kInconclusive;  // an instance is a larger share of a slice
+  }
+  return any(Verdict::kMissed)                                 ? Verdict::kMissed
+         : any(Verdict::kInconclusive) || !stop_reason.empty() ? Verdict::kInconclusive
+                                                               : Verdict::kMet;
 }
 
 SurvivalReport find_survival(Trials& trials,
@@ -82,17 +65,23 @@ SurvivalReport find_survival(Trials& trials,
   const CompiledScenario scenario = trials.load({});
   Diagnostics diagnostics;
   const std::vector<std::string> load = load_settings(trials.whole_plan(), target, diagnostics);
-  const std::vector<FailureCase> failures =
-      read_failure_cases(scenario.plan, question, diagnostics);
-  diagnostics.throw_if_any();
+  static_cast<void>(read_failure_cases(
+      scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics));
+  diagnostics.throw_if_any();  // before the first run
   FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
-  SurvivalReport report{question, faults.failure_time()};
-  for (const FailureCase& failure : failures) {
-    report.cases.push_back(judge(faults, trials.ranges(), failure));
-    if (!trials.go_on() || !trials.stop_reason().empty()) {
-      break;
+  SurvivalReport report{
+      .question = question, .failure_time = faults.failure_time(), .slice = trials.slice()};
+  trials.until_stopped([&] {
+    faults.run_healthy();
+    const FailureCases failures =
+        read_failure_cases(scenario.plan, faults.healthy(), question, diagnostics);
+    diagnostics.throw_if_any();
+    report.samples = failures.samples;
+    for (const FailureCase& failure : failures.cases) {
+      report.cases.push_back(judge(faults, trials.ranges(), failure));
     }
-  }
+  });
+  report.stop_reason = trials.stop_reason();
   report.effort = trials.effort();
   return report;
 }

@@ -13,9 +13,9 @@ namespace napkin::planning {
 /// The effect of a failure on users.
 struct Survival {
   FailureCase failure;
+  /// Service returns, and the remaining system sustains the load.
   Verdict verdict = Verdict::kInconclusive;
-  double failed = 0;        ///< share of all requests
-  double down_seconds = 0;  ///< time in which most requests of an operation fail
+  double failed = 0;  ///< share of all requests in the run of the trial
   Outage outage{};
   Shortfall shortfall{};
   std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
@@ -27,6 +27,9 @@ struct SurvivalReport {
   Time failure_time{0};
   std::vector<Survival> cases{};
   SearchEffort effort{};
+  std::vector<InstanceSample> samples{};
+  std::string slice{};        ///< empty: the cases ran on the whole system
+  std::string stop_reason{};  ///< empty if all cases were judged
 
   /// The least favourable verdict of all cases.
   [[nodiscard]] Verdict verdict() const;

@@ -21,6 +21,14 @@ napkin_add_cli_test(Verdicts.DoNotDependOnLuck luck.sh)
 napkin_add_cli_test(CommandLine.ComparesResultsAndVariants comparing.sh)
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable cases.sh)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning.sh)
+napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided honest_plans.sh)
+napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning_ranges.sh)
+add_test(NAME Generated.GateNeitherFlakesNorSleeps
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/gate_campaign.py $<TARGET_FILE:napkin> 2)
+add_test(NAME Generated.GateNeitherFlakesNorSleepsIn400Pairs
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/gate_campaign.py $<TARGET_FILE:napkin> 400)
+set_tests_properties(CommandLine.PlansWithUncertainInputs Generated.GateNeitherFlakesNorSleepsIn400Pairs
+  PROPERTIES TIMEOUT 3600 LABELS long)
 napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill sweeping.sh)
 if(TARGET napkin-mpi)
   napkin_add_cli_test(CommandLine.SweepIsTheSameOnSeveralRanks mpi.sh $<TARGET_FILE:napkin-mpi>)

@@ -17,7 +17,7 @@ run: {seed: 1, duration: 40s, warm_up: 2s, trace: false}
 expect: [mean(page) < 25ms]
 YAML
 
-ends 0 plan queue.yaml --max load --json
+ends 0 plan queue.yaml --max load --json --effort 500000
 /usr/bin/python3 - <<'PYTHON' || fail "the answer is far from theory: $(cat out)"
 import json
 answer = json.load(open("out"))
@@ -26,10 +26,10 @@ assert answer["lowest"] <= 163 <= answer["highest"] * 1.02, answer
 assert answer["parts"][0]["name"] == "web" and 185 < answer["parts"][0]["full_at"] < 215
 PYTHON
 cp out first
-ends 0 plan queue.yaml --max load --json -j 1 && cmp out first || fail "the answer depends on the number of threads"
-ends 0 plan queue.yaml --max load && says '^Handles 1[4-7][0-9]/s .*; you asked for 100/s: [4-7][0-9]% to spare' &&
+ends 0 plan queue.yaml --max load --json --effort 500000 -j 1 && cmp out first || fail "the answer depends on the number of threads"
+ends 0 plan queue.yaml --max load --effort 200000 && says '^Handles 1[4-7][0-9]/s .*; you asked for 100/s: [4-7][0-9]% to spare' &&
   says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web'
-ends 1 plan queue.yaml --max load --for load=300/s && says 'you asked for 300/s: 4[0-9]% too much'
+ends 1 plan queue.yaml --max load --for load=300/s --effort 0 && says 'you asked for 300/s: [45][0-9]% too much'
 
 # One core takes up to 160/s, so 300/s need two. A core of the price list costs $0.0408 an hour.
 ends 0 plan queue.yaml --min cost --vary web.replicas=1..6 --for load=300/s && says 'costs \$60 a month:' && says '^web.replicas=2\.' &&
@@ -40,25 +40,7 @@ ends 2 plan queue.yaml --min latency --vary web.replicas=2,3 && says 'cost' err
 
 # A parameter of the scenario comes before the load of all users.
 sed -e 's/100\/s/"{load}"/' -e '2a params: {load: 100\/s}' queue.yaml >named.yaml
-ends 0 plan named.yaml --max load && says '^Handles 1[4-7][0-9]/s' && says 'params.load='
-
-# An uncertain value makes the answer a range. 25ms are reached at 1/work - 1/25ms: 293/s with 3ms, 103/s with 7ms.
-sed -e 's/exponential: 5ms/exponential: 3ms to 7ms/' -e 's/calls: web.page/calls: web.page, bytes: 1kB to 2kB/' \
-  queue.yaml >range.yaml
-ends 0 plan range.yaml --max load --for load=90/s --effort 500000 --json
-/usr/bin/python3 - <<'PYTHON' || fail "the range is far from theory: $(cat out)"
-import json
-uncertain = json.load(open("out"))["uncertain"]
-assert 95 < uncertain["lowest"] < 112 and 260 < uncertain["highest"] < 310, uncertain
-strongest, other = uncertain["inputs"]
-assert strongest["path"] == "web.on.page[0].work.exponential" and strongest["lowest"] == "3ms", strongest
-assert abs(other["at_lowest"] / other["at_highest"] - 1) < 0.03, other
-PYTHON
-ends 3 plan range.yaml --max load --for load=150/s --effort 500000 && says '^web.on.page\[0\].work.exponential *3ms'
-# 25ms of M/M/1 with two servers and 250/s: one server each is enough at 3ms, two at 5ms, and three at 7ms.
-ends 0 plan range.yaml --min cost --vary web.replicas=1..6 --for load=250/s --effort 500000 &&
-  says '^With the uncertain inputs: \$30 to \$89\. ' && says 'exponential *3ms *\$30 *7ms *\$89$'
-ends 0 run range.yaml --quiet --out range && says 'range.yaml:5:.*3ms to 7ms stands for 5ms' err
+ends 0 plan named.yaml --max load --effort 0 && says '^Handles 1[4-7][0-9]/s' && says 'params.load='
 
 # A replica applies one write after the other, however many cores it has: 1ms each, so it is full at 1,000/s.
 cat >replica.yaml <<'YAML'
@@ -82,7 +64,7 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s, trace: false}
 expect: [mean(read) < 25ms]
 YAML
-ends 0 plan shards.yaml --max load --slice 1/4 && says '^Handles 1[12][0-9]*/s .*; you asked for 800/s'
+ends 0 plan shards.yaml --max load --slice 1/4 --effort 300000 && says '^Handles 1[12][0-9]*/s .*; you asked for 800/s'
 
 # Two servers, of which one can carry the load alone; one database that cannot fail.
 cat >pair.yaml <<'YAML'

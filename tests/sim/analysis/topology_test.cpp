@@ -75,5 +75,19 @@ run: {duration: 10s}
   EXPECT_EQ(topology.critical_path.size(), 4U);
 }
 
+TEST(Topology, CountsDelaysButNoConsumersInTheCriticalPath) {
+  const ScenarioPlan plan = planned(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 5/s}, calls: api.order}
+  api: {kind: service, on: {order: [{work: 1ms}, {wait: 20ms}, {call: jobs.publish}]}}
+  jobs: {kind: queue, consumers: [{call: worker.ship}]}
+  worker: {kind: service, on: {ship: [{work: 100ms}]}}
+run: {duration: 10s}
+)");
+  const std::vector<Topology::Hop> path = topology_of(Traffic(plan)).critical_path;
+  ASSERT_EQ(path.size(), 3U);
+  EXPECT_DOUBLE_EQ(path[1].work_ns, 21e6);
+}
+
 }  // namespace
 }  // namespace napkin::components

@@ -92,5 +92,11 @@ components:
                                             "components.quota.shards=1"));
 }
 
+TEST(Slice, NamesAKeyThatIsTooPopularToDivide) {
+  Diagnostics diagnostics;
+  // The 2,000th harmonic number is 8.178.
+  EXPECT_THAT(popular_keys(plan_of(kShards, diagnostics)).at(0).message, HasSubstr("12.2%"));
+}
+
 }  // namespace
 }  // namespace napkin::components

@@ -31,7 +31,9 @@ expect: [utilisation(db) < 50%]
 bool has_single_point(Trials& trials) {
   const ScenarioPlan plan = trials.whole_plan();
   FaultTrials faults(trials, {}, FaultTrials::Depth::kServiceOnly);
-  return find_single_points(topology_of(Traffic(plan)), faults, trials).at(0).is_single_point();
+  return find_single_points(plan, topology_of(Traffic(plan)), faults, trials)
+      .at(0)
+      .is_single_point();
 }
 
 TEST(FaultTrials, FindThatServiceDoesNotReturnWithoutAReplica) {
@@ -42,7 +44,12 @@ TEST(FaultTrials, FindThatServiceDoesNotReturnWithoutAReplica) {
 
 TEST(FaultTrials, WaitForAFailOverThatTakesLongerThanTheRun) {
   Trials trials = database_trials(2);
-  EXPECT_EQ(find_survival(trials, "db").verdict(), Verdict::kMet);
+  const SurvivalReport report = find_survival(trials, "db");
+  EXPECT_EQ(report.verdict(), Verdict::kMet);
+  // All 50 writes of each second fail until the replica takes over.
+  const Outage& outage = report.cases.at(0).outage;
+  EXPECT_NEAR(to_seconds(outage.length), 31, 3);
+  EXPECT_NEAR(outage.failed, 30 * 50, 200);
   EXPECT_FALSE(has_single_point(trials));
 }
 

@@ -69,5 +69,38 @@ TEST(LoadSearch, TriesEachPossibleLoadOnce) {
   EXPECT_LE(loads.size(), 4U);
 }
 
+TEST(LoadSearch, LooksUpwardsFromAnIdleSystemThatMisses) {
+  const auto run = [](double load) {
+    const bool is_good = load > 300 && load < 950;
+    return LoadTrial{.verdict = is_good ? Verdict::kMet : Verdict::kMissed,
+                     .holds = is_good,
+                     .full_at = 1000,
+                     .is_idle = load < 400};
+  };
+  EXPECT_NEAR(LoadSearch(run, {.start = 50}).find().lowest.value(), 950, 20);
+}
+
+TEST(LoadSearch, StaysWithinTheBoundsOfTheParameter) {
+  const auto run = [](double load) {
+    return LoadTrial{.verdict = Verdict::kMet, .holds = true, .is_valid = load < 500};
+  };
+  const Capacity found = LoadSearch(run, {.start = 100}).find();
+  EXPECT_EQ(found.lowest, 400);
+  EXPECT_FALSE(found.highest);
+}
+
+TEST(Descent, FindsTheLargestLoadThatPasses) {
+  const Descent descent{
+      .start = 1000, .step = 0.03, .precision = 0.05, .tries = 12, .round = [](double load) {
+        return std::round(load);
+      }};
+  for (const double limit : {1000.0, 980.0, 700.0, 200.0}) {
+    const double found = descent.find([limit](double load) { return load <= limit; }).value();
+    EXPECT_LE(found, limit);
+    EXPECT_GE(found, limit / 1.05);
+  }
+  EXPECT_FALSE(descent.find([](double) { return false; }));
+}
+
 }  // namespace
 }  // namespace napkin

@@ -75,5 +75,44 @@ TEST(EstimateOfAScenario, GivesTheUtilisationWithoutARun) {
   EXPECT_NEAR(load->lines.at(0).value, 50 * 0.010, 1e-9);
 }
 
+TEST(CapacitySearch, LowersAnAnswerThatALongerRunRefutes) {
+  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
+    RunResult result = result_by_formula(variant, effort);
+    if (result.duration > 30s && result.components[0].instances[0].resources[0].utilisation > 0.6) {
+      result.expectations[0].verdict = Verdict::kMissed;
+    }
+    return result;
+  };
+  Trials trials({.scenario = web_request(), .runner = {.run = run}});
+  const CapacityReport report = find_capacity(trials, "load", "load=70/s");
+  EXPECT_THAT(report.load().value(), testing::AllOf(testing::Ge(60 / 1.05), testing::Le(60)));
+  EXPECT_EQ(report.verdict(), Verdict::kMissed);
+}
+
+TEST(Trials, BringEachPeakIntoTheRun) {
+  const auto peaks = [](const std::string& arrivals) {
+    std::string text = kWebScenario;
+    const std::string written = R"({poisson: "{load}"})";
+    text.replace(text.find(written), written.size(), arrivals);
+    const ScenarioPlan plan =
+        compile_scenario(
+            {.source = std::make_shared<Source>(Source{.name = "web.yaml", .text = text})})
+            .plan;
+    return peak_settings(plan, {.until = 30s});
+  };
+  using testing::ElementsAre;
+  using testing::HasSubstr;
+  EXPECT_THAT(peaks("{ramp: {from: 1/s, to: 9/s, over: 1h}}"), ElementsAre(HasSubstr("from=9/s")));
+  EXPECT_THAT(peaks("{curve: [{at: 0s, rate: 1/s}, {at: 1h, rate: 7/s}]}"),
+              ElementsAre(HasSubstr("rate: 7/s")));
+  // The usual day has 100 at its peak, and 1,476 in all.
+  EXPECT_THAT(peaks("{daily: {average: 9/s}}"),
+              ElementsAre(HasSubstr("shape"), HasSubstr("times=1.626")));
+  EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 1h, for: 5min, times: 3}]}"),
+              ElementsAre(HasSubstr("{at: 20000000000ns, for: 10000000000ns, times: 3}")));
+  EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 5s, for: 5s, times: 3}]}"), testing::IsEmpty());
+  EXPECT_THAT(peaks("{daily: {peak: 9/s, day: 24s}}"), testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace napkin::planning

@@ -1,0 +1,103 @@
+#include "reports/planning/fix_findings.h"
+
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "reports/planning/search_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
+
+namespace napkin::reports {
+
+namespace {
+
+std::string extra_cost_text(const planning::Fix& fix) {
+  if (!fix.extra_cost) {
+    return "no price";
+  }
+  const std::string amount = dollars(std::abs(*fix.extra_cost));
+  return amount == "$0" ? amount : (*fix.extra_cost < 0 ? "-" : "+") + amount;
+}
+
+std::string fix_headline(const planning::FixReport& report) {
+  if (!report.stop_reason.empty()) {
+    return stopped_text(report.stop_reason);
+  }
+  if (report.before == Verdict::kMet) {
+    return "Nothing to fix: the system sustains the load.";
+  }
+  if (report.fixes.empty()) {
+    return report.verdict() == Verdict::kMissed
+               ? "No remedy that napkin knows meets the objectives."
+               : "Cannot tell: no remedy certainly meets the objectives. Try a longer "
+                 "run.duration, or more --effort.";
+  }
+  const planning::Fix& first = report.fixes.front();
+  return fmt::format("The cheapest fix is {}: {}{}.",
+                     fmt::join(first.settings, " and "),
+                     extra_cost_text(first),
+                     first.extra_cost ? " a month" : "");
+}
+
+Table fixes_table(const std::vector<planning::Fix>& fixes) {
+  Table table({{"a month", Table::Align::kRight},
+               {"change", Table::Align::kLeft, 30},
+               {"relieves", Table::Align::kLeft, 10}});
+  for (const planning::Fix& fix : fixes) {
+    for (std::size_t index = 0; index < fix.settings.size(); ++index) {
+      table.add_row({{index == 0 ? extra_cost_text(fix) : "and"},
+                     {printable(fix.settings[index])},
+                     {printable(fix.relieves[index])}});
+    }
+  }
+  return table;
+}
+
+}  // namespace
+
+Findings findings_of(const planning::FixReport& report, const LoadRequest& scenario) {
+  Findings answer;
+  answer.say(fix_headline(report));
+  if (const std::string trouble = trouble_text(report.shortfall); !trouble.empty()) {
+    answer.say(fmt::format(
+        "{} {}.",
+        report.before == Verdict::kMissed ? "Without a change:" : "Undecided without a change:",
+        trouble));
+  }
+  answer.add(fixes_table(report.fixes));
+  if (!report.useless.empty()) {
+    answer.note(fmt::format("Not enough alone: {}.", fmt::join(report.useless, ", ")));
+  }
+  if (!report.fixes.empty()) {
+    answer.note(
+        "A longer run with another seed has confirmed each fix. Costs are those of the machines.");
+  }
+  answer.note(effort_text(report.effort) + ".");
+  if (!report.fixes.empty()) {
+    answer.note(command_line(
+        "Check: napkin check",
+        scenario.file,
+        joined(joined(scenario.settings, report.load), report.fixes.front().settings)));
+  }
+  return answer;
+}
+
+Json json_of(const planning::FixReport& report) {
+  const Json::Array fixes = collected(report.fixes, [](const planning::Fix& fix) -> Json {
+    return Json::Object{{"extra_dollars_per_month", fix.extra_cost},
+                        {"relieves", fix.relieves},
+                        {"settings", fix.settings}};
+  });
+  return Json::Object{{"before", to_string(report.before)},
+                      {"complete", report.stop_reason.empty()},
+                      {"fixes", fixes},
+                      {"incomplete_reason", report.stop_reason},
+                      {"missed", trouble_text(report.shortfall)},
+                      {"not_enough", report.useless},
+                      {"verdict", to_string(report.verdict())}};
+}
+
+}  // namespace napkin::reports

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "reports/files/json.h"
+#include "reports/planning/findings.h"
+#include "sim/planning/fix_search.h"
+
+namespace napkin::reports {
+
+[[nodiscard]] Findings findings_of(const planning::FixReport& report, const LoadRequest& scenario);
+
+[[nodiscard]] Json json_of(const planning::FixReport& report);
+
+}  // namespace napkin::reports
