@@ -70,12 +70,16 @@ std::string capacity_headline(const CapacityReport& report) {
       highest ? fmt::format("Handles {0} ({0} to {1})", text(*load), text(*highest))
               : fmt::format("Handles {} and more", text(*load));
   if (const std::optional<double> least = report.least_load()) {
-    return fmt::format(
-        "{}, but {} the {} that you asked for. The system needs more load: {} is enough.",
-        handles,
-        report.verdict() == Verdict::kMissed ? "not" : "perhaps not",
-        text(report.wanted),
-        text(*least));
+    return report.verdict() == Verdict::kMissed
+               ? fmt::format(
+                     "{}, but not the {} that you asked for. The system needs more load: {} is "
+                     "enough.",
+                     handles,
+                     text(report.wanted),
+                     text(*least))
+               : fmt::format("{}; at the {} that you asked for, noise hides the verdict.",
+                             handles,
+                             text(report.wanted));
   }
   if (!highest) {
     return fmt::format(

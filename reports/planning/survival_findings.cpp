@@ -104,7 +104,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
   answer.say(survival_headline(report));
   answer.say(outage_text(report.cases));
   answer.add(table_of(report.cases));
-  for (const planning::InstanceSample& sample : report.samples) {
+  for (const InstanceSample& sample : report.samples) {
     answer.note(fmt::format(
         "A sample of {} stands for the {} instances of {}. It has the busiest one and every role.",
         sample.chosen,
@@ -131,12 +131,10 @@ Json json_of(const planning::SurvivalReport& report) {
         {"service_returns", one.outage.is_known ? Json(!one.outage.is_lasting) : Json()},
         {"verdict", to_string(one.verdict)}};
   });
-  const Json::Array samples =
-      collected(report.samples, [](const planning::InstanceSample& one) -> Json {
-        return Json::Object{{"all", std::uint64_t{one.all}},
-                            {"chosen", std::uint64_t{one.chosen}},
-                            {"name", one.name}};
-      });
+  const Json::Array samples = collected(report.samples, [](const InstanceSample& one) -> Json {
+    return Json::Object{
+        {"all", std::uint64_t{one.all}}, {"chosen", std::uint64_t{one.chosen}}, {"name", one.name}};
+  });
   return Json::Object{{"cases", cases},
                       {"complete", report.stop_reason.empty()},
                       {"incomplete_reason", report.stop_reason},

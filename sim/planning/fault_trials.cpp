@@ -215,7 +215,7 @@ FaultTrial FaultTrials::kill(const FailureCase& failure, const std::vector<std::
     const bool has_settled = outage.length < settling && !outage.is_lasting;
     const bool is_final = allowed == 0 && outage.is_lasting;  // nothing can replace the instance
     // More time does not decide what noise hides, but it lets a backlog drain or a cache fill.
-    const bool is_well = trial.sustained != Verdict::kMissed && !full_part(trial.result);
+    const bool is_well = trial.sustained != Verdict::kMissed;
     if ((has_settled && is_well) || is_final) {
       break;
     }

@@ -149,8 +149,9 @@ FixReport find_fixes(Trials& trials, const std::string& target) {
   diagnostics.throw_if_any();
   FixReport report{.load = load};
   trials.until_stopped([&] { FixSearch(trials, load, report).run(); });
-  std::ranges::stable_sort(report.fixes, {}, [](const Fix& fix) {
-    return fix.extra_cost.value_or(std::numeric_limits<double>::infinity());
+  std::ranges::sort(report.fixes, {}, [](const Fix& fix) {
+    return std::pair(fix.extra_cost.value_or(std::numeric_limits<double>::infinity()),
+                     fix.settings);
   });
   report.stop_reason = trials.stop_reason();
   report.effort = trials.effort();

@@ -70,8 +70,13 @@ bool recovers(Trials& trials, const std::vector<std::string>& settings, const Bu
                            kRateFactor,
                            burst.times);
       });
-  const std::vector<std::string> all =
-      joined(settings, std::vector{fmt::format("timeline=[{}]", fmt::join(entries, ", "))});
+  std::vector<std::string> all = settings;
+  all.push_back(fmt::format("timeline=[{}]", fmt::join(entries, ", ")));
+  for (const WrittenComponent& component : written_components(plan)) {
+    if (component.node.at("arrivals").at("spikes")) {
+      all.push_back(component.path + ".arrivals.spikes=[]");
+    }
+  }
   // Most systems recover at once, which a short run shows.
   for (const Duration waited : {Duration{4s}, kRecoveryMax}) {
     const Time since = start + burst.length + waited;

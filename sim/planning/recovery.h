@@ -23,7 +23,7 @@ inline constexpr Duration kRecoveryMax = std::chrono::seconds{60};
 /// Nothing if no caller repeats requests, or if no load can rise.
 [[nodiscard]] std::optional<Burst> burst_for(const ScenarioPlan& plan);
 
-/// Runs the variant with a burst instead of its faults.
+/// Runs the variant with a burst instead of its faults and spikes.
 [[nodiscard]] bool recovers(Trials& trials,
                             const std::vector<std::string>& settings,
                             const Burst& burst);

@@ -142,7 +142,8 @@ std::string moved_spikes(const Node& spikes, const ScenarioPlan& plan, const Pea
   const std::vector<std::string> moved = collected(spikes.items(), [&](const Node& spike) {
     const Duration written = time_at(spike, "for");
     const Duration length = std::min(written, std::max(scaled(written), enough));
-    const Time at = std::min(since + scaled(time_at(spike, "at")), window.until - length);
+    const Time latest = window.until - length - (measured - length) / 5;  // queues can drain
+    const Time at = std::min(since + scaled(time_at(spike, "at")), latest);
     return fmt::format(
         "{{at: {}ns, for: {}ns, times: {}}}", at.count(), length.count(), spike.at("times").text());
   });

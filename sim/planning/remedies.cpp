@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <optional>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -44,8 +44,8 @@ std::vector<BusyResource> busy_resources(const RunResult& result) {
       }
     }
   }
-  std::ranges::stable_sort(found, std::greater(), [](const BusyResource& one) {
-    return std::pair(one.is_bottleneck, one.load);
+  std::ranges::sort(found, {}, [](const BusyResource& one) {
+    return std::tuple(!one.is_bottleneck, -one.load, one.component->name, one.resource->name);
   });
   std::vector<BusyResource> chosen;
   for (const BusyResource& one : found) {
