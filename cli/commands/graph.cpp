@@ -45,6 +45,19 @@ struct GraphArguments {
   std::string colour = "auto";
 };
 
+/// The components and their calls without loads, for a command whose first run could not begin.
+RunResult outline_of(const ScenarioPlan& plan, const Topology& topology) {
+  RunResult outline;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    outline.components.push_back(
+        {.name = part.name, .kind = part.kind, .instances = {{.address = part.name}}});
+  }
+  for (const auto& [caller, called] : topology.calls) {
+    outline.components[caller].calls.emplace(plan.parts[called].name, "");
+  }
+  return outline;
+}
+
 /// The system with its loads, the critical path and the single points of failure.
 SystemPicture picture_of(const ScenarioPlan& plan,
                          const Topology& topology,
@@ -178,7 +191,11 @@ int graph(const GraphArguments& arguments) {
     return Interrupt::exit_status();
   }
   const int status = variants.stop_reason().empty() ? kMet : kStopped;
-  const SystemPicture picture = picture_of(plan, topology, outages.healthy(), trials);
+  const SystemPicture picture = picture_of(
+      plan,
+      topology,
+      outages.healthy().components.empty() ? outline_of(plan, topology) : outages.healthy(),
+      trials);
   const std::vector<reports::OutputFile> files{
       {"graph.svg", reports::html::svg_file(picture)},
       {"graph.mermaid", reports::html::mermaid_text(picture)},

@@ -84,17 +84,18 @@ std::string survival_headline(const planning::SurvivalReport& report) {
 std::string outage_text(const std::vector<Survival>& cases) {
   const Survival* worst = nullptr;
   for (const Survival& one : cases) {
-    if (!one.outage.is_lasting &&
+    if (one.verdict == Verdict::kMet &&
         one.outage.failed > (worst == nullptr ? 0 : worst->outage.failed)) {
       worst = &one;
     }
   }
   return worst == nullptr
              ? ""
-             : fmt::format("The worst outage that ends is that of {}: {}, with {} failed requests.",
-                           worst->failure.text(),
-                           exact_duration(worst->outage.length.count()),
-                           grouped(static_cast<std::uint64_t>(std::ceil(worst->outage.failed))));
+             : fmt::format(
+                   "The worst outage that it survives is that of {}: {}, with {} failed requests.",
+                   worst->failure.text(),
+                   exact_duration(worst->outage.length.count()),
+                   grouped(static_cast<std::uint64_t>(std::ceil(worst->outage.failed))));
 }
 
 }  // namespace

@@ -92,7 +92,7 @@ std::string comparison_summary(const ComparisonText& text,
                {"first", Table::Align::kRight},
                {"second", Table::Align::kRight},
                {"change", Table::Align::kRight},
-               {"noise", Table::Align::kRight},
+               {"within", Table::Align::kRight},
                {"verdict", Table::Align::kLeft}});
   for (const Change& change : changes) {
     table.add_row({{printable(change.name)},
@@ -103,12 +103,12 @@ std::string comparison_summary(const ComparisonText& text,
                    verdict_cell(change.verdict)});
   }
   result += table.render({.width = options.width, .colour = options.colour});
-  std::string notes = fmt::format("Equal designs show a WORSE in at most {} of such tables.",
+  std::string notes = fmt::format("Equal designs cause a false alarm in at most {} of such tables.",
                                   percent(kFalseAlarms));
   if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
-    notes += fmt::format(" Undecided: {}.", open->difference.withheld);
+    notes += "\n" + wrap(fmt::format("No interval: {}.", open->difference.withheld), options.width);
   }
-  return result + wrap(notes, options.width) + "\n";
+  return result + notes + "\n";
 }
 
 std::string gate_text(const ComparisonText& text, const SummaryOptions& options) {

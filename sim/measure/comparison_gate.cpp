@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/measure/measure.h"
+#include "sim/random/law_registry.h"
+
 namespace napkin {
 
 namespace {
@@ -30,8 +33,8 @@ bool is_undecided(const Change& change, double sign) {
     return false;  // the error rate stands for a percentile among failed requests
   }
   if (change.verdict == ChangeVerdict::kUndecided) {
-    return is_main(change) ||
-           (!change.measure.quantile && sign * (change.second - change.first) > limit);
+    return is_main(change) || (!percentile_level(change.measure.function) &&
+                               sign * (change.second - change.first) > limit);
   }
   return is_main(change) &&
          std::max(sign * *change.bounds.lowest, sign * *change.bounds.highest) > limit;

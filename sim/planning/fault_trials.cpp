@@ -349,7 +349,12 @@ Outage FaultTrials::outage_in(const RunResult& result, double allowed) const {
     }
     const double all = std::max(after.arrived, 1.0);
     const double share = std::clamp(after.share() - before.share(), 0.0, 1.0);
-    const bool is_lasting = share > allowed && excess_of(after, before.share()) > 0;
+    // Data without a copy is lost even if few requests ask for it.
+    const bool has_settled = result.warm_up > failure_time_ + kSettlingFirst;
+    const bool loses_data =
+        allowed == 0 && healthy != nullptr && healthy->tally.error_ratio() == 0 &&
+        operation.failures.total(has_settled ? result.warm_up : since, result.duration) > 0;
+    const bool is_lasting = loses_data || (share > allowed && excess_of(after, before.share()) > 0);
     add_failures(result,
                  operation,
                  failure_time_,

@@ -30,7 +30,14 @@ ends 1 compare small.yaml --set 'components.web.on.page[0].work.exponential=7ms'
 grep '^mean(page)' out | cmp - by_folder || fail "scenarios and results compare differently"
 ends 1 compare one slow --json && says '"verdict": "worse"' && says '"paired": true'
 ends 0 run small.yaml --out elsewhere --seed 9
-ends 0 compare one elsewhere && says 'independent samples'
+ends 3 compare one elsewhere && says 'independent samples' && says '^UNDECIDED: '
+
+# Results with one replication are compared by the spans of time within them.
+long=(small.yaml --set run.replications=1 --set run.duration=60s)
+ends 0 run "${long[@]}" --out main
+ends 0 run "${long[@]}" --out change --set 'components.web.on.page[0].work.exponential=7ms'
+ends 1 compare main change && says '^FAILED: p99(page)'
+ends 0 compare change main && says '^PASSED'
 
 # Limits of one's own: held, broken, undecided, or about nothing.
 ends 0 compare one slow --fail-if 'mean(page) > +900%' && says 'mean(page) > +900%: holds'
@@ -54,8 +61,8 @@ ends 0 run single.yaml && ends 0 run single.yaml --set run.seed=2
 ends 0 compare small.yaml small.yaml --set run.replications=2 --set run.seed=3 && says '2 pairs'
 ends 0 run small.yaml --out few --set run.replications=2
 ends 0 run small.yaml --out few_slow --set run.replications=2 --set 'components.web.on.page[0].work.exponential=7ms'
-ends 0 compare few few_slow && says 'undecided' && says 'the interval needs 5 replications'
-ends 3 compare few few_slow --fail-if 'mean(page) > +10%' && says 'undecided; run more replications'
+ends 3 compare few few_slow && says 'undecided' && says 'the interval needs 5 replications'
+ends 3 compare few few_slow --fail-if 'mean(page) > +10%' && says '+10%: undecided' && says 'replications would decide'
 
 # What cannot be compared is refused, with the reason.
 ends 2 compare one && says 'compare expects two results' err

@@ -96,7 +96,7 @@ components:
 YAML
 answers 2 'one key gets 60.8%' plan hot.yaml --max load --slice 1/4
 # The shard of the most popular key gets 61% of the reads.
-answers 1 'sampled cases.* NO +no end +- +[56][0-9]% of read unanswered.*A sample of 16' plan hot.yaml --survive db \
+answers 1 ' 0 of 16 sampled cases.* NO +no end +- +[56][0-9]% of read unanswered.*A sample of 16' plan hot.yaml --survive db \
   --effort 0
 
 # The line carries 25 replies per second, also if a slice has a quarter of the servers.
@@ -124,6 +124,6 @@ answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.y
 # A search that a budget stops still writes its report.
 answers 4 '^No answer: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 1s --page page.html
 grep -q 'No answer' page.html || fail "the page is missing"
-answers 4 '"complete": false' plan tight.yaml --survive web --max-events 1k --json
-answers 4 '^No answer: the search was stopped' graph tight.yaml --set run.warm_up=1y --set run.duration=2y --max-wall 1ms --out cut
+answers 4 '^No answer: the search was stopped' plan tight.yaml --survive web --max-events 1k
+answers 4 '^No answer: the search was stopped' graph tight.yaml --set run.warm_up=1h --set run.duration=2h --max-wall 1ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"
