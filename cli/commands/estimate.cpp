@@ -11,6 +11,9 @@
 #include "cli/summary_options.h"
 #include "cli/warnings.h"
 #include "reports/planning/estimate_text.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
+#include "sim/scenario/input_basis.h"
 
 namespace napkin::cli {
 
@@ -28,6 +31,9 @@ struct EstimateArguments {
 int estimate(const EstimateArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
   print_warnings(scenario.plan);
+  if (const std::string unknown = unknown_facts_warning(scenario.plan.root); !unknown.empty()) {
+    std::fputs((wrap(printable(unknown) + ".", 80) + "\n").c_str(), stderr);
+  }
   std::vector<planning::EstimateSection> sections = planning::estimate_of(scenario);
   int status = kMet;
   if (arguments.run) {

@@ -9,7 +9,8 @@
 
 #include "cli/command.h"
 #include "cli/help/scenario_schema.h"
-#include "cli/init/traced_system.h"
+#include "cli/init/import.h"
+#include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/shipped_scenarios.h"
@@ -17,6 +18,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin::cli {
@@ -30,7 +32,10 @@ constexpr const char* kSchemaFile = "napkin.schema.json";
 struct InitArguments {
   std::string name;
   std::string from = kStarter;
-  std::string traces;
+  std::vector<std::string> traces;
+  std::vector<std::string> facts;
+  bool force = false;
+  bool quiet = false;
 };
 
 std::string nearest_scenario(const std::string& name) {
@@ -65,6 +70,40 @@ std::string copy_of(const ShippedScenario& shipped, const std::string& name) {
   return with_line(text, "name:", "name: " + yaml_scalar(name, true));
 }
 
+/// Writes the scenario of a running system. A facts file that exists is never replaced.
+int init_from_system(const InitArguments& arguments, const std::filesystem::path& file) {
+  const traced::Imported imported =
+      traced::import_system({file.string(), arguments.traces, arguments.facts, arguments.quiet});
+  reports::write_output_file(file, imported.scenario);
+  write_schema_beside(file);
+  const std::string shown = printable(shell_word(file.string()));
+  fmt::print(
+      "{}\nCreated {}. Next:\n  napkin run {}\n", imported.report, printable(file.string()), shown);
+  if (imported.questions.empty()) {
+    fmt::print("  {}\n",
+               arguments.traces.empty() ? "napkin help" : "napkin plan " + shown + " --max load");
+    return kMet;
+  }
+  const std::string questions =
+      std::filesystem::path(file).replace_extension(".facts.yaml").string();
+  if (!std::filesystem::exists(std::filesystem::symlink_status(questions))) {
+    reports::write_file_atomically(questions, imported.questions);
+  }
+  std::vector<std::string> facts = arguments.facts;
+  add_once(facts, questions);
+  std::string again = "napkin init " + shell_word(arguments.name) + " --force";
+  for (const std::string& path : arguments.traces) {
+    again += " --from-traces " + shell_word(path);
+  }
+  for (const std::string& path : facts) {
+    again += " --facts " + shell_word(path);
+  }
+  fmt::print("For a capacity, answer the questions in {}, and run:\n  {}\n",
+             printable(questions),
+             printable(again));
+  return kMet;
+}
+
 int init(const InitArguments& arguments) {
   const Interrupt::AtOnce nothing_to_save;
   const ShippedScenario* const shipped =
@@ -82,14 +121,14 @@ int init(const InitArguments& arguments) {
   if (file.extension() != ".yaml" && file.extension() != ".yml") {
     file += ".yaml";
   }
-  if (std::filesystem::exists(std::filesystem::symlink_status(file))) {
-    return refuse(quote(file.string()) + " already exists", "choose another name");
+  if (!arguments.force && std::filesystem::exists(std::filesystem::symlink_status(file))) {
+    return refuse(quote(file.string()) + " already exists", "choose another name, or add --force");
   }
-  const std::string name = file.stem().string();
-  reports::write_file_atomically(file,
-                                 arguments.traces.empty()
-                                     ? copy_of(*shipped, name)
-                                     : scenario_of(read_system(arguments.traces), name));
+  check_outputs({file.string()}, joined(arguments.traces, arguments.facts));
+  if (!arguments.traces.empty() || !arguments.facts.empty()) {
+    return init_from_system(arguments, file);
+  }
+  reports::write_output_file(file, copy_of(*shipped, file.stem().string()));
   write_schema_beside(file);
   const std::string shown = printable(file.string());
   fmt::print("Created {}. Next:\n  napkin run {}\n  napkin help\n", shown, shown);
@@ -98,9 +137,9 @@ int init(const InitArguments& arguments) {
 
 Command init_command() {
   const auto arguments = std::make_shared<InitArguments>();
-  Command command{.name = "init", .about = "Create a scenario from an example", .run = [arguments] {
-                    return init(*arguments);
-                  }};
+  Command command{.name = "init",
+                  .about = "Create a scenario from an example or from traces",
+                  .run = [arguments] { return init(*arguments); }};
   command.add("name",
               &arguments->name,
               "Name of the scenario; creates NAME.yaml",
@@ -109,8 +148,14 @@ Command init_command() {
       "--from", &arguments->from, "Shipped scenario to copy (first/starter)", {.type = "SCENARIO"});
   command.add("--from-traces",
               &arguments->traces,
-              "Recorded traces to start from (OTLP/JSON)",
+              "Traces (OTLP, Jaeger, Tempo, Zipkin), or a folder",
               {.type = "FILE"});
+  command.add("--facts",
+              &arguments->facts,
+              "Facts file, manifests, or answer of Prometheus",
+              {.type = "FILE"});
+  command.add("--force", &arguments->force, "Replace NAME.yaml if it exists");
+  command.add("-q,--quiet", &arguments->quiet, "Do not show progress");
   return command;
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/open_inputs.h"
 #include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
@@ -79,10 +80,13 @@ int plan_capacity(const PlanArguments& arguments) {
   if (report.answer.trials.empty() || (trials.go_on() && !trials.stop_reason().empty())) {
     return status_without_answer(trials);
   }
-  return print_answer(arguments,
-                      "largest " + arguments.max,
-                      report,
-                      reports::findings_of(report, request_of(arguments.scenario)));
+  return print_answer(
+      arguments,
+      "largest " + arguments.max,
+      report,
+      with_low_load_bound(reports::findings_of(report, request_of(arguments.scenario)),
+                          trials.whole_plan(),
+                          report));
 }
 
 int plan_cost(const PlanArguments& arguments) {
@@ -122,6 +126,9 @@ int plan(const PlanArguments& arguments) {
     throw UsageError("napkin: --min needs the whole system\n  hint: remove --slice\n");
   }
   check_outputs({arguments.page}, {arguments.scenario.file});
+  if (print_unknown_facts(load(arguments.scenario).plan, arguments.json)) {
+    return kInconclusive;
+  }
   return !arguments.max.empty()   ? plan_capacity(arguments)
          : !arguments.min.empty() ? plan_cost(arguments)
                                   : plan_survival(arguments);

@@ -16,6 +16,9 @@ class Findings {
   /// Adds a sentence; the first one is the answer itself. `text` is raw; an empty one adds nothing.
   void say(const std::string& text) { add(Kind::kSentence, text); }
 
+  /// Puts a sentence before all others.
+  void say_first(const std::string& text) { parts_.insert(parts_.begin(), Part{.text = text}); }
+
   /// Adds a sentence in small print.
   void note(const std::string& text) { add(Kind::kNote, text); }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
@@ -84,6 +85,18 @@ void slice(const LoadRequest& request,
   loaded.settings.push_back("slice=" + request.slice);
 }
 
+void check_measured_components(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  const Node measured = diagnostics.empty() ? plan.root.at("cpu_measured_at") : Node();
+  const std::vector<std::string> names =
+      collected(plan.root.at("components").entries(), &NodeEntry::key);
+  for (const NodeEntry& entry : measured.entries()) {
+    if (find_in(names, entry.key) == nullptr && plan.find_part(entry.key) == nullptr) {
+      diagnostics.error(
+          entry, "there is no component " + quote(entry.key), suggestion(entry.key, names));
+    }
+  }
+}
+
 Diagnostic warning_about(const ValueRange& range) {
   return {range.node.mark(),
           range.node.length(),
@@ -107,8 +120,10 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
   if (!request.slice.empty() && diagnostics.empty()) {
     slice(request, settings, loaded, diagnostics);
   }
+  check_measured_components(loaded.plan, diagnostics);
   for (const ValueRange& range : loaded.tree.ranges) {
-    if (!request.evaluates_ranges) {
+    const bool names_its_value = range.node.text().ends_with(')');
+    if (!request.evaluates_ranges && !names_its_value) {
       loaded.plan.warnings.push_back(warning_about(range));
     }
   }

@@ -8,9 +8,11 @@
 #include <fmt/format.h>
 
 #include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/bottleneck.h"
+#include "sim/scenario/input_basis.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
@@ -102,6 +104,29 @@ std::string shortage_of(const OperationResult& operation) {
                                      std::max(2.0, times + 0.5));
 }
 
+/// Withholds a headroom that rests on placeholders, and qualifies one from a low utilisation.
+void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
+  const std::string unknown = unknown_facts_warning(plan.root);
+  if (!unknown.empty()) {
+    result.warnings.push_back(unknown);
+  }
+  if (!result.bottleneck || !result.bottleneck->full_at) {
+    return;
+  }
+  const std::vector<LowLoadCpu> cpus = low_load_cpus(plan.root);
+  const LowLoadCpu* const low = find_in(cpus, result.bottleneck->component, &LowLoadCpu::component);
+  if (!unknown.empty()) {
+    result.bottleneck->full_at.reset();
+    result.bottleneck->times_the_load = 0;
+  } else if (low != nullptr && result.bottleneck->resource == "cores") {
+    result.warnings.push_back(
+        fmt::format("The CPU time of {} was measured at {:.0f}% utilisation, so it may be full "
+                    "only at a higher load",
+                    low->component,
+                    100 * low->utilisation));
+  }
+}
+
 }  // namespace
 
 RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replications) {
@@ -120,6 +145,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
   result.bottleneck = find_bottleneck(plan, result);
+  limit_headroom(plan, result);
   return result;
 }
 

@@ -18,6 +18,15 @@ constexpr std::string_view kBetween = " to ";
 constexpr std::string_view kUncertain[] = {
     "params", "workload", "regions", "links", "machines", "groups", "components"};
 
+/// The value and the range of `2ms (1ms to 5ms)`. The value is empty if the text has none.
+std::pair<std::string_view, std::string_view> value_and_range(std::string_view text) {
+  const std::size_t open = text.find(" (");
+  if (open == std::string_view::npos || !text.ends_with(')')) {
+    return {{}, text};
+  }
+  return {text.substr(0, open), text.substr(open + 2, text.size() - open - 3)};
+}
+
 class RangeReader {
  public:
   RangeReader(std::vector<ValueRange>& ranges, Diagnostics& diagnostics)
@@ -44,7 +53,7 @@ class RangeReader {
 
  private:
   Node read_scalar(const Node& node, const std::string& path) {
-    const std::string_view text = node.text();
+    const auto [value, text] = value_and_range(node.text());
     const std::size_t between = text.find(kBetween);
     if (between == std::string_view::npos) {
       return node;
@@ -52,13 +61,20 @@ class RangeReader {
     const std::string_view last = text.substr(between + kBetween.size());
     const Parsed<Quantity> low = parse_any_quantity(text.substr(0, between));
     const Parsed<Quantity> high = parse_any_quantity(last);
-    if (!low || !high) {
+    const Parsed<Quantity> likely = value.empty() ? low : parse_any_quantity(value);
+    if (!low || !high || !likely) {
       return node;  // an ordinary text
     }
     if (low->kind != high->kind || low->value >= high->value) {
       diagnostics_.error(node,
                          "expected a range from a lower to a higher value, found " + quote(text),
                          "write such as 2ms to 5ms");
+      return node;
+    }
+    if (likely->kind != low->kind || likely->value < low->value || likely->value > high->value) {
+      diagnostics_.error(node,
+                         "expected a value within its range, found " + quote(node.text()),
+                         "write such as 3ms (2ms to 5ms)");
       return node;
     }
     ranges_.push_back({path, *low, *high, node});
@@ -73,8 +89,12 @@ class RangeReader {
 
 }  // namespace
 
-/// Whole if both ends are, because the value may be a number of instances.
+/// The value before the range, if there is one. Otherwise whole if both ends are, because the value
+/// may be a number of instances.
 Quantity ValueRange::middle() const {
+  if (const Parsed<Quantity> likely = parse_any_quantity(value_and_range(node.text()).first)) {
+    return *likely;
+  }
   const double middle = (lowest.value + highest.value) / 2;
   const bool are_whole = lowest.value == std::floor(lowest.value) &&
                          highest.value == std::floor(highest.value) &&

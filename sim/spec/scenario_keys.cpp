@@ -53,6 +53,15 @@ ValueInfo texts_info() {
   return info;
 }
 
+/// Checks a value and stores nothing. Its users read it from the tree of the scenario.
+Value<Node> only_checked(ValueInfo info) {
+  return {std::move(info),
+          [](const Node& node, const ValueInfo& shape, const ReadContext& context) {
+            check_value(node, shape, context);
+            return std::optional<Node>();
+          }};
+}
+
 }  // namespace
 
 void declare(Declaration<LineKeys>& keys) {
@@ -202,6 +211,16 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.key("params", &ScenarioKeys::params, node_of(map_of({.type = ValueType::kNode})))
       .optional()
       .help("values that a sweep may vary, used as \"{name}\"");
+  keys.key("unknown", &ScenarioKeys::params, only_checked(texts_info()))
+      .optional()
+      .help(
+          "facts for which the scenario has placeholders; plan names no capacity until the list is "
+          "empty");
+  keys.key("cpu_measured_at", &ScenarioKeys::params, only_checked(map_of(values::ratio().info)))
+      .optional()
+      .help(
+          "by component, the utilisation at which its CPU time was measured; below 70%, a capacity "
+          "is a lower bound");
   keys.key("workload", &ScenarioKeys::workload, node_of(workload_info()))
       .optional()
       .help("number of users and their actions; determines the request rates");

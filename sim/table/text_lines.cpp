@@ -200,6 +200,13 @@ bool TextLines::fill() {
   return has_more;
 }
 
+bool TextLines::next_block(std::string& block) {
+  const bool has_more = position_ < block_.size() || fill();
+  block.assign(block_, position_);
+  position_ = block_.size();
+  return has_more;
+}
+
 bool TextLines::next(std::string& line) {
   line.clear();
   bool is_ended = false;

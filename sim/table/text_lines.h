@@ -23,6 +23,10 @@ class TextLines final {
   /// Reads the next line without its end; false at the end of the file.
   bool next(std::string& line);
 
+  /// Reads the next part of the text, for a format whose lines have no limit; false at the end of
+  /// the file. The part may be empty, and may end within a character. Does not count lines.
+  bool next_block(std::string& block);
+
   /// The number of the line that `next` read last, from 1.
   [[nodiscard]] std::uint32_t number() const { return number_; }
 

@@ -56,6 +56,11 @@ add_test(NAME CommandLine.EveryFieldOfAResultHasAValue
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.MakesAScenarioFromTraces
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+set_tests_properties(CommandLine.FindsTheCapacityOfTracedStacks PROPERTIES TIMEOUT 900 LABELS long)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario

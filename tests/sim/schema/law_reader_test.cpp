@@ -69,6 +69,10 @@ TEST(LawReader, LawsAreMadeOfLaws) {
   EXPECT_NEAR(
       law("{mixture: {laws: [1ms, {exponential: 3ms}], weights: [50%, 0.5]}}").mean(), 2e6, 1);
   EXPECT_NEAR(law("{shifted: {law: {exponential: 1ms}, by: 2ms}}").mean(), 3e6, 1);
+  const Law scaled = law("{scaled: {law: {exponential: 1ms}, times: 3}}");
+  EXPECT_NEAR(scaled.mean(), 3e6, 1);
+  EXPECT_NEAR(scaled.variance(), 9e12, 1e3);
+  EXPECT_NEAR(scaled.cdf(scaled.quantile(0.9)), 0.9, 1e-9);
 }
 
 TEST(LawReader, ALawOfKeysCountsThem) {

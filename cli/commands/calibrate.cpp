@@ -1,0 +1,181 @@
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "cli/calibrate/calibration.h"
+#include "cli/command.h"
+#include "cli/output_paths.h"
+#include "cli/process/exit_status.h"
+#include "cli/process/interrupt.h"
+#include "reports/text/table.h"
+#include "sim/base/numbers.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
+#include "sim/base/terminal_text.h"
+
+namespace napkin::cli {
+
+namespace {
+
+constexpr const char* kCalibrateFooter =
+    "Fits only the values that the scenario gives as ranges, such as 2ms to 5ms.\n"
+    "Status: 0 the mean error at loads that were not fitted is at most 25%; 1 it is\n"
+    "larger; 3 the test has only one load.";
+
+constexpr double kPredictionErrorMax = 0.25;
+
+/// Arguments of `napkin calibrate`.
+struct CalibrateArguments {
+  traced::CalibrationOptions options;
+  std::string fitted_max;
+  std::string arrivals;
+  std::string out;
+  bool force = false;
+};
+
+std::string predictions_text(const std::vector<traced::Prediction>& predictions) {
+  using reports::Table;
+  std::vector<double> shares;
+  for (const traced::Prediction& prediction : predictions) {
+    for (const traced::MeasuredLatency& latency : prediction.step.latencies) {
+      add_once(shares, latency.share);
+    }
+  }
+  std::vector<Table::Column> columns{{"load", Table::Align::kRight}};
+  for (const double share : shares) {
+    columns.push_back(
+        {share == 0 ? "mean ms" : fmt::format("p{:.0f} ms", 100 * share), Table::Align::kRight});
+  }
+  Table table(joined(std::move(columns), {{"error", Table::Align::kRight}}));
+  for (const traced::Prediction& prediction : predictions) {
+    std::vector<Table::Cell> cells(shares.size() + 2, {"-"});
+    cells.front() = {reports::with_unit(prediction.step.load, "1/s")};
+    cells.back() = {fmt::format("{:.0f}%", 100 * prediction.error())};
+    for (std::size_t index = 0; index < prediction.latencies.size(); ++index) {
+      const traced::MeasuredLatency& measured = prediction.step.latencies[index];
+      cells[1 + static_cast<std::size_t>(find_in(shares, measured.share) - shares.data())] = {
+          reports::significant(measured.nanoseconds / 1e6) + "/" +
+          reports::significant(prediction.latencies[index] / 1e6)};
+    }
+    table.add_row(std::move(cells));
+  }
+  return table.render({.indent = 2});
+}
+
+std::string fitted_text(const traced::Calibration& calibration) {
+  std::string text = "Fitted values, with the ranges that remain:\n";
+  for (const traced::FittedRange& fitted : calibration.ranges) {
+    text += fmt::format("  {}: {}\n", printable(fitted.range.path), fitted.text);
+    text += fitted.is_open     ? "    The load test does not determine this value.\n"
+            : fitted.is_at_end ? "    This is an end of its range. The range may be too narrow.\n"
+                               : "";
+  }
+  return text + (calibration.has_even_arrivals
+                     ? "The test sent its requests evenly, and so did the runs of this fit.\n"
+                     : "");
+}
+
+int run_calibration(CalibrateArguments arguments) {
+  traced::CalibrationOptions& options = arguments.options;
+  if (options.measured.empty()) {
+    return refuse("calibrate needs the results of a load test", "add --measured RESULTS");
+  }
+  if (!arguments.fitted_max.empty()) {
+    options.fitted_max = parse_quantity(arguments.fitted_max, QuantityKind::kRate)->value;
+  }
+  options.is_even =
+      arguments.arrivals.empty() ? std::nullopt : std::optional(arguments.arrivals == "even");
+  const std::string out = !arguments.out.empty() ? arguments.out
+                                                 : std::filesystem::path(options.scenario.file)
+                                                       .replace_extension(".calibrated.yaml")
+                                                       .string();
+  if (!arguments.force && std::filesystem::is_regular_file(out)) {
+    return refuse(quote(out) + " already exists", "name another file with --out, or add --force");
+  }
+  check_outputs({out}, joined({options.scenario.file}, options.measured));
+  const traced::Calibration calibration = traced::calibrate(options);
+  const std::vector<traced::Prediction>& predictions = calibration.fit.predictions;
+  double error = 0;
+  for (const traced::Prediction& prediction : predictions) {
+    error += prediction.error() / static_cast<double>(predictions.size());
+  }
+  const bool is_tested = std::ranges::all_of(predictions, &traced::Prediction::is_held_out);
+  const std::string verdict =
+      is_tested
+          ? fmt::format("At loads that were not fitted, the mean error is {:.0f}%.{}",
+                        100 * error,
+                        error > kPredictionErrorMax ? " The model does not explain this test." : "")
+          : "The fit is unconfirmed, because the test has only one load. Measure further loads.";
+  const std::string fitted = fitted_text(calibration);
+  write_output(
+      out,
+      fmt::format("{}\n# The ranges are calibrated with {}.\n# {}\n",
+                  traced::calibrated_text(calibration.ranges),
+                  printable(std::filesystem::path(options.measured.front()).filename().string()),
+                  verdict));
+  fmt::print(
+      text_stream({out}),
+      "{}\n\n{}\n{}\n{}\nCreated {}. Next:\n  {}\n",
+      wrap(verdict, 80),
+      fitted,
+      is_tested ? "Measured/predicted by a fit without that load:" : "Measured/fitted:",
+      predictions_text(predictions),
+      printable(out),
+      printable(command_line("napkin plan", out, options.scenario.settings) + " --max load"));
+  return !is_tested ? kInconclusive : error > kPredictionErrorMax ? kMissed : kMet;
+}
+
+int calibrate_scenario(const CalibrateArguments& arguments) {
+  try {
+    const Interrupt::AtOnce nothing_to_save;
+    return run_calibration(arguments);
+  } catch (const traced::CalibrationStopped& stopped) {
+    fmt::print(stderr,
+               "{}\n",
+               wrap("napkin: no fit, because a run was " + printable(stopped.reason) + ".", 80));
+    return kStopped;
+  }
+}
+
+Command calibrate_command() {
+  const auto arguments = std::make_shared<CalibrateArguments>();
+  Command command{.name = "calibrate",
+                  .about = "Fit the ranges of a scenario to a load test",
+                  .run = [arguments] { return calibrate_scenario(*arguments); },
+                  .footer = kCalibrateFooter};
+  add_scenario_options(command, arguments->options.scenario);
+  command.add("--measured",
+              &arguments->options.measured,
+              "From k6 or JMeter, or loads and latencies (CSV)",
+              {.type = "FILE"});
+  const auto check_load = [](const std::string& text) {
+    return parse_quantity(text, QuantityKind::kRate)
+               ? ""
+               : "expected a rate such as 200/s, found " + quote(text);
+  };
+  command.add("--fit-up-to",
+              &arguments->fitted_max,
+              "Fit only up to this load, and predict the others",
+              {.type = "LOAD", .check = check_load});
+  command.add("--arrivals",
+              &arguments->arrivals,
+              "How the test sent requests: even or random",
+              {.type = "HOW", .choices = {"even", "random"}});
+  command.add(
+      "--out", &arguments->out, "Calibrated scenario (NAME.calibrated.yaml)", {.type = "FILE"});
+  command.add("--force", &arguments->force, "Replace that file if it exists");
+  add_simulate_options(command, arguments->options.how);
+  return command;
+}
+
+const CommandRegistration registration{calibrate_command};
+
+}  // namespace
+
+}  // namespace napkin::cli

@@ -1,0 +1,30 @@
+// The files that `init` and `calibrate` read, and the messages about them.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <vector>
+
+namespace napkin::traced {
+
+/// A place in a file. Line 0 stands for the whole file.
+struct FilePlace {
+  std::filesystem::path file{};
+  std::uint32_t line = 0;
+  std::uint32_t column = 1;
+};
+
+/// Throws a ScenarioError that names the place.
+[[noreturn]] void refuse_at(const FilePlace& place, std::string message, std::string hint = {});
+
+/// Throws a ScenarioError if the file cannot be read.
+[[nodiscard]] std::ifstream open_input(const std::filesystem::path& file);
+
+/// The files that the user named. A folder stands for all files below it with one of the
+/// `extensions`, such as ".json .jsonl", before an optional ".gz". Throws ScenarioError.
+[[nodiscard]] std::vector<std::filesystem::path> files_of(const std::vector<std::string>& paths,
+                                                          const std::string& extensions);
+
+}  // namespace napkin::traced

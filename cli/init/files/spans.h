@@ -1,0 +1,66 @@
+// Recorded spans in one form, for all formats of traces.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace napkin::traced {
+
+/// Numbers for texts that repeat. The empty text has the number 0.
+class Texts {
+ public:
+  [[nodiscard]] std::uint32_t number_of(const std::string& text);
+
+  [[nodiscard]] const std::string& operator[](std::uint32_t number) const { return texts_[number]; }
+
+ private:
+  std::deque<std::string> texts_{""};
+  std::unordered_map<std::string, std::uint32_t> numbers_{{"", 0}};
+};
+
+enum class SpanKind : std::uint8_t {
+  kInternal,
+  kClient,
+  kServer,
+  kProducer,
+  kConsumer,
+  kReceiver,  ///< a consumer that only fetches messages
+  kPoolWait,  ///< the wait for a connection
+};
+
+/// Texts are numbers in `Spans::texts`, and identifiers are hashes.
+struct Span {
+  std::uint64_t trace = 0;
+  std::uint64_t id = 0;
+  std::uint64_t parent = 0;   ///< 0: none
+  std::int64_t start = 0;     ///< nanoseconds since 1970
+  std::int64_t duration = 0;  ///< nanoseconds
+  std::uint32_t service = 0;
+  std::uint32_t instance = 0;
+  std::uint32_t name = 0;    ///< without identifiers: "GET /users/:id"
+  std::uint32_t peer = 0;    ///< the address of the called server, or the name of a queue
+  std::uint32_t system = 0;  ///< of a database or a cache: "postgresql"
+  SpanKind kind = SpanKind::kInternal;
+  bool failed = false;
+};
+
+struct Spans {
+  std::deque<Span> all;
+  Texts texts;
+  std::unordered_map<std::uint32_t, std::string> languages;  ///< of the SDK, by service
+  std::size_t impossible = 0;      ///< spans that are left out for their identifiers or times
+  std::vector<std::string> notes;  ///< about the files, one sentence each
+};
+
+/// Reads OTLP/JSON and the JSON of Jaeger, Tempo and Zipkin (version 2) from files and folders.
+/// `progress` receives the number of spans after each 100,000. Throws ScenarioError.
+[[nodiscard]] Spans read_spans(const std::vector<std::string>& paths,
+                               const std::function<void(std::size_t)>& progress);
+
+}  // namespace napkin::traced

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/init/model.h"
+
+namespace napkin::traced {
+
+struct ScenarioOptions {
+  std::string name{};
+  std::vector<std::string> remarks{};  ///< for the comment at the top, one paragraph each
+  /// Adds a call at the moment when a request of a user first has a core. A server span starts
+  /// then.
+  bool has_probe = false;
+};
+
+/// The scenario of a model, with the origin of each value in a comment.
+[[nodiscard]] std::string scenario_text(const Requests& requests,
+                                        const Facts& facts,
+                                        const Model& model,
+                                        const ScenarioOptions& options);
+
+/// A scenario with the services, replicas and limits of manifests, and placeholders for the rest.
+[[nodiscard]] std::string skeleton_text(const std::vector<Deployed>& deployed,
+                                        const std::string& name);
+
+/// The load of the scenario, per second. If the facts do not give it, the traced one.
+[[nodiscard]] double rate_of(const Requests& requests, const Facts& facts);
+
+/// The keys of `run` for about this number of measured requests: "warm_up: 1s, duration: 60s".
+[[nodiscard]] std::string run_length(const Model& model, double rate, double requests);
+
+}  // namespace napkin::traced

@@ -1,0 +1,64 @@
+#include "cli/open_inputs.h"
+
+#include <cmath>
+#include <cstdio>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "reports/files/json.h"
+#include "sim/base/numbers.h"
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
+#include "sim/scenario/input_basis.h"
+
+namespace napkin::cli {
+
+bool print_unknown_facts(const ScenarioPlan& plan, bool as_json) {
+  const std::vector<std::string> facts = unknown_facts(plan.root);
+  if (facts.empty()) {
+    return false;
+  }
+  if (as_json) {
+    fmt::print("{}\n", reports::Json(reports::Json::Object{{"unknown", facts}}).pretty());
+    return true;
+  }
+  std::fputs("No answer: the scenario has placeholders for these facts.\n", stdout);
+  for (const std::string& fact : facts) {
+    fmt::print("  {}\n", wrap(printable(fact), 80, 4, 2));
+  }
+  std::fputs(
+      "Give them to napkin init with --facts. Or enter them in the scenario, as values\n"
+      "or as ranges, and remove them from its list \"unknown\".\n",
+      stdout);
+  return true;
+}
+
+reports::Findings with_low_load_bound(reports::Findings findings,
+                                      const ScenarioPlan& plan,
+                                      const planning::CapacityReport& report) {
+  const std::vector<LowLoadCpu> cpus = low_load_cpus(plan.root);
+  if (cpus.empty() || !report.answer.capacity.load || !report.answer.capacity.highest) {
+    return findings;
+  }
+  const auto text = [&report](double load) {
+    return report.answer.text(report.answer.parameter.round(load));
+  };
+  const bool has_range =
+      report.uncertain && report.uncertain->lowest > 0 && std::isfinite(report.uncertain->highest);
+  const double lowest = has_range
+                            ? report.uncertain->lowest
+                            : report.answer.capacity.lowest.value_or(*report.answer.capacity.load);
+  findings.say_first(fmt::format(
+      "The capacity is {}. The CPU time of {} was measured at {} utilisation, and a service needs "
+      "less "
+      "near its limit. The next figure is for the CPU times as written.",
+      has_range ? fmt::format("between {} and {}", text(lowest), text(report.uncertain->highest))
+                : "at least " + text(lowest),
+      cpus.front().component,
+      reports::whole_percent(cpus.front().utilisation)));
+  return findings;
+}
+
+}  // namespace napkin::cli
