@@ -17,7 +17,7 @@ if(sources)
     DEPENDS ${products} "${embed}" VERBATIM)
 
   add_library(napkin_sim OBJECT ${sources} "${embedded}" "${product_files}")
-  set_source_files_properties("${product_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  napkin_compile_alone("${product_files}")
   napkin_precompile(napkin_sim text)
   napkin_compile_together(napkin_sim)
   set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)

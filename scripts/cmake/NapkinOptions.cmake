@@ -84,6 +84,10 @@ endfunction()
 # Sources in NAPKIN_ALONE are compiled one by one; scripts/lib.sh lists those that have a name in common with another one.
 option(NAPKIN_TOGETHER "Compile several sources at a time" OFF)
 set(NAPKIN_ALONE "" CACHE STRING "Sources that do not compile together with others")
+# napkin_compile_alone(SOURCE...): the same for sources that are known to have a name in common with another one.
+macro(napkin_compile_alone)
+  set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endmacro()
 function(napkin_compile_together target)
   if(NOT NAPKIN_TOGETHER)
     return()
