@@ -9,8 +9,8 @@
 
 #include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
-#include "sim/history/store_history.h"
 #include "sim/base/ranges.h"
+#include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/bottleneck.h"

@@ -93,7 +93,7 @@ void QueueControl::apply(const Content& entry) {
 void QueueControl::record(const Event& event, const QueueState& before) {
   Region& region = control().host().region();
   for (const std::uint32_t broker : event.silent) {
-    record_decision(region, more_decisions::kSuspected, brokers_[broker]->host());
+    record_decision(region, DecisionType::kSuspected, brokers_[broker]->host());
   }
   const QueueState& after = rules_.state();
   std::vector<std::vector<DecisionType>> gains(brokers_.size());
