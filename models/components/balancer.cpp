@@ -130,7 +130,7 @@ class Balancer::Machine final : public Endpoint {
     follow();
   }
 
-  Task<Reply> handle(const Request& request, Packet&) override {
+  Task<Reply> handle(const Request& request, Packet& packet) override {
     const Duration cost = options_.cost.sample_duration(costs_);
     const ServiceOutcome outcome = co_await host().work(cost, request.trace);
     if (outcome != ServiceOutcome::kServed) {
@@ -153,6 +153,10 @@ class Balancer::Machine final : public Endpoint {
     while (true) {
       const Time sent = now();
       const Reply reply = co_await pass_on(request, *chosen);
+      if (packet.is_abandoned()) {  // the caller has closed its connection
+        view_.on_abandoned(*chosen, now() - sent);
+        co_return as_gateway(reply);
+      }
       const std::optional<Status> status = learn(request, *chosen, reply, now() - sent);
       if (!options_.retry || !status || is_answer(*status)) {
         co_return as_gateway(reply);

@@ -72,4 +72,3 @@ gaps:
     behind: true
   - what: The panic threshold acts only with check. A successful check does not end an ejection by outlier detection.
   - what: Ejection by success rate, the limit max_retries, retry budgets and the back-off of retries are not modelled.
-  - what: The balancer does not notice that a caller has left. A real one then neither retries nor counts a failure.

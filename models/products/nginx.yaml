@@ -78,4 +78,3 @@ gaps:
     behind: true
   - what: Each worker process has its own ejections, unless the group has a zone. A replica of the balancer has one view.
   - what: Backup servers, max_conns, and the lower weight of a server after a failure are not modelled.
-  - what: The balancer does not notice that a caller has left. A real one then neither retries nor counts a failure.

@@ -91,6 +91,13 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// False for a one-way message.
   [[nodiscard]] bool expects_reply() const { return call_.expects_reply(); }
 
+  /// True if the caller no longer waits for the reply, as a closed connection would tell the
+  /// server. False for a caller in another region. Requires: the request is being served.
+  [[nodiscard]] bool is_abandoned() const {
+    return call_.expects_reply() && &caller_.region() == &to_.server->host().region() &&
+           caller_.region().calls().find(call_) == nullptr;
+  }
+
   [[nodiscard]] bool is_request() const { return stage_ == Stage::kRequest; }
 
   void task_finished(Reply reply) override;

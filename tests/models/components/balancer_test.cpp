@@ -113,12 +113,14 @@ TEST(BalancerEjection, EndsWithATickOfItsTimer) {
   EXPECT_NEAR(distance, distance < 25 ? 20 : 30, 0.25);
 }
 
-TEST(BalancerEjection, IgnoresARequestWhoseDeadlineHasPassed) {
-  std::string scenario = balanced("eject: {after: [time_out]}", kOneHangs);
-  scenario.replace(scenario.find("timeout: 10s"), 12, "deadline: 500ms");
-  const Outcome outcome = run(scenario);
-  EXPECT_GT(outcome.failed("page"), 90);
-  EXPECT_THAT(times_of(outcome, DecisionType::kEjected), testing::IsEmpty());
+TEST(BalancerEjection, IgnoresARequestWhoseCallerHasLeft) {
+  for (const char* const limit : {"deadline: 500ms", "timeout: 500ms"}) {
+    std::string scenario = balanced("eject: {after: [time_out]}", kOneHangs);
+    scenario.replace(scenario.find("timeout: 10s"), 12, limit);
+    const Outcome outcome = run(scenario);
+    EXPECT_GT(outcome.failed("page"), 90);
+    EXPECT_THAT(times_of(outcome, DecisionType::kEjected), testing::IsEmpty());
+  }
 }
 
 TEST(HealthCheck, HasAFixedPeriodAndNeedsItsSuccesses) {
