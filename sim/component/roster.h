@@ -14,7 +14,7 @@ namespace napkin {
 /// A component whose instances keep no data, so that a new instance can replace any other.
 class Roster {
  public:
-  /// Tells where an instance can run.
+  /// The places in which an instance can run.
   struct Places {
     std::function<bool(const Host&)> is_live;             ///< for an instance that was removed
     std::function<bool(const Host::Options&)> is_usable;  ///< the zone and machine of a new host
@@ -23,7 +23,7 @@ class Roster {
   /// Adds a member. False if no place is usable.
   virtual bool start_instance(const Places& places) = 0;
 
-  /// Adds a member, and retires member `index` for ever. False if no place is usable.
+  /// Adds a member, and retires member `index` permanently. False if no place is usable.
   virtual bool replace_instance(std::size_t index, const Places& places) = 0;
 
   /// Requires: `instance` belongs to this component.
