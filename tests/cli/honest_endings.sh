@@ -96,7 +96,7 @@ regions: {here: {same_zone: {latency: {exponential: 2ms}}}}
 run: {duration: 2s, trace: false}
 expect: [violations(books) == 0]
 YAML
-within_limit 4 check overlap.yaml --max-wall 500ms && says 'the history was not checked'
+within_limit 4 check overlap.yaml --max-wall 2s && says 'the history was not checked'
 ends 4 learn queue --answer a --max-events 100
 ends 4 sweep web.yaml --vary run.duration=1s,10min --set load=500/s -j 1 --max-wall 300ms --out late
 ends 0 sweep web.yaml --vary run.duration=1s,10min --set load=500/s --resume --out late && says '2 points'

@@ -37,7 +37,9 @@ claims: [{says: all requests are served, measure: rate(serve), value: 500/s}]
 )",
                                     diagnostics);
   diagnostics.throw_if_any();
-  std::vector<RunResult> runs{Simulation(plan, {.seed = 1}).simulate()};
+  Simulation::Options options;
+  options.seed = 1;
+  std::vector<RunResult> runs{Simulation(plan, options).simulate()};
   const RunResult sound = conclude(plan, runs);
   EXPECT_EQ(sound.expectations.at(0).verdict, Verdict::kMet);
   EXPECT_EQ(sound.claims.at(0).verdict, ClaimVerdict::kConfirmed);
