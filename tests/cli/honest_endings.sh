@@ -93,7 +93,7 @@ components:
     on: {pay: [{call: books.post, key: value, changes: [{key: user, add: -5}, {key: 9, add: 5}]}, {call: books.balance, key: 9}]}
   books: {kind: ledger, start: 1M}
 regions: {here: {same_zone: {latency: {exponential: 2ms}}}}
-run: {duration: 2s, trace: false}
+run: {duration: 6s, trace: false}
 expect: [violations(books) == 0]
 YAML
 within_limit 4 check overlap.yaml --max-wall 2s && says 'the history was not checked'
