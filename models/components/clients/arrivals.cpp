@@ -1,11 +1,11 @@
 #include "models/components/clients/arrivals.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "sim/random/math.h"
 #include "sim/schema/data_file.h"
+#include "sim/spec/usual_day.h"
 #include "sim/table/rate_curve.h"
 
 namespace napkin::components {
@@ -21,12 +21,7 @@ int processes_of(const ArrivalKeys& keys) {
          (keys.daily ? 1 : 0) + (keys.trace ? 1 : 0);
 }
 
-constexpr std::size_t kHours = 24;
-
-/// The daily pattern of a typical public service, from midnight: quiet at four, a plateau during
-/// working hours, a peak at nine in the evening.
-constexpr std::array<double, kHours> kUsualDay = {45, 30, 20, 14, 12, 15, 24, 38, 52, 62,  68, 72,
-                                                  76, 74, 72, 72, 74, 78, 84, 92, 98, 100, 88, 66};
+constexpr std::size_t kHours = kUsualDay.size();
 
 /// The points of the curve that the keys describe.
 std::vector<CurvePoint> points_of(const ArrivalKeys& keys) {

@@ -49,7 +49,7 @@ std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario) {
       sections[0].lines.end()) {
     sections[0].notes = {"hot 20%: the memory of a cache for the data that most requests ask for."};
   }
-  sections[1].notes = {first_limit(loads, others.known), missing_load(traffic)};
+  sections[1].notes = {first_limit(traffic, loads, others.known), missing_load(traffic)};
   if (!others.unknown.empty()) {
     sections[1].notes.push_back(
         fmt::format("Only a run shows the load of {}, which may be full earlier.",

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::planning {
 
@@ -144,10 +145,10 @@ constexpr double kGoodUse = 0.7;
 /// Smaller loads of other resources are left out, because every host has a network card.
 constexpr double kWorthALine = 0.01;
 
-std::string limit_text(const ResourceForecast& load) {
+std::string limit_text(const ResourceForecast& load, double users_per_second) {
   return fmt::format("{} is full at {}, {} times this load",
                      load.name,
-                     amount(reports::two_digits(load.requests_per_second / load.load), "1/s"),
+                     amount(reports::two_digits(users_per_second / load.load), "1/s"),
                      reports::with_prefix(reports::two_digits(1 / load.load)));
 }
 
@@ -228,14 +229,14 @@ std::vector<EstimateLine> resource_lines(const std::vector<ResourceForecast>& re
   return lines;
 }
 
-std::string first_limit(const std::vector<ForecastLoad>& cores,
+std::string first_limit(const Traffic& traffic,
+                        const std::vector<ForecastLoad>& cores,
                         const std::vector<ResourceForecast>& others) {
   std::vector<ResourceForecast> loads = others;
   std::erase_if(loads, [](const ResourceForecast& one) { return one.load < kWorthALine; });
   for (const ForecastLoad& one : cores) {
     if (one.load > 0) {
-      loads.push_back(
-          {.name = one.name(), .load = one.load, .requests_per_second = one.requests_per_second});
+      loads.push_back({.name = one.name(), .load = one.load});
     }
   }
   std::ranges::sort(
@@ -243,16 +244,20 @@ std::string first_limit(const std::vector<ForecastLoad>& cores,
   if (loads.empty()) {
     return "";
   }
-  return limit_text(loads.front()) +
-         (loads.size() > 1 ? ". Then " + limit_text(loads[1]) + "." : ".");
+  double rate = 0;
+  for (const Traffic::Source& source : traffic.sources()) {
+    rate += source.per_second;
+  }
+  return limit_text(loads.front(), rate) +
+         (loads.size() > 1 ? ". Then " + limit_text(loads[1], rate) + "." : ".");
 }
 
 std::string missing_load(const Traffic& traffic) {
   std::vector<std::string> closed;
+  std::vector<std::string> changing;
   for (const Traffic::Source& source : traffic.sources()) {
-    const std::string& name = source.part->name;
-    if (source.per_second <= 0 && std::ranges::find(closed, name) == closed.end()) {
-      closed.push_back(name);
+    if (source.per_second <= 0) {
+      add_once(source.part->node.at("arrivals") ? changing : closed, source.part->name);
     }
   }
   std::string text;
@@ -260,6 +265,11 @@ std::string missing_load(const Traffic& traffic) {
     text = fmt::format(
         "The load of {} is not included: these users wait for replies before they send more. ",
         fmt::join(closed, ", "));
+  }
+  if (!changing.empty()) {
+    text += fmt::format(
+        "The load of {} is not included: it has no constant rate. napkin plan runs its peak. ",
+        fmt::join(changing, ", "));
   }
   if (!traffic.is_finite()) {
     text += "A loop of calls multiplies requests; the components that get them are left out. ";

@@ -38,8 +38,9 @@ inline constexpr double kSecondsPerDay = 86'400;
 [[nodiscard]] std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads);
 
 /// "rows: full at 920/s, 2 times this load", and the component after it. Empty if no component has
-/// a load.
-[[nodiscard]] std::string first_limit(const std::vector<ForecastLoad>& cores,
+/// a load. The rates are those of all users.
+[[nodiscard]] std::string first_limit(const Traffic& traffic,
+                                      const std::vector<ForecastLoad>& cores,
                                       const std::vector<ResourceForecast>& others);
 
 /// The utilisation of the other resources, if it is 1% or more.

@@ -105,9 +105,9 @@ TEST(Trials, BringEachPeakIntoTheRun) {
   EXPECT_THAT(peaks("{ramp: {from: 1/s, to: 9/s, over: 1h}}"), ElementsAre(HasSubstr("from=9/s")));
   EXPECT_THAT(peaks("{curve: [{at: 0s, rate: 1/s}, {at: 1h, rate: 7/s}]}"),
               ElementsAre(HasSubstr("rate: 7/s")));
-  // The usual day has 100 at its peak, and 1,476 in all.
+  // The usual day has 100 at its peak, and 1,426 in all.
   EXPECT_THAT(peaks("{daily: {average: 9/s}}"),
-              ElementsAre(HasSubstr("shape"), HasSubstr("times=1.626")));
+              ElementsAre(HasSubstr("shape"), HasSubstr("times=1.683")));
   EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 1h, for: 5min, times: 3}]}"),
               ElementsAre(HasSubstr("{at: 16000000000ns, for: 10000000000ns, times: 3}")));
   EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 5s, for: 5s, times: 3}]}"), testing::IsEmpty());
