@@ -1,4 +1,4 @@
-// What a search must know about the machines of a scenario besides their list prices.
+// The machine hours of a fleet, and the limits of machines that a run does not enforce.
 #pragma once
 
 #include <optional>

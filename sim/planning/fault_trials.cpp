@@ -31,6 +31,7 @@ constexpr Duration kFirstLook = 10s;
 constexpr double kStrayShare = 0.02;
 /// With a greater loss, the other instances do not take over.
 constexpr double kTakeOverShare = 0.25;
+constexpr double kLeastShare = 1e-6;
 
 Duration in_whole_seconds(Duration time) {
   return std::chrono::ceil<std::chrono::seconds>(time);
@@ -102,6 +103,14 @@ Duration longest_time_in(const Node& node) {
 
 bool belongs_to(const std::string& address, const std::string& name) {
   return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
+}
+
+/// A shard without a copy never returns, also if so few requests need it that they look like
+/// chance. Requires: nothing can replace the instance.
+bool loses_shard(const FailureCase& failure, const Outage& outage) {
+  return outage.length > 1s && std::ranges::any_of(failure.addresses, [](const std::string& one) {
+           return one.find(".shard[") != std::string::npos;
+         });
 }
 
 /// Adds the length of the outage of one operation, and its failed requests.
@@ -210,6 +219,11 @@ FaultTrial FaultTrials::kill(const FailureCase& failure, const std::vector<std::
   const Duration longest = std::min(patience, affordable() - failure_time_ - measured_);
   Duration settling = kSettlingFirst;
   FaultTrial trial = observe(own, settling, measured_, allowed);
+  if (allowed == 0 && loses_shard(failure, trial.outage)) {
+    trial.outage.is_lasting = true;
+    trial.outage.unanswered = std::max(trial.outage.unanswered, kLeastShare);
+    trial.sustained = Verdict::kMissed;
+  }
   for (int look = 2; look <= kLooksMax && settling < longest; ++look) {
     const Outage& outage = trial.outage;
     const bool has_settled = outage.length < settling && !outage.is_lasting;
@@ -349,12 +363,7 @@ Outage FaultTrials::outage_in(const RunResult& result, double allowed) const {
     }
     const double all = std::max(after.arrived, 1.0);
     const double share = std::clamp(after.share() - before.share(), 0.0, 1.0);
-    // Data without a copy is lost even if few requests ask for it.
-    const bool has_settled = result.warm_up > failure_time_ + kSettlingFirst;
-    const bool loses_data =
-        allowed == 0 && healthy != nullptr && healthy->tally.error_ratio() == 0 &&
-        operation.failures.total(has_settled ? result.warm_up : since, result.duration) > 0;
-    const bool is_lasting = loses_data || (share > allowed && excess_of(after, before.share()) > 0);
+    const bool is_lasting = share > allowed && excess_of(after, before.share()) > 0;
     add_failures(result,
                  operation,
                  failure_time_,
