@@ -82,8 +82,10 @@ std::string capacity_headline(const CapacityReport& report) {
                              text(report.wanted));
   }
   if (!highest) {
-    return fmt::format(
-        "{}; you asked for {}. The load is not what limits it.", handles, text(report.wanted));
+    return fmt::format("{}; you asked for {}.{}",
+                       handles,
+                       text(report.wanted),
+                       report.answer.capacity.highest ? "" : " The load is not what limits it.");
   }
   const double spare = *load / report.wanted - 1;
   if (spare < 0 && report.wanted < *highest) {

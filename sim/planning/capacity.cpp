@@ -205,7 +205,7 @@ void confirm(Trials& trials, CapacityReport& report) {
                         .precision = is_costly ? 0.15 : 0.05,
                         .tries = is_costly ? 5 : 9,
                         .round = [&](double load) { return answer.parameter.round(load); }};
-  report.confirmed = descent.find([&](double load) {
+  const auto passes = [&](double load) {
     const std::optional<RunResult> result =
         trials.confirm(answer.parameter.settings(load), answer.trials.at(start).size);
     if (result) {
@@ -216,7 +216,21 @@ void confirm(Trials& trials, CapacityReport& report) {
                                       result->replications});
     }
     return result && report.confirmations.back().verdict == Verdict::kMet;
-  });
+  };
+  report.confirmed = descent.find(passes);
+  // Requests may wait longer in a slice, so only the whole system shows that a load is too high.
+  if (report.slice.empty() || report.confirmed != start || !answer.capacity.highest ||
+      (is_costly && report.wanted <= start)) {
+    return;
+  }
+  double load = *answer.capacity.highest;
+  for (int count = 0;
+       count < descent.tries && report.confirmations.back().verdict != Verdict::kMissed;
+       ++count) {
+    const bool is_unbroken = report.confirmations.back().verdict == Verdict::kMet;
+    report.confirmed = passes(load) && is_unbroken ? load : report.confirmed;
+    load = answer.parameter.round(1.07 * load);
+  }
 }
 
 /// The burst has the same size at every load: twice the load that holds.
@@ -264,6 +278,9 @@ std::optional<double> CapacityReport::too_high() const {
     return recovery->too_high;
   }
   std::optional<double> lowest = answer.capacity.highest;
+  if (lowest && find_in(confirmations, *lowest, &Confirmation::load) != nullptr) {
+    lowest.reset();  // the whole system has judged this load
+  }
   for (const Confirmation& one : confirmations) {
     if (one.verdict == Verdict::kMissed) {
       lowest = std::min(lowest.value_or(one.load), one.load);
