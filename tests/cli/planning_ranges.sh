@@ -1,4 +1,5 @@
 # planning_ranges.sh NAPKIN SOURCE: the answers of plan if inputs are ranges.
+# shellcheck disable=SC2016  # the patterns have dollar signs
 napkin=$1
 # shellcheck source=tests/cli/lib.sh
 . "${0%/*}/lib.sh"
