@@ -38,6 +38,13 @@ Quantity value_at(const ValueRange& range, int position) {
                        std::clamp(are_whole ? std::round(value) : value, low, high));
 }
 
+/// Without the last digits that a share gets as a percentage: 32.8%, not 32.800000000000004%.
+std::string fitted_value_text(const Quantity& value) {
+  return value.kind == QuantityKind::kRatio
+             ? fmt::format("{}%", round_to_digits(100 * value.value, 9))
+             : format_quantity(value);
+}
+
 int start_of(const ValueRange& range) {
   int position = 0;
   while (position < kGridSteps && value_at(range, position).value < range.middle().value) {
@@ -70,13 +77,25 @@ class StepRunner {
 
   [[nodiscard]] const std::vector<ValueRange>& ranges() const { return ranges_; }
 
-  [[nodiscard]] const Node& root() const { return written_.plan.root; }
+  /// The parameter that `init` writes for CPU times from a low utilisation.
+  [[nodiscard]] bool is_cpu_saving(const ValueRange& range) const {
+    return range.path == "params.cpu_saving" && !low_load_cpus(written_.plan.root).empty();
+  }
 
-  std::vector<double> predict(const GridPoint& point, const LoadStep& step) {
+  /// The saving of CPU time is 0 at the load of the scenario, where the time was measured. It grows
+  /// evenly to its fitted value at the load `highest`, and no further.
+  std::vector<double> predict(const GridPoint& point, const LoadStep& step, double highest) {
+    const double measured = parameter_->value();
+    const double grown = highest > measured
+                             ? std::clamp((step.load - measured) / (highest - measured), 0.0, 1.0)
+                             : 1;
     std::vector<std::string> settings = parameter_->settings(step.load);
     for (std::size_t index = 0; index < point.size(); ++index) {
-      settings.push_back(ranges_[index].path + "=" +
-                         format_quantity(value_at(ranges_[index], point[index])));
+      Quantity value = value_at(ranges_[index], point[index]);
+      if (is_cpu_saving(ranges_[index])) {
+        value = make_quantity(value.kind, std::round(200 * grown * value.value) / 200);
+      }
+      settings.push_back(ranges_[index].path + "=" + fitted_value_text(value));
     }
     const bool is_even = options_.is_even.value_or(step.is_even.value_or(false));
     const auto [found, is_new] = known_.try_emplace({settings, is_even});
@@ -183,11 +202,11 @@ FittedRange fitted_range(const ValueRange& range,
   const Quantity lowest = value_at(range, fit.lowest[index]);
   const Quantity highest = keeps_highest ? range.highest : value_at(range, fit.highest[index]);
   return {.range = range,
-          .text = lowest.value == highest.value ? format_quantity(best)
+          .text = lowest.value == highest.value ? fitted_value_text(best)
                                                 : fmt::format("{} ({} to {})",
-                                                              format_quantity(best),
-                                                              format_quantity(lowest),
-                                                              format_quantity(highest)),
+                                                              fitted_value_text(best),
+                                                              fitted_value_text(lowest),
+                                                              fitted_value_text(highest)),
           .is_at_end = best.value == range.lowest.value || best.value == range.highest.value,
           .is_open = fit.lowest[index] == 0 && fit.highest[index] == kGridSteps};
 }
@@ -205,19 +224,18 @@ Calibration calibrate(const CalibrationOptions& options) {
               "write each uncertain value as a range, such as work: 2ms to 5ms");
   }
   const std::vector<LoadStep> steps = read_steps(options);
-  Calibration calibration{.fit =
-                              fit_ranges(steps,
-                                         options.fitted_max.value_or(steps.back().load),
-                                         collected(ranges, start_of),
-                                         [&runner](const GridPoint& point, const LoadStep& step) {
-                                           return runner.predict(point, step);
-                                         })};
+  double highest = 0;
+  for (const LoadStep& step : steps) {
+    highest = step.load <= options.fitted_max.value_or(step.load) ? step.load : highest;
+  }
+  const auto predict = [&](const GridPoint& point, const LoadStep& step) {
+    return runner.predict(point, step, highest);
+  };
+  Calibration calibration{.fit = fit_ranges(steps, highest, collected(ranges, start_of), predict)};
   for (std::size_t index = 0; index < ranges.size(); ++index) {
     // A test below the limit cannot show how much more CPU time a service saves at its limit.
-    const bool keeps_highest =
-        ranges[index].path == "params.cpu_saving" && !low_load_cpus(runner.root()).empty();
     calibration.ranges.push_back(
-        fitted_range(ranges[index], calibration.fit, index, keeps_highest));
+        fitted_range(ranges[index], calibration.fit, index, runner.is_cpu_saving(ranges[index])));
   }
   calibration.has_even_arrivals =
       options.is_even.value_or(find_in(steps, true, &LoadStep::is_even) != nullptr);

@@ -22,8 +22,10 @@ namespace napkin::traced {
 
 namespace {
 
+/// `load1` is the name in the heading `load (1/s)`.
 constexpr std::string_view kLoadNames =
-    "load rate rps qps targetrate offeredload arrivalrate requestrate requests requestspersecond "
+    "load load1 rate rate1 rps qps targetrate offeredload arrivalrate requestrate requests "
+    "requestspersecond "
     "reqs throughput";
 
 /// The usual headings of a latency.

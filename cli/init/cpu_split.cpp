@@ -148,14 +148,26 @@ class CpuSplitter {
                     mean_of(item.counts) / static_cast<double>(item.at_once));
   }
 
-  /// An event loop ends a client span only when it is free, so the span contains that wait.
-  [[nodiscard]] Moments wait_of_caller(const Operation& operation) const {
-    const std::size_t caller = requests_.all[operation.requests.front()].caller;
-    if (caller == kNoIndex || requests_.components[operation.component].role == Role::kService) {
-      return {};
+  /// An event loop ends a client span only when it is free, so the span contains that wait. The
+  /// simulation repeats one such wait for each request. Returns the part to take out of a shape.
+  [[nodiscard]] Moments wait_of_caller(const Operation& operation, const Shape& shape) const {
+    double calling = 0;  // requests
+    double calls = 0;
+    Moments core;
+    for (const std::size_t index : operation.requests) {
+      const std::size_t caller = requests_.all[index].caller;
+      const std::size_t component = caller == kNoIndex ? kNoIndex : requests_.all[caller].component;
+      if (component != kNoIndex && facts_.components[component].threads.value == 1) {
+        core = core_waits_[component];
+        calling += 1 / static_cast<double>(requests_.all[caller].calls.size());
+      }
+      ++calls;
     }
-    const std::size_t component = requests_.all[caller].component;
-    return facts_.components[component].threads.value == 1 ? core_waits_[component] : Moments();
+    const double part =
+        requests_.components[operation.component].role == Role::kService ? 0 : calling / calls;
+    const double tail = mean_of(shape.own) - quantile_of(shape.own, 0.5);
+    return {part * std::clamp(tail, 0.0, core.mean),
+            part * std::min(variance_of(shape.own), core.variance)};
   }
 
   void add_wait(const Operation& operation, Shape& shape) const {
@@ -174,8 +186,8 @@ class CpuSplitter {
       taken += longest;
     }
     const double own = mean_of(shape.own);
-    const Moments loop = wait_of_caller(operation);
-    const double mean = own - taken - std::clamp(own - quantile_of(shape.own, 0.5), 0.0, loop.mean);
+    const Moments loop = wait_of_caller(operation, shape);
+    const double mean = own - taken - loop.mean;
     if (mean < std::max(1000.0, 0.01 * own)) {
       return;
     }

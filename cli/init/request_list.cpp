@@ -122,6 +122,17 @@ void complete_components(Requests& requests) {
       }
     }
   }
+  std::vector<std::string> untraced;
+  for (const Component& component : requests.components) {
+    if (component.role == Role::kExternal || component.role == Role::kQueue) {
+      untraced.push_back(component.name);
+    }
+  }
+  if (!untraced.empty()) {
+    requests.notes.push_back(fmt::format(
+        "The traces do not show the limits of {}. The scenario assumes that these are far away.",
+        fmt::join(untraced, ", ")));
+  }
   for (const Request& request : requests.all) {
     requests.components[request.component].is_consumer |= request.queue != kNoIndex;
     if (request.caller != kNoIndex) {

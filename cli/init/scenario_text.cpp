@@ -222,6 +222,7 @@ class ScenarioWriter {
     }
     text += known.machine.empty() ? "" : fmt::format("    machine: {}\n", known.machine);
     text += "    on:\n";
+    std::set<std::string> pools;
     for (const Operation& operation : model_.operations) {
       if (operation.component != index) {
         continue;
@@ -232,7 +233,8 @@ class ScenarioWriter {
           printable(operation.traced_name),
           reports::grouped(operation.visits),
           operation.timeout > 0 ? "; failed calls end after " + time_text(operation.timeout) : "");
-      text += fmt::format("{}\n", fmt::join(indented(steps_of(written_, operation), 8), "\n"));
+      text +=
+          fmt::format("{}\n", fmt::join(indented(steps_of(written_, operation, pools), 8), "\n"));
     }
     return text;
   }

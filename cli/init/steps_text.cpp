@@ -18,10 +18,11 @@ constexpr double kUsualTimeout = 1e9;
 
 class StepWriter {
  public:
-  StepWriter(const Written& written, const Operation& operation)
+  StepWriter(const Written& written, const Operation& operation, std::set<std::string>& pools)
       : written_(written),
         operation_(operation),
-        known_(written.facts.components[operation.component]) {}
+        known_(written.facts.components[operation.component]),
+        pools_(pools) {}
 
   [[nodiscard]] Lines write() const {
     Lines lines;
@@ -38,12 +39,12 @@ class StepWriter {
         written_.requests.components[operation_.component].role == Role::kService;
     if (is_service && known_.threads.limits() &&
         known_.is_blocking.value_or(known_.threads.value > 1) && !lines.empty()) {
-      lines = joined({fmt::format("- connections: {{name: threads, max: {}{}}}  # {}",
-                                  *known_.threads.value,
-                                  timeout_text(written_.longest_timeout()),
-                                  printable(known_.threads.origin)),
-                      "  steps:"},
-                     indented(std::move(lines), 4));
+      lines =
+          joined({fmt::format("- {}  # {}",
+                              connections_text("threads", fmt::format("{}", *known_.threads.value)),
+                              printable(known_.threads.origin)),
+                  "  steps:"},
+                 indented(std::move(lines), 4));
     }
     const double after_reply = written_.model.processors[operation_.component].after_reply;
     if (after_reply >= 1000) {
@@ -79,11 +80,19 @@ class StepWriter {
             "      law: " + times_text(shape.work, true)};
   }
 
+  [[nodiscard]] std::string connections_text(const std::string& name,
+                                             const std::string& size) const {
+    return pools_.insert(name).second ? fmt::format("connections: {{name: {}, max: {}{}}}",
+                                                    name,
+                                                    size,
+                                                    timeout_text(written_.longest_timeout()))
+                                      : fmt::format("connections: {{name: {}}}", name);
+  }
+
   [[nodiscard]] std::string pool_text(std::size_t callee) const {
-    return fmt::format("connections: {{name: {}_pool, max: \"{{{}}}\"{}}}",
-                       written_.requests.components[callee].name,
-                       written_.pool_names.at({operation_.component, callee}),
-                       timeout_text(written_.longest_timeout()));
+    return connections_text(
+        written_.requests.components[callee].name + "_pool",
+        fmt::format("\"{{{}}}\"", written_.pool_names.at({operation_.component, callee})));
   }
 
   [[nodiscard]] std::size_t callee_of(const Item& item) const {
@@ -175,6 +184,7 @@ class StepWriter {
   const Written& written_;
   const Operation& operation_;
   const ComponentFacts& known_;
+  std::set<std::string>& pools_;
 };
 
 }  // namespace
@@ -211,8 +221,8 @@ Lines indented(Lines lines, std::size_t spaces) {
   return lines;
 }
 
-Lines steps_of(const Written& written, const Operation& operation) {
-  return StepWriter(written, operation).write();
+Lines steps_of(const Written& written, const Operation& operation, std::set<std::string>& pools) {
+  return StepWriter(written, operation, pools).write();
 }
 
 }  // namespace napkin::traced

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,7 +43,10 @@ struct Written {
 
 [[nodiscard]] Lines indented(Lines lines, std::size_t spaces);
 
-/// The items of a list of steps, without indentation.
-[[nodiscard]] Lines steps_of(const Written& written, const Operation& operation);
+/// The items of a list of steps, without indentation. Only the first use of a pool has its
+/// settings, so `pools` collects the names of the pools of the component.
+[[nodiscard]] Lines steps_of(const Written& written,
+                             const Operation& operation,
+                             std::set<std::string>& pools);
 
 }  // namespace napkin::traced

@@ -33,7 +33,8 @@ def span(trace, number, parent, name, kind, start, end, tags):
 
 
 def resource(service, spans):
-    return f'{{"resource":{{"attributes":{attributes({"service.name": service})}}},"scopeSpans":[{{"spans":[{spans}]}}]}}'
+    name = attributes({"service.name": service})
+    return f'{{"resource":{{"attributes":{name}}},"scopeSpans":[{{"spans":[{spans}]}}]}}'
 
 
 def write_traces(file):
@@ -47,8 +48,10 @@ def write_traces(file):
             at.append(at[-1] + int(draw.lognormvariate(13, 0.7)))
         web = [span(trace, 1, 0, f"GET /users/{trace}", 2, at[0], at[9], HTTP),
                span(trace, 2, 1, "SELECT", 3, at[1], at[2], SQL), span(trace, 3, 1, "GET", 3, at[3], at[8], HTTP)]
-        stock = [span(trace, 4, 3, "GET /stock", 2, at[4], at[7], HTTP), span(trace, 5, 4, "SELECT", 3, at[5], at[6], SQL)]
-        file.write(("," if trace > 1 else "") + resource("web", ",".join(web)) + "," + resource("stock", ",".join(stock)))
+        stock = [span(trace, 4, 3, "GET /stock", 2, at[4], at[7], HTTP),
+                 span(trace, 5, 4, "SELECT", 3, at[5], at[6], SQL)]
+        file.write(("," if trace > 1 else "") + resource("web", ",".join(web)) + "," + resource("stock",
+                                                                                                ",".join(stock)))
     file.write("]}\n")
 
 
@@ -56,10 +59,11 @@ with tempfile.TemporaryDirectory() as folder:
     with open(f"{folder}/traces.json", "w", encoding="utf-8") as traces:
         write_traces(traces)
     started = time.monotonic()
-    with subprocess.Popen([napkin, "init", "x", "--from-traces", "traces.json"], cwd=folder, stderr=subprocess.PIPE) as child:
+    with subprocess.Popen([napkin, "init", "x", "--from-traces", "traces.json"], cwd=folder,
+                          stderr=subprocess.PIPE) as child:
         progress = child.stderr.read().count(b"Reading")
         _, status, usage = os.wait4(child.pid, 0)
     seconds, gigabytes = time.monotonic() - started, usage.ru_maxrss * 1024 / 1e9
     print(f"{SPANS:,} spans in {os.path.getsize(f'{folder}/traces.json') / 1e6:.0f} MB: {seconds:.1f} s, "
-          f"{usage.ru_utime + usage.ru_stime:.1f} s of processor time, {gigabytes:.2f} GB, {progress} lines of progress")
+          f"{usage.ru_utime + usage.ru_stime:.1f} CPU seconds, {gigabytes:.2f} GB, {progress} lines of progress")
     sys.exit(0 if status == 0 and seconds <= 60 and gigabytes <= 1 and progress > 0 else 1)

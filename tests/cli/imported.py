@@ -33,7 +33,8 @@ def flat(roots):
     def add(one, trace, parent):
         own = f"{len(spans) + 10:016x}"
         spans.append({**one, "trace": f"{trace + 1:032x}", "id": own, "parent": parent,
-                      "at": EPOCH * 10**6 + trace * 100_000 + round(one["start"] * 1000), "us": round(one["length"] * 1000)})
+                      "at": EPOCH * 10**6 + trace * 100_000 + round(one["start"] * 1000),
+                      "us": round(one["length"] * 1000)})
         for child in one["children"]:
             add(child, trace, own)
     for number, root in enumerate(roots):
@@ -59,13 +60,15 @@ def jaeger(spans):
         "duration": one["us"], "processID": "p" + one["service"],
         "references": [{"refType": "CHILD_OF", "spanID": one["parent"]}] if one["parent"] else [],
         "tags": [{"key": key, "value": value} for key, value in
-                 {**one["tags"], "span.kind": "server" if one["kind"] == SERVER else "client"}.items()]} for one in spans],
+                 {**one["tags"], "span.kind": "server" if one["kind"] == SERVER else "client"}.items()]}
+                                           for one in spans],
         "processes": {"p" + one["service"]: {"serviceName": one["service"]} for one in spans}}]})
 
 
 def zipkin(spans):
     return json.dumps([{
-        "traceId": one["trace"], "id": one["id"], "parentId": one["parent"], "name": one["name"], "timestamp": one["at"],
+        "traceId": one["trace"], "id": one["id"], "parentId": one["parent"], "name": one["name"],
+        "timestamp": one["at"],
         "duration": one["us"], "kind": "SERVER" if one["kind"] == SERVER else "CLIENT", "tags": one["tags"],
         "localEndpoint": {"serviceName": one["service"]}} for one in spans])
 
@@ -130,7 +133,8 @@ class Case(unittest.TestCase):
 
     def napkin(self, *arguments, status=(0,)):
         """Both outputs, with single spaces."""
-        done = subprocess.run([NAPKIN, *map(str, arguments)], cwd=self.folder, capture_output=True, text=True, timeout=900)
+        done = subprocess.run([NAPKIN, *map(str, arguments)], cwd=self.folder, capture_output=True, text=True,
+                              timeout=900)
         self.assertIn(done.returncode, status, done.stdout + done.stderr)
         return " ".join((done.stdout + done.stderr).split())
 
@@ -158,7 +162,8 @@ class Case(unittest.TestCase):
 
 class Structure(Case):
     def test_parallel_calls_stay_parallel(self):
-        self.takes([span("web", "search", 0, 22, *[span("shard", "query", 1, 20)] * 8)] * 2, 22, "for_each: 8, at_once: 8")
+        self.takes([span("web", "search", 0, 22, *[span("shard", "query", 1, 20)] * 8)] * 2, 22,
+                   "for_each: 8, at_once: 8")
 
     def test_a_limit_of_parallel_calls_stays(self):
         calls = [span("shard", "query", 1 + 20 * (number // 3), 20) for number in range(8)]
@@ -167,15 +172,17 @@ class Structure(Case):
     def test_stages_keep_their_order(self):
         calls = [span(name, "do", start, 50) for name, start in (("auth", 1), ("ads", 51), ("feed", 51), ("log", 101))]
         self.takes([span("web", "page", 0, 152, *calls)] * 2, 152)
-        self.assertRegex(self.read("x.yaml"), r"(?s)auth\.do.*parallel.*ads\.do.*feed\.do.*log\.do")
+        self.assertRegex(self.read("x.yaml"), r"(?s)auth\.do.*parallel.*((ads|feed)\.do.*){2}log\.do")
 
     def test_calls_that_exclude_each_other(self):
-        self.takes([span("web", "pay", 0, 52, span(name, "charge", 1, 50)) for name in ("card", "wallet")], 52, "share: 50%")
+        self.takes([span("web", "pay", 0, 52, span(name, "charge", 1, 50)) for name in ("card", "wallet")], 52,
+                   "share: 50%")
 
     def test_a_user_does_not_wait_for_a_consumer(self):
         mail = span("mailer", "orders process", 30, 400, kind=CONSUMER)
         self.takes([span("web", "order", 0, 10, span("web", "orders publish", 8, 1, mail, kind=PRODUCER))] * 2, 10,
-                   "kind: queue", "call: mailer.process_orders", "mailer: cpu_seconds, threads, cores, replicas, workers")
+                   "kind: queue", "call: mailer.process_orders",
+                   "mailer: cpu_seconds, threads, cores, replicas, workers")
 
     def test_a_long_request_has_no_timeout(self):
         self.takes([span("reports", "export", 0, 1500)] * 2, 1500)
@@ -188,7 +195,8 @@ class Structure(Case):
         self.takes([span("gateway", "GET", 0, 30, span("shop", "cart", 2, 26, inner))] * 2, 30)
 
     def test_the_network_comes_from_the_spans(self):
-        calls = [span("web", "GET", 0.1 + 0.2 * number, 0.2, span("cache", "get", 0.18 + 0.2 * number, 0.04), kind=CLIENT)
+        calls = [span("web", "GET", 0.1 + 0.2 * number, 0.2, span("cache", "get", 0.18 + 0.2 * number, 0.04),
+                      kind=CLIENT)
                  for number in range(10)]
         self.takes([span("web", "page", 0, 2.2, *calls)] * 2, 2.2, "latency: 80us", "repeat: 10")
 
@@ -202,11 +210,13 @@ class Structure(Case):
         self.assertAlmostEqual(self.simulated(200)["pay"]["error_ratio"], 0.25, delta=0.03)  # three standard errors
 
     def test_a_tolerated_failure_fails_no_request(self):
-        self.takes([span("web", "page", 0, 10, span("ads", "pick", 1, 5, failed=failed)) for failed in (True, False)], 10)
+        self.takes([span("web", "page", 0, 10, span("ads", "pick", 1, 5, failed=failed)) for failed in (True, False)],
+                   10)
 
     def test_a_timeout_comes_from_the_failed_calls(self):
         def page(length):
-            call = span("web", "GET", 1, min(length, 200), span("ads", "pick", 1, length), kind=CLIENT, failed=length > 200)
+            call = span("web", "GET", 1, min(length, 200), span("ads", "pick", 1, length), kind=CLIENT,
+                        failed=length > 200)
             return span("web", "page", 0, min(length, 200) + 2, call, failed=length > 200)
         self.assertIn("within 15%", self.init([page(length) for length in (10, 10, 10, 700) * 4]))
         self.assertIn("timeout: 200ms", self.read("x.yaml"))
@@ -224,8 +234,9 @@ class Structure(Case):
 
     def test_a_transaction_holds_its_connection(self):
         connect = span("web", "HikariDataSource.getConnection", 1, 0.05, kind=1)
-        self.init([span("web", "item", 0, 42, connect, query(2, 5), query(35, 5, "COMMIT"))] * 200, self.write("f.yaml", ITEM_FACTS))
-        self.assertRegex(self.read("x.yaml"), r"(?s)one connection for these steps.*SELECT_items.*COMMIT.*              - wait")
+        self.init([span("web", "item", 0, 42, connect, query(2, 5), query(35, 5, "COMMIT"))] * 200,
+                  self.write("f.yaml", ITEM_FACTS))
+        self.assertRegex(self.read("x.yaml"), r"(?s)one connection for these steps.*SELECT_items.*COMMIT}\n {12}- wait")
         self.assertNotIn("getConnection", self.read("x.yaml"))
 
     def test_a_difference_is_reported(self):
@@ -245,7 +256,8 @@ class Files(Case):
         expected = self.scenario(self.write("otlp.jsonl", otlp(spans)))
         batches = [json.loads(line)["resourceSpans"][0] for line in otlp(spans).splitlines()]
         texts = {"jaeger": jaeger(spans), "zipkin": zipkin(spans), "tempo": json.dumps({"batches": batches}, indent=1),
-                 "v3": json.dumps({"result": {"resourceSpans": batches}}), "metrics": '{"resourceMetrics": []}\n' + otlp(spans)}
+                 "v3": json.dumps({"result": {"resourceSpans": batches}}),
+                 "metrics": '{"resourceMetrics": []}\n' + otlp(spans)}
         for name, text in texts.items():
             self.assertEqual(self.scenario(self.write(name, text)), expected, name)
         (self.folder / "many").mkdir()
@@ -266,7 +278,8 @@ class Files(Case):
 
     def test_broken_files_get_their_place(self):
         for text, message in ((otlp(flat([ITEM])) + '{"a": x}\n', "t:3:7: error"), ("[" * 9999, "more than 64 levels"),
-                              (COMPOSE, "found a Compose file"), ("", "no spans"), ('{"data": [', "the file is incomplete")):
+                              (COMPOSE, "found a Compose file"), ("", "no spans"),
+                              ('{"data": [', "the file is incomplete")):
             self.assertIn(message, self.init(self.write("t", text), status=(2,)))
         self.assertFalse((self.folder / "x.yaml").exists())
 
@@ -274,9 +287,11 @@ class Files(Case):
 class Facts(Case):
     def test_no_capacity_rests_on_a_placeholder(self):
         self.init([ITEM] * 200)
-        self.assertIn("web: cpu_seconds, threads, cores, replicas, pool for pg", self.napkin("plan", "x.yaml", "--max", "load", status=(3,)))
+        self.assertIn("web: cpu_seconds, threads, cores, replicas, pool for pg",
+                      self.napkin("plan", "x.yaml", "--max", "load", status=(3,)))
         self.assertIn("      pg: unknown", self.read("x.facts.yaml"))
-        self.init("t.jsonl", "x.facts.yaml", self.write("f.yaml", ITEM_FACTS.replace("{cpu_seconds: 0.2, cores: 4}", "{}")))
+        self.init("t.jsonl", "x.facts.yaml",
+                  self.write("f.yaml", ITEM_FACTS.replace("{cpu_seconds: 0.2, cores: 4}", "{}")))
         screen = self.napkin("run", "x.yaml", "--set", "run.duration=20s")
         self.assertIn("It lacks pg: cpu_seconds, cores", screen)
         self.assertNotIn("full at", screen)
@@ -289,12 +304,15 @@ class Facts(Case):
 
     def test_mistakes_in_facts(self):
         for old, new, message in (("threads", "thread", 'f.yaml:3:27: error: unknown fact "thread"'),
-                                  ("  pg:", "  db:", 'no component "db"'), ("0.2, threads", "30, threads", "web has used 1.5 cores")):
-            self.assertIn(message, self.init([ITEM] * 200, self.write("f.yaml", ITEM_FACTS.replace(old, new)), status=(2,)))
+                                  ("  pg:", "  db:", 'no component "db"'),
+                                  ("0.2, threads", "30, threads", "web has used 1.5 cores")):
+            self.assertIn(message,
+                          self.init([ITEM] * 200, self.write("f.yaml", ITEM_FACTS.replace(old, new)), status=(2,)))
 
     def test_manifests_alone_give_a_skeleton(self):
         self.napkin("init", "x", "--facts", self.write("compose.yaml", COMPOSE))
-        self.assertRegex(self.read("x.yaml"), r"(?s)kind: balancer.*replicas: 3.*cores: 2.*kind: sql.*cores: 4.*kind: cache")
+        self.assertRegex(self.read("x.yaml"),
+                         r"(?s)kind: balancer.*replicas: 3.*cores: 2.*kind: sql.*cores: 4.*kind: cache")
         self.assertEqual(self.simulated(10)["request"]["error_ratio"], 0)
         self.napkin("plan", "x.yaml", "--max", "load", status=(3,))
 
@@ -302,11 +320,15 @@ class Facts(Case):
         def answer(start):
             series = [{"metric": {"__name__": "container_cpu_usage_seconds_total", "pod": f"web-5d8-{pod}"},
                        "values": [[start + time, str(7 + time / 200)] for time in (0, 10, 20)]} for pod in "ab"]
-            series.append({"metric": {"__name__": "kube_deployment_status_replicas", "deployment": "web"}, "values": [[start, "2"]]})
-            return self.write("p.json", json.dumps({"status": "success", "data": {"resultType": "matrix", "result": series}}))
-        self.write("f.yaml", "sampling: 0.1\ncomponents: {web: {threads: 50, pools: {pg: none}}, pg: {unlimited: true}}")
+            series.append({"metric": {"__name__": "kube_deployment_status_replicas", "deployment": "web"},
+                           "values": [[start, "2"]]})
+            return self.write("p.json",
+                              json.dumps({"status": "success", "data": {"resultType": "matrix", "result": series}}))
+        self.write("f.yaml",
+                   "sampling: 0.1\ncomponents: {web: {threads: 50, pools: {pg: none}}, pg: {unlimited: true}}")
         self.assertIn("within 15%", self.init([ITEM] * 200, self.write("k.yaml", KUBERNETES), answer(EPOCH), "f.yaml"))
-        for part in ("0.2 CPU seconds (p.json)", "replicas: 2  # p.json", "cores: 2  # k.yaml:1", "every: 7s", "keep: 20%", "to: 9",
+        for part in ("0.2 CPU seconds (p.json)", "replicas: 2  # p.json", "cores: 2  # k.yaml:1", "every: 7s",
+                     "keep: 20%", "to: 9",
                      "{name: threads, max: 50}"):
             self.assertIn(part, self.read("x.yaml"))
         self.assertNotIn("unknown:", self.read("x.yaml"))
@@ -315,14 +337,16 @@ class Facts(Case):
     def test_a_cpu_time_from_a_low_load_gives_a_lower_bound(self):
         self.write("x.yaml", QUEUE.replace("1ms to 6ms", "4ms").replace("60s", "10s") + "cpu_measured_at: {web: 20%}\n")
         self.assertRegex(self.napkin("plan", "x.yaml", "--max", "load"), r"^The capacity is at least \d+/s")
-        self.assertIn("no component", self.napkin("validate", "x.yaml", "--set", "cpu_measured_at={wb: 20%}", status=(2,)))
+        self.assertIn("no component",
+                      self.napkin("validate", "x.yaml", "--set", "cpu_measured_at={wb: 20%}", status=(2,)))
 
 
 class Calibration(Case):
     """The time in an M/M/1 queue is exponential, with the mean 1 / (250/s - load) for 4 ms of work."""
 
     def fitted(self, measured, *options, status=(0,)):
-        report = self.napkin("calibrate", self.write("x.yaml", QUEUE), "--force", "--measured", measured, *options, status=status)
+        report = self.napkin("calibrate", self.write("x.yaml", QUEUE), "--force", "--measured", measured, *options,
+                             status=status)
         self.work = float(re.search(r"exponential: ([\d.]+)ms", self.read("x.calibrated.yaml"))[1])
         return report
 
@@ -331,7 +355,8 @@ class Calibration(Case):
         report = self.fitted(self.write("m.csv", "Load (1/s);p50 (ms);p90 (ms)\n" + rows))
         self.assertAlmostEqual(self.work, 4, delta=0.3)
         self.assertLess(int(re.search(r"not fitted, the mean error is (\d+)%", report)[1]), 15)
-        self.assertIn("does not explain", self.fitted(self.write("m.csv", "load,p50_ms\n50,3.5\n150,70\n"), "--fit-up-to", "60/s", status=(1,)))
+        self.assertIn("does not explain", self.fitted(self.write("m.csv", "load,p50_ms\n50,3.5\n150,70\n"),
+                                                      "--fit-up-to", "60/s", status=(1,)))
         self.assertIn("unconfirmed", self.fitted(self.write("m.csv", "load,p50_ms\n50,3.5\n"), status=(3,)))
 
     def test_requests_of_k6_and_jmeter_form_steps(self):
@@ -340,16 +365,20 @@ class Calibration(Case):
             load = 50 if now < 40 else 125
             now += draw.expovariate(load)
             requests.append((EPOCH + now, 1000 * draw.expovariate(250 - load)))
-        k6 = "metric_name,timestamp,metric_value\n" + "".join(f"http_req_duration,{int(at)},{ms:.3f}\n" for at, ms in requests)
-        jmeter = "timeStamp,elapsed,label,success\n" + "".join(f"{int(at * 1000)},{round(ms)},page,true\n" for at, ms in requests)
+        k6 = "metric_name,timestamp,metric_value\n" + "".join(f"http_req_duration,{int(at)},{ms:.3f}\n" for at,
+                                                              ms in requests)
+        jmeter = "timeStamp,elapsed,label,success\n" + "".join(f"{int(at * 1000)},{round(ms)},page,true\n" for at,
+                                                               ms in requests)
         for text in (k6, jmeter):
             self.assertNotIn("evenly", self.fitted(self.write("m.csv", text)))
             self.assertAlmostEqual(self.work, 4, delta=0.4)
 
     def test_only_ranges_are_fitted(self):
         self.write("m.csv", "load,p50_ms\n50,3.5\n")
-        self.assertIn("found 0", self.napkin("calibrate", self.write("x.yaml", QUEUE.replace("1ms to ", "")), "--measured", "m.csv", status=(2,)))
-        self.assertIn("m.csv:1:6", self.napkin("calibrate", self.write("x.yaml", QUEUE), "--measured", self.write("m.csv", "load,p50\n5,3\n"), status=(2,)))
+        self.assertIn("found 0", self.napkin("calibrate", self.write("x.yaml", QUEUE.replace("1ms to ", "")),
+                                             "--measured", "m.csv", status=(2,)))
+        self.assertIn("m.csv:1:6", self.napkin("calibrate", self.write("x.yaml", QUEUE), "--measured",
+                                               self.write("m.csv", "load,p50\n5,3\n"), status=(2,)))
 
 
 class Stacks(Case):
