@@ -124,9 +124,11 @@ class StepRunner {
     const Node components = is_even ? load(settings).plan.root.at("components") : Node();
     for (const NodeEntry& component : components.entries()) {
       if (const Node poisson = component.value.at("arrivals").at("poisson")) {
-        settings.push_back(fmt::format("components.{}.arrivals={{poisson: null, constant: {}}}",
-                                       component.key,
-                                       poisson.text()));
+        const Node times = component.value.at("arrivals").at("times");
+        const std::string path = "components." + component.key + ".arrivals";
+        settings.push_back(path + "=none");  // the next map would be merged with the written one
+        settings.push_back(fmt::format(
+            "{}={{constant: {}, times: {}}}", path, poisson.text(), times ? times.text() : "1"));
       }
     }
     CompiledScenario scenario =

@@ -100,19 +100,21 @@ class ShapeFinder {
     return callee.is_awaited && (callee.failed || (callee.call_failed && timeout > 0));
   }
 
-  /// A failure of a callee either ends most requests, or the operation tolerates it.
+  /// A failure of a callee either ends most requests, or the operation tolerates it. The same holds
+  /// for a callee that fails only for other callers.
   void find_tolerated() {
     std::map<std::size_t, int> balance;
     for (const std::size_t index : operation_.requests) {
-      for (const std::size_t call : requests_.all[index].calls) {
-        if (has_failed(call)) {
-          balance[model_.operation_of[call]] += requests_.all[index].failed ? 1 : -1;
-        }
+      const Request& request = requests_.all[index];
+      for (const std::size_t call : request.calls) {
+        balance[model_.operation_of[call]] += !has_failed(call) ? 0 : request.failed ? 1 : -1;
       }
     }
-    for (const auto& [callee, ended] : balance) {
-      if (ended <= 0) {
-        operation_.tolerated.insert(callee);
+    for (const auto& [number, ended] : balance) {
+      const Operation& callee = model_.operations[number];
+      const auto is_failed = [this](std::size_t index) { return requests_.all[index].failed; };
+      if (ended <= 0 && (callee.timeout > 0 || std::ranges::any_of(callee.requests, is_failed))) {
+        operation_.tolerated.insert(number);
       }
     }
   }

@@ -213,6 +213,11 @@ class Structure(Case):
         self.takes([span("web", "page", 0, 10, span("ads", "pick", 1, 5, failed=failed)) for failed in (True, False)],
                    10)
 
+    def test_a_callee_that_fails_for_other_callers_fails_no_request(self):
+        self.init([span("web", name, 0, 10, span("ads", "pick", 1, 5, failed=failed), failed=failed)
+                   for name, failed in (("page", False), ("buy", True))])
+        self.assertEqual(self.simulated()["page"]["error_ratio"], 0)
+
     def test_a_timeout_comes_from_the_failed_calls(self):
         def page(length):
             call = span("web", "GET", 1, min(length, 200), span("ads", "pick", 1, length), kind=CLIENT,
@@ -372,6 +377,12 @@ class Calibration(Case):
         for text in (k6, jmeter):
             self.assertNotIn("evenly", self.fitted(self.write("m.csv", text)))
             self.assertAlmostEqual(self.work, 4, delta=0.4)
+
+    def test_a_summary_of_k6_has_even_arrivals(self):
+        """A request every 20 ms hardly waits, so the median is that of the work: 4 ms times ln 2."""
+        summary = {"metrics": {"http_reqs": {"rate": 50}, "http_req_duration": {"med": 2.77}}}
+        self.assertIn("evenly", self.fitted(self.write("m.json", json.dumps(summary)), status=(3,)))
+        self.assertAlmostEqual(self.work, 4, delta=0.3)
 
     def test_only_ranges_are_fitted(self):
         self.write("m.csv", "load,p50_ms\n50,3.5\n")
