@@ -29,13 +29,12 @@ class CpuSplitter {
 
   void split() {
     model_.processors.resize(requests_.components.size());
-    add_all_work();
-    for (Operation& operation : model_.operations) {
-      for (Shape& shape : operation.shapes) {
-        remove_wait_of_caller(operation, shape);
-      }
+    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
+      add_work(index);
     }
-    add_all_work();
+    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
+      core_waits_[index] = model_.processors[index].is_known ? core_wait_of(index) : Moments();
+    }
     for (Operation& operation : model_.operations) {
       for (Shape& shape : operation.shapes) {
         add_wait(operation, shape);
@@ -47,15 +46,6 @@ class CpuSplitter {
   }
 
  private:
-  void add_all_work() {
-    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
-      add_work(index);
-    }
-    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
-      core_waits_[index] = model_.processors[index].is_known ? core_wait_of(index) : Moments();
-    }
-  }
-
   [[nodiscard]] double busy_cores(std::size_t component) const {
     return *facts_.components[component].cpu_seconds.value / requests_.seconds;
   }
@@ -158,31 +148,14 @@ class CpuSplitter {
                     mean_of(item.counts) / static_cast<double>(item.at_once));
   }
 
-  /// An event loop ends a client span only when it is free, so some spans contain a wait for the
-  /// caller. The simulated wait for the core stands for those of all calls of a request. Takes the
-  /// share of a call out of its times above the median.
-  void remove_wait_of_caller(const Operation& operation, Shape& shape) const {
-    if (requests_.components[operation.component].role == Role::kService) {
-      return;
+  /// An event loop ends a client span only when it is free, so the span contains that wait.
+  [[nodiscard]] Moments wait_of_caller(const Operation& operation) const {
+    const std::size_t caller = requests_.all[operation.requests.front()].caller;
+    if (caller == kNoIndex || requests_.components[operation.component].role == Role::kService) {
+      return {};
     }
-    const double median = quantile_of(shape.own, 0.5);
-    const double tail = mean_of(
-        collected(shape.own, [median](double time) { return std::max(0.0, time - median); }));
-    const double skew = std::max(0.0, mean_of(shape.own) - median);
-    double removed = 0;
-    for (const std::size_t index : operation.requests) {
-      const std::size_t caller = requests_.all[index].caller;
-      const std::size_t component = caller == kNoIndex ? kNoIndex : requests_.all[caller].component;
-      if (component != kNoIndex && facts_.components[component].threads.value == 1) {
-        const auto calls = static_cast<double>(requests_.all[caller].calls.size());
-        removed += std::min(skew, core_waits_[component].mean / calls) /
-                   static_cast<double>(operation.requests.size());
-      }
-    }
-    for (std::size_t index = 0; index < shape.own.size() && tail > 0; ++index) {
-      shape.own[index] -= removed / tail * std::max(0.0, shape.own[index] - median);
-      shape.local[index] = std::max(0.0, shape.own[index]);
-    }
+    const std::size_t component = requests_.all[caller].component;
+    return facts_.components[component].threads.value == 1 ? core_waits_[component] : Moments();
   }
 
   void add_wait(const Operation& operation, Shape& shape) const {
@@ -201,16 +174,18 @@ class CpuSplitter {
       taken += longest;
     }
     const double own = mean_of(shape.own);
-    const double mean = own - taken;
+    const Moments loop = wait_of_caller(operation);
+    const double mean = own - taken - std::clamp(own - quantile_of(shape.own, 0.5), 0.0, loop.mean);
     if (mean < std::max(1000.0, 0.01 * own)) {
       return;
     }
     const double variance = variance_of(shape.own);
-    if (taken == 0) {
+    if (taken == 0 && loop.mean == 0) {
       shape.wait = shape.own;
       return;
     }
-    const double left = variance - variance_of(shape.work) - queueings * core.variance;
+    const double left =
+        variance - variance_of(shape.work) - queueings * core.variance - loop.variance;
     const double least = std::min(variance / (own * own), 0.1) * mean * mean;
     shape.wait = reshaped(shape.own, mean, std::max(left, least));
   }
