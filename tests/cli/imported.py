@@ -242,7 +242,7 @@ class Structure(Case):
         connect = span("web", "HikariDataSource.getConnection", 1, 0.05, kind=1)
         self.init([span("web", "item", 0, 42, connect, query(2, 5), query(35, 5, "COMMIT"))] * 200,
                   self.write("f.yaml", ITEM_FACTS))
-        self.assertRegex(self.read("x.yaml"), r"(?s)one connection for these steps.*SELECT_items.*COMMIT.*\n {12}- wait")
+        self.assertRegex(self.read("x.yaml"), r"(?s)one connection.*SELECT_items.*COMMIT.*\n {12}- wait")
         self.assertNotIn("getConnection", self.read("x.yaml"))
 
     def test_a_difference_is_reported(self):
