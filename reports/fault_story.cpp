@@ -133,8 +133,8 @@ std::vector<std::string> fault_story(const RunResult& result) {
   }
   std::vector<std::string> lines{
       fmt::format("At {}, {}.", moment_text(fault->since), event_text(*fault))};
-  lines = joined(std::move(lines),
-                 decision_lines(result, fault->since, kLinesMax - (losses.empty() ? 1 : 2)));
+  lines = napkin::joined(
+      std::move(lines), decision_lines(result, fault->since, kLinesMax - (losses.empty() ? 1 : 2)));
   if (!losses.empty()) {
     lines.push_back(losses);
   }

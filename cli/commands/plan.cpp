@@ -163,7 +163,7 @@ Command plan_command() {
   arguments->how.effort = planning::kVariantEffort;
   command.add("--effort",
               &arguments->how.effort,
-              "Additional events for each undecided variant (3M)",
+              "Further events for an inconclusive variant (3M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   command.add("--json", &arguments->json, "Print JSON instead of text");
   command.add("--page",

@@ -98,7 +98,7 @@ std::string cheaper_text(const CostReport& search) {
       break;
     }
     if (one.state == State::kUnsure && one.cost < cheapest->cost) {
-      text = fmt::format("{} is cheaper, but undecided: {}.",
+      text = fmt::format("{} is cheaper, but inconclusive: {}.",
                          values_text(search.grid, one),
                          trouble_text(one.shortfall));
     } else if (one.state == State::kMisfit) {

@@ -64,7 +64,7 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   if (const std::string trouble = trouble_text(report.shortfall); !trouble.empty()) {
     answer.say(fmt::format(
         "{} {}.",
-        report.before == Verdict::kMissed ? "Without a change:" : "Undecided without a change:",
+        report.before == Verdict::kMissed ? "Without a change:" : "Inconclusive without a change:",
         trouble));
   }
   answer.add(fixes_table(report.fixes));
