@@ -206,7 +206,10 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
       wrapped(
           fmt::format("{}{}{}", answer.story, space, answer.time_spent), options, Colour::kNone));
   for (const std::string& event : answer.events) {
-    lines.push_back("  " + shorten_to_width(printable(event), options.width - kIndent));
+    const std::string text = "  " + wrap(printable(event), options.width, 2 * kIndent, kIndent);
+    for (std::string_view rest = text; !rest.empty();) {
+      lines.emplace_back(take_until(rest, "\n"));
+    }
   }
   for (const std::string& warning : result.warnings) {
     append(lines, wrapped(warning + ".", options, Colour::kYellow));

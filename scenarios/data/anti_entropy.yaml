@@ -26,7 +26,6 @@ components:
     arrivals: {poisson: 1k/s}
     requests: [{call: missed.put, as: put_missed, share: 50%}, {call: empty.put, as: put_empty, share: 50%}]
     key: {uniform: {low: 0, high: 99999}}
-    bytes: 1KiB
     retry: {backoff: immediate, jitter: none}
   missed:
     kind: key_value

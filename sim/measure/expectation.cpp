@@ -190,9 +190,11 @@ Judgement judge(const Expectation& expectation, const Estimate& measured) {
   }
   const QuantityKind kind = expectation.measure.kind;
   return {Verdict::kInconclusive,
-          fmt::format("the interval {}..{} holds the limit",
-                      value_text(kind, *measured.lowest),
-                      value_text(kind, *measured.highest))};
+          fmt::format(
+              "the interval {}..{} holds the limit",
+              value_text(kind,
+                         *measured.value >= 0 ? std::max(*measured.lowest, 0.0) : *measured.lowest),
+              value_text(kind, *measured.highest))};
 }
 
 std::string value_text(QuantityKind kind, double value) {

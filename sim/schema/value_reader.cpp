@@ -332,6 +332,16 @@ bool may_be_empty(const KeyInfo& key) {
          (key.value.type == ValueType::kObject && key.default_text);
 }
 
+/// A parameter is meant to vary, and the key may act with its other values.
+bool depends_on_parameter(const KeyInfo& key, const Node& map) {
+  return std::ranges::any_of(key.conditions, [&map](const KeyCondition& condition) {
+    const NodeEntry* const other = map.find(condition.key);
+    return other != nullptr && other->mark.source &&
+           line_of(*other->mark.source, other->mark.line).find(condition.key + ": \"{") !=
+               std::string_view::npos;
+  });
+}
+
 }  // namespace
 
 std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
@@ -361,7 +371,8 @@ std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
       old == entry ? context.diagnostics.warn(*old, renamed)
                    : context.diagnostics.error(*old, renamed, "write only " + key.name);
     }
-    if (const std::string why = given ? why_inert(key, declaration, node) : ""; !why.empty()) {
+    if (const std::string why = given ? why_inert(key, declaration, node) : "";
+        !why.empty() && !depends_on_parameter(key, node)) {
       context.diagnostics.warn(*entry, fmt::format("{} has no effect {}", key.name, why));
     }
     if (!given && key.required) {

@@ -24,6 +24,8 @@ CIRCUMSTANCES = {
 
 def candidates(schema):
     """Values for a key, and the keys below it."""
+    if not isinstance(schema, dict):
+        return [], {}
     name = schema.get("$ref", "").rpartition("/")[2].removeprefix("law_of_")
     if name.startswith("keys"):
         return [], definitions[name].get("properties", {})
@@ -37,7 +39,7 @@ def candidates(schema):
 
 def keys_of(properties, prefix=""):
     for key, schema in properties.items():
-        values, below = candidates(schema) if isinstance(schema, dict) else ([], {})
+        values, below = candidates(schema)
         if values:
             yield prefix + key, values
         if prefix.count(".") < 2:
