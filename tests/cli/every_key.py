@@ -19,6 +19,10 @@ VALUES = {
 
 # Keys that act only in circumstances that the example lacks, with the settings that create them.
 CIRCUMSTANCES = {
+    "overflow": ["components.NAME.queue=1", "components.NAME.cores=1"],
+    "acknowledgements": ["components.NAME.replicas=3"],
+    "empty_primary": ["components.NAME.replicas=2",
+                      'timeline=[{at: 1s, kill: "NAME.shard[0].primary", disk_lost: true, for: 100ms}]'],
 }
 
 
@@ -51,6 +55,7 @@ class Example:
         self.file = source / f"scenarios/help/{kind}.yaml"
         components = yaml.safe_load(self.file.read_text())["components"]
         self.name = next(name for name, keys in components.items() if keys["kind"] == kind)
+        self.others = [name for name, keys in components.items() if name != self.name and keys["kind"] != "clients"][:2]
         self.results = {}
 
     def run(self, *settings):
@@ -69,11 +74,17 @@ class Example:
                 done.stderr + " ".join(result["warnings"] if result else []))
         return self.results[settings]
 
+    def instance_of(self, name):
+        return next((part for part in (f"{name}.shard[0].primary", f"{name}[0]")
+                     if self.run(f'timeline=[{{at: 1s, kill: "{part}"}}]')[0]), name)
+
     def timelines(self):
-        part = next((part for part in ("NAME.shard[0].primary", "NAME[0]")
-                     if self.run(f'timeline=[{{at: 1s, kill: "{part}"}}]')[0]), "NAME")
-        return ["timeline=[]", 'timeline=[{at: 0s, slow: NAME, speed: 0.1%}]',
-                f'timeline=[{{at: 1s, kill: "{part}", for: 3s}}]', f'timeline=[{{at: 1s, pause: "{part}", for: 3s}}]']
+        yield "timeline=[]"
+        for name in ["NAME", *self.others]:
+            yield f'timeline=[{{at: 1s, kill: "{self.instance_of(name)}", for: 3s}}]'
+            yield f"timeline=[{{at: 0s, slow: {name}, speed: 0.1%}}]"
+            yield f'timeline=[{{at: 1s, pause: "{self.instance_of(name)}", for: 3s}}]'
+            yield f"timeline=[{{at: 1s, kill: {name}, for: 3s}}]"
 
     def is_silent(self, path, values, kind):
         """True if a valid value exists, and none has an effect or a message."""

@@ -4,7 +4,6 @@ add_executable(lint_tests ${sources})
 set_target_properties(lint_tests PROPERTIES CXX_EXTENSIONS OFF)
 target_link_libraries(lint_tests PRIVATE napkin_test_support)
 napkin_optimise_test(lint_tests 1)
-napkin_compile_together(lint_tests)
 gtest_discover_tests(lint_tests DISCOVERY_MODE PRE_TEST PROPERTIES TIMEOUT 300)
 
 add_test(NAME Linters.FailOnAPlantedFault COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/linters.sh ${PROJECT_SOURCE_DIR})

@@ -120,6 +120,7 @@ void declare(Declaration<Sql::Options>& keys) {
           "rows that exist from the start: all numbers below this one; with it, rows have content, "
           "and can move to other shards; default: the simulation covers only the log");
   keys.bytes("row_bytes", &Options::row_bytes)
+      .acts_with("rows")
       .otherwise("300B")
       .help("size of a row, in replies and when it moves");
   keys.include(&Options::replication);
