@@ -15,5 +15,5 @@ run: {seed: 1, duration: 20s}
 timeline:
   - {at: 10s, kill: "workers[0]"}
 expect:
-  - lag(orders) < 6s           # the session timeout, and one commit before and after it
+  - lag(orders) < 6s           # the session timeout and two commits
   - lost(orders) == 0

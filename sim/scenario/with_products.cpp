@@ -74,7 +74,7 @@ Node pruned(const Node& node, const Rule& is_removed) {
 
 Node component_like(const Node& component, Diagnostics& diagnostics) {
   const Node like = component.at("like");
-  if (!like || like.is_null()) {
+  if (!like) {
     return component;
   }
   const std::string& kind = component.at("kind").text();
@@ -88,7 +88,7 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
     std::string_view meant = nearest_name(like.text(), fitting);
     meant = meant.empty() ? nearest_name(like.text(), all) : meant;
     diagnostics.error(like,
-                      like.is_scalar() ? "unknown product " + quote(like.text())
+                      like.is_scalar() && !like.is_null() ? "unknown product " + quote(like.text())
                                        : "expected the name of one product",
                       meant.empty() ? others : fmt::format("did you mean {}?", quote(meant)));
     return component;

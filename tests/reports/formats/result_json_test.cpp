@@ -64,6 +64,9 @@ RunResult full_result() {
   result.replicated = {{0, "0123456789abcdef", 10, {{"p99(send_message)", 1.0, "ns"}}}};
   result.too_short = {"p99 of send_message"};
   result.warnings = {"90% of the reads of store found nothing"};
+  for (ComponentResult& component : result.components) {
+    component.series = {{"lag", "ns", {0}, {1.5}}};
+  }
   result.bottleneck = {.component = "threads", .full_at = 900};
   result.decisions = {{.component = "threads"}};
   result.overloads = {{.address = "threads.shard[1]", .component = "threads", .load = 1.3}};

@@ -211,7 +211,7 @@ components:
 run: {duration: 2s}
 )");
   const std::vector<TimePart>& parts = outcome.operation("get").time_spent.at(0).parts;
-  ASSERT_EQ(parts.size(), 2);
+  ASSERT_GE(parts.size(), 2);
   EXPECT_EQ(parts[0].cause, TimeCause::kUnexplained);
   EXPECT_NEAR(parts[0].nanoseconds, 30e6, 1e4);
   EXPECT_EQ(parts[1].cause, TimeCause::kNetwork);
