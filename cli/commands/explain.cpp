@@ -39,7 +39,7 @@ std::string nearest_path(const std::string& path, const std::vector<ExplainedLin
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
   const std::vector<ExplainedLine> lines =
-      explain(declaration_of<ScenarioKeys>().info(), scenario.tree.root, *scenario.tree.names);
+      explain(declaration_of<ScenarioKeys>().info(), scenario.plan.root, *scenario.tree.names);
   std::vector<ExplainedLine> wanted = lines_at(lines, arguments.path);
   if (wanted.empty()) {
     // As with --set, the user may omit the section, such as `components`.

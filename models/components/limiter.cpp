@@ -65,6 +65,9 @@ void declare(Declaration<RateLimiter::Options>& keys) {
       .otherwise("10s")
       .help("how long to wait for a reply");
   keys.include(&Options::host);
+  for (const char* const key : {"queue", "cores_max", "order", "overflow"}) {
+    keys.included(key).acts_unless("kind", {"limiter"});  // it needs no CPU time
+  }
   keys.check([](const Options& options, const KeyPlaces& places) {
     for (const CallReference& reference : options.to) {
       if (reference.component != options.to.front().component) {

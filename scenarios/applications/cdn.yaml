@@ -85,7 +85,7 @@ claims:
 #
 # 1. What if only the 1,000 most popular videos are on the CDN? They still get almost half of the views.
 #     napkin check scenarios/applications/cdn.yaml --set params.popular=1k
-#     cost(popular)  $38.2
+#     cost(popular)  $38.1
 # 2. The location comes back without its videos. How many does it have to fetch again? Half of them, at first.
 #     napkin check scenarios/applications/cdn.yaml --set 'expect=["hit_ratio(popular, 45s..60s) > 99%"]'
 #     hit_ratio(popular, 45s..60s)  53.4%

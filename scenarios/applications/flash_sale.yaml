@@ -68,11 +68,11 @@ claims:
 # Questions:
 #
 # 1. What if the shop writes each order at once, without the queue? Then it sells all articles, but only
-#    413 orders reach the database. The other customers get errors, and their articles are gone.
+#    429 orders reach the database. The other customers get errors, and their articles are gone.
 #     napkin check scenarios/applications/flash_sale.yaml \
 #       --set 'components.shop.on.buy[1]={call: office.order, key: user}'
 #     taken(stock)  10k
-#     members(customers_served)  413
+#     members(customers_served)  429
 # 2. How many workers does the queue need? Enough to keep the database busy. With only two, the last
 #    order waits for a minute, and the database is idle more than half of the time.
 #     napkin check scenarios/applications/flash_sale.yaml --set params.workers=2 --set run.duration=80s

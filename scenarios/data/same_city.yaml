@@ -70,7 +70,7 @@ claims:
 #
 # 1. What if writes do not wait for the replica? The lost data centre has accepted orders that nobody else has.
 #     napkin check scenarios/data/same_city.yaml --set params.replication=async
-#     lost(orders)  26
+#     lost(orders)  25.2
 # 2. Why not between two distant cities, 50 ms apart? Each write then takes 100 ms.
 #     napkin check scenarios/data/same_city.yaml --set params.distance=50ms
 #     mean(orders.write, 0s..20s)  101ms

@@ -27,6 +27,13 @@ constexpr std::size_t kPartsMax = 2000;
 constexpr std::size_t kNodesMax = 500'000;
 constexpr std::int64_t kInstancesMax = 1000;  // of one store in one region
 
+/// Keeps the order of the keys.
+Node with_value(const Node& map, const std::string& key, const Node& value) {
+  std::vector<NodeEntry> entries = map.entries();
+  find_in(entries, key, &NodeEntry::key)->value = value;
+  return Node::map(std::move(entries), map.mark());
+}
+
 /// Reads the entries of `components` and their references.
 class PartReader {
  public:
@@ -166,10 +173,15 @@ class PartReader {
       Diagnostics mistakes;
       read(ReadContext(mistakes, context_.names));
       const std::size_t before = extent_of(part.node).nodes;
-      part.node = without_refused_values(part.node, mistakes.sorted());
+      part.node = without_refused_values(part.node, joined(mistakes.sorted(), mistakes.warnings()));
       has_shrunk = extent_of(part.node).nodes < before;
     }
     read(context_);
+    const Node components = plan_.root.at("components");
+    if (components.at(part.name).at("like") && !part.node.at("regions")) {  // for explain
+      plan_.root =
+          with_value(plan_.root, "components", with_value(components, part.name, part.node));
+    }
   }
 
   /// `regions: [east, west]` creates a component in each region; `regions: {east: 3, west: 1}` also

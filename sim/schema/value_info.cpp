@@ -89,7 +89,7 @@ bool is_default_in_force(const KeyInfo& key, const Node& map) {
 std::string why_inert(const KeyInfo& key, const DeclarationInfo& declaration, const Node& map) {
   for (const KeyCondition& condition : key.conditions) {
     const KeyInfo* const other = declaration.find(condition.key);
-    const NodeEntry* const given = other == nullptr ? nullptr : other->find_in(map);
+    const NodeEntry* const given = other == nullptr ? map.find(condition.key) : other->find_in(map);
     if (condition.values.empty()) {
       if ((given != nullptr) != condition.is_needed) {
         return (condition.is_needed ? "without " : "with ") + condition.key;

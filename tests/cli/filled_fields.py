@@ -25,6 +25,9 @@ RUNS = [
     ("help/steps.yaml", [  # more calls than a trace has room for
         "components.api.on.page=[{repeat: 600, steps: [{call: names.get}]}]", "run.duration=1s",
         "components.users.arrivals.poisson=5/s"]),
+    ("help/sql.yaml", [  # a hot key
+        "components.users.key=7", "components.rows.shards=4", "components.rows.cores=1", "timeline=[]",
+        "components.rows.read=5ms"]),
     ("help/run.yaml", ["run.until=p99(page) within 5%"]),
     ("help/run.yaml", ["run.warm_up=auto", "run.duration=200ms"]),  # too short
     ("help/run.yaml", ["run.budget.events=2k"]),

@@ -55,6 +55,8 @@ def prepared(command, statuses):
         command = "run " + command  # as scripts/run does
     if is_long or not SLOW.search(command) or command.endswith("--help"):
         return command, statuses
+    if command.startswith("trust") and "--only" in command:
+        return command, statuses
     if command.startswith("trust"):
         return command + " --quick --only tables/parallel", {0}
     return command + " --max-events 1k", VERDICTS | {STOPPED}

@@ -68,9 +68,18 @@ void declare_fail_over(Declaration<ReplicationKeys>& keys) {
       .help(
           "true: when a primary has been silent for fail_over_after, all shards refuse calls until "
           "its shard has a primary again");
-  keys.go_with({"promotion_takes", "discovery_takes", "empty_primary"}, {"replicas"});
-  keys.go_with({"step_down_after"}, {"fencing"});
-  keys.go_with({"needs_all_shards"}, {"shards"});
+  for (const char* const key :
+       {"promotion_takes", "discovery_takes", "step_down_after", "empty_primary"}) {
+    keys.included(key)
+        .acts_unless("replicas", {"1"})
+        .acts_unless("replication", {"raft"})
+        .acts_unless("fail_over_after", {"never"});
+  }
+  keys.included("step_down_after").acts_with("fencing", {"false"});
+  keys.included("restart_takes").acts_unless("replication", {"raft"});
+  keys.included("needs_all_shards")
+      .acts_unless("replication", {"raft"})
+      .acts_unless("fail_over_after", {"never"});
 }
 
 /// Reports the keys that cannot act with the others.
