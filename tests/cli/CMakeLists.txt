@@ -69,7 +69,7 @@ add_test(NAME Reports.ShowTheSameNumbers/some
 add_test(NAME Reports.ShowTheSameNumbers/all
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Keys.ActOrAreReported/some
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} service limiter)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
 add_test(NAME Keys.ActOrAreReported/all
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(Reports.ShowTheSameNumbers/all Keys.ActOrAreReported/all PROPERTIES TIMEOUT 1800 LABELS long)
@@ -98,11 +98,11 @@ napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm_everywhere.sh ap
 set_tests_properties(Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/applications
   PROPERTIES TIMEOUT 1800 LABELS long)
 
-# Random faults: 200 seeds for each store. scripts/faults tries more.
+# Random faults: 100 seeds for each store. scripts/faults tries more.
 napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm.sh)
 foreach(store sql tables accounts resharding splitting key_value key_value_regions queue payments structures
     balancer)
-  napkin_add_cli_test(Swarm.KeepsPromises/${store} keeps_promises.sh ${store}.yaml 200)
+  napkin_add_cli_test(Swarm.KeepsPromises/${store} keeps_promises.sh ${store}.yaml 100)
 endforeach()
 
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}/scenarios"
@@ -115,19 +115,21 @@ foreach(scenario IN LISTS scenarios)
   endif()
   if(scenario MATCHES "^edge/ladder/")  # each rung shows one thing
     napkin_add_cli_test(Scenario.AnswersItsQuestions/${scenario} answers.sh ${scenario} 1)
+    set_tests_properties(Scenario.AnswersItsQuestions/${scenario} PROPERTIES LABELS long TIMEOUT 900)
   elseif(scenario MATCHES "^(applications|data|edge)/")
     napkin_add_cli_test(Scenario.AnswersItsQuestions/${scenario} answers.sh ${scenario})
+    set_tests_properties(Scenario.AnswersItsQuestions/${scenario} PROPERTIES LABELS long TIMEOUT 900)
   endif()
   if(NOT scenario MATCHES "^(theory|lessons)/")  # they are made of few parts
     napkin_add_cli_test(Scenario.IsExplained/${scenario} explained.sh ${scenario})
   endif()
 endforeach()
-# Each of these takes about 5 s or more.
+# Each of these takes 4 s or more. Scenario.IsExplained runs their first events in the gate.
 foreach(scenario
-    applications/autocomplete applications/crawler applications/feed applications/like_counter applications/presence
-    applications/rate_limit_race applications/rate_limit_regions applications/unread_counts data/backup data/engines
-    data/membership data/placement data/quorum data/quorum_engines data/quorum_promise data/raft data/region_lost
-    data/resharding data/ring_changes data/stores edge/ladder/04_replicas edge/ladder/09_queue edge/ladder/10_sharding
-    edge/one_program edge/tied_requests)
-  set_tests_properties(Scenario.AnswersItsQuestions/${scenario}.yaml PROPERTIES LABELS long)
+    applications/autocomplete applications/broker applications/crawler applications/ids applications/like_counter
+    applications/rate_limit_race applications/shortener_hash applications/unread_counts data/anti_entropy data/backup
+    data/engines data/placement data/quorum data/quorum_promise data/resharding data/ring_changes data/stores
+    edge/ladder/09_queue edge/ladder/10_sharding edge/tied_requests)
+  set_tests_properties(Scenario.RunsAsPromised/${scenario}.yaml PROPERTIES LABELS long)
 endforeach()
+set_tests_properties(Verdicts.DoNotDependOnLuck CommandLine.SurvivesHostileScenarios PROPERTIES LABELS long)

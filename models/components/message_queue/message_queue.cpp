@@ -294,11 +294,10 @@ void declare(Measures<MessageQueue>& measures) {
       return Reading(queue.brokers_[broker]->counts().*count);
     };
   };
-  measures
-      .highest(
-          "lag",
-          "",
-          [](const MessageQueue& queue) { return Reading(queue.book_.lag(queue.kernel().now())); })
+  const auto lag = [](const MessageQueue& queue) {
+    return Reading(queue.book_.lag(queue.kernel().now()));
+  };
+  measures.highest("lag", "", lag)
       .unit(QuantityKind::kDuration)
       .of_run()
       .direction(Direction::kLowerIsBetter)
@@ -327,9 +326,8 @@ void declare(Measures<MessageQueue>& measures) {
              })
       .unit(QuantityKind::kBytes)
       .help("bytes that a store holds, with all copies");
-  measures
-      .total(
-          "lost", "messages", [](const MessageQueue& queue) { return Reading(queue.book_.lost()); })
+  const auto lost = [](const MessageQueue& queue) { return Reading(queue.book_.lost()); };
+  measures.total("lost", "messages", lost)
       .of_run()
       .direction(Direction::kLowerIsBetter)
       .help("items that were accepted and are gone");
