@@ -5,7 +5,7 @@ namespace napkin::components {
 
 namespace {
 
-const TrialRegistration<Balancer> balancer_trials;
+const TrialRegistration<Balancer> registration;
 
 }  // namespace
 

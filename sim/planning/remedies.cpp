@@ -76,7 +76,8 @@ std::optional<Quantity> value_of_key(const ScenarioPlan::Part& part, const KeyIn
   if (part.node.at(key.name) || !key.default_text) {
     return number_at(part.node, key.name, key.value.unit);
   }
-  return parse_quantity(*key.default_text, key.value.unit);
+  const Parsed<Quantity> parsed = parse_quantity(*key.default_text, key.value.unit);
+  return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
 const std::vector<KeyInfo>& keys_of_part(const ScenarioPlan::Part& part) {

@@ -39,7 +39,7 @@ std::string summary_of_sql(std::string_view statement) {
   std::string text = lower_case(statement.substr(0, 4096));
   std::ranges::replace_if(text, [](char byte) { return has_part("\t\r\n;,()", {&byte, 1}); }, ' ');
   std::string_view rest = trimmed(text);
-  const std::string verb(take_until(rest, " "));
+  std::string verb(take_until(rest, " "));
   if (verb.empty() ||
       !is_among(verb, "select insert update delete with call begin commit rollback")) {
     return "";

@@ -29,7 +29,7 @@ timeline: [{}]
                          timeline));
 }
 
-std::int64_t decisions_of(const Outcome& outcome, DecisionType type) {
+std::int64_t count_decisions(const Outcome& outcome, DecisionType type) {
   std::int64_t count = 0;
   for (const ComponentDecision& decision : outcome.result.decisions) {
     count += decision.type == type ? decision.count : 0;
@@ -69,8 +69,8 @@ TEST(QueueLeaders, ReturnOnlyIfTheScenarioSaysSo) {
             publish_to(kThreeCopies, "", "6s").value("mail[0]", "published"));
   const Outcome outcome = publish_to(returns + kPatientLibrary, restart);
   EXPECT_EQ(outcome.failed("publish"), 0);
-  EXPECT_EQ(decisions_of(outcome, DecisionType::kPromoted), 4);  // of twelve partitions
-  EXPECT_EQ(decisions_of(outcome, DecisionType::kLeaderMoved), 4);
+  EXPECT_EQ(count_decisions(outcome, DecisionType::kPromoted), 4);  // of twelve partitions
+  EXPECT_EQ(count_decisions(outcome, DecisionType::kLeaderMoved), 4);
 }
 
 TEST(QueueBrokers, ShareTheLoadAsIfTheyHadBeenThereFromTheStart) {
@@ -136,7 +136,7 @@ components:
 run: {duration: 15.01s}
 timeline: [{at: 2s, kill: mail.control.leader}, {at: 6s, kill: "workers[0]"}]
 )");
-  EXPECT_EQ(decisions_of(outcome, DecisionType::kRebalanced), 1);
+  EXPECT_EQ(count_decisions(outcome, DecisionType::kRebalanced), 1);
   EXPECT_EQ(outcome.sum("mail", "length"), 0);
 }
 
