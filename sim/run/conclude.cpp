@@ -14,6 +14,7 @@
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/bottleneck.h"
+#include "sim/run/watch/hidden_overload.h"
 #include "sim/scenario/input_basis.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
@@ -191,6 +192,10 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     withdraw_verdicts(result);
   }
   result.bottleneck = find_bottleneck(plan, result);
+  if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
+    result.overloads.push_back(*hidden);
+    result.bottleneck = find_bottleneck(plan, result);
+  }
   limit_headroom(plan, result);
   return result;
 }

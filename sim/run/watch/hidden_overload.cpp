@@ -1,0 +1,51 @@
+#include "sim/run/watch/hidden_overload.h"
+
+#include <algorithm>
+#include <string>
+
+#include "sim/analysis/forecast.h"
+#include "sim/analysis/resource_forecast.h"
+#include "sim/analysis/traffic.h"
+#include "sim/base/ranges.h"
+
+namespace napkin {
+
+std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResult& result) {
+  constexpr double kFullLevel = 0.9;
+  if (!result.bottleneck || !result.bottleneck->is_unsure ||
+      result.bottleneck->level < kFullLevel) {
+    return std::nullopt;
+  }
+  const Bottleneck& full = *result.bottleneck;
+  Overload overload{.address = full.address,
+                    .component = full.component,
+                    .since = result.warm_up,
+                    .resource = full.resource};
+  const auto consider = [&overload](double load, double requests_per_second) {
+    if (load > overload.load) {
+      overload.load = load;
+      overload.arrivals_per_second = requests_per_second;
+      overload.capacity_per_second = requests_per_second / load;
+    }
+  };
+  const Traffic traffic(plan);
+  for (const ForecastLoad& cores : forecast_loads(traffic)) {
+    if (full.resource == "cores" && cores.part->name == full.component) {
+      consider(cores.load,
+               cores.requests_per_second / static_cast<double>(cores.servers->instances));
+    }
+  }
+  const auto instances = static_cast<double>(
+      find_in(result.components, full.component, &ComponentResult::name)->instances.size());
+  const ResourceForecasts resources = forecast_resources(traffic);
+  for (const ResourceForecast& resource : resources.known) {
+    if (resource.name == full.component + "." + full.resource) {
+      consider(resource.load, resource.requests_per_second / instances);
+    } else if (resource.name == full.address + "." + full.resource) {
+      consider(resource.load, resource.requests_per_second);
+    }
+  }
+  return overload.load > 1 ? std::optional(overload) : std::nullopt;
+}
+
+}  // namespace napkin
