@@ -38,8 +38,16 @@ std::string nearest_path(const std::string& path, const std::vector<ExplainedLin
 
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
-  const std::vector<ExplainedLine> lines =
+  std::vector<ExplainedLine> lines =
       explain(declaration_of<ScenarioKeys>().info(), scenario.plan.root, *scenario.tree.names);
+  // A component that sets the timeout of its callers takes the place of their default.
+  if (std::ranges::any_of(lines, [](const ExplainedLine& line) {
+        return line.path.ends_with(".publisher.timeout");
+      })) {
+    std::erase_if(lines, [](const ExplainedLine& line) {
+      return line.origin == "default" && line.path.ends_with(".timeout");
+    });
+  }
   std::vector<ExplainedLine> wanted = lines_at(lines, arguments.path);
   if (wanted.empty()) {
     // As with --set, the user may omit the section, such as `components`.

@@ -29,6 +29,7 @@ void declare(Declaration<StepRules>& keys) {
       .more_than("0s")
       .otherwise("15s")
       .help("with instances or share: the period");
+  keys.go_with({"per"}, {"instances", "share"});
 }
 
 void declare(Declaration<ScalingRules>& keys) {
@@ -36,10 +37,10 @@ void declare(Declaration<ScalingRules>& keys) {
   keys.object("scale_up", &ScalingRules::up).help("with keep: delays and limits growth");
   keys.object("scale_down", &ScalingRules::down).help("with keep: delays and limits shrinking");
   keys.duration("replace_after", &ScalingRules::replace_after)
-      .otherwise("30s")
+      .optional()
       .help(
           "an instance that is silent for this time is replaced; a crashed process is replaced at "
-          "the next interval");
+          "the next interval; default: 30s");
 }
 
 namespace {

@@ -1,6 +1,7 @@
 // Settings of a controller that changes a number of instances.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 
@@ -22,7 +23,7 @@ struct StepRules {
 struct ScalingRules {
   std::optional<StepRules> up;
   std::optional<StepRules> down;
-  Duration replace_after{0};  ///< for which an instance may be silent
+  Duration replace_after = std::chrono::seconds{30};  ///< for which an instance may be silent
 };
 
 /// Requires: `controller` is of the kind `controller`.

@@ -42,6 +42,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
   keys.duration("timeout", &HealthCheckKeys::timeout)
       .more_than("0s")
       .otherwise("1s")
+      .acts_unless("waits_a_period", {"true"})
       .help("how long a check waits for its reply");
   keys.boolean("waits_a_period", &HealthCheckKeys::waits_a_period)
       .otherwise("false")

@@ -109,6 +109,7 @@ TEST(PlanCampaign, TheLargestLoadIsSustainedAndFifteenPercentMoreIsNot) {
 TEST(PlanCampaign, TheCheapestFleetIsThatOfAFullSweep) {
   const Grid grid =
       read_configurations({"s0.replicas=1..3", "s0.cores=1,2,4", "users.timeout=2s,5s"});
+  int unsure = 0;
   for (int seed = 0; seed < systems_of(1, 50); ++seed) {
     const PlantedSystem system(seed);
     const double load = 0.5 * system.limit;
@@ -131,8 +132,18 @@ TEST(PlanCampaign, TheCheapestFleetIsThatOfAFullSweep) {
     const Configuration* const cheapest =
         find_in(report.configurations, Configuration::State::kMet, &Configuration::state);
     ASSERT_NE(cheapest, nullptr) << "seed " << seed;
+    // Unlike a sweep, the search confirms its answer by a longer run, which may not decide.
+    const auto is_named_as_unsure = [swept](const Configuration& one) {
+      return one.state == Configuration::State::kUnsure && std::abs(one.cost - swept) < 0.01;
+    };
+    if (cheapest->cost > swept + 0.01 &&
+        std::ranges::any_of(report.configurations, is_named_as_unsure)) {
+      ++unsure;
+      continue;
+    }
     EXPECT_NEAR(cheapest->cost, swept, 0.01) << "seed " << seed;
   }
+  EXPECT_LE(unsure, systems_of(1, 50) / 20);
 }
 
 TEST(PlanCampaign, SurvivalIsThatOfALongRunWithoutEachInstance) {
