@@ -257,7 +257,7 @@ Command check_command() {
   add_simulate_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.effort,
-              "Additional events for inconclusive objectives (20M)",
+              "Further events for inconclusive objectives (20M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_colour_option(command, arguments->colour);
   return command;

@@ -1,7 +1,7 @@
 """every_key.py NAPKIN SOURCE [KIND...]: each key of a kind changes the result, or gets a message.
 
 The test sets each key in the example of the help, under an ordinary load, under overload and with faults. The keys
-come from the schema, so the test covers future kinds too.
+come from the schema. Other kinds than limiter and service still lack some of their CIRCUMSTANCES.
 """
 import json
 import pathlib

@@ -22,7 +22,7 @@ def expect_shown(text, value, what, scale=1.0):
     global compared
     found = re.fullmatch(r"([\d,]+\.?(\d*))([kMG]?)(/s|/min|/h|/d|%|ns|us|ms|s|min|h)?", text)
     if not found:
-        assert text in ("failed", "-", "") or text.startswith(("<", ">")), f"{what}: cannot read '{text}'"
+        assert text in ("failed", "-", "–", "") or text.startswith(("<", ">")), f"{what}: cannot read '{text}'"
         return
     per = {"/s": 1, "/min": 1 / 60, "/h": 1 / 3600, "/d": 1 / 86400, "%": 0.01, None: scale}
     unit = PREFIXES[found[3]] * (per | NANOSECONDS)[found[4]]
@@ -61,7 +61,9 @@ def check(file):
         busiest = re.search(r"The busiest part is \S+, (\d+%) busy(?:[^;.]*; it would be full at about (\S+),)?",
                             " ".join(text.split()))
         if busiest:
-            expect_shown(busiest[1], result["bottleneck"]["utilisation"], f"{where}, the busiest part")
+            share = result["bottleneck"]["utilisation"]
+            # A share is not rounded up to 100%.
+            expect_shown(busiest[1], 0.99 if share > 0.99 and busiest[1] == "99%" else share, f"{where}, busiest")
         if busiest and busiest[2]:
             expect_shown(busiest[2], float(f"{result['bottleneck']['full_at_per_s']:.2g}"), f"{where}, full at")
 
