@@ -89,7 +89,7 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
     meant = meant.empty() ? nearest_name(like.text(), all) : meant;
     diagnostics.error(like,
                       like.is_scalar() && !like.is_null() ? "unknown product " + quote(like.text())
-                                       : "expected the name of one product",
+                                                          : "expected the name of one product",
                       meant.empty() ? others : fmt::format("did you mean {}?", quote(meant)));
     return component;
   }

@@ -40,7 +40,7 @@ grep -q -e '--junit' command.txt || fail "help check does not tell of check"
 grep -q 'did you mean "cache"?' err || fail "no hint for cahce: $(cat err)"
 
 # A word of the trade, or a key, leads to its page.
-for pair in retry:backoff redis:capacity postgres:fail_over_after autoscaling:replicas think:clients; do
+for pair in retry:backoff redis:maxmemory valkey:capacity postgres:fail_over_after autoscaling:replicas think:clients; do
   told help.txt help "${pair%:*}"
   grep -q "${pair#*:}" help.txt || fail "napkin help ${pair%:*} does not tell of ${pair#*:}: $(cat help.txt)"
 done
