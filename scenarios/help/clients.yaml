@@ -12,11 +12,8 @@ components:
     population: 50
     think_time: {exponential: 2s}
     requests: [{call: shop.view, as: clerk_view}]
-    retry: {retries: 2}
   shop:
     kind: service
     on: {view: [{work: {exponential: 3ms}}], buy: [{work: {exponential: 8ms}}]}
 run: {seed: 1, duration: 10s}
-expect:
-  - p99(view) < 60ms
-  - error_rate(clerk_view) == 0%
+expect: [p99(view) < 60ms, error_rate(clerk_view) == 0%]

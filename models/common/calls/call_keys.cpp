@@ -203,9 +203,7 @@ void declare(Declaration<PolicyKeys>& keys) {
   keys.about("How a call is made");
   keys.duration("deadline", &PolicyKeys::deadline)
       .more_than("0s")
-      .help(
-          "time limit of all attempts; unlike a timeout, it travels with the request and ends its "
-          "further calls and its waits for a connection");
+      .help("time limit of all attempts and of the calls that they cause");
   keys.object("retry", &PolicyKeys::retry).help("retry failed calls");
   keys.duration("hedge_after", &PolicyKeys::hedge_after)
       .help("send a second request if no reply came by then");
