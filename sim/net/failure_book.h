@@ -14,8 +14,8 @@ class Target;
 /// Counts the failed calls of the hosts in one region, by the component that caused the failure.
 ///
 /// If a server fails because a component that it called has failed, only that component counts: see
-/// `Reply::inherited`. After a timeout the caller cannot know this, so it counts the server. The
-/// server corrects this when its own call fails at the same deadline.
+/// `Reply::inherited`. After a timeout the caller cannot know this, so it counts the server. A
+/// late reply corrects this. The count of kOk is that of late answers.
 class FailureBook {
  public:
   using Counts = std::array<std::int64_t, kStatusCount>;
