@@ -77,7 +77,11 @@ std::optional<Quantity> value_of_key(const ScenarioPlan::Part& part, const KeyIn
     return number_at(part.node, key.name, key.value.unit);
   }
   const Parsed<Quantity> parsed = parse_quantity(*key.default_text, key.value.unit);
-  return parsed ? std::optional(*parsed) : std::nullopt;
+  if (!parsed) {
+    return std::nullopt;
+  }
+  Quantity value = *parsed;
+  return value;
 }
 
 const std::vector<KeyInfo>& keys_of_part(const ScenarioPlan::Part& part) {
