@@ -20,6 +20,9 @@ struct Entry {
   __extension__ using Key = unsigned __int128;
 
   [[nodiscard]] Key key() const { return (static_cast<Key>(time) << 64) | order; }
+
+  /// The lowest bit of the target marks the entry of a timer, because events are aligned.
+  [[nodiscard]] bool is_timer() const { return (target & 1U) != 0; }
 };
 
 }  // namespace napkin

@@ -28,9 +28,9 @@ class Event {
   /// The run has ended before the event was due. An event that owns itself destroys itself here.
   virtual void discard() {}
 
-  /// Prefetches the memory that run() will use; called a few events before run(). The first cache
-  /// line of the event is already there. Has no other effect.
-  virtual void prefetch() const { __builtin_prefetch(reinterpret_cast<const char*>(this) + 64); }
+  /// Prefetches the memory that run() will use; called a few events before run(). The first two
+  /// cache lines of the event are already there. Has no other effect.
+  virtual void prefetch() const {}
 
   [[nodiscard]] bool pending() const { return order_ != kIdle; }
 

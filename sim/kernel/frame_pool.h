@@ -26,6 +26,7 @@ class FramePool {
       frame = grow(size_class);
     }
     lists.of_class[size_class] = frame->next;
+    __builtin_prefetch(frame->next);
     return frame;
   }
 

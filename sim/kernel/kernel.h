@@ -120,7 +120,7 @@ class Kernel {
   /// The ladder's filter: decides whether an entry is still needed.
   struct Filter {
     bool comes_up(Entry& entry) {
-      if (TimerTable::is_timer(entry)) {
+      if (entry.is_timer()) {
         return timers.comes_up(entry);
       }
       return tombstones.empty() || !tombstones.erase(entry.order);
@@ -128,8 +128,7 @@ class Kernel {
 
     /// The event of a cancelled entry may be destroyed.
     void warm(const Entry& entry) const {
-      if (!TimerTable::is_timer(entry) &&
-          (tombstones.empty() || !tombstones.contains(entry.order))) {
+      if (!entry.is_timer() && (tombstones.empty() || !tombstones.contains(entry.order))) {
         reinterpret_cast<const Event*>(entry.target)->prefetch();
       }
     }
@@ -142,6 +141,8 @@ class Kernel {
   /// The event of a timer whose entry is due; null if the timer is disarmed or due later.
   Event* take_timer(Entry entry);
   bool take_next(Time limit, Entry& next);
+  /// The body of `run_next`, for the loops.
+  bool step(Time limit);
   void sweep_if_mostly_dead();
 
   RegionId region_;
@@ -161,26 +162,6 @@ class Kernel {
 
 inline std::uint64_t Kernel::take_order() {
   return (static_cast<std::uint64_t>(region_) << kSequenceBits) | sequence_++;
-}
-
-inline void Kernel::schedule_at(Time when, Event& event) {
-  NAPKIN_ASSERT(!event.pending());
-  event.order_ = take_order();
-  const auto target = reinterpret_cast<std::uintptr_t>(&event);
-  if (when == now_) {
-    immediate_.push({event.order_, target});
-    return;
-  }
-  NAPKIN_ASSERT(when > now_);
-  ladder_.push({static_cast<std::uint64_t>(when.count()), event.order_, target});
-}
-
-inline TimerId Kernel::arm(Time when, Event& event) {
-  NAPKIN_ASSERT(when >= now_);
-  return timers_.arm(
-      static_cast<std::uint64_t>(when.count()), take_order(), event, [this](const Entry& entry) {
-        ladder_.push(entry);
-      });
 }
 
 inline void Kernel::disarm(const TimerId& timer) {
@@ -206,50 +187,6 @@ inline void Kernel::sweep_if_mostly_dead() {
 inline void Kernel::mix(std::uint64_t fact) {
   // The multiplier is that of MurmurHash3's finaliser: odd, and good at spreading low bits upwards.
   fingerprint_ = (((fingerprint_ << 23) | (fingerprint_ >> 41)) ^ fact) * 0xff51afd7ed558ccdULL;
-}
-
-inline bool Kernel::take_next(Time limit, Entry& next) {
-  if (immediate_.empty()) {
-    return ladder_.pop(static_cast<std::uint64_t>(limit.count()), next);
-  }
-  const auto now = static_cast<std::uint64_t>(now_.count());
-  if (ladder_.peek(now, next) && next.order < immediate_.front().order) {
-    return ladder_.pop(now, next);
-  }
-  next = Entry{now, immediate_.front().order, immediate_.front().target};
-  immediate_.pop();
-  return true;
-}
-
-inline bool Kernel::run_next(Time limit) {
-  Entry next{};
-  while (take_next(limit, next)) {
-    if (TimerTable::is_timer(next)) {
-      if (Event* const event = take_timer(next)) {
-        execute(next, *event);
-        return true;
-      }
-    } else if (tombstones_.empty() || !tombstones_.erase(next.order)) {
-      Event& event = *reinterpret_cast<Event*>(next.target);
-      event.order_ = Event::kIdle;
-      execute(next, event);
-      return true;
-    }
-  }
-  return false;
-}
-
-inline void Kernel::execute(const Entry& entry, Event& event) {
-  now_ = Time{static_cast<std::int64_t>(entry.time)};
-  ++events_;
-  mix(entry.time + entry.order * 0x9E3779B97F4A7C15ULL);
-  if (observer_ != nullptr) [[unlikely]] {
-    observer_(observer_context_, now_, entry.order, event);
-  }
-  event.run();
-  if (failure_) [[unlikely]] {
-    std::rethrow_exception(std::exchange(failure_, nullptr));
-  }
 }
 
 }  // namespace napkin

@@ -10,7 +10,7 @@
 #include "sim/base/assert.h"
 #include "sim/kernel/bucket_store.h"
 #include "sim/kernel/entry.h"
-#include "sim/kernel/small_heap.h"
+#include "sim/kernel/few_entries.h"
 #include "sim/kernel/sorted_bottom.h"
 
 namespace napkin {
@@ -24,8 +24,8 @@ namespace napkin {
 /// which events are popped. Each entry moves at most eight times, usually two or three. There is
 /// nothing to tune: neither the order nor the work depends on past events.
 ///
-/// Below a few hundred entries a heap is faster, so all entries are in a heap and the rungs are
-/// empty. Switching costs less than the pushes and pops since the last switch.
+/// Below a few hundred entries a heap is faster, so all entries are in `FewEntries` and the
+/// rungs are empty. Switching costs less than the pushes and pops since the last switch.
 ///
 /// The ladder knows the next events in advance, and prefetches the event of an entry a few entries
 /// before its turn. The next bucket is sorted while some entries of the last one remain. `Filter`
@@ -44,13 +44,13 @@ class Ladder {
 
   /// Adds an entry. Requires: its time is not before that of the last popped entry, and not before
   /// the last limit for which `pop` returned false.
-  void push(Entry entry);
+  [[gnu::always_inline]] void push(Entry entry);
 
   /// Takes the first entry in order if its time is at most `limit_time`; false when there is none.
-  bool pop(std::uint64_t limit_time, Entry& first);
+  [[gnu::always_inline]] bool pop(std::uint64_t limit_time, Entry& first);
 
   /// The first entry's time if it is at most `limit_time`, without taking it.
-  bool peek(std::uint64_t limit_time, Entry& first);
+  [[gnu::always_inline]] bool peek(std::uint64_t limit_time, Entry& first);
 
   /// No entry is earlier than this. It is a quick estimate and may be too low. Requires: there are
   /// entries.
@@ -85,20 +85,19 @@ class Ladder {
     return (63U - static_cast<unsigned>(std::countl_zero(difference | 1U))) / 8U;
   }
 
-  /// Prefetches the first cache line of the event. `warm` lets the event fetch the others.
+  /// Prefetches the first two cache lines of the event. `warm` lets the event fetch the others.
   static void prefetch(const Entry& entry) {
     __builtin_prefetch(reinterpret_cast<const void*>(entry.target));
+    __builtin_prefetch(reinterpret_cast<const void*>(entry.target + 64));
   }
 
-  // By value: an entry of the hot path then stays in registers.
   void file(Entry entry);
-  void push_near(Entry entry);
-  void prepare(std::uint64_t limit_time);
+  [[gnu::noinline]] void prepare(std::uint64_t limit_time);
   void refill(std::uint64_t limit_time);
   void announce(std::size_t known);
   void take_bucket(int level, std::size_t digit, std::uint64_t start, bool small);
-  void spill();
-  void leave_heap();
+  [[gnu::noinline]] void spill();
+  [[gnu::noinline]] void leave_heap();
   void return_to_heap();
   [[nodiscard]] std::size_t first_digit(const Rung& rung) const;
 
@@ -115,7 +114,7 @@ class Ladder {
   bool few_ = true;               // all entries are in the heap
   int gathered_from_ = 0;         // the rung of the buckets that made the bottom
   std::size_t refill_below_ = 0;  // if the bottom is shorter than this, check the rungs
-  SmallHeap heap_;
+  FewEntries heap_;
   SortedBottom bottom_;             // everything before bottom_end_
   std::uint64_t bottom_end_ = 0;    // exclusive
   std::uint64_t base_ = 0;          // the rungs are relative to it; no entry is earlier
@@ -131,26 +130,16 @@ class Ladder {
 template <typename Filter>
 inline void Ladder<Filter>::push(Entry entry) {
   ++size_;
-  if (!few_ && entry.time >= bottom_end_) [[likely]] {
-    file(entry);
-  } else {
-    push_near(entry);
-  }
-}
-
-/// Into the heap, or into the bottom.
-template <typename Filter>
-void Ladder<Filter>::push_near(Entry entry) {
   if (few_) {
     if (size_ <= kFewAtMost) {
       heap_.push(entry);
       return;
     }
     leave_heap();
-    if (entry.time >= bottom_end_) {
-      file(entry);
-      return;
-    }
+  }
+  if (entry.time >= bottom_end_) [[likely]] {
+    file(entry);
+    return;
   }
   bottom_.insert(entry);
   if (bottom_.size() > kSpillBeyond && bottom_end_ - gather_start_ > 1) {
@@ -160,7 +149,7 @@ void Ladder<Filter>::push_near(Entry entry) {
 
 template <typename Filter>
 inline bool Ladder<Filter>::peek(std::uint64_t limit_time, Entry& first) {
-  if (bottom_.size() < refill_below_) [[unlikely]] {
+  if (!few_ && bottom_.size() < refill_below_) [[unlikely]] {
     prepare(limit_time);
   }
   if (few_ ? heap_.empty() : bottom_.empty()) {

@@ -19,7 +19,7 @@ class SmallHeap {
       sink(entry);
       return;
     }
-    entries_.push_back(entry);
+    entries_.emplace_back();
     rise(entry);
   }
 

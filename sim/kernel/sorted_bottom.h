@@ -1,11 +1,12 @@
 #pragma once
 
-#include <algorithm>  // lower_bound, max, min, reverse, sort
-#include <array>      // array
-#include <bit>        // bit_width
-#include <cstddef>    // size_t
-#include <cstdint>    // uint16_t, uint64_t
-#include <vector>     // vector
+#include <algorithm>   // lower_bound, max, min, reverse, sort
+#include <array>       // array
+#include <bit>         // bit_width
+#include <cstddef>     // size_t
+#include <cstdint>     // uint16_t, uint64_t
+#include <functional>  // greater
+#include <vector>      // vector
 
 #include "sim/kernel/entry.h"
 
@@ -61,10 +62,12 @@ class SortedBottom {
   void insert(const Entry& entry) {
     constexpr std::size_t kNear = 16;
     if (entries_.size() <= kNear || entries_[entries_.size() - kNear].key() > entry.key()) {
-      entries_.push_back(entry);
-      sink(entries_.size() - 1);
+      entries_.emplace_back();
+      sink(entries_.size() - 1, entry);
     } else {
-      entries_.insert(std::lower_bound(entries_.begin(), entries_.end(), entry, later), entry);
+      const auto place =
+          std::ranges::lower_bound(entries_, entry.key(), std::greater(), &Entry::key);
+      *entries_.emplace(place) = entry;
     }
   }
 
@@ -108,13 +111,12 @@ class SortedBottom {
 
   void insertion_sort() {
     for (std::size_t index = 1; index < entries_.size(); ++index) {
-      sink(index);
+      sink(index, entries_[index]);
     }
   }
 
-  /// Moves the entry at `index` forward until all entries before it are later.
-  void sink(std::size_t index) {
-    const Entry entry = entries_[index];
+  /// Moves the place `index` forward until all entries before it are later, and puts `entry` there.
+  void sink(std::size_t index, Entry entry) {
     const Entry::Key key = entry.key();
     while (index > 0 && entries_[index - 1].key() < key) {
       entries_[index] = entries_[index - 1];

@@ -28,9 +28,6 @@ struct TimerId {
 /// needs about one entry per length of a timeout, no matter how often it is armed.
 class TimerTable {
  public:
-  /// Entries of timers are marked in the lowest bit of their target; events are aligned.
-  static bool is_timer(const Entry& entry) { return (entry.target & 1U) != 0; }
-
   static std::uint32_t slot_of(const Entry& entry) {
     return static_cast<std::uint32_t>(entry.target >> 1);
   }

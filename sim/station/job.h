@@ -42,7 +42,6 @@ class Job final : public Event {
   void run() override;
 
   void prefetch() const override {
-    __builtin_prefetch(reinterpret_cast<const char*>(this) + 64);
     __builtin_prefetch(waiting_.address());
     __builtin_prefetch(&station_);
   }
