@@ -51,6 +51,7 @@ CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
     : hops_(std::move(below.hops)) {
   hops_.insert(hops_.begin(), request);
   cut_at_timeouts(hops_);
+  children_.reserve(hops_.size() + below.own.size());
   for (std::size_t hop = 1; hop < hops_.size(); ++hop) {
     const HopSpan& span = hops_[hop].span;
     children_.push_back({span.parent, hop, {.since = span.sent, .until = span.ended_at}});
@@ -132,6 +133,7 @@ std::size_t CriticalPath::culprit_of(std::size_t hop) const {
 
 std::vector<CriticalPath::Part> CriticalPath::parts() const {
   std::vector<Part> parts;
+  parts.reserve(3 * hops_.size());  // usually network, waiting and work
   std::vector<std::size_t> open{0};
   while (!open.empty()) {
     const std::size_t hop = open.back();

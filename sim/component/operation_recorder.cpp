@@ -74,11 +74,38 @@ void OperationRecorder::give_up(Place place) {
 }
 
 void OperationRecorder::count_answer(Time intended, Time now) {
-  const std::int64_t latency = (now - intended).count();
-  completions_.add(now);
-  latency_.record(latency);
-  batches_.latencies.record(now, latency);
-  latencies_.record(now, latency);
+  if (now < answers_.since || now >= answers_.until ||
+      answers_.count == answers_.latencies_ns.size()) [[unlikely]] {
+    begin_answers(now);
+  }
+  answers_.latencies_ns[answers_.count++] = (now - intended).count();
+}
+
+void OperationRecorder::Answers::add_to(Histogram& latency,
+                                        BatchSeries& batches,
+                                        CounterSeries& completions,
+                                        HistogramSeries& latencies) const {
+  if (count == 0) {
+    return;
+  }
+  latency.record_all(all());
+  batches.latencies.record_all(since, all());
+  completions.add(since, static_cast<std::int64_t>(count));
+  latencies.record_all(since, all());
+}
+
+/// A series only merges its windows, so the answers stay in one window.
+void OperationRecorder::begin_answers(Time now) {
+  answers_.add_to(latency_, batches_, completions_, latencies_);
+  answers_.count = 0;
+  answers_.since = Time::min();
+  answers_.until = kTimeMax;
+  for (const Windows& windows :
+       {batches_.latencies.windows(), completions_.windows(), latencies_.windows()}) {
+    const Time begin = windows.begin_of(windows.index_of(now));
+    answers_.since = std::max(answers_.since, begin);
+    answers_.until = std::min(answers_.until, add_checked(begin, windows.width()));
+  }
 }
 
 void OperationRecorder::count_failure(Time now) {
@@ -112,13 +139,21 @@ void OperationRecorder::close_trace(const TraceRef& trace,
   if (trace.trace == 0) {
     return;
   }
-  const Time now = region_.kernel().now();
+  keep_trace(trace,
+             {.operation = operation,
+              .status = status,
+              .sent = intended,
+              .ended_at = region_.kernel().now()});
+  region_.spans().close(trace);
+}
+
+void OperationRecorder::keep_trace(const TraceRef& trace, const HopSpan& span) {
   const TraceKeeper::Candidate request{
       .trace_id = trace.trace,
       .operation = name_,
-      .start = intended,
-      .latency = now - intended,
-      .failed = !is_answer(status),
+      .start = span.sent,
+      .latency = span.ended_at - span.sent,
+      .failed = !is_answer(span.status),
   };
   const RequestSample::Request counted{trace.trace, request.latency, request.failed};
   const bool is_in_sample = sample_.count(counted);
@@ -128,9 +163,7 @@ void OperationRecorder::close_trace(const TraceRef& trace,
   }
   SpanLog::Collected below = region_.spans().collect(trace);
   const bool is_complete = below.complete;
-  const CriticalPath path(
-      {trace.span, {.operation = operation, .status = status, .sent = intended, .ended_at = now}},
-      std::move(below));
+  const CriticalPath path({trace.span, span}, std::move(below));
   if (is_in_sample) {
     sample_.keep(counted, path.parts());
   }
@@ -210,6 +243,8 @@ std::optional<TimeSpent> OperationRecorder::time_spent(double quantile) const {
 }
 
 void OperationRecorder::restart_statistics() {
+  answers_.add_to(latency_, batches_, completions_, latencies_);
+  answers_ = {};
   arrived_ = in_flight_;
   given_up_ = 0;
   by_status_.fill(0);
@@ -222,9 +257,10 @@ void OperationRecorder::restart_statistics() {
 Evidence OperationRecorder::evidence() const {
   Evidence evidence;
   evidence.arrived = arrived_;
-  evidence.completed = latency_.count();
-  evidence.failed = arrived_ - in_flight_ - latency_.count();
   evidence.latency = latency_;
+  evidence.latency.record_all(answers_.all());
+  evidence.completed = evidence.latency.count();
+  evidence.failed = arrived_ - in_flight_ - evidence.completed;
   evidence.open = open();
   return evidence;
 }
@@ -240,22 +276,28 @@ Histogram OperationRecorder::open() const {
   return ages;
 }
 
+Tally OperationRecorder::tally() const {
+  Tally tally = tally_of(by_status_);
+  tally.arrived = arrived_;
+  tally.in_flight = in_flight_;
+  tally.dropped = given_up_;
+  return tally;
+}
+
 OperationResult OperationRecorder::result() const {
   OperationResult result;
   result.name = name_;
   result.closed_loop = closed_loop_;
-  result.tally = tally_of(by_status_);
-  result.tally.arrived = arrived_;
-  result.tally.in_flight = in_flight_;
-  result.tally.dropped = given_up_;
+  result.tally = tally();
   result.batches = batches_;
-  result.batches.align();
   result.latency = latency_;
   result.open = open();
   result.arrivals = arrivals_;
   result.completions = completions_;
   result.failures = failures_;
   result.latencies = latencies_;
+  answers_.add_to(result.latency, result.batches, result.completions, result.latencies);
+  result.batches.align();
   // Thousands of replications may be kept.
   result.latency.compact();
   result.latencies.compact();

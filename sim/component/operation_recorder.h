@@ -4,6 +4,7 @@
 #include <cstddef>   // size_t
 #include <cstdint>   // int64_t
 #include <optional>  // optional
+#include <span>      // span
 #include <string>    // string
 #include <vector>    // vector
 
@@ -65,6 +66,7 @@ class OperationRecorder {
   void close_trace(const TraceRef& trace, OperationId operation, Status status, Time intended);
 
   void restart_statistics();
+  [[nodiscard]] Tally tally() const;
   [[nodiscard]] OperationResult result() const;
 
   /// Everything since the last restart of statistics, with the requests that are open now.
@@ -78,11 +80,29 @@ class OperationRecorder {
   [[nodiscard]] std::int64_t in_flight() const { return in_flight_; }
 
  private:
+  /// The latest answers, which are in one window of each series. An answer is recorded only here at
+  /// first. The histograms and series then count many answers at a time.
+  struct Answers {
+    Time since{0};
+    Time until{0};
+    std::size_t count = 0;
+    std::array<std::int64_t, 64> latencies_ns{};
+
+    [[nodiscard]] std::span<const std::int64_t> all() const { return {latencies_ns.data(), count}; }
+
+    void add_to(Histogram& latency,
+                BatchSeries& batches,
+                CounterSeries& completions,
+                HistogramSeries& latencies) const;
+  };
+
   /// How long the requests in flight have waited so far, in nanoseconds.
   [[nodiscard]] Histogram open() const;
   void leave(Place place);
   void count_answer(Time intended, Time now);
   void count_failure(Time now);
+  void begin_answers(Time now);
+  void keep_trace(const TraceRef& trace, const HopSpan& span);
   [[nodiscard]] Trace trace_of(const CriticalPath& path,
                                const TraceKeeper::Candidate& request) const;
   [[nodiscard]] std::string name_of(const Target* component) const;
@@ -97,6 +117,7 @@ class OperationRecorder {
   std::vector<Place> free_;
   std::int64_t given_up_ = 0;
   std::array<std::int64_t, kStatusCount> by_status_{};
+  Answers answers_;
   Histogram latency_{3};
   BatchSeries batches_;
   CounterSeries arrivals_;

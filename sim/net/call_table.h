@@ -4,6 +4,7 @@
 #include <cstdint>  // uint32_t
 #include <vector>   // vector
 
+#include "sim/kernel/sanitizer.h"
 #include "sim/net/request.h"
 
 namespace napkin {
@@ -40,11 +41,13 @@ class CallTable {
     return CallId{static_cast<std::uint32_t>(slot), slots_[slot].generation};
   }
 
-  /// Ends the wait, so that a late reply is ignored. Does nothing for a stale id.
+  /// Ends the wait, so that a late reply is ignored. Write-only, so a cache miss does not stall.
+  /// Requires: the call is open, or the id expects no reply.
   void close(CallId id) {
-    if (find(id) != nullptr) {
+    if (id.expects_reply()) {
+      NAPKIN_ASSERT(!kUnderAddressSanitizer || find(id) != nullptr);
       slots_[id.slot].next_free = first_free_;
-      ++slots_[id.slot].generation;
+      slots_[id.slot].generation = id.generation + 1;
       first_free_ = id.slot;
       --open_calls_;
     }

@@ -77,7 +77,8 @@ std::size_t Gather::send(Packet::Destination to, const Request& request) {
   if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
     observer->call_begins(caller_, part.id, to.target, packet->request());
   }
-  packet->send(to, part.id, {.call = &part, .frame = this, .is_joint = true});
+  packet->make_joint();
+  packet->send(to, part.id, {.call = &part, .frame = this});
   return index;
 }
 

@@ -10,13 +10,13 @@ namespace napkin {
 
 Host::Host(Region& region, Options options)
     : region_(region),
-      bandwidth_bps_(options.bandwidth_bps),
+      machine_(options.machine),
+      cores_(make_station(region.kernel(), options.name + ".cores", options.cores)),
       zone_(options.zone),
       has_plain_card_(!options.access && options.machine == nullptr),
+      bandwidth_bps_(options.bandwidth_bps),
       tasks_(region.kernel()),
       network_random_(region.seed(), options.name, "network"),
-      cores_(make_station(region.kernel(), options.name + ".cores", options.cores)),
-      machine_(options.machine),
       options_(std::move(options)) {
   access_ = options_.access ? &*options_.access : nullptr;
   if (access_ != nullptr && access_->bandwidth_bps > 0) {

@@ -257,38 +257,39 @@ class alignas(64) Host {
   void use_speed();
   void start_background();
 
-  // Members that every message reads come first, in one cache line with the public ones above; a
-  // run has more hosts than fit the cache.
+  // A run has more hosts than fit the cache. The first cache line, with the public members above,
+  // has what every message reads.
   Region& region_;
-  Transmitter transmitter_;
-  double bandwidth_bps_;
+  const Target* owner_ = nullptr;
+  Machine* machine_;
+  std::unique_ptr<Station> cores_;
   std::uint32_t zone_;
   bool up_ : 1 = true;
   bool serves_ : 1 = true;
   CrashManner crash_manner_ = CrashManner::kProcessDies;
   bool has_plain_card_;
-  std::uint8_t latency_digits_ = 2;
-  const LinkOptions* access_ = nullptr;
   Party party_ = Party::kServer;
+  // The second line is for the sender of a message, and the third for its processes.
+  Transmitter transmitter_;
+  double bandwidth_bps_;
   Transfers transfers_;
   TaskGroup tasks_;
+  const LinkOptions* access_ = nullptr;
+  std::uint8_t latency_digits_ = 2;
   RandomStream network_random_;
   std::vector<const CardFaults*> card_faults_;
-  std::unique_ptr<Station> cores_;
   std::unique_ptr<Disk> disk_;
   std::unique_ptr<UserLinks> user_links_;
   LocalClock clock_;
   std::vector<HostListener*> listeners_;
   std::vector<std::function<Task<void>()>> background_;
   double speed_ = 1.0;
-  Machine* machine_;
   double machine_speed_ = 1.0;
   double program_speed_ = 1.0;
   bool stands_still_ = false;
   bool pauses_itself_ = false;
   bool is_throttled_ = false;
   bool runs_background_ = true;
-  const Target* owner_ = nullptr;
   Options options_;
   std::vector<std::shared_ptr<HostResource>> resources_;
 };

@@ -39,6 +39,7 @@ void Packet::send(Destination to, CallId call, Waiting waiting) {
   call_ = call;
   waiting_ = waiting;
   Host* const host = to.server == nullptr ? nullptr : &to.server->host();
+  receiver_ = host;
   Region& region = host == nullptr ? to.target->entrance(caller_.region()) : host->region();
   if (TrafficBook* const book = caller_.region().traffic()) {
     ++book->of(caller_.owner(), host == nullptr ? to.target : host->owner()).sent;
@@ -51,6 +52,7 @@ Packet* Packet::copy() const {
   other->to_ = to_;
   other->call_ = call_;
   other->waiting_ = waiting_;
+  other->is_joint_ = is_joint_;
   return other;
 }
 
@@ -65,16 +67,17 @@ void Packet::run() {
 }
 
 void Packet::prefetch() const {
-  fetch(reinterpret_cast<const char*>(this) + 64, 128);
-  if (stage_ != Stage::kReply) {
-    fetch(to_.server, to_.server == nullptr ? 0 : 384);  // another region chooses it on arrival
-  } else {
+  fetch(reinterpret_cast<const char*>(this) + 128, 128);
+  if (stage_ == Stage::kReply) {
     prefetch_caller();
+  } else if (receiver_ != nullptr) {  // another region chooses the server on arrival
+    fetch(to_.server, 384);
+    fetch(receiver_, 192);
   }
 }
 
 void Packet::prefetch_caller() const {
-  fetch(&caller_, 128);
+  fetch(&caller_, 192);
   caller_.region().calls().prefetch(call_);
   fetch(waiting_.call, 192);
   fetch(waiting_.frame, 256);
@@ -182,7 +185,7 @@ void Packet::serve() {
 
 void Packet::answer(const Reply& reply) {
   Endpoint& server = *to_.server;
-  if (waiting_.is_joint && &caller_.region() == &server.host().region()) {
+  if (is_joint_ && &caller_.region() == &server.host().region()) {
     prefetch_caller();  // it may note the reply
   }
   const Time now = server.host().kernel().now();

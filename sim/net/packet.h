@@ -62,8 +62,10 @@ class Packet final : public Event, public TaskObserver<Reply> {
   struct Waiting {
     const void* call = nullptr;
     const void* frame = nullptr;
-    bool is_joint = false;  ///< it is a JointCall
   };
+
+  /// The caller waits in a JointCall. Call it before `send`.
+  void make_joint() { is_joint_ = true; }
 
   /// Sends the request; the reply goes to the caller that waits under `call`.
   void send(Destination to, CallId call, Waiting waiting);
@@ -145,14 +147,16 @@ class Packet final : public Event, public TaskObserver<Reply> {
 
   void end() { delete this; }
 
-  // The members up to the server share the first cache line, which is prefetched first.
+  // `prefetch` reads only members in the first two cache lines, which are prefetched first.
   Stage stage_ = Stage::kRequest;
   bool routed_on_arrival_ = false;
+  bool is_joint_ = false;
   Host& caller_;
   CallId call_;
   Destination to_;
   Waiting waiting_;
-  std::uint64_t blocks_ = 0;  // those of its sender, on the way to another region
+  const Host* receiver_ = nullptr;  // of the request; only prefetched
+  std::uint64_t blocks_ = 0;        // those of its sender, on the way to another region
   Time arrived_{0};
   Request request_;
   Reply reply_;

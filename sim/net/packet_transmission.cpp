@@ -71,8 +71,7 @@ inline bool Packet::needs_no_event(Region& region, Time arrival) {
   if (stage_ == Stage::kRequest) {
     return !call_.expects_reply() && to_.server->has_absorbed(request_, arrival);
   }
-  if (!waiting_.is_joint || arrival >= region.undisturbed_until() || !caller_.up() ||
-      caller_.paused()) {
+  if (!is_joint_ || arrival >= region.undisturbed_until() || !caller_.up() || caller_.paused()) {
     return false;
   }
   PendingCall* const waiting = region.calls().find(call_);

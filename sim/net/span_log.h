@@ -39,15 +39,21 @@ struct OwnSpan {
 ///
 /// The decision to keep a trace is made at the end of its request, and nearly all are dropped. So
 /// an entry is one sequential write to a ring. Each entry refers to the previous one of the same
-/// request, and the few requests that are kept follow this chain. Entries that were overwritten are
-/// missing in traces that began earlier.
+/// request, and the few requests that are kept follow this chain.
+///
+/// The ring grows only if it would overwrite an entry of an open trace. So its size depends on the
+/// slowest request, not on the length of the run. Entries that a ring of the largest size has
+/// overwritten are missing in their traces.
 class SpanLog {
  public:
-  /// The last `entries_max` >= 1 entries are remembered, 40 bytes each.
+  /// The ring has at most `entries_max` entries of 40 bytes: a power of two, at least 2.
   explicit SpanLog(std::size_t entries_max = std::size_t{1} << 21) : entries_max_(entries_max) {}
 
   /// Starts a trace.
   TraceRef open();
+
+  /// Ends a trace: its spans can no longer be collected, and further ones are not recorded.
+  void close(const TraceRef& trace);
 
   /// Returns the context of a new hop; untraced if the parent is.
   TraceRef begin(const TraceRef& parent) {
@@ -80,6 +86,9 @@ class SpanLog {
 
   [[nodiscard]] Collected collect(const TraceRef& trace) const;
 
+  /// The number of entries for which the ring has room.
+  [[nodiscard]] std::size_t capacity() const { return entries_.size(); }
+
  private:
   /// Words of eight bytes, so that an entry can be written without loading it into the cache.
   struct Entry {
@@ -94,25 +103,31 @@ class SpanLog {
   static constexpr Duration kTick{16};
   // A trace can be looked up until this many later requests have begun. A power of two.
   static constexpr std::size_t kTracesMax = std::size_t{1} << 20;
+  static constexpr std::uint64_t kClosed = ~std::uint64_t{0};
 
   [[nodiscard]] static std::uint32_t ticks(Duration time);
   [[nodiscard]] static HopSpan hop_of(const Entry& entry);
   [[nodiscard]] static OwnSpan own_of(const Entry& entry);
   void write(std::uint32_t trace, Entry entry);
+  void begin_half();
+  void grow_traces();
 
-  [[nodiscard]] bool is_known(std::uint32_t trace) const { return traces_ - trace < kTracesMax; }
-
-  [[nodiscard]] static std::size_t slot_of(std::uint32_t trace) {
-    return (trace - 1) & (kTracesMax - 1);
+  [[nodiscard]] bool is_open(std::uint32_t trace) const {
+    return trace - oldest_ < known_ && last_[trace & trace_mask_] != kClosed;
   }
 
   std::size_t entries_max_;
-  std::uint32_t traces_ = 0;
   std::uint32_t spans_ = 0;
-  std::size_t next_ = 0;       // index of the next entry, once the ring is full
-  std::uint64_t written_ = 0;  // entries so far
+  std::uint32_t oldest_ = 1;       // the oldest open trace, else the next one
+  std::uint32_t known_ = 0;        // traces from the oldest one on
+  std::uint32_t trace_mask_ = 0;   // of `last_`
+  std::uint32_t half_opened_ = 1;  // the first trace that began in this half of the ring
+  std::uint64_t half_ends_ = 0;    // the value of `written_` at which the next half begins
+  std::uint64_t written_ = 0;      // entries so far; they are numbered from 1
+  std::size_t entry_mask_ = 0;     // of `entries_`
   std::vector<Entry, LargePageAllocator<Entry>> entries_;
-  std::vector<std::uint64_t> last_;  // of each trace: the number of its last entry, from 1; or 0
+  /// A ring with the number of the last entry of each known trace: 0 without one, or kClosed.
+  std::vector<std::uint64_t> last_ = std::vector<std::uint64_t>(1);
 };
 
 }  // namespace napkin

@@ -78,7 +78,7 @@ void audit_components(const std::vector<std::unique_ptr<Component>>& components,
   Invariant capacity("busy time within capacity");
   for (const auto& component : components) {
     for (const auto& recorder : component->recorders()) {
-      users.check(recorder->result().tally.balances(), recorder->name());
+      users.check(recorder->tally().balances(), recorder->name());
     }
     for (const Endpoint* const endpoint : component->endpoints()) {
       check_conservation(*endpoint, world, conservation);

@@ -1,8 +1,8 @@
 #pragma once
 
 #include <array>    // array
-#include <cstddef>  // size_t
 #include <cstdint>  // int64_t, uint32_t
+#include <span>     // span
 
 #include "sim/stats/histogram.h"
 
@@ -21,7 +21,8 @@ class DeferredHistogram {
   void record(std::int64_t value) {
     waiting_[waiting_count_++] = value;
     if (waiting_count_ == waiting_.size()) {
-      flush();
+      histogram_.record_all(waiting_);
+      waiting_count_ = 0;
     }
   }
 
@@ -33,20 +34,11 @@ class DeferredHistogram {
   /// All values recorded so far.
   [[nodiscard]] Histogram histogram() const {
     Histogram all = histogram_;
-    for (std::size_t index = 0; index < waiting_count_; ++index) {
-      all.record(waiting_[index]);
-    }
+    all.record_all(std::span(waiting_).first(waiting_count_));
     return all;
   }
 
  private:
-  void flush() {
-    for (const std::int64_t value : waiting_) {
-      histogram_.record(value);
-    }
-    waiting_count_ = 0;
-  }
-
   std::uint32_t waiting_count_ = 0;
   std::array<std::int64_t, 16> waiting_{};
   Histogram histogram_;

@@ -30,6 +30,26 @@ constexpr std::size_t kListMax = 64;
 Histogram::Histogram(int precision_digits)
     : precision_digits_(precision_digits), half_magnitude_(half_magnitude_for(precision_digits)) {}
 
+void Histogram::record_all(std::span<const std::int64_t> values) {
+  Int128 sum = sum_;
+  std::int64_t minimum = minimum_;
+  std::int64_t maximum = maximum_;
+  for (const std::int64_t value : values) {
+    if (const std::size_t slot = index_of(value) - first_index_; slot < counts_.size()) [[likely]] {
+      ++counts_[slot];
+    } else {
+      record_elsewhere(value, 1);
+    }
+    sum += value;
+    minimum = std::min(minimum, value);
+    maximum = std::max(maximum, value);
+  }
+  count_ += std::ssize(values);
+  sum_ = sum;
+  minimum_ = minimum;
+  maximum_ = maximum;
+}
+
 void Histogram::merge(const Histogram& other) {
   if (other.empty()) {
     return;
@@ -166,14 +186,19 @@ std::int64_t Histogram::count_at_or_below(std::int64_t value) const {
     return 0;
   }
   const std::size_t last = index_of(value);
-  std::int64_t below = 0;
-  for (const Few& one : few_) {
-    below += one.index <= last ? one.count : 0;
+  if (value >= maximum_) {
+    return count_;
   }
-  for (std::size_t slot = 0; slot < counts_.size() && first_index_ + slot <= last; ++slot) {
-    below += counts_[slot];
+  // From the top, because most limits are in the tail.
+  std::int64_t above = 0;
+  for (auto one = few_.rbegin(); one != few_.rend() && one->index > last; ++one) {
+    above += one->count;
   }
-  return below;
+  const std::size_t first_above = std::max(last + 1, first_index_) - first_index_;
+  for (std::size_t slot = first_above; slot < counts_.size(); ++slot) {
+    above += counts_[slot];
+  }
+  return count_ - above;
 }
 
 std::vector<Histogram::Bucket> Histogram::buckets() const {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <span>
 #include <vector>
 
 #include "sim/base/int128.h"
@@ -49,6 +50,9 @@ class Histogram {
     minimum_ = std::min(minimum_, value);
     maximum_ = std::max(maximum_, value);
   }
+
+  /// Counts each of `values` (>= 0) once. The cache misses of the values overlap.
+  void record_all(std::span<const std::int64_t> values);
 
   /// Adds the counts of `other`. The sum has the lower precision of the two.
   void merge(const Histogram& other);

@@ -168,6 +168,11 @@ void GaugeSeries::fold() {
   windows_.fold();
 }
 
+void HistogramSeries::record_all(Windows::Time now, std::span<const std::int64_t> values) {
+  select(now);
+  histograms_[last_].record_all(values);
+}
+
 void HistogramSeries::select(Windows::Time now) {
   while (windows_.beyond_limit(now)) {
     fold();

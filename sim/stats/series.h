@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/base/int128.h"
@@ -158,6 +159,9 @@ class HistogramSeries {
     }
     histograms_[last_].record(value);
   }
+
+  /// The same for several values.
+  void record_all(Windows::Time now, std::span<const std::int64_t> values);
 
   /// As CounterSeries::merge. Requires: equal number of digits.
   void merge(HistogramSeries other);

@@ -233,5 +233,16 @@ RC_GTEST_PROP(Histogram, IsTheSameWhenCompact, ()) {
   RC_ASSERT(compact.buckets() == histogram_of(more).buckets());
 }
 
+RC_GTEST_PROP(Histogram, CountsManyValuesAtOnceAsOneByOne, ()) {
+  const std::vector<std::int64_t> values = values_of_all_magnitudes();
+  Histogram at_once = histogram_of(values_of_all_magnitudes());
+  Histogram one_by_one = at_once;
+  at_once.record_all(values);
+  for (const std::int64_t value : values) {
+    one_by_one.record(value);
+  }
+  RC_ASSERT(at_once == one_by_one);
+}
+
 }  // namespace
 }  // namespace napkin
