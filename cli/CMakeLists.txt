@@ -22,7 +22,7 @@ if(sources)
 
   add_executable(napkin ${sources})
   napkin_precompile(napkin commands)
-  napkin_compile_together(napkin)
+  napkin_compile_together(napkin WHOLE_FOLDERS)
   set_target_properties(napkin PROPERTIES CXX_EXTENSIONS OFF RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
   target_link_libraries(napkin PRIVATE napkin_shipped_scenarios napkin_sim $<TARGET_NAME_IF_EXISTS:napkin_models>
     napkin_reports CLI11::CLI11 nlohmann_json::nlohmann_json

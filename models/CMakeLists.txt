@@ -3,7 +3,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "structures/*.cpp" "common/*.cpp" "c
 if(sources)
   add_library(napkin_models OBJECT ${sources})
   napkin_precompile(napkin_models models)
-  napkin_compile_together(napkin_models)
+  napkin_compile_together(napkin_models WHOLE_FOLDERS)
   set_target_properties(napkin_models PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(napkin_models PUBLIC napkin_options napkin_program_algorithms fmt::fmt)
 endif()

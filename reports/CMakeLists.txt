@@ -16,7 +16,7 @@ if(sources)
 
   add_library(napkin_reports OBJECT ${sources} "${page_texts}")
   napkin_precompile(napkin_reports text)
-  napkin_compile_together(napkin_reports)
+  napkin_compile_together(napkin_reports WHOLE_FOLDERS)
   set_target_properties(napkin_reports PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(napkin_reports
     PUBLIC napkin_options fmt::fmt PRIVATE nlohmann_json::nlohmann_json ZLIB::ZLIB OpenSSL::Crypto)

@@ -18,8 +18,8 @@ if(sources)
 
   add_library(napkin_sim OBJECT ${sources} "${embedded}" "${product_files}")
   napkin_compile_alone("${product_files}")
-  napkin_precompile(napkin_sim text)
-  napkin_compile_together(napkin_sim)
+  napkin_precompile(napkin_sim commands)
+  napkin_compile_together(napkin_sim WHOLE_FOLDERS)
   set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)
   target_link_libraries(napkin_sim PUBLIC napkin_options fmt::fmt
     PRIVATE yaml-cpp::yaml-cpp Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json ZLIB::ZLIB)

@@ -9,7 +9,7 @@ namespace napkin::reports {
 
 namespace {
 
-std::string_view class_of(Colour colour) {
+std::string_view cell_class_of(Colour colour) {
   return colour == Colour::kGreen    ? " met"
          : colour == Colour::kRed    ? " missed"
          : colour == Colour::kYellow ? " open"
@@ -34,7 +34,7 @@ std::string Table::markup() const {
       const Cell& cell = row.cells[index];
       markup += fmt::format("<td class=\"{}{}\">{}</td>",
                             alignment(index),
-                            class_of(cell.colour),
+                            cell_class_of(cell.colour),
                             html::escaped(cell.text));
     }
     markup +=

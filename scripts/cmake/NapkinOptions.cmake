@@ -60,12 +60,15 @@ endif()
 #   text:     the same, more of them, and fmt
 #   models, commands: with NAPKIN_TOGETHER, also the headers of the simulator that nearly all of these sources include
 # Files must still include all headers that they use.
-set(napkin_standard_headers <algorithm> <array> <cstddef> <cstdint> <functional> <limits> <map> <memory>
+set(napkin_standard_headers <algorithm> <array> <chrono> <cstddef> <cstdint> <functional> <limits> <map> <memory>
   <optional> <span> <string> <string_view> <utility> <vector>)
-set(napkin_text_headers <charconv> <chrono> <cmath> <deque> <filesystem> <numeric> <ranges> <set> <unordered_map>
+set(napkin_text_headers <charconv> <cmath> <deque> <filesystem> <numeric> <ranges> <set> <unordered_map>
   <variant> <fmt/format.h> <fmt/ranges.h>)
-set(napkin_models_headers "${PROJECT_SOURCE_DIR}/sim/component/component_kind.h" "${PROJECT_SOURCE_DIR}/sim/net/call.h")
-set(napkin_commands_headers "${PROJECT_SOURCE_DIR}/sim/compile/load_request.h")
+set(napkin_models_headers sim/component/component_kind.h sim/component/directory.h sim/net/call.h sim/net/gather.h
+  sim/swarm/trials.h models/structures/structure_kind.h)
+set(napkin_commands_headers sim/compile/load_request.h)
+list(TRANSFORM napkin_models_headers PREPEND "${PROJECT_SOURCE_DIR}/")
+list(TRANSFORM napkin_commands_headers PREPEND "${PROJECT_SOURCE_DIR}/")
 function(napkin_precompile target kind)
   if(NOT NAPKIN_TOGETHER AND NOT kind STREQUAL standard)
     set(kind text)  # so a changed header rebuilds only its users
@@ -90,8 +93,10 @@ function(napkin_precompile target kind)
   target_precompile_headers(${target} REUSE_FROM ${carrier})
 endfunction()
 
-# napkin_compile_together(TARGET): with NAPKIN_TOGETHER, the compiler reads up to ten sources of TARGET at a time, which
-# halves the time of a first build. A group ends with its folder unless it is small, so a new file regroups few others.
+# napkin_compile_together(TARGET [WHOLE_FOLDERS]): with NAPKIN_TOGETHER, the compiler reads up to ten sources of TARGET at
+# a time, which halves the time of a first build. A group ends with its folder unless it is small, so a new file regroups
+# few others. With WHOLE_FOLDERS, a group has as many folders as fit into 24 sources. Such a group shares more templates,
+# and the compiler can inline calls between its sources.
 # Sources in NAPKIN_ALONE are compiled one by one; scripts/lib.sh lists those that have a name in common with another one.
 # Code that runs before or after a simulation is optimised for size, which takes a third less time.
 set(napkin_cold_sources
@@ -112,6 +117,17 @@ function(napkin_compile_together target)
   list(TRANSFORM sources REPLACE "/([^/]+)$" " \\1")  # sorts the files of a folder before its subfolders
   list(SORT sources)
   list(TRANSFORM sources REPLACE " ([^ ]+)$" "/\\1")
+  set(size_max 10)
+  set(room 0)  # for a further folder
+  if(ARGN STREQUAL WHOLE_FOLDERS)
+    set(size_max 24)
+    set(room ${size_max})
+  endif()
+  foreach(source IN LISTS sources)
+    cmake_path(GET source PARENT_PATH folder)
+    string(MAKE_C_IDENTIFIER "${folder}" name)
+    list(APPEND in_${name} "${source}")
+  endforeach()
   set(size 0)
   set(folder "")
   set(is_cold "")
@@ -124,7 +140,11 @@ function(napkin_compile_together target)
     if(path MATCHES "^${napkin_cold_sources}")
       set(is_cold YES)
     endif()
-    if(size EQUAL 0 OR size EQUAL 10 OR (size GREATER 3 AND NOT folder STREQUAL previous) OR NOT is_cold STREQUAL was_cold)
+    string(MAKE_C_IDENTIFIER "${folder}" name)
+    list(LENGTH in_${name} size_with_folder)
+    math(EXPR size_with_folder "${size} + ${size_with_folder}")
+    if(size EQUAL 0 OR size EQUAL size_max OR NOT is_cold STREQUAL was_cold
+       OR (size GREATER 3 AND size_with_folder GREATER room AND NOT folder STREQUAL previous))
       string(REGEX MATCH "[^/]*/?[^/]+$" group "${source}")
       string(MAKE_C_IDENTIFIER "${group}" group)
       set(size 0)

@@ -40,7 +40,7 @@ Node in_workload(const ScenarioPlan& plan, std::string_view name) {
   return dot == std::string_view::npos ? first : first.at(name.substr(dot + 1));
 }
 
-double requests_per_second(const ScenarioPlan& plan) {
+double requests_of_users(const ScenarioPlan& plan) {
   double rate = 0;
   for (const ScenarioPlan::Part& part : plan.parts) {
     for (const Profile::Source& source : part.plan.profile.sources) {
@@ -83,7 +83,7 @@ std::optional<LoadParameter> LoadParameter::find(const ScenarioPlan& plan,
 /// number, as in a closed loop.
 std::optional<LoadParameter> LoadParameter::of_all_users(const ScenarioPlan& plan,
                                                          Diagnostics& diagnostics) {
-  const double rate = requests_per_second(plan);
+  const double rate = requests_of_users(plan);
   LoadParameter load(
       {}, rate > 0 ? Quantity{QuantityKind::kRate, rate} : Quantity{QuantityKind::kRatio, 1});
   for (const WrittenComponent& component : written_components(plan)) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/algorithms/base/wide.h"
+
 namespace napkin::algorithms {
 
 namespace {
@@ -104,7 +106,6 @@ const Ledger::Transaction* Ledger::find(TransactionId id) const {
 
 bool Ledger::audit() const {
   // Balances may only fit because their parts cancel out, so the sums are taken in 128 bits.
-  __extension__ using Wide = __int128;
   std::map<AccountId, Wide> balances;
   for (const Transaction& transaction : journal_) {
     for (const Entry& entry : transaction.entries) {

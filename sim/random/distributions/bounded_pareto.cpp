@@ -7,11 +7,6 @@ namespace {
 
 constexpr std::string_view kBoundedPareto = "bounded_pareto";
 
-/// (e^x - 1) / x, which is 1 at 0.
-double growth(double x) {
-  return x == 0 ? 1 : math::expm1(x) / x;
-}
-
 class BoundedPareto final : public Distribution {
  public:
   BoundedPareto(double low, double high, double shape)

@@ -12,11 +12,17 @@
 
 #include "sim/random/law_registry.h"
 #include "sim/random/laws.h"
+#include "sim/random/math.h"
 
 /// Helpers for distributions: checks that name the parameter, and descriptions.
 namespace napkin::laws {
 
 inline constexpr double kInfinity = std::numeric_limits<double>::infinity();
+
+/// (e^x - 1) / x, which is 1 at 0.
+[[nodiscard]] inline double growth(double x) {
+  return x == 0 ? 1 : math::expm1(x) / x;
+}
 
 /// "law: parameter is value; allowed: range", as a LawError.
 [[noreturn]] void refuse(std::string_view law,

@@ -9,11 +9,7 @@ namespace {
 
 constexpr std::string_view kZipf = "zipf";
 
-/// (e^x - 1) / x and log(1 + x) / x, which are 1 at 0.
-double growth(double x) {
-  return x == 0 ? 1 : math::expm1(x) / x;
-}
-
+/// log(1 + x) / x, which is 1 at 0.
 double log_growth(double x) {
   return x == 0 ? 1 : math::log1p(x) / x;
 }
