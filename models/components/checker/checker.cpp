@@ -104,6 +104,9 @@ class Checker::Writes final : public OperationWatcher {
       }
     }
     checker_.promise_->end(write);
+    if (options_.accepts_all && !reply.ok() && is_answer(reply.status)) {
+      checker_.promise_->count_refusal(write);
+    }
   }
 
   [[nodiscard]] bool picks() const {
@@ -195,7 +198,10 @@ checking::PromiseTerms Checker::terms() const {
                                .newest = options_.newest,
                                .in_order = options_.in_order,
                                .start = options_.start,
-                               .each = options_.each};
+                               .each = options_.each,
+                               .names_below = options_.names_below,
+                               .limit = options_.limit,
+                               .per = options_.per};
   if (options_.via) {
     terms.via = lists_from(*directory_->find(options_.via->component), options_.via->operation);
   }
@@ -208,7 +214,8 @@ void Checker::start() {
                                   checking::promise_of_items,
                                   checking::promise_of_count,
                                   checking::promise_of_once,
-                                  checking::promise_of_stock};
+                                  checking::promise_of_stock,
+                                  checking::promise_of_rate};
   promise_ = kByRule.at(static_cast<std::size_t>(options_.promise))(terms());
   const auto watch = [this](const std::vector<CallReference>& operations, OperationWatcher& by) {
     for (const CallReference& operation : operations) {
@@ -273,6 +280,16 @@ void declare(Measures<Checker>& measures) {
   measures.ratio("wrong_share", wrong)
       .direction(Direction::kLowerIsBetter)
       .help("wrong answers, as a share of the checked ones");
+  measures
+      .ratio("first_wrong_at",
+             [](const Checker& checker) {
+               const checking::AnswerTally& tally = checker.tally();
+               return Reading(std::int64_t{tally.first_at.count()},
+                              std::int64_t{tally.first.empty() ? 0 : 1});
+             })
+      .unit(QuantityKind::kDuration)
+      .of_run(0)
+      .help("time of the first wrong answer; no value if there is none");
   const auto add = [&measures](const char* name, checking::Flaw flaw, const char* help) {
     const auto read = [flaw](const Checker& checker) {
       const checking::AnswerTally& tally = checker.tally();

@@ -17,7 +17,7 @@ class Checker final : public Component {
   static constexpr std::string_view kKind = "checker";
   static constexpr std::string_view kSynonyms = "auditor oracle";
 
-  enum class Rule : std::uint8_t { kLatest, kNames, kItems, kCount, kOnce, kStock };
+  enum class Rule : std::uint8_t { kLatest, kNames, kItems, kCount, kOnce, kStock, kRate };
 
   /// A number of a request or of its reply.
   enum class Field : std::uint8_t { kKey, kUser, kValue, kReply, kNone };
@@ -39,6 +39,10 @@ class Checker final : public Component {
     bool in_order = false;
     std::uint64_t start = 0;
     std::uint64_t each = 1;
+    std::optional<std::uint64_t> names_below;
+    std::uint64_t limit = 1;
+    Duration per{0};
+    bool accepts_all = false;
   };
 
   [[nodiscard]] static Profile profile(const Options& /*options*/) { return {}; }

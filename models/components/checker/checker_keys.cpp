@@ -165,16 +165,48 @@ void declare_terms(Declaration<Checker::Options>& keys) {
       .help("with count: amount that a write adds");
 }
 
+void declare_refusals(Declaration<Checker::Options>& keys) {
+  using Options = Checker::Options;
+  keys.count("names_below", &Options::names_below)
+      .at_least(1)
+      .acts_with("promise", {"names"})
+      .help("with names: a name is below this number, so that it cannot contain a larger key");
+  keys.count("limit", &Options::limit)
+      .at_least(1)
+      .at_most("1M")
+      .optional()
+      .acts_with("promise", {"rate"})
+      .help("with rate: writes of a key that may succeed at once, and again in each interval");
+  keys.duration("per", &Options::per)
+      .at_least("1ms")
+      .otherwise("1s")
+      .acts_with("promise", {"rate"})
+      .help("with rate: length of the interval");
+  keys.boolean("accepts_all", &Options::accepts_all)
+      .otherwise("false")
+      .help("a write that gets conflict or not_found is a wrong answer");
+}
+
 void check_terms(const Checker::Options& options, const KeyPlaces& places) {
   using Rule = Checker::Rule;
   const Rule rule = options.promise;
-  if (rule == Rule::kStock && !options.reads.empty()) {
-    places.error("reads", "the promise stock judges only writes", "remove reads");
-  } else if (rule != Rule::kStock && rule != Rule::kNames && options.reads.empty()) {
+  const bool judges_writes = rule == Rule::kStock || rule == Rule::kRate;
+  if (judges_writes && !options.reads.empty()) {
+    places.error("reads",
+                 rule == Rule::kStock ? "the promise stock judges only writes"
+                                      : "the promise rate judges only writes",
+                 "remove reads");
+  } else if (!judges_writes && rule != Rule::kNames && options.reads.empty()) {
     places.error("reads", "this promise needs reads", "write reads: [CLIENTS.REQUEST]");
   }
   if (rule == Rule::kStock && !places.given("start")) {
     places.error("start", "the promise stock needs the stock of each key", "write start: 100");
+  }
+  if (rule == Rule::kStock && options.accepts_all) {
+    places.error("accepts_all", "the promise stock expects refusals", "remove accepts_all");
+  }
+  if (rule == Rule::kRate && !places.given("limit")) {
+    places.error("limit", "the promise rate needs the limit of each key", "write limit: 10");
   }
   if (rule == Rule::kOnce && options.stale_for == Duration::zero()) {
     places.error("stale_for", "a message needs time to arrive", "write stale_for: 5s");
@@ -200,14 +232,15 @@ void declare(Declaration<Checker::Options>& keys) {
                      {"items", Rule::kItems},
                      {"count", Rule::kCount},
                      {"once", Rule::kOnce},
-                     {"stock", Rule::kStock}})
+                     {"stock", Rule::kStock},
+                     {"rate", Rule::kRate}})
       .required()
       .help(
           "latest: a read returns the last value of its key; names: a write returns a unique name, "
           "and a read of the name returns the key; items: a read lists each value once; count: a "
           "read returns the number of writes; once: all reads together show each value once; "
-          "stock: writes succeed until the stock is gone. Write the objective "
-          "wrong_answers(NAME) == 0");
+          "stock: writes succeed until the stock is gone; rate: writes succeed up to a limit, and "
+          "further ones get rate_limited. Write the objective wrong_answers(NAME) == 0");
   keys.list_of("writes", &Options::writes, values::call_reference())
       .required()
       .at_least(1)
@@ -225,6 +258,7 @@ void declare(Declaration<Checker::Options>& keys) {
       .help("time after its acknowledgement in which reads may lack a write");
   declare_fields(keys);
   declare_terms(keys);
+  declare_refusals(keys);
   keys.check(&check_terms);
 }
 

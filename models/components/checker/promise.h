@@ -61,6 +61,9 @@ struct PromiseTerms {
   bool in_order = false;
   std::uint64_t start = 0;
   std::uint64_t each = 1;
+  std::optional<std::uint64_t> names_below{};
+  std::uint64_t limit = 1;  ///< writes of a key in the time `per`
+  Duration per{0};
   /// The keys that a key stands for; empty: itself.
   std::function<Numbers(std::uint64_t)> via{};
 
@@ -89,6 +92,9 @@ class Promise {
   virtual void end(const SeenWrite& write) = 0;
 
   virtual void read(const SeenRead& read) = 0;
+
+  /// Counts a write as a wrong answer, because the system had no reason to refuse it.
+  void count_refusal(const SeenWrite& write);
 
   /// Judges the writes whose time limit has passed.
   virtual void advance(Time /*now*/) {}
@@ -127,6 +133,8 @@ class Promise {
 [[nodiscard]] std::unique_ptr<Promise> promise_of_count(PromiseTerms terms);
 /// Writes succeed until the stock is gone, and no longer.
 [[nodiscard]] std::unique_ptr<Promise> promise_of_stock(PromiseTerms terms);
+/// Writes succeed up to a rate, and no further.
+[[nodiscard]] std::unique_ptr<Promise> promise_of_rate(PromiseTerms terms);
 /// A read returns a list with each written value.
 [[nodiscard]] std::unique_ptr<Promise> promise_of_items(PromiseTerms terms);
 /// All reads together show each written value once.

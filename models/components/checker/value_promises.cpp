@@ -113,7 +113,13 @@ class NamesPromise final : public Promise {
     }
     const Link owner = keys_.try_emplace(write.reply, Link{write.key, write.end}).first->second;
     const Link name = names_.try_emplace(write.key, Link{write.reply, write.end}).first->second;
-    if (owner.to != write.key) {
+    if (terms().names_below && write.reply >= *terms().names_below) {
+      count_wrong(
+          Flaw::kFalse,
+          write.end,
+          fmt::format(
+              "a write got the name {}, which is not below {}", write.reply, *terms().names_below));
+    } else if (owner.to != write.key) {
       count_wrong(
           Flaw::kRepeated,
           write.end,
@@ -171,6 +177,13 @@ std::unique_ptr<Promise> promise_of_latest(PromiseTerms terms) {
 
 std::unique_ptr<Promise> promise_of_names(PromiseTerms terms) {
   return std::make_unique<NamesPromise>(std::move(terms));
+}
+
+void Promise::count_refusal(const SeenWrite& write) {
+  count_wrong(
+      Flaw::kMissing,
+      write.end,
+      fmt::format("a write of key {} was refused with {}", write.key, to_string(write.status)));
 }
 
 std::string moment_text(Time time) {
