@@ -64,13 +64,15 @@ class FileGatherer {
 
 std::optional<std::string_view> shipped_file(std::string_view path) {
   constexpr std::string_view kEnding = ".yaml";
-  if (path.ends_with(kEnding)) {
-    path.remove_suffix(kEnding.size());
-    const auto* const scenario = find_in(shipped_scenarios(), path, &ShippedScenario::name);
-    return scenario == nullptr ? std::nullopt : std::optional(scenario->text);
+  if (const auto* const table = find_in(shipped_tables(), path, &ShippedTable::path)) {
+    return table->text;
   }
-  const auto* const table = find_in(shipped_tables(), path, &ShippedTable::path);
-  return table == nullptr ? std::nullopt : std::optional(table->text);
+  if (!path.ends_with(kEnding)) {
+    return std::nullopt;
+  }
+  path.remove_suffix(kEnding.size());
+  const auto* const scenario = find_in(shipped_scenarios(), path, &ShippedScenario::name);
+  return scenario == nullptr ? std::nullopt : std::optional(scenario->text);
 }
 
 ShippedCopy copy_with_files(const ShippedScenario& scenario, std::string_view folder) {

@@ -26,7 +26,7 @@ struct ShippedScenario {
 /// cli/learn/lesson.h.
 [[nodiscard]] const std::vector<ShippedScenario>& shipped_lesson_texts();
 
-/// A table that a shipped scenario reads.
+/// A table that a shipped scenario reads, or a file of a question.
 struct ShippedTable {
   std::string_view path;  ///< below the folder: "field/cache.csv"
   std::string_view text;

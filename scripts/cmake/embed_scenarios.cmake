@@ -1,6 +1,7 @@
 # Writes the shipped scenarios to a C++ source, so that the program contains them:
 #   cmake -D scenarios=FOLDER -D output=FILE.cpp -P embed_scenarios.cmake
 file(GLOB_RECURSE files RELATIVE "${scenarios}" "${scenarios}/*.yaml")
+list(FILTER files EXCLUDE REGEX "^questions/")
 list(SORT files)
 file(WRITE "${output}.new" "// Made by embed_scenarios.cmake from the folder scenarios.
 #include \"cli/shipped_scenarios.h\"
@@ -23,6 +24,8 @@ const std::vector<ShippedTable>& shipped_tables() {
   static const std::vector<ShippedTable> kAll = {
 ")
 file(GLOB_RECURSE tables RELATIVE "${scenarios}" "${scenarios}/*/*.csv")
+file(GLOB_RECURSE questions RELATIVE "${scenarios}" "${scenarios}/questions/*.yaml")
+list(APPEND tables ${questions})
 list(SORT tables)
 foreach(path IN LISTS tables)
   file(READ "${scenarios}/${path}" text)

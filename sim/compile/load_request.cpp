@@ -9,6 +9,8 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
+#include "sim/compile/question/answer.h"
+#include "sim/compile/question/design_rules.h"
 #include "sim/compile/slice.h"
 #include "sim/yaml/files.h"
 
@@ -54,6 +56,41 @@ ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
   return plan;
 }
 
+/// Reads and checks the files. An answer is joined with its question.
+void read_into(CompiledScenario& loaded,
+               const LoadRequest& request,
+               const std::vector<Setting>& settings,
+               Diagnostics& diagnostics) {
+  loaded.tree = load_tree(request, settings, diagnostics);
+  Node& root = loaded.tree.root;
+  questions::RoundRequest round = request.round ? *request.round : questions::RoundRequest();
+  const bool is_answer = request.round || root.find("answers") != nullptr ||
+                         root.find("entry") != nullptr || questions::is_question(root);
+  if (root && is_answer) {
+    try {
+      round.question = round.question ? round.question : questions::question_of(root, diagnostics);
+      const auto overrides =
+          request.round ? questions::Overrides::kOnlySeedAndBudgets : questions::Overrides::kAll;
+      root = round.question && diagnostics.empty()
+                 ? questions::scenario_of(root, round, overrides, diagnostics)
+                 : Node();
+    } catch (const TooManyMistakes&) {
+      root = Node();
+    }
+  }
+  loaded.plan = plan_further(loaded.tree, diagnostics);
+  if (round.question && diagnostics.empty()) {
+    questions::check_design(loaded.plan, *round.question, diagnostics);
+  }
+  if (round.question && !request.round && diagnostics.empty()) {
+    loaded.plan.warnings.push_back(
+        {root.mark(),
+         1,
+         "this answer runs only the first round of its question; napkin judge runs all",
+         {}});
+  }
+}
+
 /// Reduces a valid scenario to a slice. Adds warnings that name the omitted parts and the
 /// differences from the whole system.
 void slice(const LoadRequest& request,
@@ -62,8 +99,7 @@ void slice(const LoadRequest& request,
            Diagnostics& diagnostics) {
   const auto apply = [&](const std::vector<Setting>& further, Diagnostics& mistakes) {
     settings = joined(std::move(settings), further);
-    loaded.tree = load_tree(request, settings, mistakes);
-    loaded.plan = plan_further(loaded.tree, mistakes);
+    read_into(loaded, request, settings, mistakes);
   };
   const std::vector<Setting> parts =
       slice_settings(loaded.plan, *read_slice(request.slice), diagnostics);
@@ -118,8 +154,7 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
   if (!request.seed.empty()) {
     loaded.settings.push_back("run.seed=" + request.seed);
   }
-  loaded.tree = load_tree(request, settings, diagnostics);
-  loaded.plan = plan_further(loaded.tree, diagnostics);
+  read_into(loaded, request, settings, diagnostics);
   if (!request.slice.empty() && diagnostics.empty()) {
     slice(request, settings, loaded, diagnostics);
   }

@@ -13,6 +13,10 @@
 
 namespace napkin {
 
+namespace questions {
+struct RoundRequest;
+}  // namespace questions
+
 /// A scenario and the changes that its user asks for.
 struct LoadRequest {
   std::string file{};
@@ -22,6 +26,9 @@ struct LoadRequest {
   std::string slice{};                     ///< "1/4"; empty: the whole system
   std::vector<Setting> budgets{};          ///< settings of `run.budget`; results do not list them
   bool evaluates_ranges = false;  ///< the caller varies uncertain values, and needs no warning
+  /// Judges the file as an answer in this round. Without it, an answer stands for the first round
+  /// of its question, and settings may change everything.
+  std::shared_ptr<const questions::RoundRequest> round{};
 };
 
 /// A scenario that was read and checked.

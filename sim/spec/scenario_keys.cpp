@@ -221,6 +221,12 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.text("about", &ScenarioKeys::about)
       .otherwise("\"\"")
       .help("description in one or two sentences");
+  keys.key("answers", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
+      .optional()
+      .help("the question that this design answers, by its name or its file; see napkin judge");
+  keys.key("entry", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
+      .optional()
+      .help("with answers: the component that receives the requests, or one for each operation");
   keys.key("params", &ScenarioKeys::params, node_of(map_of({.type = ValueType::kNode})))
       .optional()
       .help("values that a sweep may vary, used as \"{name}\"");

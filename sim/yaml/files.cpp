@@ -122,6 +122,11 @@ fs::path scenario_path(const fs::path& name) {
   return !is_own && file.extension() == ".yaml" && shipped_text(shipped) ? shipped : name;
 }
 
+std::optional<fs::path> shipped_path(std::string_view path) {
+  fs::path shipped = fs::path(kShippedFolder) / path;
+  return shipped_text(shipped) ? std::optional(std::move(shipped)) : std::nullopt;
+}
+
 std::unique_ptr<std::istream> open_file(const fs::path& path) {
   if (const std::optional<std::string_view> text = shipped_text(path)) {
     return std::make_unique<std::istringstream>(std::string(*text));

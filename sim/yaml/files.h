@@ -24,6 +24,10 @@ void set_shipped_files(FindShippedFile find);
 /// first folder does not exist.
 [[nodiscard]] std::filesystem::path scenario_path(const std::filesystem::path& name);
 
+/// The path of a shipped file, by its path below the folder `scenarios`; nothing if there is none.
+/// No file of the user takes its place.
+[[nodiscard]] std::optional<std::filesystem::path> shipped_path(std::string_view path);
+
 /// Opens a file on disk or a shipped file. After a failure, the stream is false and errno is set.
 [[nodiscard]] std::unique_ptr<std::istream> open_file(const std::filesystem::path& path);
 

@@ -1,0 +1,77 @@
+napkin: 1
+extends: common/rounds.yaml
+name: Flash sale
+about: Sell each article once, while all buyers come at the same moment.
+
+story: |
+  A shop sells 20,000 pieces of one article. At the start of the sale, 100,000 buyers come within 2 s. No piece is sold twice, and no buyer hears "sold out" while pieces are left. Each buyer can look up a confirmed order after 3 s, or after 8 s if a server fails.
+  99% of the buyers get their reply within 100 ms, and 99% of the look-ups take less than 100 ms. An order needs 2 ms of a database.
+scale: >-
+  The rounds simulate a 20th of the sale: the stock is 1,000 pieces, and the peak has 2,500 buyers a second. An ordinary
+  sale has 600. The budget is for this share.
+
+estimates:
+  - {ask: "How many buyers arrive in a second of the peak?", value: "{100k / 2s}", because: "Most of them get nothing."}
+  - {ask: "How many cores would store all orders in the 0.4 s in which they arrive?", value: "{20k * 2ms / 400ms}",
+     because: "A queue lets far fewer cores do it later."}
+
+operations:
+  buy:
+    about: The key is a new order, and the value is its address. The reply is ok, or conflict for "sold out".
+    work: {exponential: 1ms}
+  look_up: {about: The key is an order. The reply is its address., work: {exponential: 1ms}}
+
+params:
+  rush: 12                                          # times the load before and after it
+  rush_at: 2s
+  within: 3s
+  fast: [p99(buy) < 100ms, p99(look_up) < 100ms]
+  right: [wrong_answers(stock_kept) == 0, wrong_answers(orders_kept) == 0]
+  recovered: ["error_rate(buy, after 11s) < 2%", "failed(look_up, after 11s) == 0"]
+
+components:
+  buyers:
+    kind: clients
+    arrivals: {poisson: 50/s, spikes: [{at: "{rush_at}", for: 2s, times: "{rush}"}]}
+    key: {uniform: {low: 0, high: 1T}}
+    calls: design.buy
+  customers: {kind: clients, arrivals: {poisson: "{150/s * reads}"}, calls: design.look_up, retry: {retries: 3, base: 50ms}}
+  stock_kept: {kind: checker, promise: stock, start: 1000, write_key: none, writes: [buyers.buy]}
+  orders_kept:
+    {kind: checker, promise: latest, pick: written, stale_for: "{within}", writes: [buyers.buy], reads: [customers.look_up]}
+
+rounds:
+  answers:
+    about: Exactly the stock is sold, and each order can be looked up.
+    hints:
+      - All servers must share one stock, and change it in one step. A read and a later write are a race.
+      - "The kind counters has the operation take, which fails with conflict at 0."
+      - Store the value of a sold piece under its key.
+  peak:
+    title: The peak on one hot key
+    about: 2,500 buyers a second want the same article.
+    params: {rush: 50, reads: 1}
+    hints:
+      - Only the first 1,000 buyers need the store of the orders, but they come within 0.4 s.
+      - Decide with a counter, and put the order into a queue. Or give the store enough cores for the burst.
+  hot_key: null
+  parts:
+    params: &late {rush_at: 12s, within: 8s}
+  zone: {params: *late}
+  split: {params: *late}
+  power: {params: *late}
+  growth:
+    about: The peak again, with four times the look-ups.
+    params: {rush: 50, reads: 4}
+    hints:
+      - The orders of the burst and the look-ups wait for the same cores.
+      - Fewer workers of the queue leave the store time for the look-ups.
+
+budget: $800
+
+wrap_up:
+  - A server dies after it took a piece and before it stored the order. How does the piece return to the stock?
+  - How could most of the late buyers be refused before they reach your servers?
+
+start: flash_sale/start.yaml
+reference: flash_sale/reference.yaml

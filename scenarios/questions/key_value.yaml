@@ -1,0 +1,59 @@
+napkin: 1
+extends: common/rounds.yaml
+name: Key-value store
+about: Store values, and always return the latest one.
+
+story: |
+  Other teams store 1 billion values of 1 kB in your service. They write 400M values a day, and read twice as many. A read returns the last confirmed write of its key, or a newer one. No confirmed write is ever lost.
+  99% of the reads take less than 30 ms, and 99% of the writes less than 50 ms.
+scale: >-
+  The rounds simulate a 30th of this load: 150 writes and 300 reads a second. The budget is for this share.
+
+estimates:
+  - {ask: "How many writes arrive in a second?", value: "{400M / 1d}", because: "A day has 86,400 s."}
+  - {ask: "How much disk space do three copies need?", value: "{1G * 1kB * 3}", because: "One copy needs 1 TB."}
+
+operations:
+  put: {about: Stores the value under the key., work: {exponential: 500us}}
+  get: {about: "The reply is the value of the key, or not_found.", work: {exponential: 500us}}
+
+params:
+  keys: {uniform: {low: 0, high: 3k}}
+  retry: {retries: 3, base: 50ms}
+  fast: [p99(get) < 30ms, p99(put) < 50ms]
+  right: [wrong_answers(latest_value) == 0]
+  recovered: ["error_rate(put, after 11s) < 2%", "failed(get, after 11s) == 0"]
+
+components:
+  writers: {kind: clients, arrivals: {poisson: "{150/s * writes}"}, key: "{keys}", calls: design.put, retry: "{retry}"}
+  readers: {kind: clients, arrivals: {poisson: "{300/s * reads}"}, key: "{keys}", calls: design.get, retry: "{retry}"}
+  editors: {kind: clients, arrivals: {poisson: "{50/s * hot}"}, key: 1, calls: design.put, retry: "{retry}"}
+  fans: {kind: clients, arrivals: {poisson: "{1000/s * hot}"}, key: 1, calls: design.get, retry: "{retry}"}
+  latest_value:
+    {kind: checker, promise: latest, accepts_all: true, writes: [writers.put, editors.put], reads: [readers.get, fans.get]}
+
+rounds:
+  answers:
+    about: All users share five keys, so that many reads follow a write at once.
+    params: {keys: {uniform: {low: 0, high: 5}}}
+    timeline:                                       # so that a lagging copy shows
+      - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
+      - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
+    hints:
+      - A read must reach a server that has the last confirmed write.
+      - A cache or a lagging replica returns old values.
+      - Read from the primary, or choose quorums with r + w above n.
+  hot_key:
+    about: One key gets 1,000 further reads and 50 writes a second.
+    hints:
+      - More shards do not help, because the key stays on its servers. A cache would return old values.
+      - Those servers need more cores, or each read asks fewer of them.
+
+budget: $650
+
+wrap_up:
+  - A partition splits your servers into two groups. Which group may accept writes?
+  - Which keys would you change if old values were acceptable, and what would you gain?
+
+start: key_value/start.yaml
+reference: key_value/reference.yaml

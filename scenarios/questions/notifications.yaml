@@ -1,0 +1,105 @@
+napkin: 1
+extends: common/rounds.yaml
+name: Notifications
+about: Accept notifications at once, and deliver each through a slow provider.
+
+story: |
+  Shops send 200M notifications a day. A provider shows them on phones. It needs about 100 ms, and fails 3% of the calls. A phone hides a notification that it has shown before.
+  99% of the shops get their reply within 50 ms. Each accepted notification is shown within 3 s, or within 12 s after a fault.
+scale: >-
+  The rounds simulate a 25th of this load: 93 notifications a second. The budget is for this share.
+
+estimates:
+  - {ask: "How many notifications arrive in a second?", value: "{200M / 1d}", because: "A day has 86,400 s."}
+  - {ask: "How many calls to the provider are in progress?", value: "{200M / 1d * 100ms}",
+     because: "Little's law: the rate times the duration."}
+  - {ask: "How many notifications wait after an hour without the provider?", value: "{200M / 24}",
+     because: "The queue needs this room."}
+
+operations:
+  notify: {about: "The key is the recipient, and the value is the notification.", work: {exponential: 2ms}}
+
+offers:
+  provider.send: Shows the value to the user that the key names. It may fail.
+
+params:
+  within: 3s
+  fast: [p99(notify) < 50ms]
+  right: [wrong_answers(all_shown) == 0]
+  recovered: ["error_rate(notify, after 11s) < 2%"]
+
+regions: {outside: {}}
+links: [{between: [city, outside], latency: 5ms}]
+
+components:
+  shops:
+    {kind: clients, arrivals: {poisson: "{93/s * writes}"}, key: {uniform: {low: 1, high: 1M}}, calls: design.notify,
+     retry: {retries: 3, base: 50ms}}
+  campaign: {kind: clients, arrivals: {poisson: "{100/s * hot}"}, key: 1, calls: design.notify}
+  provider:
+    kind: service
+    belongs_to: test
+    region: outside
+    on:
+      send:
+        - {wait: {p50: 80ms, p99: 300ms}}
+        - branch: [{share: 3%, steps: [{fail: unavailable}]}, {share: 97%, steps: []}]
+        - {call: phones.deliver, user: key}
+  phones:                                           # a phone shows each value once
+    kind: clients
+    region: outside
+    holds: {seen: {kind: members}}
+    on:
+      deliver:
+        - {call: seen.add, key: value, as: is_new}
+        - branch: [{when: is_new == 1, steps: [{call: phones.show}]}, {steps: []}]
+      show: [{return: ok, value: value}]
+  all_shown:
+    {kind: checker, promise: once, stale_for: "{within}", accepts_all: true, writes: [shops.notify, campaign.notify],
+     reads: [phones.show], read_key: user}
+
+rounds:
+  day:
+    hints:
+      - The provider alone takes longer than a shop may wait.
+      - Reply when the notification is safe, and call the provider later.
+  answers:
+    about: Each accepted notification reaches its phone.
+    hints:
+      - The provider fails some calls, so a sender must try again.
+      - A queue delivers a message again until its consumer succeeds. See attempts, retry_delay and workers.
+  peak:
+    hints:
+      - Each worker of a queue waits for the provider. Their number is the rate times this duration.
+      - "A partition has one message in progress, unless in_order is false."
+  hot_key:
+    about: One user gets 100 notifications a second.
+    hints:
+      - Messages with one key share a partition, and wait for each other if they must stay in order.
+      - Notifications need no order. Publish them under another key, or turn the order off.
+  parts: {params: &patient {within: 12s}}
+  zone: {params: *patient}
+  split: {params: *patient}
+  power: {params: *patient}
+  growth:
+    about: Six times the load.
+    hints: [The workers and the cores must grow with the rate.]
+  outage:
+    title: The provider is down
+    about: The provider refuses all calls for 6 s.
+    params: *patient
+    run: {duration: 18s}
+    timeline: [{at: 3s, kill: provider, for: 6s}]
+    expect: ["{fast}", "{right}"]
+    hints:
+      - A queue gives a message up after its last attempt.
+      - The attempts times retry_delay must outlast the outage. Further workers then catch up.
+
+budget: $400
+
+wrap_up:
+  - A second provider sends e-mails. Should both share a queue?
+  - A text message cannot be hidden when it comes twice. Can you send each exactly once?
+
+start: notifications/start.yaml
+reference: notifications/reference.yaml

@@ -1,0 +1,103 @@
+napkin: 1
+extends: common/rounds.yaml
+name: Payments
+about: Charge each buyer once, and credit each seller once.
+
+story: |
+  Buyers make 50M payments a day. A bank charges their cards in about 100 ms, and declines some. A buyer repeats a payment that gets no reply. A confirmed payment is charged exactly once, and a declined one is not confirmed.
+  The balance of a seller is the number of the seller's payments. It shows a confirmed payment after 2 s, or after 10 s if a server fails. 99% of the payments take less than 500 ms, and 99% of the balances less than 50 ms. The books keep 200 bytes of each payment for ten years.
+scale: >-
+  The rounds simulate a tenth of this load: 58 payments and 120 balances a second, for about 100 sellers. The budget is for
+  this share.
+
+estimates:
+  - {ask: "How many payments arrive in a second?", value: "{50M / 1d}", because: "The load is small; the faults are the problem."}
+  - {ask: "One reply in 10,000 is lost. How many buyers a day would a simple retry charge twice?", value: "{50M / 10k}",
+     because: "The bank has charged them, and the shop does not know it."}
+  - {ask: "How much space do the books need?", value: "{50M * 200B * 3650}", because: "10 GB a day, for 3,650 days."}
+
+operations:
+  pay:
+    about: The key is the seller, user is the buyer, and the value is the number of the payment. The reply is ok, or conflict for a declined card.
+    work: {exponential: 3ms}
+  balance: {about: The key is a seller. The reply is the number of the seller's payments., work: {exponential: 1ms}}
+
+offers:
+  bank.charge: >-
+    Charges the card of user for the payment in value, or replies conflict. A key that was charged before gets ok, and
+    no further charge.
+
+params:
+  within: 2s
+  seller: {uniform: {low: 1, high: 101}}
+  fast: [p99(pay) < 500ms, p99(balance) < 50ms]
+  right: [wrong_answers(charged_once) == 0, wrong_answers(balances_right) == 0, wrong_answers(none_declined) == 0]
+  recovered: ["error_rate(pay, after 11s) < 5%", "failed(balance, after 11s) == 0"]
+
+regions: {outside: {}, mobile: {}}
+links: [{between: [city, outside], latency: 5ms}, {between: [city, mobile], latency: 20ms}]
+
+components:
+  buyers:
+    {kind: clients, region: mobile, users: 1G, key: "{seller}", arrivals: {poisson: "{58/s * writes}"}, calls: design.pay,
+     retry: &retry {retries: 5, base: 50ms}}
+  early:                                            # their sellers get no later payment that could hide a lost one
+    {kind: clients, region: mobile, users: 1G, key: {uniform: {low: 101, high: 111}}, calls: design.pay, retry: *retry,
+     arrivals: {poisson: 40/s, spikes: [{at: 3s, for: 1min, times: 0}]}}
+  fans: {kind: clients, users: 1G, key: 1, arrivals: {poisson: "{300/s * hot}"}, calls: design.pay}
+  debtor: {kind: clients, users: 1, key: "{seller}", arrivals: {constant: 5/s}, requests: [{call: design.pay, as: declined}]}
+  sellers:
+    {kind: clients, key: {uniform: {low: 1, high: 111}}, arrivals: {poisson: "{120/s * reads}"}, calls: design.balance,
+     retry: *retry}
+  bank:
+    kind: service
+    belongs_to: test
+    region: outside
+    holds: {known: {kind: members}}
+    on:
+      charge:
+        - {wait: {p50: 80ms, p99: 200ms}}
+        - branch: [{when: user == 0, steps: [{return: conflict}]}, {steps: []}]
+        - {call: known.add, as: is_new}
+        - branch: [{when: is_new == 1, steps: [{call: cards.show}]}, {steps: []}]
+  cards: {kind: clients, region: outside, users: 1G, on: {show: [{return: ok, value: value}]}}
+  charged_once:
+    {kind: checker, promise: once, stale_for: 1ms, accepts_all: true, writes: [buyers.pay, early.pay, fans.pay],
+     write_key: user, reads: [cards.show], read_key: user}
+  balances_right:
+    {kind: checker, promise: count, stale_for: "{within}", writes: [buyers.pay, early.pay, fans.pay, debtor.declined],
+     reads: [sellers.balance]}
+  none_declined: {kind: checker, promise: stock, start: 0, write_key: none, writes: [debtor.declined]}
+
+rounds:
+  answers:
+    about: Each confirmed payment is charged and credited once, and no declined one.
+    hints:
+      - A call passes on the key of its request, which is the seller. The bank then charges once for each seller.
+      - "Call the bank with key: value, and credit the seller only after its ok."
+  hot_key:
+    about: One seller gets 300 further payments a second.
+    hints: [One shard has this seller., Its servers and the services need more cores.]
+  parts: {params: &patient {within: 10s}}
+  zone: {params: *patient}
+  split: {params: *patient}
+  power: {params: *patient}
+  bad_network:
+    title: A bad network
+    about: The lines to the buyers and to the bank lose 5% of their messages.
+    run: {duration: 12s}
+    timeline: [{at: 1s, degrade: [city, mobile], loss: 5%}, {at: 1s, degrade: [city, outside], loss: 5%}]
+    expect: ["error_rate(pay) < 2%", "{right}"]
+    hints:
+      - A buyer whose reply is lost sends the same payment again. Each step of your design then runs twice.
+      - The number of the payment is the same in each attempt. Use it as the key for the bank and for the books.
+      - The kind ledger ignores a transaction with a known key. A counter does not.
+
+budget: $500
+
+wrap_up:
+  - The bank has charged a buyer, your server dies, and the buyer gives up. How do you find this payment?
+  - Why does each booking in a ledger have two sides?
+
+start: payments/start.yaml
+reference: payments/reference.yaml

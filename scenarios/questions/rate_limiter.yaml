@@ -1,0 +1,71 @@
+napkin: 1
+extends: common/rounds.yaml
+name: Rate limiter
+about: Let each user make ten requests a second, and no more.
+
+story: |
+  An API has 10M active users, who make 100 requests a day each. A user may make 10 requests at once, and 10 more in each further second. The gateways ask your limiter before each request.
+  A user below the limit is never refused. 99% of the decisions take less than 20 ms. The limit may be inexact during a failover. The state of a user needs 32 bytes.
+scale: >-
+  The rounds simulate a 25th of this load: 460 requests a second, and five users who send 40 each. The budget is for
+  this share.
+
+estimates:
+  - {ask: "How many decisions are needed in a second?", value: "{10M * 100 / 1d}", because: "A day has 86,400 s."}
+  - {ask: "How much memory do all users need?", value: "{10M * 32B}", because: "It fits into one server."}
+
+operations:
+  allow: {about: The key is a user. The reply is ok or rate_limited., work: {exponential: 1ms}}
+
+params:
+  fast: [p99(allow) < 20ms, rate(flood) > 35/s]
+  right: [wrong_answers(limit_kept) == 0]
+  recovered: [error_rate(allow) < 2%, rate(flood) > 35/s]
+
+components:
+  gateways:
+    {kind: clients, arrivals: {poisson: "{460/s * reads}"}, key: {uniform: {low: 100, high: 400k}}, calls: design.allow}
+  floods:                                           # they begin just before a full second
+    kind: clients
+    arrivals: {poisson: "{200/s * writes}", spikes: [{at: 0s, for: 1750ms, times: 0}]}
+    key: {uniform: {low: 50, high: 55}}
+    requests: [{call: design.allow, as: flood}]
+  attacker: {kind: clients, arrivals: {poisson: "{1200/s * hot}"}, key: 7, requests: [{call: design.allow, as: attack}]}
+  limit_kept:
+    {kind: checker, promise: rate, limit: 10, accepts_all: true, writes: [gateways.allow, floods.flood, attacker.attack]}
+
+rounds:
+  day:
+    expect: [p99(allow) < 20ms]
+  answers:
+    about: No user passes the limit, and no user below it is refused.
+    hints:
+      - If each server counts for itself, a user gets the limit once at each server.
+      - A fixed window lets twice the limit pass around its end. A read and a later write of a counter are a race.
+      - "Use the kind limits in one place for each user: in a store, or in a service with balance: consistent_hash."
+  hot_key:
+    about: One user sends 1,200 requests a second.
+    hints:
+      - The requests of this user all reach one server, which also serves other users.
+      - That server needs more cores, or each service remembers for a moment that the user is blocked.
+  parts:
+    about: In each of several runs, one server dies. The limit holds again after 8 s.
+    run: &after_failover {warm_up: 11s}
+    hints:
+      - Each part needs a second server that can do its job.
+      - A limiter that lets everything pass without its store protects nothing until the store is back.
+  zone: {run: *after_failover}
+  split: {run: *after_failover}
+  power: {run: *after_failover}
+  growth:
+    about: Twice the ordinary users, and six times the floods.
+    hints: [A refusal costs as much CPU time as a permission., Add cores or shards to the part that is full.]
+
+budget: $450
+
+wrap_up:
+  - Should requests pass or fail while the limiter is down? Does the answer differ for log-ins?
+  - The API now runs in two regions, 80 ms apart. Which promise would you give up?
+
+start: rate_limiter/start.yaml
+reference: rate_limiter/reference.yaml

@@ -1,0 +1,73 @@
+napkin: 1
+extends: common/rounds.yaml
+name: URL shortener
+about: Make short links, and open them.
+
+story: |
+  Users create 100M short links a day, and each link gets ten clicks. A link is kept for ten years, and needs 100 bytes. Each confirmed link must open its URL at once, and for ever.
+  99% of the clicks take less than 30 ms, and 99% of the new links less than 100 ms.
+scale: >-
+  The rounds simulate a 25th of this load: 46 new links and 460 clicks a second. The budget is for this share.
+
+estimates:
+  - {ask: "How many clicks arrive in a second?", value: "{100M * 10 / 1d}", because: "A day has 86,400 s."}
+  - {ask: "How much space do the links of ten years need?", value: "{100M * 3650 * 100B}",
+     because: "100M × 3,650 days are 365 billion links."}
+  - {ask: "How many letters and digits does a code need?", value: 7, exact: true,
+     because: "62^6 are 57 billion codes, and 62^7 are 3.5 trillion."}
+
+operations:
+  create:
+    about: The key is a long URL, as a number of 16 digits. The reply is a code below 62^7 that no other URL has.
+    work: {exponential: 2ms}
+  open: {about: The key is a code. The reply is its URL., work: {exponential: 1ms}}
+
+params:
+  retry: {retries: 3, base: 50ms}
+  fast: [p99(open) < 30ms, p99(create) < 100ms]
+  right: [wrong_answers(links_open) == 0]
+  recovered: ["error_rate(open, after 11s) < 1%", "error_rate(create, after 11s) < 5%", "failed(audit, after 11s) == 0"]
+
+components:
+  authors:
+    kind: clients
+    arrivals: {poisson: "{46/s * writes}"}
+    key: {uniform: {low: 1000T, high: 8000T}}
+    calls: design.create
+    retry: "{retry}"
+  readers:                                          # the key is the rank of a link
+    {kind: clients, arrivals: {poisson: "{460/s * reads}"}, key: {zipf: {n: 100k, s: 1}}, calls: design.open, retry: "{retry}"}
+  fans: {kind: clients, arrivals: {poisson: "{2000/s * hot}"}, key: 0, calls: design.open, retry: "{retry}"}
+  auditors:
+    {kind: clients, arrivals: {poisson: "{100/s * audit}"}, requests: [{call: design.open, as: audit}], retry: "{retry}"}
+  links_open:
+    kind: checker
+    promise: names
+    names_below: 3521614606208
+    accepts_all: true
+    writes: [authors.create]
+    reads: [readers.open, fans.open, auditors.audit]
+
+rounds:
+  answers:
+    timeline:                                       # so that a lagging copy shows
+      - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
+      - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
+    hints:
+      - Each server must find each link, also if another server has created it.
+      - Two URLs must never get one code. A counter, or a random number below 62^7, gives codes.
+      - "Store the URL under its code: {{call: links.put, key: code, value: key}}."
+  hot_key:
+    about: One link is in the news, and gets 2,000 further clicks a second.
+    hints:
+      - More shards do not help, because one shard has the link.
+      - A link never changes, so a cache can keep it. A service can hold a cache in each of its servers.
+
+budget: $600
+
+wrap_up:
+  - A permanent redirect lets browsers remember a link. Which numbers change, and what can you no longer count?
+  - Codes from a counter can be guessed. How would you prevent that?
+
+start: shortener/start.yaml
+reference: shortener/reference.yaml
