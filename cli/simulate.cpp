@@ -85,11 +85,13 @@ FinishedRun simulate(const LoadedScenario& scenario,
   return simulate_on(scenario.machine, scenario, file_name, arguments);
 }
 
-planning::Runner runner_of(const ScenarioArguments& scenario, const SimulateArguments& arguments) {
+planning::Runner runner_of(const ScenarioArguments& scenario,
+                           const SimulateArguments& arguments,
+                           bool keeps_replays) {
   const auto run = [=](const CompiledScenario& variant, std::uint64_t effort) {
     SimulateArguments how = arguments;
     how.effort = static_cast<int>(effort);
-    how.replay = false;
+    how.replay = keeps_replays;
     RunResult result = simulate_on(Machine(), variant, file_name_of(scenario), how).result;
     if (!result.complete && Deadline::has_passed()) {
       result.incomplete_reason = Deadline::reason();

@@ -46,7 +46,8 @@ void add_simulate_options(Command& command, SimulateArguments& arguments);
 
 /// Loads and simulates the variants of a search, within the budgets and until a signal arrives.
 [[nodiscard]] planning::Runner runner_of(const ScenarioArguments& scenario,
-                                         const SimulateArguments& arguments);
+                                         const SimulateArguments& arguments,
+                                         bool keeps_replays = false);
 
 /// The variants of a scenario, with that runner.
 [[nodiscard]] planning::Trials trials_of(const ScenarioArguments& scenario,

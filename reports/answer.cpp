@@ -22,31 +22,6 @@ namespace napkin::reports {
 
 namespace {
 
-/// "47% of view requests fail; the limit is 0.1%."
-std::string missed_text(const ExpectationResult& objective) {
-  const MeasureName& text = objective.measure;
-  const std::string limit = with_unit(objective.limit, objective.unit);
-  const std::string wanted = objective.comparison.starts_with('<')   ? "the limit is " + limit
-                             : objective.comparison.starts_with('>') ? "the goal is " + limit
-                                                                     : "it should be " + limit;
-  const std::optional<double> failing = objective.failed_share;
-  if (const std::optional<double> quantile = text.quantile; quantile && failing) {
-    return fmt::format("{} of {} requests fail; {:.6g}% should finish within {}.",
-                       percent(*failing),
-                       text.target,
-                       100 * *quantile,
-                       limit);
-  }
-  if (!objective.value || objective.failed) {
-    return fmt::format("{}: {}.", objective.text, objective.reason);
-  }
-  const std::string value = with_unit(*objective.value, objective.unit);
-  if (text.function == "error_rate") {
-    return fmt::format("{} of {} requests fail; {}.", value, text.target, wanted);
-  }
-  return fmt::format("{} is {}; {}.", text.text, value, wanted);
-}
-
 /// "All 4 objectives hold, with 34% to spare."
 std::string met_text(const RunResult& result) {
   double used = 0;
@@ -221,6 +196,42 @@ std::string joined(const std::vector<std::string>& sentences) {
 
 }  // namespace
 
+std::string value_and_limit_text(const ExpectationResult& objective) {
+  const MeasureName& text = objective.measure;
+  const std::string limit = with_unit(objective.limit, objective.unit);
+  const std::string wanted = objective.comparison.starts_with('<')   ? "the limit is " + limit
+                             : objective.comparison.starts_with('>') ? "the goal is " + limit
+                                                                     : "it should be " + limit;
+  const std::optional<double> failing = objective.failed_share;
+  if (const std::optional<double> quantile = text.quantile; quantile && failing) {
+    return fmt::format("{} of {} requests fail; {:.6g}% should finish within {}.",
+                       percent(*failing),
+                       text.target,
+                       100 * *quantile,
+                       limit);
+  }
+  if (!objective.value || objective.failed) {
+    return fmt::format("{}: {}.", objective.text, objective.reason);
+  }
+  const std::string value = with_unit(*objective.value, objective.unit);
+  if (text.function == "error_rate") {
+    return fmt::format("{} of {} requests fail; {}.", value, text.target, wanted);
+  }
+  return fmt::format("{} is {}; {}.", text.text, value, wanted);
+}
+
+std::string short_cause_text(const RunResult& result) {
+  if (!result.overloads.empty()) {
+    const bool is_explained = result.bottleneck && result.bottleneck->overload;
+    return overload_text(result,
+                         is_explained ? *result.bottleneck->overload : result.overloads.front());
+  }
+  const OperationResult* const operation = operation_in_question(result);
+  const std::string culprit =
+      operation != nullptr && operation->tally.error_ratio() > 0 ? culprit_text(result) : "";
+  return culprit.empty() ? time_text(result) : culprit;
+}
+
 const OperationResult* operation_in_question(const RunResult& result) {
   for (const ExpectationResult* const objective : by_urgency(result)) {
     const std::string& target = objective->measure.target;
@@ -241,7 +252,7 @@ Answer answer_of(const RunResult& result) {
     answer.word = "DONE";
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
   } else if (verdict == Verdict::kMissed) {
-    answer = {"MISSED", Colour::kRed, missed_text(*objectives.front()), {}, {}};
+    answer = {"MISSED", Colour::kRed, value_and_limit_text(*objectives.front()), {}, {}};
   } else if (verdict == Verdict::kInconclusive) {
     const ExpectationResult& first = *objectives.front();
     answer = {"INCONCLUSIVE", Colour::kYellow, first.text + ": " + first.reason + ".", {}, {}};

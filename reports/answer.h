@@ -20,6 +20,13 @@ struct Answer {
 
 [[nodiscard]] Answer answer_of(const RunResult& result);
 
+/// "47% of view requests fail; the limit is 0.1%." Also for an objective that is met.
+[[nodiscard]] std::string value_and_limit_text(const ExpectationResult& objective);
+
+/// The likely cause of a missed objective in one sentence: an overload, the component that fails
+/// the calls, or the place where requests spend their time. May be empty.
+[[nodiscard]] std::string short_cause_text(const RunResult& result);
+
 /// The operation of the most urgent objective, else of the first one. Null if there is none.
 [[nodiscard]] const OperationResult* operation_in_question(const RunResult& result);
 

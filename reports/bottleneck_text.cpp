@@ -33,22 +33,6 @@ std::string resource_text(const RunResult& result,
   return is_plain ? owner : owner + "." + resource;
 }
 
-std::string overload_text(const RunResult& result, const Overload& overload) {
-  std::string since = "Since " + moment_text(overload.since);
-  if (overload.cause) {
-    const std::string event = event_text(*overload.cause);
-    since += overload.cause->since == overload.since
-                 ? fmt::format(", when {}", event)
-                 : fmt::format(" ({} at {})", event, moment_text(overload.cause->since));
-  }
-  return fmt::format("{}, {}{} is overloaded: it receives {} but can serve {}.",
-                     since,
-                     resource_text(result, overload.address, overload.resource),
-                     overload.alike > 0 ? fmt::format(" (and {} more)", overload.alike) : "",
-                     with_unit(overload.arrivals_per_second, "1/s"),
-                     with_unit(overload.capacity_per_second, "1/s"));
-}
-
 std::string cause_text(const RunResult& result, const Bottleneck& limit) {
   constexpr double kWorthAWord = 0.1;
   std::string text;
@@ -121,6 +105,22 @@ std::string abandoned_text(const RunResult& result) {
 }
 
 }  // namespace
+
+std::string overload_text(const RunResult& result, const Overload& overload) {
+  std::string since = "Since " + moment_text(overload.since);
+  if (overload.cause) {
+    const std::string event = event_text(*overload.cause);
+    since += overload.cause->since == overload.since
+                 ? fmt::format(", when {}", event)
+                 : fmt::format(" ({} at {})", event, moment_text(overload.cause->since));
+  }
+  return fmt::format("{}, {}{} is overloaded: it receives {} but can serve {}.",
+                     since,
+                     resource_text(result, overload.address, overload.resource),
+                     overload.alike > 0 ? fmt::format(" (and {} more)", overload.alike) : "",
+                     with_unit(overload.arrivals_per_second, "1/s"),
+                     with_unit(overload.capacity_per_second, "1/s"));
+}
 
 std::string bottleneck_text(const RunResult& result) {
   const std::optional<Bottleneck>& limit = result.bottleneck;

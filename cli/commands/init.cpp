@@ -10,6 +10,8 @@
 #include "cli/command.h"
 #include "cli/help/scenario_schema.h"
 #include "cli/init/import.h"
+#include "cli/learn/judged_interview.h"
+#include "cli/learn/statement.h"
 #include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
@@ -34,6 +36,7 @@ constexpr const char* kSchemaFile = "napkin.schema.json";
 struct InitArguments {
   std::string name;
   std::string from = kStarter;
+  std::string question;
   std::vector<std::string> traces;
   std::vector<std::string> facts;
   bool force = false;
@@ -119,6 +122,26 @@ int init_from_system(const InitArguments& arguments, const std::filesystem::path
   return kMet;
 }
 
+/// Writes the answer that a candidate starts from.
+int init_answer(const InitArguments& arguments, const std::filesystem::path& file) {
+  if (arguments.from != kStarter || !arguments.traces.empty() || !arguments.facts.empty()) {
+    return refuse("an answer starts from its question", "remove --from, --from-traces and --facts");
+  }
+  const std::filesystem::path path = questions::locate_question(arguments.question);
+  const questions::Question question = questions::read_question(path);
+  check_outputs({file.string()}, {path.string()});
+  const std::string answers = question_seen_from(file.parent_path(), arguments.question);
+  reports::write_output_file(file,
+                             fmt::format("# yaml-language-server: $schema=./{}\n{}",
+                                         kSchemaFile,
+                                         starting_answer(question, answers, file.stem().string())));
+  write_schema_beside(file);
+  fmt::print("Created {}, with the question at its top. Next:\n  napkin judge {}\n",
+             printable(file.string()),
+             printable(shell_word(file.string())));
+  return kMet;
+}
+
 int init(const InitArguments& arguments) {
   const Interrupt::AtOnce nothing_to_save;
   const ShippedScenario* const shipped =
@@ -135,6 +158,9 @@ int init(const InitArguments& arguments) {
     return refuse(quote(file.string()) + " already exists", "choose another name, or add --force");
   }
   check_outputs({file.string()}, joined(arguments.traces, arguments.facts));
+  if (!arguments.question.empty()) {
+    return init_answer(arguments, file);
+  }
   if (!arguments.traces.empty() || !arguments.facts.empty()) {
     return init_from_system(arguments, file);
   }
@@ -156,6 +182,10 @@ Command init_command() {
               {.type = "NAME", .required = true});
   command.add(
       "--from", &arguments->from, "Shipped scenario to copy (first/starter)", {.type = "SCENARIO"});
+  command.add("--question",
+              &arguments->question,
+              "Start an answer to this question: a name or a file",
+              {.type = "QUESTION"});
   command.add("--from-traces",
               &arguments->traces,
               "Traces (OTLP, Jaeger, Tempo, Zipkin), or a folder",

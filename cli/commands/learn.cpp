@@ -10,6 +10,7 @@
 
 #include "cli/command.h"
 #include "cli/learn/interview.h"
+#include "cli/learn/judged_interview.h"
 #include "cli/learn/lesson.h"
 #include "cli/learn/paragraphs.h"
 #include "cli/process/deadline.h"
@@ -22,6 +23,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
+#include "sim/compile/question/question.h"
 
 namespace napkin::cli {
 
@@ -37,15 +39,27 @@ struct LearnArguments {
   BudgetArguments budget;
 };
 
+/// A worked interview needs its folder if a question has the same name.
+std::string listed_name(const Interview& interview) {
+  const bool is_taken = find_in(questions::shipped_questions(), interview.name) != nullptr;
+  return is_taken ? "applications/" + interview.name : interview.name;
+}
+
 int list_all(const std::vector<Lesson>& lessons) {
   fmt::print("Twelve lessons of some minutes each. First predict, then see what a run says.\n\n");
   for (const Lesson& lesson : lessons) {
     fmt::print("{}",
                name_row(fmt::format("  {:2}  {}", lesson.number, lesson.name), lesson.title, 20));
   }
-  fmt::print("\nInterviews in four steps. Answer first, then compare.\n\n");
+  fmt::print(
+      "\nInterviews in four steps. napkin checks your estimates, and judges your design.\n\n");
+  for (const std::string& name : questions::shipped_questions()) {
+    const std::string title = questions::read_question(questions::locate_question(name)).name;
+    fmt::print("{}", name_row("  " + name, title, 24));
+  }
+  fmt::print("\nWorked interviews. Answer first, then compare.\n\n");
   for (const Interview& interview : shipped_interviews()) {
-    fmt::print("{}", name_row("  " + interview.name, interview.title, 24));
+    fmt::print("{}", name_row("  " + listed_name(interview), interview.title, 24));
   }
   fmt::print("\nBegin with: napkin learn {}\n", lessons.front().name);
   return kMet;
@@ -170,9 +184,10 @@ int hold_interview(const Interview& interview) {
 }
 
 int unknown_lesson(const std::string& name, const std::vector<Lesson>& lessons) {
-  const std::string hint = suggestion(
-      name,
-      joined(collected(lessons, &Lesson::name), collected(shipped_interviews(), &Interview::name)));
+  const std::string hint =
+      suggestion(name,
+                 joined(joined(collected(lessons, &Lesson::name), questions::shipped_questions()),
+                        collected(shipped_interviews(), listed_name)));
   return refuse("there is no lesson " + quote(name), hint.empty() ? "see: napkin learn" : hint);
 }
 
@@ -197,8 +212,13 @@ int learn(const LearnArguments& arguments) {
   if (arguments.lesson.empty()) {
     return list_all(lessons);
   }
+  if (find_in(questions::shipped_questions(), arguments.lesson) != nullptr ||
+      arguments.lesson.ends_with(".yaml") || arguments.lesson.ends_with(".yml")) {
+    return hold_judged_interview(arguments.lesson, arguments.answer, arguments.budget);
+  }
   for (const Interview& interview : shipped_interviews()) {
-    if (interview.name == arguments.lesson) {
+    if (interview.name == arguments.lesson ||
+        "applications/" + interview.name == arguments.lesson) {
       return hold_interview(interview);
     }
   }
@@ -239,7 +259,10 @@ Command learn_command() {
                   .run = [arguments] { return learn(*arguments); }};
   command.add(
       "lesson", &arguments->lesson, "Lesson or interview; by default a list", {.type = "NAME"});
-  command.add("--answer", &arguments->answer, "Your prediction: a, b, ...", {.type = "LETTER"});
+  command.add("--answer",
+              &arguments->answer,
+              "Your prediction, such as b; or estimates: 9k/s,2TB",
+              {.type = "TEXT"});
   command.add("--solution", &arguments->solution, "Show a solution of the task");
   add_budget_options(command, arguments->budget);
   return command;

@@ -15,6 +15,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/compile/question/question.h"
 #include "sim/component/component_kind.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
@@ -117,6 +118,12 @@ std::vector<Entry> scenarios() {
   return entries;
 }
 
+std::vector<Entry> question_entries() {
+  return collected(questions::shipped_questions(), [](const std::string& name) {
+    return Entry(name, questions::read_question(questions::locate_question(name)).about);
+  });
+}
+
 constexpr ListSection kSections[] = {
     {"kinds", "Kinds of component: napkin help KIND", kinds},
     {"products", "Products for the key like: napkin help PRODUCT", product_entries},
@@ -124,6 +131,9 @@ constexpr ListSection kSections[] = {
     {"policies", "Policies and algorithms to choose from, by key", policies},
     {"measures", "Measures: napkin help expect", measures},
     {"formats", "Files of a result folder", formats},
+    {"questions",
+     "Questions for your design: napkin init NAME --question QUESTION",
+     question_entries},
     {"scenarios", "Shipped scenarios: napkin init NAME --from SCENARIO", scenarios}};
 
 std::string text_of(const ListSection& section) {

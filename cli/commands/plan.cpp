@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "cli/command.h"
-#include "cli/commands/price_arguments.h"
 #include "cli/open_inputs.h"
 #include "cli/output_paths.h"
+#include "cli/price_arguments.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/simulate.h"

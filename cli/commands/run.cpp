@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 
 #include "cli/command.h"
-#include "cli/commands/price_arguments.h"
 #include "cli/output_paths.h"
+#include "cli/price_arguments.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/process/supervised_run.h"

@@ -116,21 +116,21 @@ Interview read_interview(std::string_view name, std::string_view scenario) {
   diagnostics.throw_if_any();
   interview.title = root.at("name").text();
   interview.steps = {
-      {"1. Scope and estimate (3 to 10 minutes)",
+      {std::string(kInterviewHeadings[0]),
        description.opening +
            "\n\nAsk what the system must do, and for how many users. Then estimate "
            "the requests per second and the storage.",
        description.estimate},
-      {"2. High-level design (10 to 15 minutes)",
+      {std::string(kInterviewHeadings[1]),
        "Draw the clients, the servers and the stores. Follow one request through them.",
        description.design},
-      {"3. Deep dive (10 to 25 minutes)",
+      {std::string(kInterviewHeadings[2]),
        "Which part is the most difficult one? What happens when it fails?",
        description.faults}};
   for (const Question& question : variations.questions) {
     interview.steps.push_back(follow_up_of(question, file));
   }
-  interview.steps.push_back({"4. Wrap-up (3 to 5 minutes)",
+  interview.steps.push_back({std::string(kInterviewHeadings[3]),
                              "What breaks first when the load grows? What would you do next?",
                              "Name the busiest part of the report, and the load at which it is "
                              "full. Then say what you left "

@@ -6,6 +6,12 @@
 
 namespace napkin::cli {
 
+/// The four steps of an interview, with their usual times.
+inline constexpr std::string_view kInterviewHeadings[] = {"1. Scope and estimate (3 to 10 minutes)",
+                                                          "2. High-level design (10 to 15 minutes)",
+                                                          "3. Deep dive (10 to 25 minutes)",
+                                                          "4. Wrap-up (3 to 5 minutes)"};
+
 /// A question that the candidate should answer before reading on. Texts consist of paragraphs;
 /// indented ones are drawings and commands.
 struct InterviewStep {

@@ -1,4 +1,4 @@
-#include "cli/commands/price_arguments.h"
+#include "cli/price_arguments.h"
 
 #include <cerrno>
 #include <cstddef>

@@ -1,0 +1,116 @@
+#include "cli/learn/judged_file.h"
+
+#include <cstdio>
+#include <system_error>
+#include <utility>
+
+#include "cli/price_arguments.h"
+#include "cli/process/deadline.h"
+#include "cli/process/exit_status.h"
+#include "cli/process/interrupt.h"
+#include "reports/files/result_folder.h"
+#include "reports/planning/round_text.h"
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/question/answer.h"
+#include "sim/scenario/bases.h"
+#include "sim/yaml/files.h"
+#include "sim/yaml/loader.h"
+
+namespace napkin::cli {
+
+namespace {
+
+void check_round(const questions::Question& question, const std::string& round) {
+  std::vector<std::string> names =
+      collected(question.rounds, &questions::Named<questions::Round>::value_type::first);
+  names.emplace_back(questions::kBudgetRound);
+  Diagnostics diagnostics;
+  if (!round.empty() && find_in(names, round) == nullptr) {
+    diagnostics.error(
+        Mark{}, "the question has no round " + quote(round), suggestion(round, names));
+  }
+  diagnostics.throw_if_any();
+}
+
+/// Writes the results of the rounds that have something to show, and removes those of an earlier
+/// attempt. Returns false if a folder cannot be written.
+bool write_replays(const JudgeOptions& options,
+                   const planning::DesignVerdict& verdict,
+                   reports::JudgedAnswer& answer) {
+  constexpr std::int64_t kBytesMax = 1'000'000'000;
+  for (const planning::JudgedRound& round : verdict.rounds) {
+    const std::filesystem::path folder = options.folder / round.name;
+    if (!round.result || (round.verdict == Verdict::kMet && options.round.empty())) {
+      if (reports::inspect_result_folder(folder) == reports::FolderState::kWhole) {
+        std::error_code ignored;
+        std::filesystem::remove_all(folder, ignored);
+      }
+      continue;
+    }
+    RunResult result = *round.result;
+    const std::string trouble =
+        try_to_write_results(result, {}, folder, {.force = options.force, .bytes_max = kBytesMax});
+    if (!trouble.empty()) {
+      std::fputs(trouble.c_str(), stderr);
+      return false;
+    }
+    answer.replays[round.name] = (folder / "report.html").string() + reports::replay_place(round);
+  }
+  return true;
+}
+
+int status_of_rounds(const planning::DesignVerdict& verdict) {
+  int status = status_of(verdict.verdict());
+  for (const planning::JudgedRound& round : verdict.rounds) {
+    if (round.flaw == planning::RoundFlaw::kStopped) {
+      status = worse_of(status, kStopped);
+    } else if (round.result) {
+      status = worse_of(status, trouble_status_of(*round.result));
+    }
+  }
+  return status;
+}
+
+}  // namespace
+
+std::shared_ptr<const questions::Question> question_for(const JudgeOptions& options) {
+  Diagnostics diagnostics;
+  Node root = load_file(scenario_path(options.answer.file), diagnostics);
+  root = root.is_map() && diagnostics.empty() ? with_bases(root, diagnostics) : root;
+  diagnostics.throw_if_any();
+  const bool has_question = options.question && !questions::is_question(root);
+  auto question = has_question ? options.question : questions::question_of(root, diagnostics);
+  if (!question && diagnostics.empty()) {
+    diagnostics.error(
+        root ? root.mark() : Mark{},
+        "this file answers no question",
+        "write answers: QUESTION; napkin check judges a scenario by its own objectives");
+  }
+  diagnostics.throw_if_any();
+  return question;
+}
+
+JudgedFile judge_file(const JudgeOptions& options) {
+  const std::shared_ptr<const questions::Question> question = question_for(options);
+  check_round(*question, options.round);
+  planning::Runner runner =
+      runner_of(options.answer, {.threads = 1, .quiet = true}, !options.folder.empty());
+  runner.go_on = command_goes_on;
+  planning::DesignVerdict verdict =
+      planning::judge_design({.answer = request_of(options.answer),
+                              .question = question,
+                              .runner = std::move(runner),
+                              .prices = read_prices(question->prices.string()),
+                              .threads = threads_of(options.how),
+                              .round = options.round});
+  JudgedFile judged{{.file = options.answer.file}, status_of_rounds(verdict)};
+  if (!options.folder.empty() && !write_replays(options, verdict, judged.answer)) {
+    judged.status = worse_of(judged.status, kBadInput);
+  }
+  judged.answer.verdict = std::move(verdict);
+  return judged;
+}
+
+}  // namespace napkin::cli
