@@ -5,7 +5,7 @@ about: Show each user the newest posts of the authors that the user follows.
 
 story: |
   50M users write one post a day, and open their feed ten times a day. A user has 20 followers on average, but celebrities have far more. A feed lists the 10 newest posts of the authors that its user follows, newest first.
-  A confirmed post is in the feeds after 3 s, or after 10 s if a server fails. 99% of the reads and of the posts take less than 100 ms.
+  A confirmed post is in the feeds after 3 s, or after 10 s if a server fails. 99% of the reads take less than 100 ms, and 99% of the posts less than 250 ms.
 scale: >-
   The rounds simulate a 25th of this load: 23 posts and 230 reads a second. They have only 2,000 users, so that feeds
   fill within seconds. The budget is for this share.
@@ -30,7 +30,7 @@ offers:
 params:
   within: 3s
   retry: {retries: 3, base: 50ms}
-  fast: [p99(read) < 100ms, p99(post) < 100ms]
+  fast: [p99(read) < 100ms, p99(post) < 250ms]
   right: [wrong_answers(feeds_complete) == 0]
   recovered: ["error_rate(post, after 11s) < 10%", "failed(read, after 11s) == 0"]
 

@@ -37,7 +37,7 @@ components:
         - {call: numbers.next, as: code}
         - {call: links.put, key: code, value: key}
         - {return: ok, value: code}
---- # replies before it stores: loses answers: found nothing
+--- # replies before it stores: loses parts: found nothing
 components:
   web:
     on:
