@@ -12,6 +12,7 @@
 #include "sim/compile/machine_placement.h"
 #include "sim/compile/reference_checks.h"
 #include "sim/compile/region_spread.h"
+#include "sim/compile/written_component.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
 #include "sim/scenario/parameters.h"
@@ -26,13 +27,6 @@ constexpr std::size_t kPartsMax = 2000;
 // Limits for untrusted scenarios: a step takes more than a kilobyte of memory.
 constexpr std::size_t kNodesMax = 500'000;
 constexpr std::int64_t kInstancesMax = 1000;  // of one store in one region
-
-/// Keeps the order of the keys.
-Node with_value(const Node& map, const std::string& key, const Node& value) {
-  std::vector<NodeEntry> entries = map.entries();
-  find_in(entries, key, &NodeEntry::key)->value = value;
-  return Node::map(std::move(entries), map.mark());
-}
 
 /// Reads the entries of `components` and their references.
 class PartReader {

@@ -1,5 +1,9 @@
 #include "sim/compile/written_component.h"
 
+#include <utility>
+
+#include "sim/base/ranges.h"
+
 namespace napkin {
 
 namespace {
@@ -55,6 +59,12 @@ std::vector<WrittenComponent> written_components(const ScenarioPlan& plan) {
 std::optional<Quantity> number_at(const Node& map, std::string_view key, QuantityKind kind) {
   const Node node = map.at(key);
   return node && node.is_scalar() ? parse_quantity(node.text(), kind) : Parsed<Quantity>();
+}
+
+Node with_value(const Node& map, std::string_view key, const Node& value) {
+  std::vector<NodeEntry> entries = map.entries();
+  find_in(entries, key, &NodeEntry::key)->value = value;
+  return Node::map(std::move(entries), map.mark());
 }
 
 }  // namespace napkin

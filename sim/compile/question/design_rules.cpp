@@ -14,7 +14,7 @@ namespace napkin::questions {
 
 namespace {
 
-constexpr std::size_t kPartsMax = 20;
+constexpr std::size_t kDesignPartsMax = 20;
 constexpr std::int64_t kServersMax = 200;
 
 /// Null after a report if the question does not allow the kind. An unknown kind has its own
@@ -143,10 +143,11 @@ void check_design(const ScenarioPlan& plan, const Question& question, Diagnostic
     for (const Profile::Servers& group : part.plan.profile.servers) {
       servers += group.instances;
     }
-    if (++parts > kPartsMax || servers > kServersMax) {
+    if (++parts > kDesignPartsMax || servers > kServersMax) {
       diagnostics.error(
           part.node,
-          fmt::format("a design has at most {} components and {} servers", kPartsMax, kServersMax),
+          fmt::format(
+              "a design has at most {} components and {} servers", kDesignPartsMax, kServersMax),
           "use fewer");
       return;
     }

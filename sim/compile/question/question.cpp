@@ -7,6 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/compile/written_component.h"
 #include "sim/component/component_kind.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/parameters.h"
@@ -47,13 +48,6 @@ Node flattened(const Node& list) {
     items = joined(std::move(items), item.is_list() ? item.items() : std::vector{item});
   }
   return Node::list(std::move(items), list.mark());
-}
-
-/// The map with another value for a key that it has.
-Node with_value(const Node& map, std::string_view key, const Node& value) {
-  std::vector<NodeEntry> entries = map.entries();
-  find_in(entries, key, &NodeEntry::key)->value = value;
-  return Node::map(std::move(entries), map.mark());
 }
 
 /// Replaces the parameters of a question, which differ from round to round.
