@@ -1,5 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
-project(napkin VERSION 0.1.0 LANGUAGES CXX
+file(STRINGS "${CMAKE_CURRENT_LIST_DIR}/sim/base/version.h" version REGEX kNapkinVersion)
+string(REGEX MATCH "[0-9]+\\.[0-9]+\\.[0-9]+" version "${version}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS sim/base/version.h)
+project(napkin VERSION ${version} LANGUAGES CXX
   DESCRIPTION "Rehearses a system design before anyone builds it")
 
 option(NAPKIN_PROGRAM "Build the program, and not only the library of algorithms" ${PROJECT_IS_TOP_LEVEL})

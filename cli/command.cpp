@@ -1,6 +1,9 @@
 #include "cli/command.h"
 
 #include <algorithm>
+#include <string>
+
+#include "sim/base/version.h"
 
 namespace napkin::cli {
 
@@ -19,7 +22,7 @@ std::vector<CommandRegistration::Make>& registered() {
 Program make_program() {
   Program program{.name = "napkin",
                   .about = "napkin simulates a system design before you build it.",
-                  .version = "napkin 0.1.0",
+                  .version = std::string("napkin ") + kNapkinVersion,
                   .footer = kCommandFooter,
                   .commands = {}};
   for (const CommandRegistration::Make make : registered()) {

@@ -42,9 +42,9 @@ if(TARGET napkin_algorithms)
     DESTINATION "${package_dir}" COMPONENT algorithms)
   configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/napkin-config.cmake.in"
     "${PROJECT_BINARY_DIR}/napkin-config.cmake" INSTALL_DESTINATION "${package_dir}")
-  # Before 1.0 a minor version may change the interface.
+  # A release keeps the names of earlier releases (tests/compatibility), so it serves a request for one of them.
   write_basic_package_version_file("${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
-    COMPATIBILITY SameMinorVersion)
+    COMPATIBILITY SameMajorVersion)
   install(FILES "${PROJECT_BINARY_DIR}/napkin-config.cmake"
     "${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
     DESTINATION "${package_dir}" COMPONENT algorithms)

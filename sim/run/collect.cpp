@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/version.h"
 #include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
 #include "sim/run/abandoned.h"
@@ -19,9 +20,6 @@
 namespace napkin {
 
 namespace {
-
-/// The version of napkin that results name.
-constexpr const char* kToolVersion = "0.1.0";
 
 Tally tally_of(const OperationCounts& counts) {
   Tally tally = napkin::tally_of(counts.by_status);
@@ -340,7 +338,7 @@ RunResult collect(const ScenarioPlan& plan,
                   const std::vector<std::unique_ptr<Component>>& components,
                   const LoadWatch& load) {
   RunResult result;
-  result.tool_version = kToolVersion;
+  result.tool_version = kNapkinVersion;
   result.scenario.name = plan.keys.name;
   result.scenario.about = plan.keys.about;
   result.seed = world.seed();

@@ -1,0 +1,8 @@
+// The version of napkin. CMakeLists.txt and scripts/lib.sh read it from this file.
+#pragma once
+
+namespace napkin {
+
+inline constexpr const char* kNapkinVersion = "0.2.0";
+
+}  // namespace napkin
