@@ -12,6 +12,7 @@
 #include "cli/learn/interview.h"
 #include "cli/learn/lesson.h"
 #include "cli/learn/paragraphs.h"
+#include "cli/learn/workplace_page.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
@@ -48,6 +49,9 @@ int list_all(const std::vector<Lesson>& lessons) {
     fmt::print("{}", name_row("  " + interview.name, interview.title, 24));
   }
   fmt::print("\nBegin with: napkin learn {}\n", lessons.front().name);
+  if (const std::string page = workplace_page(); !page.empty()) {
+    fmt::print("Or open this page in a browser:\n  {}\n", printable(page));
+  }
   return kMet;
 }
 
