@@ -4,6 +4,7 @@
 #   configure PRESET [-DX=Y...]  configures build/PRESET, unless it already has these settings
 #   build PRESET TARGET...       builds; prints nothing if all is up to date
 #   build_napkin [TARGET...]     builds build/release/napkin, and other targets of this build
+#   napkin_version               prints the version of this source tree
 #   usage                        prints the comment at the top of the script, and exits
 #   step NAME COMMAND...         runs one of several checks; `end_of_steps` lists the failed ones
 # Messages go to standard error, because standard output belongs to the program that the script runs.
@@ -21,6 +22,8 @@ usage() {
   sed -n '2,/^set/{/^#/s/^# \{0,1\}//p}' "$0"
   exit
 }
+
+napkin_version() { sed -n 's/.*kNapkinVersion = "\(.*\)";/\1/p' "$NAPKIN_ROOT/sim/base/version.h"; }
 
 failed_steps=()
 

@@ -1,8 +1,12 @@
 #!/usr/bin/env node
 // Runs the WebAssembly build of napkin on Node.js, with the files, the terminal and the exit status of this process.
-import {readFileSync} from 'node:fs';
-import {parse, sep} from 'node:path';
+import {existsSync, readFileSync} from 'node:fs';
+import path from 'node:path';
+import {fileURLToPath} from 'node:url';
 import {setFlagsFromString} from 'node:v8';
+
+import {viewOf} from './paths.mjs';
+import {portableCalls} from './system_calls.mjs';
 
 const DEFECT = 5;
 
@@ -12,19 +16,20 @@ setFlagsFromString('--no-turbo-fast-api-calls');
 process.removeAllListeners('warning');
 const {WASI} = await import('node:wasi');
 
-// napkin sees the drive of the working folder as "/".
-const {root} = parse(process.cwd());
-const folder = `/${process.cwd().slice(root.length).replaceAll(sep, '/')}`;
+const {folder, words, mounts} = viewOf(path, process.cwd(), process.argv.slice(2));
+const preopens = Object.fromEntries(Object.entries(mounts).filter(([, drive]) => existsSync(drive)));
 const system = new WASI({
   version: 'preview1',
-  args: ['napkin', ...process.argv.slice(2)],
-  env: {...process.env, PWD: folder},
-  preopens: {'/': root},
+  args: ['napkin', ...words],
+  env: {...process.env, PWD: folder, NAPKIN_PAGE: fileURLToPath(new URL('napkin.html', import.meta.url))},
+  preopens,
   returnOnExit: true,
 });
 
+const calls = portableCalls(system.wasiImport, Object.values(preopens),
+  () => Buffer.from(instance.exports.memory.buffer));
 const {instance} = await WebAssembly.instantiate(
-  readFileSync(new URL('napkin.wasm', import.meta.url)), {wasi_snapshot_preview1: system.wasiImport});
+  readFileSync(new URL('napkin.wasm', import.meta.url)), {wasi_snapshot_preview1: calls});
 try {
   process.exitCode = system.start(instance);
 } catch (error) {

@@ -35,3 +35,23 @@ in_both learn replication --answer c
 in_both init drill --from first/failover
 in_both explain drill.yaml
 in_both help sql
+
+# A hint finds each name of a folder that needs several reads.
+for side in native node; do
+  mkdir "$scratch/$side/many"
+  touch "$scratch/$side/many/a_scenario_with_a_long_name_"{100..400}.yaml
+done
+for number in 100 250 400; do
+  in_both run "many/a_scenario_with_a_long_name_${number}x.yaml"
+done
+
+# A terminal gets the same bytes.
+on_terminal() {
+  script --quiet --command "'$1' estimate first/failover; '$1' run é.yaml" "$scratch/log" </dev/null
+}
+shown=$(on_terminal "$native")
+[[ $shown == *é.yaml* && $shown == "$(on_terminal "$scratch/node_modules/.bin/napkin")" ]] || {
+  echo "FAILED  a terminal"
+  exit 1
+}
+echo "ok      a terminal"
