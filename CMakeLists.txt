@@ -39,6 +39,7 @@ if(NAPKIN_BROWSER)
 endif()
 
 include(NapkinInstall)       # install(), and find_package(napkin) for others
+include(NapkinStatic)        # the program of the packages
 
 if(PROJECT_IS_TOP_LEVEL AND BUILD_TESTING)
   include(CTest)

@@ -49,13 +49,4 @@ if(sources)
     COMMAND napkin completion bash > "${made}/napkin.bash"
     COMMAND napkin completion zsh > "${made}/_napkin"
     COMMAND napkin completion fish > "${made}/napkin.fish")
-
-  # The program of the packages (scripts/package): linked statically, so that it needs nothing of its system.
-  add_executable(napkin_static EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/scripts/cmake/fmt_functions.cpp")
-  set_target_properties(napkin_static PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
-  foreach(part IN ITEMS napkin napkin_shipped_scenarios napkin_sim napkin_models napkin_reports napkin_program_algorithms)
-    target_sources(napkin_static PRIVATE $<TARGET_OBJECTS:${part}>)
-  endforeach()
-  target_link_libraries(napkin_static PRIVATE napkin_options -lyaml-cpp -lz -lcrypto)
-  target_link_options(napkin_static PRIVATE -static -s)
 endif()

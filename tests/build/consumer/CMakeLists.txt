@@ -7,7 +7,7 @@ if(NAPKIN_REPOSITORY)
   FetchContent_Declare(napkin GIT_REPOSITORY "${NAPKIN_REPOSITORY}" GIT_TAG "${NAPKIN_COMMIT}")
   FetchContent_MakeAvailable(napkin)
 else()
-  find_package(napkin 0.1 REQUIRED)
+  find_package(napkin 0.1 REQUIRED)  # the first release; later ones must serve this request
 endif()
 if(OpenSSL_FOUND OR NAPKIN_REPOSITORY)
   add_executable(consumer main.cpp)
