@@ -21,6 +21,6 @@ if(sources)
   napkin_precompile(napkin_sim text)
   napkin_compile_together(napkin_sim)
   set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)
-  target_link_libraries(napkin_sim PUBLIC napkin_options fmt::fmt
+  target_link_libraries(napkin_sim PUBLIC napkin_options fmt::fmt $<TARGET_NAME_IF_EXISTS:Threads::Threads>
     PRIVATE yaml-cpp::yaml-cpp Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json ZLIB::ZLIB)
 endif()

@@ -14,6 +14,7 @@ find_package(CLI11 REQUIRED)                            # cli
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)                    # reports
 find_package(ZLIB REQUIRED)                             # reports: compressed histograms
+find_package(Threads REQUIRED)                          # a library of its own before glibc 2.34
 
 if(NOT TARGET yaml-cpp::yaml-cpp)                       # the namespaced name starts with 0.8
   add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
