@@ -14,6 +14,7 @@
 
 #include "cli/case_check.h"
 #include "cli/command.h"
+#include "cli/learn/lesson_task.h"
 #include "cli/output_paths.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
@@ -47,6 +48,7 @@ constexpr const char* kCheckFooter =
 struct Checked {
   CheckedScenario scenario;
   int status = kMet;
+  int lesson = 0;  ///< the number of the lesson whose task this scenario is
 };
 
 /// A scenario or row whose run did not begin, or has no results.
@@ -203,10 +205,13 @@ std::vector<Checked> check_file(const CheckArguments& arguments, const std::stri
       scenario.settings = joined(settings_that_remove(file, arguments.without), scenario.settings);
     }
     const LoadedScenario loaded = load(scenario);
+    const std::optional<Lesson> lesson = check_lesson_changes(loaded.plan.root);
     print_warnings(loaded.plan);
     std::span<const Case> rows = loaded.plan.cases;
     if (rows.empty()) {
-      return {check_scenario(arguments, scenario, loaded, {}, arguments.how)};
+      Checked checked = check_scenario(arguments, scenario, loaded, {}, arguments.how);
+      checked.lesson = lesson ? lesson->number : 0;
+      return {std::move(checked)};
     }
     if (arguments.rows_max > 0) {
       rows = rows.first(std::min(rows.size(), static_cast<std::size_t>(arguments.rows_max)));
@@ -316,6 +321,9 @@ CheckedFiles check_files(const CheckArguments& arguments, const std::vector<std:
                                 : reports::check_text(added.front(), options))
                    .c_str(),
                text_stream_of(arguments));
+    if (of_file.size() == 1 && of_file.front().lesson != 0 && of_file.front().status == kMet) {
+      fmt::print(text_stream_of(arguments), "Lesson {} is solved.\n", of_file.front().lesson);
+    }
     std::fflush(stdout);
   }
   if (Interrupt::signal() != 0) {

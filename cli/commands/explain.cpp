@@ -14,6 +14,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/scenario/bases.h"
 
 namespace napkin::cli {
 
@@ -38,8 +39,10 @@ std::string nearest_path(const std::string& path, const std::vector<ExplainedLin
 
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
-  std::vector<ExplainedLine> lines =
-      explain(declaration_of<ScenarioKeys>().info(), scenario.plan.root, *scenario.tree.names);
+  // With all its defaults, the text is no longer the task of a lesson.
+  std::vector<ExplainedLine> lines = explain(declaration_of<ScenarioKeys>().info(),
+                                             without(scenario.plan.root, {"lesson"}),
+                                             *scenario.tree.names);
   // A component that sets the timeout of its callers takes the place of their default.
   if (std::ranges::any_of(lines, [](const ExplainedLine& line) {
         return line.path.ends_with(".publisher.timeout");

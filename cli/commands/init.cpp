@@ -85,7 +85,8 @@ std::string copy_of(const ShippedScenario& shipped, const std::filesystem::path&
       with_line(copy.text,
                 "# yaml-language-server:",
                 fmt::format("# yaml-language-server: $schema=./{}", kSchemaFile));
-  return with_line(text, "name:", "name: " + yaml_scalar(name, true));
+  // The copy of a lesson is the user's own scenario, in which everything may change.
+  return with_line(with_line(text, "lesson:", ""), "name:", "name: " + yaml_scalar(name, true));
 }
 
 /// Writes the scenario of a running system. A facts file that exists is never replaced.

@@ -4,6 +4,9 @@
 #include <charconv>
 #include <stdexcept>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "cli/learn/paragraphs.h"
 #include "cli/shipped_scenarios.h"
 #include "sim/base/quantity.h"
@@ -33,13 +36,13 @@ LessonSection section_of(std::string_view lesson, std::string_view word) {
   throw std::runtime_error("a lesson has no section " + std::string(word));
 }
 
-/// The items of the list at the end of the question.
-std::vector<std::string> answers_in(std::string_view list) {
-  std::vector<std::string> answers;
+/// The items of a list, which begins after its first dash.
+std::vector<std::string> list_items_in(std::string_view list) {
+  std::vector<std::string> items;
   while (!list.empty()) {
-    answers.emplace_back(trimmed(take_until(list, "\n- ")));
+    items.emplace_back(trimmed(take_until(list, "\n- ")));
   }
-  return answers;
+  return items;
 }
 
 /// Reads "## Watch rows at 10s" and its text.
@@ -72,10 +75,15 @@ Lesson read_lesson(std::string_view name, std::string_view text) {
   lesson.situation = unwrapped(before.text);
   lesson.measure = predict.heading;
   lesson.question = unwrapped(trimmed(take_until(predict.text, "\n- ")));
-  lesson.answers = answers_in(predict.text);
+  lesson.answers = list_items_in(predict.text);
   lesson.explanation = unwrapped(section_of(text, "After").text);
   read_watch(section_of(text, "Watch"), lesson);
-  lesson.task = unwrapped(section_of(text, "Task").text);
+  std::string_view allowed = section_of(text, "Allowed changes").text;
+  take_until(allowed, "- ");
+  lesson.allowed = list_items_in(allowed);
+  lesson.task = fmt::format("{}\n\nAllowed changes: {}.",
+                            unwrapped(section_of(text, "Task").text),
+                            fmt::join(lesson.allowed, "; "));
   lesson.solution_setting = solution.heading;
   lesson.solution = unwrapped(solution.text);
   return lesson;

@@ -30,6 +30,10 @@ namespace napkin::cli {
 ///     What the replay of the second run shows inside this component at this moment.
 ///     ## Task
 ///     The goal for the learner: p99 below {limit p99(get)}. The objectives judge it.
+///     ## Allowed changes
+///     - `load`
+///     - `cores`, `replicas` of `server` (at least 2)
+///     - a new `controller` (with `change: server.replicas`)
 ///     ## Solution components.server.cores=2
 ///     A setting that meets the objectives, and the reason.
 ///
@@ -37,6 +41,10 @@ namespace napkin::cli {
 /// "Predict", of the second one elsewhere. `{before mean(get)}` is always of the first run, and
 /// `{times mean(get)}` is the second value divided by the first. `{limit p99(get)}` is the limit of
 /// the scenario's objective with this measure. A solution has no such numbers.
+///
+/// An allowed change is a parameter, keys of a component or of a path in it, or a new component.
+/// A changed value must meet the condition in parentheses: `at least VALUE`, `at most VALUE`,
+/// `not VALUE`, `together with KEY` (which must change too), or `equal` (all keys of the line).
 struct Lesson {
   int number = 0;
   std::string name;  ///< of the files: "queue"
@@ -50,7 +58,8 @@ struct Lesson {
   std::string view;  ///< the component whose inside view shows the point of the lesson
   Time moment{0};    ///< of the replay, for this view
   std::string sight;
-  std::string task;
+  std::string task;                  ///< ends with the allowed changes
+  std::vector<std::string> allowed;  ///< the lines of their list
   std::string solution_setting;
   std::string solution;
 };

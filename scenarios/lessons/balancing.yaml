@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn balancing
 napkin: 1
+lesson: balancing
 name: Balancing
 about: Ten servers behind a load balancer, which sends each request to the next one in turn.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn between
 napkin: 1
+lesson: between
 name: A queue between services
 about: A shop puts orders into a queue; workers pack the parcels.
 

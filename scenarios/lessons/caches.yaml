@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn caches
 napkin: 1
+lesson: caches
 name: A cache and its database
 about: A cache answers most requests; the database answers the others.
 

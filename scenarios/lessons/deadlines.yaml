@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn deadlines
 napkin: 1
+lesson: deadlines
 name: Deadlines and hedging
 about: One of five servers is ten times slower than the others.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn interview
 napkin: 1
+lesson: interview
 name: A link shortener
 about: Users open short links, and create new ones.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn percentiles
 napkin: 1
+lesson: percentiles
 name: Percentiles
 about: A page needs answers from several servers; one answer in fifty is slow.
 

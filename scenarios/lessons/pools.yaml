@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn pools
 napkin: 1
+lesson: pools
 name: A pool of connections
 about: A web server shares 20 connections to its database among all requests.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn queue
 napkin: 1
+lesson: queue
 name: One queue
 about: A server with one core, and requests that arrive at random.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn region
 napkin: 1
+lesson: region
 name: A region dies
 about: Each region serves the users near it; the region west fails after 20 seconds.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn replication
 napkin: 1
+lesson: replication
 name: Replication
 about: A database and its replica; the line between them breaks, and then the primary dies.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn resharding
 napkin: 1
+lesson: resharding
 name: Resharding
 about: Nine servers share the carts of a shop; a tenth server joins after 10 seconds.
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Lesson: napkin learn retries
 napkin: 1
+lesson: retries
 name: Retries that kill
 about: The database stands still for five seconds, and callers try again.
 

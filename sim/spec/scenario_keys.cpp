@@ -227,6 +227,9 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.key("entry", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
       .optional()
       .help("with answers: the component that receives the requests, or one for each operation");
+  keys.key("lesson", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
+      .optional()
+      .help("the lesson of this task; napkin check refuses changes that the task does not allow");
   keys.key("params", &ScenarioKeys::params, node_of(map_of({.type = ValueType::kNode})))
       .optional()
       .help("values that a sweep may vary, used as \"{name}\"");

@@ -19,6 +19,7 @@ for lesson in $lessons; do
   for limit in $(sed -n 's/^  - .*) [<>] \([0-9.]*[a-z%/][a-z/]*\).*/\1/p' "$lesson.yaml"); do
     grep -qF " $limit" <<<"$task" || fail "the task of $lesson lacks the limit $limit: $task"
   done
+  grep -q 'Allowed changes: `' <<<"$task" || fail "the task of $lesson does not say what may change: $task"
   view=$(sed -n "s|^  results/$lesson/report.html#t=[0-9.]\{1,6\}&view=\([a-z_]*\).*|\1|p" out)
   grep -q "^  ${view:-?}:" "$lesson.yaml" || fail "$lesson names no view of its replay: $(cat out)"
   ends 0 learn "$lesson" --solution
