@@ -1,5 +1,6 @@
 // napkin as a WebAssembly program. It has the commands of the native program. For napkin.html it
-// also prints its contents as JSON: `--page contents`, `--page topics`, `--page lesson NAME`.
+// also prints its contents as JSON: `--page contents`, `--page topics`, `--page lesson NAME`,
+// `--page question QUESTION`, `--page estimate QUESTION INDEX TEXT`.
 #include <cstdio>
 #include <cstdlib>
 #include <string>
@@ -10,14 +11,19 @@
 
 #include "cli/help/help_topics.h"
 #include "cli/help/scenario_topics.h"
+#include "cli/learn/estimate_check.h"
 #include "cli/learn/interview.h"
 #include "cli/learn/lesson.h"
+#include "cli/learn/statement.h"
 #include "cli/process/exit_status.h"
 #include "cli/run_program.h"
+#include "cli/shipped_files.h"
 #include "cli/shipped_scenarios.h"
 #include "reports/files/json.h"
+#include "sim/base/parse_number.h"
 #include "sim/measure/measure_table.h"
 #include "sim/scenario/product.h"
+#include "sim/yaml/files.h"
 
 namespace napkin::cli {
 
@@ -51,6 +57,50 @@ Json interview_json(const Interview& interview) {
                       {"steps", collected(interview.steps, step_json)}};
 }
 
+questions::Question question_named(const std::string& name) {
+  return questions::read_question(questions::locate_question(name));
+}
+
+/// The page shows the statement beside the answer, so the answer needs no comment with it.
+std::string start_of(const questions::Question& question, const std::string& name) {
+  const std::string text = starting_answer(question, name, question.name + ", my design");
+  return text.substr(text.find("\nnapkin:") + 1);
+}
+
+Json question_entry(const std::string& name) {
+  const questions::Question question = question_named(name);
+  return Json::Object{{"name", name},
+                      {"title", question.name},
+                      {"about", question.about},
+                      {"start", start_of(question, name)}};
+}
+
+Json question_json(const std::string& name) {
+  const questions::Question question = question_named(name);
+  const auto row_json = [](const auto& row) { return named(row.first, row.second); };
+  const auto list_json = [&row_json](const StatementList& list) -> Json {
+    return Json::Object{{"heading", list.heading}, {"rows", collected(list.rows, row_json)}};
+  };
+  const auto first_of = [](const auto& pair) { return pair.first; };
+  return Json::Object{
+      {"title", question.name},
+      {"story", question.story + "\n" + question.scale},
+      {"lists", collected(statement_lists(question), list_json)},
+      {"estimates", collected(question.estimates, &questions::EstimateKeys::ask)},
+      {"kinds", collected(question.kinds, first_of)},
+      {"offers", collected(question.offers, row_json)},
+      {"steps", collected(kInterviewHeadings, [](std::string_view one) { return Json(one); })},
+      {"wrap_up", question.wrap_up},
+      {"has_reference", !question.reference.empty()},
+      {"start", start_of(question, name)}};
+}
+
+Json estimate_json(const questions::EstimateKeys& estimate, std::string_view typed) {
+  const Parsed<CheckedEstimate> checked = check_estimate(estimate, typed);
+  return checked ? Json::Object{{"is_right", checked->is_right}, {"text", checked->text}}
+                 : Json::Object{{"mistake", checked.mistake.message}};
+}
+
 Json contents() {
   const auto lesson_json = [](const Lesson& lesson) -> Json {
     return Json::Object{{"name", lesson.name}, {"number", lesson.number}, {"title", lesson.title}};
@@ -62,6 +112,7 @@ Json contents() {
   const auto measure_json = [](const MeasureInfo& one) { return named(one.name, help_of(one)); };
   return Json::Object{{"files", files()},
                       {"lessons", collected(shipped_lessons(), lesson_json)},
+                      {"questions", collected(questions::shipped_questions(), question_entry)},
                       {"interviews", collected(shipped_interviews(), interview_json)},
                       {"help", collected(help_topics(), topic_json)},
                       {"measures", collected(all_measures(), measure_json)},
@@ -100,7 +151,21 @@ int print(const Json& json) {
   return kMet;
 }
 
-int answer_page(std::string_view request, std::string_view name) {
+/// Throws ScenarioError if a question has a mistake.
+int answer_page(std::vector<std::string> words) {
+  words.resize(4);
+  const std::string& request = words[0];
+  const std::string& name = words[1];
+  if (request == "question") {
+    return print(question_json(name));
+  }
+  if (request == "estimate") {
+    const questions::Question question = question_named(name);
+    const auto index = parse_number<std::size_t>(words[2]);
+    return index && *index < question.estimates.size()
+               ? print(estimate_json(question.estimates[*index], words[3]))
+               : refuse("the question has no such estimate");
+  }
   if (request == "contents") {
     return print(contents());
   }
@@ -112,7 +177,7 @@ int answer_page(std::string_view request, std::string_view name) {
       return print(taught_json(teach(lesson)));
     }
   }
-  return refuse("--page expects contents, topics, or lesson and its name");
+  return refuse("--page expects contents, topics, lesson, question or estimate");
 }
 
 }  // namespace
@@ -125,7 +190,13 @@ int main(int argc, char** argv) {
     return napkin::cli::refuse("the working folder cannot be opened");
   }
   if (argc > 2 && std::string_view(argv[1]) == "--page") {
-    return napkin::cli::answer_page(argv[2], argc > 3 ? argv[3] : "");
+    napkin::set_shipped_files(napkin::cli::shipped_file);
+    try {
+      return napkin::cli::answer_page({argv + 2, argv + argc});
+    } catch (const napkin::ScenarioError& error) {
+      std::fputs(error.what(), stderr);
+      return napkin::cli::kBadInput;
+    }
   }
   return napkin::cli::run_program(argc, argv);
 }

@@ -104,6 +104,7 @@ void print_next_steps(const JudgeArguments& arguments, const reports::JudgedAnsw
 
 int judge_one(const JudgeArguments& arguments, JudgeOptions options) {
   options.folder = result_folder_of(arguments.folder, options.answer.file, options.answer.settings);
+  options.shows_progress = !arguments.how.quiet && isatty(STDERR_FILENO) != 0;
   JudgedFile judged = judge_file(options);
   judged.answer.hints = static_cast<std::size_t>(arguments.hints);
   for (const Diagnostic& warning : judged.answer.verdict.value().warnings) {

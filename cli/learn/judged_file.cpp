@@ -1,8 +1,11 @@
 #include "cli/learn/judged_file.h"
 
 #include <cstdio>
+#include <mutex>
 #include <system_error>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "cli/price_arguments.h"
 #include "cli/process/deadline.h"
@@ -73,6 +76,34 @@ int status_of_rounds(const planning::DesignVerdict& verdict) {
   return status;
 }
 
+/// Shows how many rounds have begun, and erases this line at the end.
+class RoundProgress {
+ public:
+  RoundProgress(const JudgeOptions& options, const questions::Question& question)
+      : is_shown_(options.shows_progress && options.round.empty()),
+        rounds_(question.rounds.size() + 1) {}
+
+  RoundProgress(const RoundProgress&) = delete;
+  RoundProgress& operator=(const RoundProgress&) = delete;
+
+  ~RoundProgress() { std::fputs(is_shown_ ? "\r\x1b[K" : "", stderr); }
+
+  /// All runs of a round have the same name. May be called on any thread.
+  void begin_run(const std::string& name) {
+    const std::lock_guard lock(mutex_);
+    add_once(begun_, name);
+    if (is_shown_) {
+      fmt::print(stderr, "\r\x1b[K{} of {} rounds", begun_.size() - 1, rounds_);
+    }
+  }
+
+ private:
+  bool is_shown_;
+  std::size_t rounds_;  // with the budget
+  std::mutex mutex_;
+  std::vector<std::string> begun_;
+};
+
 }  // namespace
 
 std::shared_ptr<const questions::Question> question_for(const JudgeOptions& options) {
@@ -98,6 +129,11 @@ JudgedFile judge_file(const JudgeOptions& options) {
   planning::Runner runner =
       runner_of(options.answer, {.threads = 1, .quiet = true}, !options.folder.empty());
   runner.go_on = command_goes_on;
+  RoundProgress progress(options, *question);
+  runner.run = [&progress, run = runner.run](const CompiledScenario& round, std::uint64_t effort) {
+    progress.begin_run(round.plan.keys.name);
+    return run(round, effort);
+  };
   planning::DesignVerdict verdict =
       planning::judge_design({.answer = request_of(options.answer),
                               .question = question,

@@ -21,6 +21,7 @@ struct JudgeOptions {
   /// Gets a subfolder for each round that is not passed, and for a single round. Empty: no files.
   std::filesystem::path folder{};
   bool force = false;
+  bool shows_progress = false;  ///< in one line of standard error
 };
 
 /// An answer with its verdict, and the exit status for it.

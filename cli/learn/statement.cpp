@@ -42,7 +42,7 @@ std::string value_text_of(const Node& node) {
 }
 
 /// Kinds with the same settings share a row.
-std::string kind_rows(const questions::Question& question) {
+questions::Named<std::string> kind_rows(const questions::Question& question) {
   questions::Named<std::vector<std::string>> rows;
   for (const auto& [kind, rules] : question.kinds) {
     const auto setting = [](const NodeEntry& one) {
@@ -54,14 +54,9 @@ std::string kind_rows(const questions::Question& question) {
     row = row == nullptr ? &rows.emplace_back(text, std::vector<std::string>()) : row;
     row->second.push_back(kind);
   }
-  std::string lines;
-  for (const auto& [text, kinds] : rows) {
-    const std::string names = fmt::format("{}", fmt::join(kinds, ", "));
-    lines += kinds.size() == 1 ? row_of(names, text)
-                               : "  " + wrap(names, kStatementWidth, 2, 2) + "\n" +
-                                     (text.empty() ? "" : row_of("", text));
-  }
-  return lines;
+  return collected(rows, [](const auto& row) {
+    return std::pair(fmt::format("{}", fmt::join(row.second, ", ")), row.first);
+  });
 }
 
 /// One server that does nothing, for a question without an answer to start from.
@@ -88,25 +83,41 @@ std::string design_in(std::string_view answer) {
 
 }  // namespace
 
-std::string statement_of(const questions::Question& question) {
-  std::string text = paragraphs_of(question.story) + paragraphs_of(question.scale);
-  text += "Your design serves these operations:\n";
+std::vector<StatementList> statement_lists(const questions::Question& question) {
+  StatementList operations{"Your design serves these operations:", {}};
   for (const auto& [name, keys] : question.operations) {
-    text += row_of(
+    operations.rows.emplace_back(
         name, keys.about + (keys.work ? " It needs " + value_text_of(keys.work) + " of CPU." : ""));
   }
-  text += question.offers.empty() ? "" : "\nIt may call these, which cost nothing:\n";
-  for (const auto& [name, about] : question.offers) {
-    text += row_of(name, about);
-  }
-  text += "\nIt may use these kinds (napkin help KIND). The question sets their speed:\n" +
-          kind_rows(question) + "\nThe rounds:\n";
+  StatementList rounds{"The rounds:", {}};
   for (const auto& [name, round] : question.rounds) {
-    text += row_of(name, round.about.empty() ? round.title : round.about);
+    rounds.rows.emplace_back(name, round.about.empty() ? round.title : round.about);
   }
-  return text + row_of(std::string(questions::kBudgetRound),
-                       fmt::format("The machines cost at most {} a month.",
-                                   format_quantity(QuantityKind::kMoney, question.budget)));
+  rounds.rows.emplace_back(questions::kBudgetRound,
+                           fmt::format("The machines cost at most {} a month.",
+                                       format_quantity(QuantityKind::kMoney, question.budget)));
+  std::vector<StatementList> lists{
+      operations,
+      {"It may call these, which cost nothing:", question.offers},
+      {"It may use these kinds (napkin help KIND). The question sets their speed:",
+       kind_rows(question)},
+      rounds};
+  std::erase_if(lists, [](const StatementList& list) { return list.rows.empty(); });
+  return lists;
+}
+
+std::string statement_of(const questions::Question& question) {
+  std::string text = paragraphs_of(question.story) + paragraphs_of(question.scale);
+  for (const StatementList& list : statement_lists(question)) {
+    text += (text.empty() || text.ends_with("\n\n") ? "" : "\n") + list.heading + "\n";
+    for (const auto& [name, about] : list.rows) {
+      text += name.find(", ") == std::string::npos
+                  ? row_of(name, about)
+                  : "  " + wrap(printable(name), kStatementWidth, 2, 2) + "\n" +
+                        (about.empty() ? "" : row_of("", about));
+    }
+  }
+  return text;
 }
 
 std::string text_of_answer(const std::filesystem::path& file) {

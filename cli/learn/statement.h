@@ -3,10 +3,20 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "sim/compile/question/question.h"
 
 namespace napkin::cli {
+
+/// A heading with its rows, each a name and a text that may be empty.
+struct StatementList {
+  std::string heading;
+  questions::Named<std::string> rows;
+};
+
+/// The lists that follow the story: the operations, the components and the rounds.
+[[nodiscard]] std::vector<StatementList> statement_lists(const questions::Question& question);
 
 /// The story, the operations, the components that a design may use, the rounds and the budget.
 /// Lines have at most 76 columns, and are safe for a terminal.
