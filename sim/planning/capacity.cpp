@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/analysis/forecast.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/measure_table.h"
 #include "sim/planning/recovery.h"
@@ -119,6 +120,35 @@ double wanted_load(const LoadParameter& parameter,
   const std::optional<double> load = parameter.read(target.substr(equals + 1), diagnostics);
   diagnostics.throw_if_any();
   return *load;
+}
+
+/// The highest utilisation by arithmetic if it is at least 1; else 0.
+double overload_at(const Trials& trials, const LoadParameter& parameter, double load) {
+  const ScenarioPlan plan = trials.whole_plan(parameter.settings(load));
+  double highest = 0;
+  for (const ForecastLoad& overload : forecast_overloads(plan)) {
+    highest = std::max(highest, overload.load);
+  }
+  return highest;
+}
+
+/// The load of the first trial. A hopeless load has the most costly run, and tells nothing that the
+/// arithmetic does not. So the search starts just above the load that fills the busiest part.
+double first_load(const Trials& trials, const LoadParameter& parameter, double wanted) {
+  constexpr double kHopeless = 2;
+  constexpr double kFirst = 1.1;
+  const double overload = overload_at(trials, parameter, wanted);
+  if (overload < kHopeless) {
+    return wanted;
+  }
+  const double first = parameter.at_least(wanted * kFirst / overload);
+  try {
+    // The work may not be in proportion to the parameter.
+    const double left = overload_at(trials, parameter, first);
+    return left >= 1 && left < kHopeless ? first : wanted;
+  } catch (const ScenarioError&) {
+    return wanted;  // beyond the bounds of a key
+  }
 }
 
 UncertainAnswer vary_capacity(Trials& trials, const CapacityReport& report) {
@@ -285,7 +315,8 @@ CapacityReport find_capacity(Trials& trials,
       .moves_peaks = trials.moves_peaks(),
       .has_own_objectives = trials.has_own_objectives()};
   trials.until_stopped([&] {
-    search_capacity(trials, report.answer, report.wanted, {}, conditions.survive);
+    const double first = first_load(trials, load, report.wanted);
+    search_capacity(trials, report.answer, first, {}, conditions.survive);
     if (report.answer.capacity.lowest) {
       confirm(trials, report);
     }

@@ -29,6 +29,14 @@ TEST(CapacitySearch, RefusesAWantedLoadAboveTheCapacity) {
   EXPECT_EQ(find_capacity(trials, "load", "load=90/s").verdict(), Verdict::kMissed);
 }
 
+TEST(CapacitySearch, RunsNoLoadThatIsHopelessByArithmetic) {
+  Trials trials = formula_trials();  // full at 100/s; the objective holds below 80/s
+  const CapacityReport report = find_capacity(trials, "load", "load=5000/s");
+  EXPECT_LT(report.answer.trials.rbegin()->first, 120);
+  EXPECT_NEAR(report.load().value(), 80, 2);
+  EXPECT_EQ(report.verdict(), Verdict::kMissed);
+}
+
 TEST(CapacitySearch, EndsWhenTheCallerAsks) {
   int runs = 0;
   const auto run = [&runs](const CompiledScenario& variant, std::uint64_t effort) {
