@@ -44,4 +44,11 @@ else()
   message(STATUS "ns-3 is not here: the benchmarks go without it")
 endif()
 
+# Scenarios as programs that can do nothing else.
+foreach(name IN ITEMS three_tier queues)
+  add_executable(${name}_floor floors/${name}.cpp)
+  set_target_properties(${name}_floor PROPERTIES CXX_EXTENSIONS OFF)
+  target_link_libraries(${name}_floor PRIVATE napkin_options fmt::fmt)
+endforeach()
+
 add_custom_target(benchmarks DEPENDS ${NAPKIN_BENCHMARKS})
