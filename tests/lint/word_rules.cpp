@@ -116,6 +116,22 @@ void check_unfinished(const SourceFile& file, std::vector<Violation>& found) {
   }
 }
 
+// g++ 16 evaluates parts of such an expression that the language skips, which changes results.
+void check_conditional_waits(const SourceFile& file, std::vector<Violation>& found) {
+  bool is_conditional = false;
+  for (std::size_t i = 0; !file.below("tests") && i < file.code().size(); ++i) {
+    for (std::string_view rest = file.code()[i]; !rest.empty(); rest.remove_prefix(1)) {
+      if (rest.starts_with(';') || rest.starts_with(") {") || rest == "{") {
+        is_conditional = false;
+      } else if (rest.starts_with("&&") || rest.starts_with("||") || rest.starts_with('?')) {
+        is_conditional = true;
+      } else if (is_conditional && rest.starts_with("co_await ")) {
+        found.push_back({file.path(), i + 1, "co_await after &&, || or ?; give it its own if"});
+      }
+    }
+  }
+}
+
 void check_name(const SourceFile& file, std::vector<Violation>& found) {
   const std::string_view path = file.path();
   const bool is_known_kind = path.ends_with(".h") || path.ends_with(".cpp");
@@ -140,6 +156,7 @@ std::vector<Violation> check_words(const SourceFile& file) {
   std::vector<Violation> found;
   check_banned(file, found);
   check_unfinished(file, found);
+  check_conditional_waits(file, found);
   check_name(file, found);
   check_guard(file, found);
   return found;

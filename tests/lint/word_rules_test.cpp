@@ -26,6 +26,17 @@ std::vector<std::string> found_in(const Example& example) {
   return planted(check_words, example.path, "\n" + example.code + "\n");
 }
 
+TEST(WordRules, FindAWaitThatAnOperatorMaySkip) {
+  for (const char* const code : {"while (a && co_await b()) {",
+                                 "if (a() || !co_await b()) {",
+                                 "c = a ? co_await b() : false;"}) {
+    EXPECT_THAT(found_in({"models/a.cpp", code}), ElementsAre(StartsWith("2: co_await"))) << code;
+  }
+  EXPECT_THAT(found_in({"models/a.cpp", "if (a({1}) &&\n    co_await b()) {"}),
+              ElementsAre(StartsWith("3: co_await")));
+  EXPECT_THAT(found_in({"models/a.cpp", "if (a && b) {\n  co_await c(d ? 1 : 2);\n}"}), IsEmpty());
+}
+
 class AllowedWord : public testing::TestWithParam<Example> {};
 
 class BannedWord : public testing::TestWithParam<Example> {};

@@ -32,9 +32,10 @@ Task<Reply> ConnectionPort::handle(const Request& request, Packet&) {
   // The pool blames the server itself, if a request fails because of this reply.
   const Reply refusal{.status = Status::kOverloaded, .inherited = true};
   const std::uint64_t number = request.content.as<ConnectionNote>().number;
-  if (pool_.open_work > Duration::zero() &&
-      co_await host().work(pool_.open_work) != ServiceOutcome::kServed) {
-    co_return refusal;
+  if (pool_.open_work > Duration::zero()) {
+    if (co_await host().work(pool_.open_work) != ServiceOutcome::kServed) {
+      co_return refusal;
+    }
   }
   set_expected(true);
   if (table_ != nullptr && !numbers_.contains(number) && !table_->open(pool_.inbox->host())) {

@@ -37,7 +37,10 @@ Task<bool> ControlHost::commit(const ControlTopic& topic, Content entry) {
   const auto number = static_cast<std::size_t>(found - topics_.begin());
   const std::optional<RaftServer::Place> place =
       raft_.propose(Content::of(Entry{number, std::move(entry)}));
-  co_return place&& co_await raft_.committed(*place);
+  if (!place) {
+    co_return false;
+  }
+  co_return co_await raft_.committed(*place);
 }
 
 void ControlHost::apply(RaftServer::Place, const Content& entry) {

@@ -79,8 +79,10 @@ Reply RaftMember::redirection() const {
 }
 
 Task<Reply> RaftMember::read(const Request& request) {
-  if (!rules_.replicas_answer && !co_await raft_.confirm()) {
-    co_return redirection();
+  if (!rules_.replicas_answer) {
+    if (!co_await raft_.confirm()) {
+      co_return redirection();
+    }
   }
   if (gate_ != nullptr) {  // here, because keys can move during the round of messages
     if (const std::optional<Reply> rejection = co_await gate_->admit(request, false)) {

@@ -68,7 +68,11 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     if (reply.ok() && map().plan.splits) {
       reply = co_await take_over(flow, reply.content);
     }
-    if (!reply.ok() || !co_await store(flow, reply.content)) {
+    bool is_stored = false;
+    if (reply.ok()) {
+      is_stored = co_await store(flow, reply.content);
+    }
+    if (!is_stored) {
       co_await host().sleep(kRetryAfter);
       continue;
     }
@@ -321,8 +325,13 @@ Task<void> KeyMover::remove_foreign_keys() {
     }
     KeyBatch batch;
     batch.rows = static_cast<double>(data.size());
-    if (!data.empty() &&
-        (!co_await work_on(batch) || !co_await import(shard(), {}, std::move(data)))) {
+    bool is_done = data.empty();
+    if (!is_done) {
+      if (co_await work_on(batch)) {
+        is_done = co_await import(shard(), {}, std::move(data));
+      }
+    }
+    if (!is_done) {
       next = 0;
       co_await host().sleep(kRetryAfter);
     }

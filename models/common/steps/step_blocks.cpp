@@ -225,9 +225,10 @@ Task<Status> StepRunner::try_block(const StepAction& action, StepFrame& frame, T
   algorithms::RetryProgress progress;
   while (true) {
     const Status status = co_await run_actions(action.children, frame, deadline);
-    const bool failed = status != Status::kOk && status != Status::kNotFound;
-    const bool again = failed && co_await wait_for_retry(retries, progress, frame, deadline);
-    if (!again) {
+    if (status == Status::kOk || status == Status::kNotFound) {
+      co_return status;
+    }
+    if (!co_await wait_for_retry(retries, progress, frame, deadline)) {
       co_return status;
     }
   }

@@ -35,8 +35,10 @@ Task<Status> StepRunner::run_held_call(const StepAction& action, StepFrame& fram
   const Request request = request_for(action, frame, deadline);
   algorithms::RetryProgress progress;
   Reply reply = held_->apply(action.held, request);
-  while (!is_final(step, reply.status) &&
-         co_await wait_for_retry(retries_[action.number].get(), progress, frame, deadline)) {
+  while (!is_final(step, reply.status)) {
+    if (!co_await wait_for_retry(retries_[action.number].get(), progress, frame, deadline)) {
+      break;
+    }
     reply = held_->apply(action.held, request);
   }
   if (held_->must_read_behind(action.held, reply)) {
@@ -104,8 +106,11 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
         keys.insert(keys.end(), share.keys.begin(), share.keys.end());
       }
     }
-  } while (!keys.empty() && co_await wait_for_retry(
-                                retries_[action.number].get(), progress, frame, request.deadline));
+    if (keys.empty()) {
+      break;
+    }
+  } while (
+      co_await wait_for_retry(retries_[action.number].get(), progress, frame, request.deadline));
   replies.insert(replies.end(), failures.begin(), failures.end());
   Reply reply = structures::merged(replies, action.step->first.value_or(Arguments::kAll));
   reply.inherited = !keys.empty();

@@ -133,9 +133,10 @@ Task<bool> AntiEntropy::compare(algorithms::NodeId peer) {
   const Snapshot mine = snapshot(peer, root.content.as<Answer>().with_first_rows);
   co_await parts_.host.work(kHashTime * static_cast<std::int64_t>(mine.entries.size()));
   std::vector<std::uint64_t> buckets;
-  if (root.content.as<Answer>().hashes.front() != mine.tree.root() &&
-      !co_await find_differences(peer, mine, buckets)) {
-    co_return false;
+  if (root.content.as<Answer>().hashes.front() != mine.tree.root()) {
+    if (!co_await find_differences(peer, mine, buckets)) {
+      co_return false;
+    }
   }
   for (std::size_t first = 0; first < buckets.size(); first += kBatch) {
     const auto part =

@@ -106,9 +106,11 @@ Task<Reply> KeyValueNode::get(const Request& request) {
   // Steps read the content of an answer with siblings, so it has no ring.
   const Content note = is_owner || options().has_siblings() ? Content() : ring_;
   const StoredVersion newest = tally.answer().value_or(StoredVersion());
-  if (tally.outcome() != algorithms::QuorumOutcome::kReached ||
-      (options().read_repair == KeyValueOptions::ReadRepair::kBeforeAnswer &&
-       !co_await repair_first(request, newest, answers, quorum))) {
+  bool has_quorum = tally.outcome() == algorithms::QuorumOutcome::kReached;
+  if (has_quorum && options().read_repair == KeyValueOptions::ReadRepair::kBeforeAnswer) {
+    has_quorum = co_await repair_first(request, newest, answers, quorum);
+  }
+  if (!has_quorum) {
     co_return Reply{.status = Status::kUnavailable, .content = note};
   }
   Reply reply = answer(request, newest, expected);

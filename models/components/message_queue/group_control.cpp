@@ -188,8 +188,11 @@ Task<Reply> GroupControl::join(GroupQuestion question) {
                                   std::min(end, add_checked(now(), keys.heartbeat_period())));
       group.heard[question.member] = now();
     }
-    if (now() < end && co_await decide(Event::Type::kReads, question.consumer, {question.member}) &&
-        group.reads(question.member)) {
+    bool is_decided = false;
+    if (now() < end) {
+      is_decided = co_await decide(Event::Type::kReads, question.consumer, {question.member});
+    }
+    if (is_decided && group.reads(question.member)) {
       co_return Reply{.content = Content::of(place_of(question.consumer, question.member))};
     }
   }

@@ -178,8 +178,10 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
       co_return;
     }
     if (message) {
-      if (polls() && !co_await wait_for_poll(position, generation)) {
-        co_return;
+      if (polls()) {
+        if (!co_await wait_for_poll(position, generation)) {
+          co_return;
+        }
       }
       ++busy_;
       const bool is_done = co_await handle(partition, generation, *message);

@@ -244,7 +244,11 @@ Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, std::uint6
   Endpoint& leader = *queue_.ports_[partition.leader];
   bool has_joined = false;
   while (partition.role == role) {
-    has_joined = has_joined ? co_await fetch(partition, leader) : co_await join(partition, leader);
+    if (has_joined) {
+      has_joined = co_await fetch(partition, leader);
+    } else {
+      has_joined = co_await join(partition, leader);
+    }
     if (!has_joined) {
       co_await host().sleep(kFetchRetry);
     }

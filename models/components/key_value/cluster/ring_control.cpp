@@ -91,8 +91,11 @@ Task<void> RingChanges::carry_out() {
   for (const NodeId node : ring.absent) {
     post(control().host(), ring.member(node), adoption());
   }
-  if (co_await tell_all(adoption()) &&
-      (!copies || co_await tell_all({.operation = operations_.move, .value = ring.epoch}))) {
+  bool are_told = co_await tell_all(adoption());
+  if (are_told && copies) {
+    are_told = co_await tell_all({.operation = operations_.move, .value = ring.epoch});
+  }
+  if (are_told) {
     done_ = ring.epoch;
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {
