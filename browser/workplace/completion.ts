@@ -2,7 +2,7 @@
 import {startCompletion} from '@codemirror/autocomplete';
 import type {Completion, CompletionContext, CompletionResult} from '@codemirror/autocomplete';
 import type {EditorState} from '@codemirror/state';
-import type {Contents} from './contents.ts';
+import type {Contents, Question} from './contents.ts';
 import {placeAt} from './place.ts';
 import type {Place} from './place.ts';
 import {childOf, valueAt} from './schema.ts';
@@ -11,6 +11,8 @@ import type {Explained, Language} from './schema.ts';
 export interface Vocabulary {
   language: Language;
   contents: Contents;
+  /** Limits the kinds, and adds operations to call. */
+  question?: Question;
 }
 
 const CALLING_KEYS = ['call', 'calls', 'to'];
@@ -48,7 +50,8 @@ function addresses(data: unknown, withOperations: boolean): Explained[] {
   });
 }
 
-function valueOptions({language, contents}: Vocabulary, {data, path}: Place, before: string): Explained[] {
+function valueOptions(vocabulary: Vocabulary, {data, path}: Place, before: string): Explained[] {
+  const {language, contents, question} = vocabulary;
   const key = String(path.findLast(step => typeof step === 'string'));
   if (/["'][^"']*\{$/.test(before)) return keysOf(childOf(data, 'params')).map(name => ({name, about: 'a parameter'}));
   if (path[0] === 'expect') {
@@ -59,9 +62,12 @@ function valueOptions({language, contents}: Vocabulary, {data, path}: Place, bef
     const kind = valueAt(data, [...path.slice(0, -1), 'kind']);
     return contents.products.filter(product => kind === undefined || product.kind === kind);
   }
+  if (path[0] === 'answers') return contents.questions;
+  if (path[0] === 'entry') return addresses(data, false);
   const choices = language.choices(data, path);
+  if (question && key === 'kind' && path.length === 3) return choices.filter(({name}) => question.kinds.includes(name));
   if (choices.length > 0) return choices;
-  if (CALLING_KEYS.includes(key)) return addresses(data, path[0] !== 'timeline');
+  if (CALLING_KEYS.includes(key)) return [...addresses(data, path[0] !== 'timeline'), ...question?.offers ?? []];
   const namesHosts = language.keys(data, path.slice(0, -1)).some(one => one.name === key && /hosts/.test(one.about));
   return path[0] === 'timeline' && namesHosts ? addresses(data, false) : [];
 }

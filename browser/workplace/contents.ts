@@ -1,4 +1,4 @@
-// The data that `napkin --page` prints, see browser/main.cpp.
+// The data that commands print for the page; see browser/main.cpp for `napkin --page`.
 import type {Files} from './program.ts';
 
 export interface Named {
@@ -16,6 +16,8 @@ export interface Contents {
   /** By their paths below the folder `scenarios`. */
   files: Files;
   lessons: {name: string, number: number, title: string}[];
+  /** `start` is the answer to start from. */
+  questions: (Named & {title: string, start: string})[];
   interviews: Interview[];
   help: Named[];
   measures: Named[];
@@ -42,4 +44,51 @@ export interface Lesson {
   task: string;
   solution: string;
   setting: string;
+}
+
+/** See cli/learn/statement.h. */
+export interface Question {
+  title: string;
+  /** One paragraph in each line. */
+  story: string;
+  lists: {heading: string, rows: Named[]}[];
+  estimates: string[];
+  kinds: string[];
+  offers: Named[];
+  /** The headings of the four steps of an interview. */
+  steps: string[];
+  wrap_up: string[];
+  has_reference: boolean;
+  start: string;
+}
+
+/** Has a mistake, or the other two fields. */
+export interface CheckedEstimate {
+  is_right?: boolean;
+  text?: string;
+  mistake?: string;
+}
+
+export interface JudgedRound {
+  name: string;
+  title: string;
+  verdict: 'met' | 'missed' | 'inconclusive';
+  text: string;
+  runs: number;
+  runs_lost: number;
+  fingerprint: string | null;
+  moment_ns: number | null;
+  view: string | null;
+  replay: string | null;
+  hints: string[];
+}
+
+/** The fields of `napkin judge --json` that this page reads. */
+export interface Judgement {
+  passed: number;
+  seed: number;
+  cost: number | null;
+  budget: number;
+  currency: string;
+  rounds: JudgedRound[];
 }

@@ -1,8 +1,10 @@
 // The desk holds the work that is open. It saves each change, and tells the other parts of the page about it.
 import type {Contents} from './contents.ts';
 import type {Editor} from './editor.ts';
+import {dataOf} from './place.ts';
 import type {Command, Files} from './program.ts';
-import type {Shelf, Work} from './shelf.ts';
+import {childOf} from './schema.ts';
+import type {Attempt, Shelf, Work} from './shelf.ts';
 import {byId, notify} from './text.ts';
 
 const ATTEMPTS_MAX = 12;
@@ -51,13 +53,26 @@ export class Desk {
     notify('This browser does not keep your work: its storage is full or switched off. Save it as a file.');
   }
 
-  /** Remembers a judged text. The same text again only gets its new status. */
-  noteAttempt(text: string, status: number): void {
+  /** Remembers a judged text. The same text again only gets its new verdict. */
+  noteAttempt(attempt: Omit<Attempt, 'number'>): void {
     const last = this.work.attempts.at(-1);
-    if (last?.text === text) last.status = status;
-    else this.work.attempts = [...this.work.attempts, {number: (last?.number ?? 0) + 1, text, status}];
+    if (last?.text === attempt.text) Object.assign(last, attempt);
+    else this.work.attempts = [...this.work.attempts, {number: (last?.number ?? 0) + 1, ...attempt}];
     this.work.attempts = this.work.attempts.slice(-ATTEMPTS_MAX);
     this.save();
+  }
+
+  /** Returns to an attempt. Undo brings the present text back. */
+  restore({text, seed = this.work.seed}: Attempt): void {
+    this.seed.value = seed;
+    this.editor.replace(text);
+    this.noteEdit();
+  }
+
+  /** The name or file of the question that the text answers; empty for a scenario. */
+  get question(): string {
+    const name = this.work.text.includes('answers') && childOf(dataOf(this.work.text), 'answers');
+    return typeof name === 'string' ? name : '';
   }
 
   /** The name of the scenario in its folder: "failover.yaml". */
@@ -72,15 +87,19 @@ export class Desk {
 
   /** Differs if a run could have another result. */
   get version(): string {
-    return JSON.stringify([this.work.id, this.work.text, this.work.seed]);
+    return this.versionOf(this.work);
+  }
+
+  versionOf({text, seed}: {text: string, seed: string}): string {
+    return JSON.stringify([this.work.id, text, seed]);
   }
 
   /** A command in the folder of the scenario, with the chosen seed. `beside` are further files in this folder. */
-  command(words: string[], beside: Files = {}): Command {
+  command(words: string[], beside: Files = {}, seed = this.work.seed): Command {
     const folder = this.work.name.slice(0, this.work.name.lastIndexOf('/') + 1);
     const further = Object.entries(beside).map(([name, text]) => [folder + name, text]);
     return {
-      words: this.work.seed ? [...words, `--seed=${this.work.seed}`] : words,
+      words: seed ? [...words, `--seed=${seed}`] : words,
       folder: `/scenarios/${folder}`,
       files: {...this.files, ...Object.fromEntries(further)},
     };

@@ -16,6 +16,7 @@ import {tags} from '@lezer/highlight';
 import {html} from '../report/dom.ts';
 import {complete, explain} from './completion.ts';
 import type {Vocabulary} from './completion.ts';
+import type {Question} from './contents.ts';
 import type {Edit} from './edits.ts';
 import type {Explained} from './schema.ts';
 
@@ -84,6 +85,8 @@ export class Editor {
   readonly view: EditorView;
   /** Arrives after the start, so that the page need not wait for the schema. */
   vocabulary?: Vocabulary;
+  /** The question that the text answers. */
+  question?: Question;
   onEdit = () => {};
   onMove = () => {};
 
@@ -147,7 +150,8 @@ export class Editor {
       EditorView.lineWrapping, indentation, yamlLanguage, syntaxHighlighting(colours), quantities, bracketMatching(),
       hangingLines, closeBrackets(), tooltips({position: 'fixed'}),
       autocompletion({
-        icons: false, override: [context => this.vocabulary ? complete(this.vocabulary, context) : null]}),
+        icons: false, override: [context =>
+          this.vocabulary ? complete({...this.vocabulary, question: this.question}, context) : null]}),
       hoverTooltip((_, position) => {
         const key = this.explainAt(position);
         if (!key) return null;

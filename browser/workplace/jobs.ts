@@ -20,6 +20,10 @@ export class Jobs {
     byId('stop').addEventListener('click', () => this.stop());
   }
 
+  get isBusy(): boolean {
+    return this.running !== undefined;
+  }
+
   say(headline: string, tone: Tone = 'faint', details = ''): void {
     byId('status').replaceChildren(html('b', {class: tone}, headline));
     byId('details').textContent = details;
@@ -47,10 +51,10 @@ export class Jobs {
     return {...outcome, seconds: `${((performance.now() - start) / 1000).toFixed(1)} s`};
   }
 
-  /** `line` is "NAME [###...]  12%  5.0 s simulated, 40 s left", or "FILE: 3 of 9 rows". */
+  /** `line` is "NAME [###...]  12%  5.0 s simulated, 40 s left", "FILE: 3 of 9 rows" or "3 of 9 rounds". */
   private show(line: string): void {
     const [, percent, rest] = line.match(/\] +(\d+)% +([^\]]*)$/) ?? [];
-    const [rows, done, all] = line.match(/(\d+) of (\d+) rows$/) ?? [];
+    const [rows, done, all] = line.match(/(\d+) of (\d+) (?:rows|rounds)$/) ?? [];
     if (percent === undefined && rows === undefined) return;
     this.bar.value = rows ? Number(done) / Number(all) : Number(percent) / 100;
     byId('details').textContent = rows ?? `${percent}%, ${rest}`;

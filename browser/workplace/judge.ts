@@ -1,17 +1,15 @@
 // The tab "Report": judges the scenario with `napkin check`, and shows the report with its replay. A click on a server
 // in the replay writes a fault into the timeline.
 import {html} from '../report/dom.ts';
-import {Answer} from './answer.ts';
 import {eventEdit} from './edits.ts';
 import {verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
+import {dataOf} from './place.ts';
+import type {Outcome} from './program.ts';
+import {Replay} from './replay.ts';
+import type {Moment} from './replay.ts';
+import {childOf} from './schema.ts';
 import {byId, notify} from './text.ts';
-
-/** A time of the replay in seconds, and the component whose inside view is open. */
-export interface Moment {
-  t?: number;
-  view?: string;
-}
 
 /** The fields of result.json that this page reads. */
 interface Result {
@@ -28,27 +26,27 @@ const FAULTS = [
   {id: 'isolate', label: 'Cut it off', more: ''},
 ];
 
+const BAD_INPUT = 2;
+
 export class Judge {
-  /** Where the replay is. */
-  moment: Moment = {};
-  /** Called when the text in the editor has got its exit status. */
-  onVerdict: (status: number) => void = () => {};
-  private readonly answer: Answer;
-  private wanted?: Moment;
-  private isReady = false;
+  /** Called when the text in the editor has got its exit status. `refusal` is the reason why a lesson rejects it. */
+  onVerdict: (status: number, refusal?: string) => void = () => {};
+  private readonly replay: Replay;
   private seconds = Infinity;
   private runs = 0;
 
   constructor(private readonly parts: Parts) {
-    this.answer = new Answer(byId('report'), parts.desk, 'Report of the run', () => void this.run());
+    this.replay = new Replay(byId('report'), parts.desk, 'Report of the run', () => void this.run());
+    this.replay.actions = FAULTS.map(fault => ({...fault, act: (address, t) => this.addFault(fault, address, t)}));
     parts.desk.on('open', () => {
       ++this.runs;
-      this.moment = {};
-      this.answer.clear(html('p', {}, 'The report of the run appears here.'));
+      this.replay.clear(html('p', {}, 'The report of the run appears here.'));
     });
-    addEventListener('message', ({source, data}) => {
-      if (source && source === this.answer.frame?.contentWindow) this.receive(Object(data));
-    });
+  }
+
+  /** Where the replay is. */
+  get moment(): Moment {
+    return this.replay.moment;
   }
 
   /** Runs the scenario. The replay then shows `moment`. `settings` are as for `--set`, and leave the text as it is. */
@@ -58,53 +56,44 @@ export class Judge {
     if (!await this.parts.mayRun() || run !== this.runs) return;
     const {version, work: {text}} = desk;
     tabs.show('report');
-    const outcome = await jobs.run('Running',
-      desk.command(['check', desk.fileName, '--out=/out', ...settings.map(setting => `--set=${setting}`)]));
+    const outcome = await this.check(settings);
     if (!outcome) return;
     const results = Object.entries(outcome.files).filter(([path]) => path.endsWith('result.json'));
     const result = results.length === 1 ? JSON.parse(results[0][1]) as Result : undefined;
     const judgesNothing = outcome.status === 0 && result?.expectations.length === 0 && result.claims.length === 0;
-    const [headline, tone] = judgesNothing ? ['No objectives', 'faint'] as const : verdictOf(outcome.status);
+    const [headline, tone] = outcome.refusal ? ['Outside the task', 'open'] as const
+      : judgesNothing ? ['No objectives', 'faint'] as const : verdictOf(outcome.status);
     jobs.say(headline, tone, [
       settings.length > 0 && `with ${settings.join(', ')}`,
       result && result.replications.length > 1 && `${result.replications.length} runs`,
       result && `fingerprint ${result.fingerprint}`,
       outcome.seconds].filter(Boolean).join(' · '));
     this.seconds = (result?.duration_ns ?? Infinity) / 1e9;
-    this.wanted = moment;
-    this.isReady = false;
-    this.answer.show(outcome, version);
-    if (settings.length > 0 || judgesNothing) return;
-    desk.noteAttempt(text, outcome.status);
-    this.onVerdict(outcome.status);
+    this.replay.show({...outcome, errors: outcome.refusal ?? outcome.errors}, version, moment);
+    if (settings.length > 0 || (judgesNothing && !outcome.refusal)) return;
+    desk.noteAttempt({text, status: outcome.status});
+    this.onVerdict(outcome.status, outcome.refusal);
   }
 
   /** Shows a moment in the replay of the present text. */
   watch(moment: Moment): void {
     this.parts.tabs.reveal('report');
-    if (!this.answer.isCurrent) return void this.run({moment});
-    this.wanted = moment;
-    this.showWanted();
+    if (!this.replay.isCurrent) return void this.run({moment});
+    this.replay.seek(moment);
   }
 
-  private showWanted(): void {
-    if (this.isReady && this.wanted) this.tell({napkin: 'show', ...this.wanted, scroll: true});
-  }
-
-  private tell(message: object): void {
-    this.answer.frame?.contentWindow?.postMessage(message, '*');
-  }
-
-  private receive({napkin: type, t, view, id, address}: Record<string, unknown>): void {
-    if (type === 'ready') {
-      this.isReady = true;
-      this.tell({napkin: 'offer', actions: FAULTS.map(({id, label}) => ({id, label}))});
-      this.showWanted();
-    } else if (type === 'moment' && typeof t === 'number') {
-      this.moment = {t, view: typeof view === 'string' ? view : undefined};
-    } else if (type === 'action' && typeof t === 'number' && typeof address === 'string') {
-      this.addFault(FAULTS.find(fault => fault.id === id)!, address, t);
-    }
+  /** `napkin check` refuses a change that the task of a lesson does not allow. `napkin run` then tries it. */
+  private async check(settings: string[]): Promise<(Outcome & {seconds: string, refusal?: string}) | null> {
+    const {desk, jobs} = this.parts;
+    const named = childOf(dataOf(desk.work.text), 'lesson');
+    const lesson = desk.contents.lessons.find(({name}) => name === desk.work.lesson)?.name ?? named;
+    // The open lesson judges the text, also if the text no longer names it.
+    const options = [...settings, ...lesson === named ? [] : [`lesson=${String(lesson)}`]].map(one => `--set=${one}`);
+    const [check, run] = ['check', 'run'].map(word => desk.command([word, desk.fileName, '--out=/out', ...options]));
+    const checked = await jobs.run('Running', check);
+    if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
+    const tried = await jobs.run('Running', run);
+    return tried && {...tried, refusal: checked.errors};
   }
 
   private addFault({id, more}: typeof FAULTS[number], address: string, clicked: number): void {
@@ -116,6 +105,6 @@ export class Judge {
     if (!edit) return notify(`The page cannot find the place of the timeline. Add this event yourself: ${event}`);
     desk.editor.edit(edit);
     // Soon after the fault, its effect is visible.
-    void this.run({moment: {view: this.moment.view, t: at + Math.min(1, this.seconds / 50)}});
+    void this.run({moment: {view: this.replay.moment.view, t: at + Math.min(1, this.seconds / 50)}});
   }
 }

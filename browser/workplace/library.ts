@@ -1,4 +1,4 @@
-// The dialog with the user's work, the lessons, the interviews and all shipped scenarios.
+// The dialog with the user's work, the lessons, the questions, the interviews and all shipped scenarios.
 import {button, html} from '../report/dom.ts';
 import type {Topic} from './contents.ts';
 import type {Desk} from './desk.ts';
@@ -78,7 +78,9 @@ export class Library {
       {title: 'Your work', entries: own},
       {title: 'Lessons', entries: contents.lessons.map(({name, number, title}) =>
         shipped(`${number}. ${title}`, `lessons/${name}`, name))},
-      {title: 'Interviews', entries: contents.interviews.map(({name, title}) =>
+      {title: 'Questions', entries: contents.questions.map(({name, title, about}) =>
+        ({...shipped(title, `answers/${name}`), about}))},
+      {title: 'Worked interviews', entries: contents.interviews.map(({name, title}) =>
         shipped(title, `applications/${name}`, name))},
       ...topics.map(({title, scenarios}) => ({title, entries: scenarios
         .filter(({name}) => !name.startsWith('lessons/')).map(one => shipped(one.title || one.name, one.name))})),

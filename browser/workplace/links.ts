@@ -1,6 +1,6 @@
 // A link contains its scenario: JSON, compressed and in base64. It is `ADDRESS#CODE` if the page has an address that
 // others can open, and else the text `napkin:CODE`, which they paste into their own copy of the page.
-import type {Moment} from './judge.ts';
+import type {Moment} from './replay.ts';
 import type {Start} from './shelf.ts';
 
 export type Shared = Start & Moment;
@@ -50,13 +50,14 @@ async function unpacked(code: string): Promise<string> {
 
 /** Undefined if the code is damaged. */
 export async function sharedIn(code: string): Promise<Shared | undefined> {
-  const {name, text, seed = '', lesson, files = {}, t, view} =
+  const {name, text, seed = '', lesson, files = {}, t, view, round} =
     Object(await unpacked(code).then(JSON.parse).catch(() => undefined));
   const texts = Object.entries(Object(files));
   const isWhole = [name, text, seed, lesson ?? '', ...texts.flat()].every(field => typeof field === 'string')
     && [name, ...texts.map(([path]) => path)].every(path => PATH.test(path));
   return isWhole
     ? {name, text, seed, lesson: lesson ?? '', files: Object.fromEntries(texts) as Start['files'],
-      t: typeof t === 'number' ? t : undefined, view: typeof view === 'string' ? view : undefined}
+      t: typeof t === 'number' ? t : undefined, view: typeof view === 'string' ? view : undefined,
+      round: typeof round === 'string' ? round : undefined}
     : undefined;
 }

@@ -1,16 +1,21 @@
 // The ways in and out of the page: links and files.
 import {html} from '../report/dom.ts';
+import type {Question} from './contents.ts';
 import type {Desk} from './desk.ts';
-import type {Judge, Moment} from './judge.ts';
 import {codeIn, isAddress, linkTo, sharedIn} from './links.ts';
+import type {Parts} from './parts.ts';
+import {dataOf} from './place.ts';
 import type {Files} from './program.ts';
+import type {Moment} from './replay.ts';
+import {childOf} from './schema.ts';
 import {saveSetting, setting, titleOf} from './shelf.ts';
 import type {Work} from './shelf.ts';
-import {byId, notify} from './text.ts';
+import {byId, notify, printed} from './text.ts';
 
 export type Open = (work: Work, moment?: Moment) => void;
 
 const FILE_BYTES_MAX = 4 << 20;
+const READING_SECONDS_MAX = 20;
 
 /** The user's choice, or that of `scripts/browser --address`, or the address from which the page came. */
 function usualAddress(): string {
@@ -18,13 +23,13 @@ function usualAddress(): string {
   return [setting('address'), built, location.href.split('#')[0]].find(isAddress) ?? '';
 }
 
-export function keepShareDialog(desk: Desk, judge: Judge): void {
+export function keepShareDialog(desk: Desk, moment: () => Moment): void {
   const address = byId<HTMLInputElement>('address');
   const link = byId<HTMLTextAreaElement>('link');
   const renew = async () => {
     const {name, text, seed, lesson, files} = desk.work;
     const wanted = address.value.trim();
-    link.value = await linkTo({name, text, seed, lesson, files, ...judge.moment}, wanted);
+    link.value = await linkTo({name, text, seed, lesson, files, ...moment()}, wanted);
     byId('how').textContent = isAddress(wanted)
       ? 'Everybody who opens this link sees the same scenario, the same run and the same moment.'
       : 'Others paste this text anywhere into their copy of napkin.html. They then see the same scenario, the same run '
@@ -57,8 +62,8 @@ async function openCode(desk: Desk, open: Open, code: string): Promise<boolean> 
     notify('The link is damaged; perhaps its end is missing. Your own work is unchanged.');
     return false;
   }
-  const {t, view, ...start} = shared;
-  open(desk.shelf.adopt(start, 'link'), t === undefined ? undefined : {t, view});
+  const {t, view, round, ...start} = shared;
+  open(desk.shelf.adopt(start, 'link'), t === undefined && !round ? undefined : {t, view, round});
   return true;
 }
 
@@ -90,29 +95,57 @@ function folderFor(fileName: string, text: string, shipped: Files): string {
   return origin?.slice(0, origin.lastIndexOf('/')) ?? 'own';
 }
 
-/** Of several files, the scenario is the one that no other file names. */
-async function openFiles(desk: Desk, open: Open, chosen: File[]): Promise<void> {
+/** The paths by which a text names a file: "mine/start.yaml" for "start.yaml". */
+function pathsTo(name: string, text: string): string[] {
+  return text.match(new RegExp(`(?<![\\w-])(\\w[\\w-]*/)*${name.replaceAll('.', '\\.')}`, 'g')) ?? [];
+}
+
+function isQuestion(text: string): boolean {
+  const data = dataOf(text);
+  return childOf(data, 'answers') === undefined && ['rounds', 'operations'].some(key => childOf(data, key));
+}
+
+/** Opens the answer to start from. `files` are those of the question. */
+async function openQuestion({desk, program}: Parts, open: Open, fileName: string, files: Files): Promise<void> {
+  const outcome = await program.run({words: ['--page', 'question', fileName], folder: '/scenarios/own',
+    files: {...desk.contents.files, ...files}}, {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
+  if (outcome?.status !== 0) {
+    return notify(`The question cannot be read. ${printed(outcome?.errors ?? '').textContent.split('\n')[0]}`);
+  }
+  const text = (JSON.parse(outcome.output) as Question).start;
+  const name = `own/${fileName.replace(/\.\w+$/, '')}_answer`;
+  open(desk.shelf.adopt({name, text, seed: '', lesson: '', files}, 'file'));
+}
+
+/** Of several files, the scenario is the one that no other file names. A question and its designs name each other. */
+async function openFiles(parts: Parts, open: Open, chosen: File[]): Promise<void> {
+  const {desk} = parts;
   const large = chosen.find(file => file.size > FILE_BYTES_MAX);
   if (large) return notify(`${large.name} has more than 4 MiB. Use the native program for such files.`);
   const read = await Promise.all(chosen.map(async file =>
     ({name: file.name.replace(/[^\w.-]|^\W/g, '_'), text: (await file.text()).replace(/\r\n?/g, '\n')})));
   const scenarios = read.filter(({name, text}) => /\.ya?ml$/i.test(name) || /^napkin:/m.test(text));
-  const isNamed = (name: string) => read.some(other => other.name !== name && other.text.includes(name));
-  const main = scenarios.find(({name}) => !isNamed(name)) ?? scenarios[0];
+  const isNamed = (name: string) => read.some(other => other.name !== name && pathsTo(name, other.text).length > 0);
+  const main = scenarios.find(({name}) => !isNamed(name)) ?? scenarios.find(({text}) => isQuestion(text))
+    ?? scenarios[0];
   if (!main) return notify(`Expected a scenario, found ${chosen[0].name}. Choose a .yaml file.`);
   const stem = main.name.replace(/(?<=.)\.\w+$/, '');
-  const folder = folderFor(`${stem}.yaml`, main.text, desk.contents.files);
-  const others = read.filter(file => file !== main);
-  const files = Object.fromEntries(others.map(({name, text}) => [`${folder}/${name}`, text]));
-  const lesson = folder === 'lessons' ? stem : '';
+  const asks = isQuestion(main.text);
+  const folder = asks ? 'own' : folderFor(`${stem}.yaml`, main.text, desk.contents.files);
+  // The browser does not tell the folders of the files.
+  const files = Object.fromEntries(read.filter(file => asks || file !== main).flatMap(({name, text}) =>
+    [name, ...read.flatMap(other => pathsTo(name, other.text))].map(path => [`${folder}/${path}`, text])));
+  if (asks) return openQuestion(parts, open, main.name, files);
+  const named = childOf(dataOf(main.text), 'lesson');
+  const lesson = typeof named === 'string' ? named : folder === 'lessons' ? stem : '';
   open(desk.shelf.adopt({name: `${folder}/${stem}`, text: main.text, seed: '', lesson, files}, 'file'));
 }
 
-export function acceptFiles(desk: Desk, open: Open): void {
+export function acceptFiles(parts: Parts, open: Open): void {
   const chooser = byId<HTMLInputElement>('files');
   byId('open').addEventListener('click', () => chooser.click());
   chooser.addEventListener('change', async () => {
-    if (chooser.files?.length) await openFiles(desk, open, [...chooser.files]);
+    if (chooser.files?.length) await openFiles(parts, open, [...chooser.files]);
     chooser.value = '';
   });
   addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
@@ -120,7 +153,7 @@ export function acceptFiles(desk: Desk, open: Open): void {
     if (!event.dataTransfer?.files.length) return;
     event.preventDefault();
     event.stopPropagation();
-    void openFiles(desk, open, [...event.dataTransfer.files]);
+    void openFiles(parts, open, [...event.dataTransfer.files]);
   }, {capture: true});
 }
 

@@ -1,12 +1,16 @@
 // Keeps the user's work in the storage of the browser. Each scenario has its own entry, and a link or a file gets a new
 // one. So opening something never replaces a text that the user wrote.
+import type {Judgement} from './contents.ts';
 import type {Files} from './program.ts';
 
 export interface Attempt {
   number: number;
   text: string;
-  /** The exit status of `napkin check`. */
+  /** The exit status of `napkin check` or `napkin judge`. */
   status: number;
+  /** Only the attempts at a question have these two. */
+  seed?: string;
+  judgement?: Judgement;
 }
 
 /** What a link contains, and what a work begins with. */
@@ -28,6 +32,10 @@ export interface Work extends Start {
   attempts: Attempt[];
   /** The learner's answer to the question of the lesson. */
   prediction?: number;
+  /** The candidate's estimates, by the sentence that asks for each. */
+  estimates?: Record<string, string>;
+  /** The number of hints that the candidate has read, by round. */
+  hints?: Record<string, number>;
   isSolved?: boolean;
   /** The state of the editor, with the steps to undo. */
   editor?: unknown;

@@ -1,7 +1,7 @@
 // The tabs beside the editor. Arrow keys move between them.
 import {byId} from './text.ts';
 
-export type TabName = 'report' | 'estimate' | 'capacity' | 'compare' | 'help';
+export type TabName = 'report' | 'rounds' | 'replay' | 'estimate' | 'capacity' | 'compare' | 'help';
 
 export class Tabs {
   current: TabName = 'report';
@@ -9,16 +9,24 @@ export class Tabs {
   private readonly listeners: [TabName, () => void][] = [];
 
   constructor() {
-    this.buttons.forEach((tab, index) => {
+    this.buttons.forEach(tab => {
       tab.addEventListener('click', () => this.show(tab.getAttribute('aria-controls') as TabName));
       tab.addEventListener('keydown', event => {
+        const offered = this.buttons.filter(one => !one.hidden);
+        const index = offered.indexOf(tab);
         const next = {ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: -1}[event.key];
         if (next === undefined) return;
         event.preventDefault();
-        this.buttons.at(next % this.buttons.length)!.click();
-        this.buttons.at(next % this.buttons.length)!.focus();
+        offered.at(next % offered.length)!.click();
+        offered.at(next % offered.length)!.focus();
       });
     });
+  }
+
+  /** Hides all other tabs. */
+  offer(names: TabName[]): void {
+    for (const tab of this.buttons) tab.hidden = !names.includes(tab.getAttribute('aria-controls') as TabName);
+    if (!names.includes(this.current)) this.show(names[0]);
   }
 
   onShow(name: TabName, listen: () => void): void {

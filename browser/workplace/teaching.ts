@@ -4,9 +4,7 @@ import type {Interview, Lesson} from './contents.ts';
 import {settingEdit} from './edits.ts';
 import type {Judge} from './judge.ts';
 import type {Parts} from './parts.ts';
-import {dataOf} from './place.ts';
-import {childOf} from './schema.ts';
-import {byId, notify, paragraphs, wordsOf} from './text.ts';
+import {byId, notify, paragraphs, printed, wordsOf} from './text.ts';
 import type {OnHelp} from './text.ts';
 
 /** A button that gives way to the elements that it reveals. They get the focus, so the keyboard keeps its place. */
@@ -34,7 +32,7 @@ export class Teaching {
 
   constructor(private readonly parts: Parts, private readonly judge: Judge, private readonly onHelp: OnHelp,
     private readonly openLesson: (name: string) => void) {
-    judge.onVerdict = status => this.showVerdict(status);
+    judge.onVerdict = (status, refusal) => this.showVerdict(status, refusal);
   }
 
   /** Shows the lesson of the open work. Returns true if the scenario may run: the learner has made a prediction. */
@@ -115,20 +113,16 @@ export class Teaching {
     void this.judge.run();
   }
 
-  private showVerdict(status: number): void {
+  private showVerdict(status: number, refusal?: string): void {
     const {desk} = this.parts;
-    const {lessons, files} = desk.contents;
+    const {lessons} = desk.contents;
     const index = lessons.findIndex(({name}) => name === desk.work.lesson);
     this.verdict.replaceChildren();
-    if (index < 0 || status !== 0) return;
-    const judged = desk.work.attempts.at(-1)!.text;
-    const [given, own] = [files[`lessons/${lessons[index].name}.yaml`], judged].map(dataOf);
-    const changed = ['expect', 'timeline'].filter(key =>
-      JSON.stringify(childOf(given, key)) !== JSON.stringify(childOf(own, key)));
-    if (changed.length > 0) {
-      return this.verdict.append(html('p', {class: 'open'},
-        `The objectives are met, but the task is for the given ${changed.map(key => `"${key}"`).join(' and ')}.`));
+    if (index >= 0 && refusal) {
+      const reason = printed(refusal).textContent.match(/error: (.*)/)?.[1] ?? refusal;
+      this.verdict.append(html('p', {class: 'open'}, `This run does not count: ${reason}.`));
     }
+    if (index < 0 || refusal || status !== 0) return;
     desk.work.isSolved = true;
     desk.save();
     const next = lessons[index + 1];

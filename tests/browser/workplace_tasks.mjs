@@ -1,117 +1,9 @@
-// Does the tasks of a user in napkin.html: node workplace_tasks.mjs PAGE NAPKIN [PICTURES]
-// NAPKIN is the native program, whose results the page must have. PICTURES is a folder for screenshots. The variable
-// TASKS selects tasks by a regular expression. Each task fails if the page writes to the console or uses the network.
+// Does the tasks of a user with scenarios and lessons in napkin.html; workplace_user.mjs describes the arguments.
 import assert from 'node:assert/strict';
 import {spawnSync} from 'node:child_process';
-import {mkdtempSync, readFileSync, readdirSync, rmSync, statSync} from 'node:fs';
-import {tmpdir} from 'node:os';
-import {join, resolve} from 'node:path';
-import {pathToFileURL} from 'node:url';
-import {accessibilityFaults, launch} from './chromium.mjs';
-
-const [file, napkin, pictures] = process.argv.slice(2).map(path => resolve(path));
-const ADDRESS = pathToFileURL(file).href;
-const scratch = mkdtempSync(join(tmpdir(), 'napkin-'));
-const tasks = [];
-const task = (name, steps) => tasks.push({name, steps});
-
-// Short, and the same in each version of the shipped scenarios.
-const SMALL = `napkin: 1
-name: Small
-params: {load: 100/s}
-components:
-  users: {kind: clients, arrivals: {poisson: "{load}"}, calls: front.get}
-  front: {kind: balancer, to: [web.get]}
-  web:
-    kind: service
-    replicas: 2
-    cores: 1
-    on: {get: [{work: 5ms}]}
-run: {seed: 1, duration: 10s}
-expect: [p99(get) < 100ms]
-`;
-
-class User {
-  constructor(page) {
-    this.page = page;
-    this.report = page.frameLocator('#report iframe');
-  }
-
-  async visit(address = ADDRESS) {
-    await this.page.goto(address);
-    await this.page.waitForSelector('body:not([inert])');
-  }
-
-  async reload() {
-    await this.page.reload();
-    await this.page.waitForSelector('body:not([inert])');
-  }
-
-  click(name) {
-    return this.page.getByRole('button', {name, exact: true}).first().click();
-  }
-
-  tab(name) {
-    return this.page.getByRole('tab', {name}).click();
-  }
-
-  see(selector, hasText) {
-    return this.page.locator(selector, {hasText}).first().waitFor();
-  }
-
-  /** The whole text, also the lines that the editor does not draw. */
-  async text() {
-    const [download] = await Promise.all([this.page.waitForEvent('download'), this.page.keyboard.press('Control+s')]);
-    return readFileSync(await download.path(), 'utf8');
-  }
-
-  async openFiles(files) {
-    await this.page.setInputFiles('#files',
-      Object.entries(files).map(([name, text]) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)})));
-    await this.see('#file', Object.keys(files)[0]);
-  }
-
-  async choose(name) {
-    await this.click('Scenarios');
-    await this.page.fill('#filter', name);
-    await this.page.locator(`.card[data-name="${name}"]`).last().click();
-  }
-
-  /** Waits for the end of the run. */
-  async verdict() {
-    await this.see('#details', /fingerprint|mistake/);
-    const fingerprint = (await this.page.textContent('#details')).match(/fingerprint (\w+)/)?.[1];
-    return {verdict: await this.page.textContent('#status'), fingerprint};
-  }
-
-  /** Does something that begins a run, and waits for its end. */
-  async after(act) {
-    await this.page.evaluate(() => document.getElementById('details').replaceChildren());
-    await act();
-    return this.verdict();
-  }
-
-  async typeAfter(line, keys) {
-    await this.page.locator('.cm-line', {hasText: line}).first().click();
-    await this.page.keyboard.press('End');
-    await this.page.keyboard.type(keys);
-  }
-
-  paste(text) {
-    return this.page.evaluate(pasted => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', pasted);
-      const event = new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true});
-      document.activeElement.dispatchEvent(event);
-    }, text);
-  }
-
-  async beginSmall() {
-    await this.visit();
-    await this.openFiles({'small.yaml': SMALL});
-    return this.verdict();
-  }
-}
+import {mkdtempSync, readFileSync, readdirSync, statSync} from 'node:fs';
+import {join} from 'node:path';
+import {ADDRESS, SMALL, doTasks, file, napkin, scratch, task} from './workplace_user.mjs';
 
 function native(name) {
   const out = mkdtempSync(join(scratch, 'out'));
@@ -135,7 +27,8 @@ task('the library offers each shipped scenario', async user => {
   await user.visit();
   await user.click('Scenarios');
   await user.page.fill('#filter', '/');
-  const offered = await user.page.locator('.card').evaluateAll(cards => cards.map(card => card.dataset.name));
+  const offered = await user.page.locator('.card').evaluateAll(cards => cards.map(card => card.dataset.name)
+    .filter(name => !name.startsWith('answers/')));
   const listed = spawnSync(napkin, ['list', 'scenarios'], {encoding: 'utf8'}).stdout.match(/(?<=^ {2})\w+\/\S+/gm);
   assert.deepEqual([...new Set(offered)].sort(), listed.sort());
   assert.equal((await user.after(() => user.click('New scenario'))).fingerprint.length, 16);
@@ -277,20 +170,29 @@ task('each lesson begins as missed, and its solution is met', async user => {
   }
 });
 
-task('a lesson is not solved by other objectives', async user => {
+task('a change outside the task of a lesson runs, but does not solve it', async user => {
   await user.visit();
   await user.choose('lessons/replication');
   await user.after(() => user.page.locator('.answers button').first().click());
   await user.typeAfter('lost(rows) == 0', '');
   await user.page.keyboard.press('Control+Shift+k');
-  await user.after(() => user.click('Run'));
-  await user.see('.task', 'the task is for the given "expect"');
+  assert.equal((await user.after(() => user.click('Run'))).verdict, 'Outside the task');
+  await user.see('.task', 'does not count: the lesson does not let you change expect');
+  await user.report.locator('h1').waitFor();
+  await user.typeAfter('lesson: replication', '');
+  await user.page.keyboard.press('Control+Shift+k');
+  assert.equal((await user.after(() => user.click('Run'))).verdict, 'Outside the task');
+  await user.choose('lessons/queue');
+  await user.after(() => user.page.locator('.answers button').first().click());
+  await user.page.focus('#sliders input');
+  await user.after(() => user.page.keyboard.press('ArrowLeft'));
+  await user.see('.task', 'the lesson sets users.arrivals.poisson to "90/s", found "80/s"');
 });
 
 task('an interview runs the command of an answer', async user => {
   await user.visit();
   await user.click('Lessons');
-  await user.click('Interviews');
+  await user.click('Worked interviews');
   await user.page.locator('.card').first().click();
   const questions = user.page.getByRole('button', {name: 'Compare your answer'});
   await questions.first().waitFor();
@@ -323,7 +225,7 @@ task('the keyboard reaches everything', async user => {
     await user.page.keyboard.press('Tab');
     reached.add(await user.page.evaluate(() => document.activeElement.id || document.activeElement.localName));
   }
-  for (const id of 'scenarios lessons open save share undo input run seed report-tab iframe'.split(' ')) {
+  for (const id of 'scenarios lessons questions open save share undo input run seed report-tab iframe'.split(' ')) {
     assert.ok(reached.has(id), `${id} is not among ${[...reached]}`);
   }
   await user.page.focus('#report-tab');
@@ -334,61 +236,30 @@ task('the keyboard reaches everything', async user => {
 for (const [width, height, colorScheme] of [[1366, 768, 'light'], [1024, 768, 'dark'], [390, 844, 'light']]) {
   task(`at ${width} pixels nothing overflows, and axe-core finds no serious fault`, async user => {
     const {page} = user;
-    const look = async state => {
-      if (pictures) await page.screenshot({path: join(pictures, `${width}_${state}.png`), fullPage: true});
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${state} overflows`);
-      assert.deepEqual(await accessibilityFaults(page), [], state);
-    };
     await page.setViewportSize({width, height});
     await page.emulateMedia({colorScheme});
     await user.visit();
     await user.verdict();
     await user.report.locator('h1').waitFor();
-    await look('run');
+    await user.look('run');
     await user.tab('Help');
     await user.typeAfter('napkin: 1', '\nre');
     await user.see('#mistakes', 'Line');
-    await look('typing');
+    await user.look('typing');
     for (const dialog of ['Share', 'Lessons']) {
       await user.click(dialog);
       await page.waitForSelector('dialog[open]');
-      await look(dialog.toLowerCase());
+      await user.look(dialog.toLowerCase());
       await page.keyboard.press('Escape');
     }
     await user.choose('lessons/replication');
     await page.waitForSelector('.answers');
-    await look('question');
+    await user.look('question');
     await user.after(() => page.locator('.answers button').first().click());
     await user.report.locator('h1').waitFor();
-    await look('lesson');
+    await user.look('lesson');
     assert.ok((await page.locator('#editor').boundingBox()).height > 400, 'the editor is too low');
   });
 }
 
-const browser = await launch();
-for (const {name, steps} of tasks.filter(one => new RegExp(process.env.TASKS ?? '').test(one.name))) {
-  const complaints = [];
-  const contexts = [];
-  const newUser = async () => {
-    contexts.push(await browser.newContext({viewport: {width: 1366, height: 768}}));
-    const page = await contexts.at(-1).newPage();
-    page.setDefaultTimeout(Number(process.env.PATIENCE ?? 180) * 1000);
-    page.on('console', message => complaints.push(message.text()));
-    page.on('pageerror', error => complaints.push(error.stack));
-    page.on('request', request => /^(file|data|blob|about):/.test(request.url()) || complaints.push(request.url()));
-    return new User(page);
-  };
-  const start = Date.now();
-  try {
-    await steps(await newUser(), newUser);
-    assert.deepEqual(complaints, []);
-    console.log(`ok      ${name} (${Math.round((Date.now() - start) / 1000)} s)`);
-  } catch (error) {
-    console.log(`FAILED  ${name}\n${error.stack}\n${complaints.join('\n')}`);
-    process.exitCode = 1;
-    if (pictures) await contexts.at(-1).pages()[0].screenshot({path: join(pictures, `failed ${name}.png`)});
-  }
-  await Promise.all(contexts.map(context => context.close()));
-}
-await browser.close();
-rmSync(scratch, {recursive: true});
+await doTasks();
