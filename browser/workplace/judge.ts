@@ -89,7 +89,8 @@ export class Judge {
     const lesson = desk.contents.lessons.find(({name}) => name === desk.work.lesson)?.name ?? named;
     // The open lesson judges the text, also if the text no longer names it.
     const options = [...settings, ...lesson === named ? [] : [`lesson=${String(lesson)}`]].map(one => `--set=${one}`);
-    const [check, run] = ['check', 'run'].map(word => desk.command([word, desk.fileName, '--out=/out', ...options]));
+    const [check, run] = ['check', 'run'].map(word =>
+      desk.command([word, desk.fileName, '--out=/out/run', ...options]));
     const checked = await jobs.run('Running', check);
     if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
     const tried = await jobs.run('Running', run);

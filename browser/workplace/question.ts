@@ -64,7 +64,8 @@ export class QuestionColumn {
     const paragraph = (text: string) => html('p', {}, text);
     const list = ({heading, rows}: Question['lists'][number], index: number) =>
       html('details', {open: index === 0 ? '' : undefined},
-        html('summary', {}, heading.replace(/:$/, '')), html('dl', {}, ...rows.flatMap(row => this.row(row, question))));
+        html('summary', {}, heading.replace(/:$/, '')),
+        html('dl', {}, ...rows.flatMap(row => this.row(row, question))));
     // The rounds come last.
     const parts = lists.map(list);
     this.column.replaceChildren(html('p', {class: 'eyebrow'}, 'The question'), html('h2', {}, title),

@@ -84,7 +84,8 @@ export class Rounds {
     const outcome = await this.run('Judging', {text, seed}, `--hint=${HINTS_MAX}`);
     if (!outcome) return;
     const judgement = judgementIn(outcome);
-    jobs.say(...verdictOf(outcome.status), [judgement && score(judgement), outcome.seconds].filter(Boolean).join(' · '));
+    jobs.say(...verdictOf(outcome.status),
+      [judgement && score(judgement), outcome.seconds].filter(Boolean).join(' · '));
     if (judgement) {
       desk.work.isSolved ||= outcome.status === 0;
       desk.noteAttempt({text, seed, status: outcome.status, judgement});
@@ -159,8 +160,9 @@ export class Rounds {
     byId('watched').hidden = false;
     tabs.reveal('replay');
     this.choice.focus({preventScroll: true});
-    this.replay.show({status: 0, output: '', errors: '', files: {'report.html': this.reports.get(version + round.name)!}},
-      version, moment.t === undefined ? {t: round.moment_ns! / 1e9, view: round.view ?? undefined} : moment);
+    const files = {'report.html': this.reports.get(version + round.name)!};
+    this.replay.show({status: 0, output: '', errors: '', files}, version,
+      moment.t === undefined ? {t: round.moment_ns! / 1e9, view: round.view ?? undefined} : moment);
   }
 
   /** `messages` are the warnings or mistakes of the last command. */
@@ -190,7 +192,8 @@ export class Rounds {
       html('div', {}, html('b', {}, `${index + 1}. ${round.title}`),
         round.runs > 1 && round.runs_lost > 0 && ` (${round.runs_lost} of ${round.runs} losses)`,
         html('p', {}, `${round.text} `, round.moment_ns !== null && button('Watch it',
-          () => void this.watch(attempt, {round: round.name}), {class: 'link', title: `The replay of round ${index + 1}`})),
+          () => void this.watch(attempt, {round: round.name}),
+          {class: 'link', title: `The replay of round ${index + 1}`})),
         round.hints.length > 0 && this.hints(round)));
   }
 

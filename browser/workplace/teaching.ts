@@ -121,6 +121,7 @@ export class Teaching {
     if (index >= 0 && refusal) {
       const reason = printed(refusal).textContent.match(/error: (.*)/)?.[1] ?? refusal;
       this.verdict.append(html('p', {class: 'open'}, `This run does not count: ${reason}.`));
+      this.revealVerdict();
     }
     if (index < 0 || refusal || status !== 0) return;
     desk.work.isSolved = true;
@@ -128,6 +129,10 @@ export class Teaching {
     const next = lessons[index + 1];
     this.verdict.append(html('p', {class: 'met'}, 'Solved: all objectives are met.'),
       next ? button('Next lesson', () => this.openLesson(next.name), {class: 'primary'}) : '');
+    this.revealVerdict();
+  }
+
+  private revealVerdict(): void {
     if (this.column.scrollHeight > this.column.clientHeight) this.verdict.scrollIntoView({block: 'nearest'});
   }
 

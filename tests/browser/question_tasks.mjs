@@ -57,8 +57,8 @@ const essence = ({cost, rounds}) =>
 
 /** The verdict that the page has stored for the last attempt. */
 function stored({page}) {
-  return page.evaluate(() =>
-    JSON.parse(localStorage.getItem(`napkin.work.${localStorage.getItem('napkin.current')}`)).attempts.at(-1).judgement);
+  return page.evaluate(() => JSON.parse(localStorage.getItem(`napkin.work.${localStorage.getItem('napkin.current')}`))
+    .attempts.at(-1).judgement);
 }
 
 async function judge(user) {
@@ -116,7 +116,8 @@ task('a question states its numbers, checks estimates, and judges as the native 
   await user.page.locator('.card').first().click();
   await user.see('#question', '100M short links a day');
   assert.doesNotMatch(await user.page.textContent('body > main'), /11600/);
-  for (const [typed, words] of [['many', 'expected a rate'], ['100/s', 'times too low'], ['12,000', 'Right: it is 11600/s']]) {
+  const estimates = [['many', 'expected a rate'], ['100/s', 'times too low'], ['12,000', 'Right: it is 11600/s']];
+  for (const [typed, words] of estimates) {
     await user.page.getByLabel('How many clicks').fill(typed);
     await user.page.keyboard.press('Enter');
     await user.see('.guess p', words);
@@ -252,7 +253,8 @@ for (const name of QUESTIONS) {
     const before = await secondsUsed(user);
     await judge(user);
     const seconds = await secondsUsed(user) - before;
-    console.log(`        ${name}: ${await user.page.textContent('#details')}, ${seconds.toFixed(1)} s of processor time`);
+    const details = await user.page.textContent('#details');
+    console.log(`        ${name}: ${details}, ${seconds.toFixed(1)} s of processor time`);
     assert.equal(await user.page.textContent('#status'), 'Met');
     assert.deepEqual(essence(await stored(user)), essence(native(await user.text())));
     assert.ok(seconds > 0 && seconds <= SECONDS_MAX, `${seconds} s`);

@@ -49,7 +49,8 @@ test('no event is written where its place is unknown', () => {
 });
 
 test('each shipped scenario takes an event, and nothing else changes', () => {
-  const folders = readdirSync(`${root}scenarios`, {withFileTypes: true}).filter(entry => entry.isDirectory());
+  const folders = readdirSync(`${root}scenarios`, {withFileTypes: true})
+    .filter(entry => entry.isDirectory() && entry.name !== 'questions');  // a question is no scenario
   const files = Object.fromEntries(folders.flatMap(({name}) => readdirSync(`${root}scenarios/${name}`)
     .filter(file => file.endsWith('.yaml')).map(file => [`${name}/${file}`, read(`${name}/${file}`)])));
   assert.ok(Object.keys(files).length > 200);
@@ -130,7 +131,8 @@ test('a link is read from an address or a text, and a damaged one is refused', a
     return context.skip('this Node.js cannot unpack links');
   }
   const shared = {
-    name: 'own/a', text: 'name: "é"', seed: '7', lesson: '', files: {'own/b.csv': '1'}, t: 2, view: 'web'};
+    name: 'own/a', text: 'name: "é"', seed: '7', lesson: '', files: {'own/b.csv': '1'}, t: 2, view: 'web',
+    round: 'peak'};
   const sharedIn = async (content, address = '') => page.sharedIn(page.codeIn(await page.linkTo(content, address)));
   assert.deepEqual(await sharedIn(shared), shared);
   assert.deepEqual(await sharedIn(shared, 'https://example.org/napkin.html#old'), shared);

@@ -217,6 +217,7 @@ task('the texts of a scenario stay text', async user => {
 
 task('the keyboard reaches everything', async user => {
   await user.beginSmall();
+  await user.report.locator('[data-address]').first().waitFor();
   const reached = new Set();
   for (let step = 0; step < 20; ++step) {
     if (await user.page.evaluate(() => document.activeElement.matches('.cm-content'))) {

@@ -108,7 +108,8 @@ class User {
   /** Takes a picture, and checks the layout and the accessibility. */
   async look(state) {
     const {page} = this;
-    if (pictures) await page.screenshot({path: join(pictures, `${page.viewportSize().width}_${state}.png`), fullPage: true});
+    const {width} = page.viewportSize();
+    if (pictures) await page.screenshot({path: join(pictures, `${width}_${state}.png`), fullPage: true});
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${state} overflows`);
     assert.deepEqual(await accessibilityFaults(page), [], state);
   }
