@@ -104,8 +104,9 @@ std::string_view words_for(TimeCause cause) {
   return kTexts[static_cast<std::size_t>(cause)];
 }
 
-/// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network."
-std::string time_text(const RunResult& result) {
+/// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network." The
+/// latency is that of the traced requests, so a text beside the measured one leaves it out.
+std::string time_text(const RunResult& result, bool with_latency = true) {
   const OperationResult* const operation = operation_in_question(result);
   if (operation == nullptr) {
     return "";
@@ -144,10 +145,12 @@ std::string time_text(const RunResult& result) {
       rest -= percent;
     }
   }
-  return fmt::format("Near p{:.6g}, {} takes {}: {}{}.",
+  const std::string subject =
+      with_latency ? operation->name + " takes " + duration(two_digits(spent->nanoseconds))
+                   : operation->name + " spends its time as follows";
+  return fmt::format("Near p{:.6g}, {}: {}{}.",
                      100 * quantile,
-                     operation->name,
-                     duration(two_digits(spent->nanoseconds)),
+                     subject,
                      list,
                      rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "");
 }
@@ -229,7 +232,7 @@ std::string short_cause_text(const RunResult& result) {
   const OperationResult* const operation = operation_in_question(result);
   const std::string culprit =
       operation != nullptr && operation->tally.error_ratio() > 0 ? culprit_text(result) : "";
-  return culprit.empty() ? time_text(result) : culprit;
+  return culprit.empty() ? time_text(result, false) : culprit;
 }
 
 const OperationResult* operation_in_question(const RunResult& result) {

@@ -95,7 +95,7 @@ std::string cause_of(const JudgedRound& round) {
           fmt::format("The design gave no answer that {} could measure.", objective.measure.text),
           short_cause_text(result));
     case RoundFlaw::kOverload:
-      return two_sentences(overload_of(result), "A longer run would miss the objectives.");
+      return two_sentences(overload_of(result), "A round allows no full part.");
     default:
       break;
   }

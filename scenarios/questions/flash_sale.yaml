@@ -4,7 +4,7 @@ name: Flash sale
 about: Sell each article once, while all buyers come at the same moment.
 
 story: |
-  A shop sells 20,000 pieces of one article. At the start of the sale, 100,000 buyers come within 2 s. No piece is sold twice, and no buyer hears "sold out" while pieces are left. Each buyer can look up a confirmed order after 3 s, or after 8 s if a server fails.
+  A shop sells 20,000 pieces of one article. At the start of the sale, 100,000 buyers come within 2 s. No piece is sold twice, and no buyer hears "sold out" while pieces are left. Each buyer can look up a confirmed order after 3 s, or after 10 s if a server fails.
   99% of the buyers get their reply within 100 ms, and 99% of the look-ups take less than 100 ms. An order needs 2 ms of a database.
 scale: >-
   The rounds simulate a 20th of the sale: the stock is 1,000 pieces, and the peak has 2,500 buyers a second. An ordinary
@@ -56,7 +56,7 @@ rounds:
       - Decide with a counter, and put the order into a queue. Or give the store enough cores for the burst.
   hot_key: null
   parts:
-    params: &late {rush_at: 12s, within: 8s}
+    params: &late {rush_at: 12s, within: 10s}
   zone: {params: *late}
   split: {params: *late}
   power: {params: *late}

@@ -18,7 +18,7 @@ operations:
   allow: {about: The key is a user. The reply is ok or rate_limited., work: {exponential: 1ms}}
 
 params:
-  fast: [p99(allow) < 20ms, rate(flood) > 35/s]
+  fast: [p99(allow) < 20ms, rate(flood) > 43/s]
   right: [wrong_answers(limit_kept) == 0]
   recovered: [error_rate(allow) < 2%, rate(flood) > 35/s]
 

@@ -7,7 +7,8 @@ story: |
   Users create 100M short links a day, and each link gets ten clicks. A link is kept for ten years, and needs 100 bytes. Each confirmed link must open its URL at once, and for ever.
   99% of the clicks take less than 30 ms, and 99% of the new links less than 100 ms.
 scale: >-
-  The rounds simulate a 25th of this load: 46 new links and 460 clicks a second. The budget is for this share.
+  The rounds simulate a 25th of this load: 46 new links and 460 clicks a second. The budget is for this share. A round
+  has only 20,000 codes, so that it uses up a tenth of them, as the ten years do.
 
 estimates:
   - {ask: "How many clicks arrive in a second?", value: "{100M * 10 / 1d}", because: "A day has 86,400 s."}
@@ -18,7 +19,7 @@ estimates:
 
 operations:
   create:
-    about: The key is a long URL, as a number of 16 digits. The reply is a code below 62^7 that no other URL has.
+    about: The key is a long URL, as a number of 16 digits. The reply is a code below 20,000 that no other URL has.
     work: {exponential: 2ms}
   open: {about: The key is a code. The reply is its URL., work: {exponential: 1ms}}
 
@@ -43,7 +44,7 @@ components:
   links_open:
     kind: checker
     promise: names
-    names_below: 3521614606208
+    names_below: 20k
     accepts_all: true
     writes: [authors.create]
     reads: [readers.open, fans.open, auditors.audit]
@@ -55,7 +56,7 @@ rounds:
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
     hints:
       - Each server must find each link, also if another server has created it.
-      - Two URLs must never get one code. A counter, or a random number below 62^7, gives codes.
+      - Two URLs must never get one code. A counter gives such codes. A hash or a random number needs a check.
       - "Store the URL under its code: {{call: links.put, key: code, value: key}}."
   hot_key:
     about: One link is in the news, and gets 2,000 further clicks a second.

@@ -23,6 +23,12 @@ napkin_add_cli_test(CommandLine.ComparesResultsAndVariants comparing.sh)
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable cases.sh)
 add_test(NAME Checker.FindsWrongAnswers
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/checked_answers.py $<TARGET_FILE:napkin>)
+add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judge_command.py $<TARGET_FILE:napkin>)
+set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME Judge.KnowsGoodAndWrongDesigns/some COMMAND ${designs} quick)
+add_test(NAME Judge.KnowsGoodAndWrongDesigns/all COMMAND ${designs} all)
+set_tests_properties(Judge.KnowsGoodAndWrongDesigns/all PROPERTIES TIMEOUT 1800 LABELS long)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided honest_plans.sh)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning_ranges.sh)
@@ -134,6 +140,7 @@ add_test(NAME Scenario.EndsWithTheReportedFix/some COMMAND ${variations} answers
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}/scenarios"
   "${PROJECT_SOURCE_DIR}/scenarios/*.yaml")
 list(FILTER scenarios EXCLUDE REGEX "^parts/")  # they have no load; other scenarios import them
+list(FILTER scenarios EXCLUDE REGEX "^questions/")  # the tests Judge.* have them
 foreach(scenario IN LISTS scenarios)
   # The tables in `field` also have values that napkin misses, see `napkin trust`. The learner solves the lessons.
   if(NOT scenario MATCHES "^(field|theory/tables|lessons)/")

@@ -89,6 +89,31 @@ class Promises(unittest.TestCase):
         self.expect({"false"}, name.replace("value: key", "value: key + 1"), get, terms)
         self.expect({"repeated"}, "[{return: ok, value: 1}]", get, "promise: names")
 
+    def test_names_that_contain_their_keys(self) -> None:
+        same, keys = "[{return: ok, value: key}]", "components.writers.key={uniform: {low: 1k, high: 2k}}"
+        self.expect(set(), same, same, READS + "promise: names, names_below: 2k", keys)
+        self.expect({"false"}, same, same, READS + "promise: names, names_below: 1k", keys)
+
+    def test_refused_writes(self) -> None:
+        write = "[{branch: [{share: 50%, steps: [{return: conflict}]}, {share: 50%, steps: [{call: db.put}]}]}]"
+        terms, get = READS + "promise: latest", returning("call: db.get")
+        self.expect(set(), write, get, terms)
+        self.expect({"missing"}, write, get, terms + ", accepts_all: true")
+        self.expect(set(), uncertain("{call: db.put}"), get, terms + ", accepts_all: true")
+
+    def test_rate(self) -> None:
+        terms = "promise: rate, limit: 10"
+        flood = "components.writers.arrivals={poisson: 400/s, spikes: [{at: 0s, for: 800ms, times: 0}]}"
+        take = "{call: old.take, on: {rate_limited: [{return: rate_limited}]}}"
+        for flaws, keys in [(set(), "limit: 10, algorithm: " + name) for name in
+                            ("token_bucket", "gcra", "sliding_window_log", "sliding_window_counter")] + [
+                ({"false"}, "limit: 10, algorithm: fixed_window"), ({"false"}, "limit: 12"), ({"missing"}, "limit: 7")]:
+            with self.subTest(keys):
+                self.expect(flaws, f"[{take}]", "[]", terms, flood, f"components.old={{kind: limits, {keys}}}")
+        self.expect(set(), uncertain(take), "[]", terms, flood, "components.old={kind: limits, limit: 10}")
+        self.expect(set(), f"[{take}]", "[]", terms + ", per: 500ms", flood,
+                    "components.old={kind: limits, limit: 10, per: 500ms}")
+
     def test_items(self) -> None:
         terms, add = READS + "promise: items", "[{call: lists.add}]"
         self.expect(set(), uncertain("{call: lists.add}"), returning("call: lists.newest"), terms + ", in_order: true")

@@ -29,8 +29,8 @@ done
 
 # An interview has its four steps, with the answers that other tests compare with the runs.
 ends 0 learn
-grep -q '^    shortener ' out || fail "there are no interviews: $(cat out)"
-"$napkin" learn shortener </dev/null >out || fail "there is no interview about the URL shortener"
+grep -q '^    applications/shortener' out || fail "there are no interviews: $(cat out)"
+"$napkin" learn applications/shortener </dev/null >out || fail "there is no interview about the URL shortener"
 for words in '^1. Scope' 'Estimate: ' '^2. High-level' 'author -> web' '^3. Deep dive' ' --set params.readers=20$' \
   '^    rate(web.permanent, after 2s)  ' '^4. Wrap-up'; do
   grep -q -e "$words" out || fail "the interview lacks $words: $(cat out)"

@@ -69,7 +69,7 @@ def check(file):
 
 
 files = [scenarios / name for name in sys.argv[3:]] or sorted(
-    path for path in scenarios.rglob("*.yaml") if path.parent.name != "parts")
+    path for path in scenarios.rglob("*.yaml") if path.relative_to(scenarios).parts[0] not in ("parts", "questions"))
 failures = []
 for path in files:
     try:

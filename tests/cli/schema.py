@@ -64,7 +64,8 @@ jsonschema.Draft7Validator.check_schema(schema)
 validator = jsonschema.Draft7Validator(schema)
 
 # 1. Every shipped scenario, and what the parser refuses of it.
-files = sorted((source / "scenarios").rglob("*.yaml"))
+questions = {*source.glob("scenarios/questions/*.yaml"), *source.glob("scenarios/questions/common/*")}
+files = sorted(set((source / "scenarios").rglob("*.yaml")) - questions)  # the schema covers only their answers
 refused = mutants = 0
 for path in files:
     text = path.read_text()

@@ -24,7 +24,7 @@ mkdir copies
 while read -r file; do
   name=${file%.yaml}
   ends 0 init "copies/${name//\//_}" --from "$name"
-done < <(cd "$source/scenarios" && grep -rlE --include='*.yaml' '^[^#]*\.(yaml|csv)' -- *)
+done < <(cd "$source/scenarios" && grep -rlE --include='*.yaml' --exclude-dir=questions '^[^#]*\.(yaml|csv)' -- *)
 "$napkin" validate copies/*.yaml >out 2>err || fail "a copy is incomplete: $(cat err)"
 
 ends 0 explain language/replay

@@ -80,7 +80,8 @@ def fails(name):
 
 
 def main():
-    names = sys.argv[4:] or sorted(str(path.relative_to(SCENARIOS)) for path in SCENARIOS.rglob("*.yaml"))
+    names = sys.argv[4:] or sorted(str(path.relative_to(SCENARIOS)) for path in SCENARIOS.rglob("*.yaml")
+                                   if not path.is_relative_to(SCENARIOS / "questions"))
     test = {"valid": valid, "answers": answers, "fails": fails}[MODE]
     faults = [f"FAILED: {name}: {fault}" for name in names for fault in test(name)]
     print(*faults, sep="\n")

@@ -61,12 +61,12 @@ rounds:
       - The other zones must have a copy of all data, and carry the whole load.
   split:
     title: A split network
-    about: For 6 s, the first zone cannot reach the other two. Users reach all three.
+    about: For 8 s, the first zone cannot reach the other two. Users reach all three.
     params: {audit: 1}
     run: *long
     timeline:
-      - {at: 3s, for: 6s, partition: ["city.zone[0]", "city.zone[1]"]}
-      - {at: 3s, for: 6s, partition: ["city.zone[0]", "city.zone[2]"]}
+      - {at: 2s, for: 8s, partition: ["city.zone[0]", "city.zone[1]"]}
+      - {at: 2s, for: 8s, partition: ["city.zone[0]", "city.zone[2]"]}
     expect: *after_loss
     hints:
       - Both sides are alive, and each takes the other for dead. Only one side may accept writes.

@@ -67,6 +67,9 @@ class RoundWriter {
     for (const NodeEntry& entry : components.entries()) {
       if (given_.find(entry.key) != nullptr) {
         take(entry, true);
+      } else if (round_.scenario.at("regions").find(entry.key) != nullptr) {
+        diagnostics_.error(
+            entry, "the question has a region " + quote(entry.key), "choose another name");
       }
     }
     return changes;

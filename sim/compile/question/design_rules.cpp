@@ -112,8 +112,11 @@ Node with_rules(const Node& component, const Question& question, Diagnostics& di
       entries.push_back(entry);
     }
   }
+  const DeclarationInfo& keys = ComponentKinds::find(component.at("kind").text())->keys();
   for (const NodeEntry& entry : joined(rules->sets.entries(), rules->defaults.entries())) {
-    if (find_in(entries, entry.key, &NodeEntry::key) == nullptr) {
+    const KeyInfo* const key = keys.find(entry.key);
+    const bool acts = key == nullptr || why_inert(*key, keys, component).empty();
+    if (acts && find_in(entries, entry.key, &NodeEntry::key) == nullptr) {
       entries.push_back(entry);
     }
   }

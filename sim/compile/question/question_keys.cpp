@@ -141,7 +141,8 @@ void declare(Declaration<Round>& keys) {
   keys.node("expect", &Round::expect).help("objectives; an item may be a list of them");
   keys.list_of("hints", &Round::hints, values::text()).help("from the vague to the plain ones");
   keys.check([](const Round& round, const KeyPlaces& places) {
-    if (round.expect.items().empty()) {
+    const auto is_empty = [](const Node& item) { return item.is_list() && item.items().empty(); };
+    if (std::ranges::all_of(round.expect.items(), is_empty)) {
       places.error("expect", "a round needs a list of objectives", "write expect: [...]");
     }
   });

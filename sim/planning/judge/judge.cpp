@@ -16,6 +16,16 @@ namespace {
 /// Further events for a run whose verdict is hidden by noise.
 constexpr std::uint64_t kRoundEffort = 2'000'000;
 
+/// An event that finds no server counts as a missed objective. But a design may leave a zone empty.
+void excuse_empty_zones(const ScenarioPlan& plan, RunResult& result) {
+  const bool is_excused = std::ranges::all_of(result.timeline, [](const TimelineEvent& event) {
+    return event.happened || event.target.find(".zone[") != std::string::npos;
+  });
+  if (is_excused && result.expectations.size() > plan.expectations.size()) {
+    result.expectations.resize(plan.expectations.size());
+  }
+}
+
 class DesignJudge {
  public:
   explicit DesignJudge(const JudgeRequest& request)
@@ -91,8 +101,9 @@ class DesignJudge {
         request_.threads,
         [&](std::size_t index) {
           const Job& job = jobs[index];
-          runs_[job.round][job.run].result =
-              std::make_shared<RunResult>(request_.runner.run(job.scenario, kRoundEffort));
+          RunResult result = request_.runner.run(job.scenario, kRoundEffort);
+          excuse_empty_zones(job.scenario.plan, result);
+          runs_[job.round][job.run].result = std::make_shared<RunResult>(std::move(result));
         },
         [this](std::size_t) { return request_.runner.go_on(); });
   }

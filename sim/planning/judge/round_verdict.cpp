@@ -102,6 +102,8 @@ void choose_scene(const RunVerdict& verdict, JudgedRound& round) {
     round.moment = round.fault_at;
   } else if (wrong != nullptr) {
     round.moment = Time(static_cast<std::int64_t>(wrong->value));
+  } else if (!result.timeline.empty()) {
+    round.moment = result.timeline.front().since;
   } else if (!result.overloads.empty()) {
     round.moment = result.overloads.front().since;
   } else {

@@ -29,3 +29,9 @@ components:
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, acknowledge_timeout: 20ms, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
+--- # a sloppy quorum: loses answers: latest_value
+components: {values: {quorum: sloppy}}
+--- # a primary that goes on alone: loses split: lost them
+components:
+  values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, cores: 2}
+  api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}

@@ -21,3 +21,5 @@ components: {api: {on: {notify: [{respond: ok}, {call: provider.send, retry: {re
 components: {outbox: {consumers: [{call: senders.send, workers: 300, in_order: false, attempts: 8, retry_delay: 200ms}]}}
 --- # has too few workers: loses peak: but not shown|overloaded
 components: {outbox: {consumers: [{call: senders.send, workers: 18, in_order: false, attempts: 30, retry_delay: 500ms}]}}
+--- # flushes its queue once a second: loses power: but not shown
+components: {outbox: {flush_every: 1s}}

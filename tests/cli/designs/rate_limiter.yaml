@@ -33,3 +33,5 @@ components:
         - branch:
             - {when: key < 100, steps: [{branch: [{share: 75%, steps: [{return: rate_limited}]}, {share: 25%, steps: []}]}]}
             - {steps: []}
+--- # gives each user less than promised: loses peak: rate.flood
+components: {buckets: {limit: 8, burst: 10}}

@@ -1,15 +1,14 @@
---- # random codes in a sharded database, with a cache in each server: passes
+--- # hashed codes on two servers in two zones, with a cache in each service: passes
 components:
   numbers: null
   popular: null
-  links: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, fail_over_after: 2s, acknowledge_timeout: 5s, cores: 1}
+  links: {kind: codes, length: 2, replicas: 2, replication: semi_sync, fail_over_after: 2s, acknowledge_timeout: 5s, cores: 2}
   web:
-    holds: {near: {kind: cache, behind: {call: links.read}}}
+    replicas: 2
+    cores: 4
+    holds: {near: {kind: cache, behind: {call: links.open}}}
     on:
-      create:
-        - {set: {code: {uniform: {low: 0, high: 3500G}}}}
-        - {call: links.write, key: code, value: key}
-        - {return: ok, value: code}
+      create: [{call: links.shorten, as: code}, {return: ok, value: code}]
       open: [{call: near.get, as: url, not_found: [{return: not_found}]}, {return: ok, value: url}]
 --- # products behind a balancer: passes
 entry: front
@@ -26,7 +25,7 @@ components: {links: {w: 1}}
 components: {numbers: {replication: async, acknowledge_timeout: null}}
 --- # too expensive: loses budget: largest item is web
 components: {web: {cores: 16}}
---- # returns the URL as its own code: loses answers: is not below 3521614606208
+--- # returns the URL as its own code: loses answers: is not below 20000
 components: {web: {on: {create: [{return: ok, value: key}], open: [{return: ok, value: key}]}}}
 --- # refuses most new links: loses answers: refused with conflict
 components:
@@ -62,3 +61,12 @@ components:
 components:
   popular: null
   web: {on: {open: [{call: links.get, as: url, not_found: [{return: not_found}]}, {return: ok, value: url}]}}
+--- # draws codes without a check: loses answers: both got the name|returned
+components:
+  web:
+    on:
+      create: [{set: {code: {uniform: {low: 0, high: 20k}}}}, {call: links.put, key: code, value: key}, {return: ok, value: code}]
+--- # writes back from its cache: loses parts: found nothing
+components:
+  popular: {behind: {write: links.put, write_back: 100ms}}
+  web: {on: {create: [{call: numbers.next, as: code}, {call: popular.put, key: code, value: key}, {return: ok, value: code}]}}

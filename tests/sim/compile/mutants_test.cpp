@@ -46,7 +46,8 @@ struct Tally {
 std::vector<fs::path> shipped_scenarios() {
   std::vector<fs::path> files;
   for (const auto& entry : fs::recursive_directory_iterator(source_folder() / "scenarios")) {
-    if (entry.path().extension() == ".yaml") {
+    const fs::path topic = *entry.path().lexically_relative(source_folder() / "scenarios").begin();
+    if (entry.path().extension() == ".yaml" && topic != "questions") {
       files.push_back(entry.path());
     }
   }
