@@ -6,7 +6,7 @@
 tests/cli/designs/QUESTION.yaml has changes of the reference design, each below a line such as
 "--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE".
 
-quick: the reference designs in all rounds, and each wrong design in the round that it loses.
+quick: the reference designs in their checks of the answers, and four wrong designs in the rounds that they lose.
 all:   each design in all rounds. A wrong design passes the rounds before the one that it loses. The good designs also pass
        with two further seeds, and the wrong ones also lose with them.
 """
@@ -55,7 +55,7 @@ def check_question(question):
     for head, change in designs.items():
         (folder / "design.yaml").write_text("extends: reference.yaml\n" + change)
         name, round_name, pattern = re.fullmatch(r"(.*?): (?:passes|loses (\w+): (.*))", head).groups("")
-        only = ["--round", round_name] if round_name else []
+        only = ["--round", round_name or "answers"] if round_name or is_quick else []
         if not is_quick or not change or (round_name and name.startswith(tuple(REQUIRED))):
             expect(f"{question}, {name}", judge("design.yaml", *(only if is_quick else [])), round_name or None, pattern)
         for seed in [] if is_quick else ["2", "3"]:

@@ -65,8 +65,8 @@ rounds:
     params: {audit: 1}
     run: *long
     timeline:
-      - {at: 2s, for: 8s, partition: ["city.zone[0]", "city.zone[1]"]}
-      - {at: 2s, for: 8s, partition: ["city.zone[0]", "city.zone[2]"]}
+      - {at: 500ms, for: 8s, partition: ["city.zone[0]", "city.zone[1]"]}
+      - {at: 500ms, for: 8s, partition: ["city.zone[0]", "city.zone[2]"]}
     expect: *after_loss
     hints:
       - Both sides are alive, and each takes the other for dead. Only one side may accept writes.
