@@ -7,7 +7,6 @@
 #include "cli/price_arguments.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
-#include "cli/process/interrupt.h"
 #include "reports/files/result_folder.h"
 #include "reports/planning/round_text.h"
 #include "sim/base/nearest_name.h"
@@ -35,11 +34,10 @@ void check_round(const questions::Question& question, const std::string& round) 
 }
 
 /// Writes the results of the rounds that have something to show, and removes those of an earlier
-/// attempt. Returns false if a folder cannot be written.
-bool write_replays(const JudgeOptions& options,
-                   const planning::DesignVerdict& verdict,
-                   reports::JudgedAnswer& answer) {
-  constexpr std::int64_t kBytesMax = 1'000'000'000;
+/// attempt. Returns an exit status.
+int write_replays(const JudgeOptions& options,
+                  const planning::DesignVerdict& verdict,
+                  reports::JudgedAnswer& answer) {
   for (const planning::JudgedRound& round : verdict.rounds) {
     const std::filesystem::path folder = options.folder / round.name;
     if (!round.result || (round.verdict == Verdict::kMet && options.round.empty())) {
@@ -50,15 +48,18 @@ bool write_replays(const JudgeOptions& options,
       continue;
     }
     RunResult result = *round.result;
-    const std::string trouble =
-        try_to_write_results(result, {}, folder, {.force = options.force, .bytes_max = kBytesMax});
+    const std::string trouble = try_to_write_results(
+        result, {}, folder, {.force = options.force, .bytes_max = verdict.budget.output});
     if (!trouble.empty()) {
       std::fputs(trouble.c_str(), stderr);
-      return false;
+      return kBadInput;
+    }
+    if (round.result->complete && !result.complete) {
+      return trouble_status_of(result);  // the files exceed their budget
     }
     answer.replays[round.name] = (folder / "report.html").string() + reports::replay_place(round);
   }
-  return true;
+  return kMet;
 }
 
 int status_of_rounds(const planning::DesignVerdict& verdict) {
@@ -106,8 +107,8 @@ JudgedFile judge_file(const JudgeOptions& options) {
                               .threads = threads_of(options.how),
                               .round = options.round});
   JudgedFile judged{{.file = options.answer.file}, status_of_rounds(verdict)};
-  if (!options.folder.empty() && !write_replays(options, verdict, judged.answer)) {
-    judged.status = worse_of(judged.status, kBadInput);
+  if (!options.folder.empty()) {
+    judged.status = worse_of(judged.status, write_replays(options, verdict, judged.answer));
   }
   judged.answer.verdict = std::move(verdict);
   return judged;

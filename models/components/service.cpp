@@ -6,9 +6,7 @@
 
 #include "models/common/servers/life/on_demand.h"
 #include "models/components/service_replica.h"
-#include "sim/base/nearest_name.h"
 #include "sim/base/numbers.h"
-#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 
@@ -20,81 +18,7 @@ const ComponentRegistration<Service> registration;
 
 constexpr std::int64_t kReplicasMax = 10'000;  // also the maximum of the key `replicas`
 
-/// A quantity of any unit.
-Value<Quantity> setting_value() {
-  Value<Quantity> value{values::node().info, {}};
-  value.read = [](const Node& node, const ValueInfo&, const ReadContext& context) {
-    Parsed<Quantity> read = node.is_scalar() ? parse_any_quantity(node.text()) : Parsed<Quantity>{};
-    if (!read) {
-      context.diagnostics.error(node, "expected a number or a quantity", "write such as 5%");
-    }
-    return read;
-  };
-  return value;
-}
-
-bool is_default_of_fleet(const FleetKeys& keys) {
-  return keys.balance == "round_robin" && keys.weights.empty() && keys.eject_for == 1s;
-}
-
-void check_life_of(const Service::Options& options, const KeyPlaces& places) {
-  const LifeKeys& life = options.life;
-  const std::vector<std::string> operations =
-      collected(options.on, [](const auto& operation) { return operation.first; });
-  for (const auto& [key, probe] :
-       {std::pair("readiness", life.readiness), std::pair("liveness", life.liveness)}) {
-    if (probe && probe->call && std::ranges::count(operations, *probe->call) == 0) {
-      places.error(key,
-                   "expected an operation of this service in call, found " + quote(*probe->call),
-                   suggestion(*probe->call, operations));
-    }
-  }
-  if (!life.on_demand) {
-    return;
-  }
-  if (life.on_demand->warm > options.fleet.replicas) {
-    places.error("on_demand", "warm is larger than replicas", "replicas is the most that run");
-  }
-  for (const std::string key : {"balance", "weights", "eject_for"}) {
-    if (places.given(key) && !is_default_of_fleet(options.fleet)) {
-      places.error(key, key + " has no effect with on_demand", "remove " + key);
-    }
-  }
-}
-
 }  // namespace
-
-void declare(Declaration<Service::Options>& keys) {
-  keys.about("An application server: replicas that run the steps of each operation");
-  keys.include(&Service::Options::fleet);
-  keys.include(&Service::Options::life);
-  keys.map_of("holds", &Service::Options::holds, held_value())
-      .help(
-          "structures in the memory of each replica; steps call them like components, without a "
-          "message, and a crash empties them");
-  keys.map_of("settings", &Service::Options::settings, setting_value())
-      .help(
-          "values that steps read by their names, such as canary: 5%; a timeline or a controller "
-          "may change them");
-  keys.map_of("on", &Service::Options::on, values::list_of(values::object<Step>()))
-      .at_least(1)
-      .required()
-      .help("the steps of each operation");
-  keys.check([](const Service::Options& options, const KeyPlaces& places) {
-    const FleetKeys& fleet = options.fleet;
-    if (!fleet.weights.empty() && std::ssize(fleet.weights) != fleet.replicas) {
-      places.error("weights", "expected one weight per replica");
-    }
-    check_life_of(options, places);
-    StepScope scope;
-    for (const auto& [name, value] : options.settings) {
-      if (!scope.add_variable(name, value.kind)) {
-        places.error("settings", quote(name) + " is a name of the request", "choose another name");
-      }
-    }
-    check_operations(options.on, options.holds, options.settings, places);
-  });
-}
 
 Profile Service::profile(const Options& options) {
   const std::int64_t replicas = options.fleet.replicas;
@@ -104,7 +28,7 @@ Profile Service::profile(const Options& options) {
   for (const auto& [name, value] : options.settings) {
     profile.settings.push_back({name, value.kind});
   }
-  add_operations(options.on, options.holds, options.settings, replicas, profile);
+  add_operations(options.steps(), options.holds, options.settings, replicas, profile);
   options.life.add_to(profile);
   return profile;
 }
@@ -112,7 +36,8 @@ Profile Service::profile(const Options& options) {
 Service::Service(const ComponentContext& context, const Options& options)
     : Component(context),
       options_(options),
-      programs_(compile_operations(options_.on, options_.holds, options_.settings)),
+      operations_(options.steps()),
+      programs_(compile_operations(operations_, options_.holds, options_.settings)),
       machines_(context.machines),
       fleet_(options_.fleet, region(), random("balance")),
       view_(*this,

@@ -33,6 +33,10 @@ class Service final : public Component, public Roster {
     HoldsKeys holds;       ///< in the memory of each replica
     SettingKeys settings;  ///< that steps read
     OnKeys on;
+    std::vector<std::pair<std::string, NumberKey>> overhead;
+
+    /// The operations, each with its overhead as the first step.
+    [[nodiscard]] OnKeys steps() const;
   };
 
   [[nodiscard]] static Profile profile(const Options& options);
@@ -91,6 +95,7 @@ class Service final : public Component, public Roster {
   void record_roll();
 
   Options options_;
+  OnKeys operations_;  // the programs refer to these steps
   StepPrograms programs_;
   std::optional<Directory> directory_;
   std::vector<const Machines*> machines_;

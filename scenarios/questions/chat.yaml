@@ -30,7 +30,7 @@ params:
   retry: {retries: 3, base: 50ms}
   fast: [p99(send) < 150ms, p99(history) < 50ms]
   right: [wrong_answers(all_shown) == 0, wrong_answers(history_kept) == 0]
-  recovered: ["error_rate(send, after 11s) < 3%", "failed(history, after 11s) == 0"]
+  recovered: ["error_rate(send, after {back}) < 3%", "failed(history, after {back}) == 0"]
 
 regions: {outside: {}, mobile: {}}
 links: [{between: [city, outside], latency: 1ms}, {between: [city, mobile], latency: 20ms}]
@@ -72,7 +72,7 @@ rounds:
     hints: [One shard has this group., "That shard and the services need more cores, or a cache with a short ttl."]
   parts: {params: &patient {within: 12s}, run: &longer {duration: 19s}}
   zone: {params: *patient, run: *longer}
-  split: {params: *patient, run: *longer}
+  split: {params: *patient}
   power: {params: *patient, run: *longer}
   bad_network:
     title: A bad network

@@ -32,7 +32,7 @@ params:
   retry: {retries: 3, base: 50ms}
   fast: [p99(read) < 100ms, p99(post) < 250ms]
   right: [wrong_answers(feeds_complete) == 0]
-  recovered: ["error_rate(post, after 11s) < 10%", "failed(read, after 11s) == 0"]
+  recovered: ["error_rate(post, after {back}) < 10%", "failed(read, after {back}) == 0"]
 
 regions: {outside: {}}
 links: [{between: [city, outside], latency: 1ms}]
@@ -71,7 +71,7 @@ rounds:
       - "A call with keys: [one, other] and first: 10 to a store of the posts returns the newest of two lists."
   parts: {params: &patient {within: 10s}, run: &longer {duration: 18s}}
   zone: {params: *patient, run: *longer}
-  split: {params: *patient, run: *longer}
+  split: {params: *patient}
   power: {params: *patient, run: *longer}
 
 budget: $1000

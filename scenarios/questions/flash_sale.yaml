@@ -27,7 +27,7 @@ params:
   within: 3s
   fast: [p99(buy) < 100ms, p99(look_up) < 100ms]
   right: [wrong_answers(stock_kept) == 0, wrong_answers(orders_kept) == 0]
-  recovered: ["error_rate(buy, after 11s) < 2%", "failed(look_up, after 11s) == 0"]
+  recovered: ["error_rate(buy, after {back}) < 2%", "failed(look_up, after {back}) == 0"]
 
 components:
   buyers:

@@ -22,7 +22,7 @@ params:
   retry: {retries: 3, base: 50ms}
   fast: [p99(get) < 30ms, p99(put) < 50ms]
   right: [wrong_answers(latest_value) == 0]
-  recovered: ["error_rate(put, after 11s) < 2%", "failed(get, after 11s) == 0"]
+  recovered: ["error_rate(put, after {back}) < 2%", "failed(get, after {back}) == 0"]
 
 components:
   writers: {kind: clients, arrivals: {poisson: "{150/s * writes}"}, key: "{keys}", calls: design.put, retry: "{retry}"}
@@ -39,6 +39,7 @@ rounds:
     timeline:                                       # so that a lagging copy shows
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
+      - {at: 1500ms, every: 1500ms, for: 100ms, slow: "city.zone[1]", speed: 5%}
     hints:
       - A read must reach a server that has the last confirmed write.
       - A cache or a lagging replica returns old values.

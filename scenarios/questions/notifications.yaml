@@ -26,7 +26,7 @@ params:
   within: 3s
   fast: [p99(notify) < 50ms]
   right: [wrong_answers(all_shown) == 0]
-  recovered: ["error_rate(notify, after 11s) < 2%"]
+  recovered: ["error_rate(notify, after {back}) < 2%"]
 
 regions: {outside: {}}
 links: [{between: [city, outside], latency: 5ms}]

@@ -32,7 +32,7 @@ params:
   seller: {uniform: {low: 1, high: 101}}
   fast: [p99(pay) < 500ms, p99(balance) < 50ms]
   right: [wrong_answers(charged_once) == 0, wrong_answers(balances_right) == 0, wrong_answers(none_declined) == 0]
-  recovered: ["error_rate(pay, after 11s) < 5%", "failed(balance, after 11s) == 0"]
+  recovered: ["error_rate(pay, after {back}) < 5%", "failed(balance, after {back}) == 0"]
 
 regions: {outside: {}, mobile: {}}
 links: [{between: [city, outside], latency: 5ms}, {between: [city, mobile], latency: 20ms}]

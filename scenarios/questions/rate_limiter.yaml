@@ -50,7 +50,7 @@ rounds:
       - That server needs more cores, or each service remembers for a moment that the user is blocked.
   parts:
     about: In each of several runs, one server dies. The limit holds again after 8 s.
-    run: &after_failover {warm_up: 11s}
+    run: &after_failover {warm_up: "{back}"}
     hints:
       - Each part needs a second server that can do its job.
       - A limiter that lets everything pass without its store protects nothing until the store is back.

@@ -27,7 +27,7 @@ params:
   retry: {retries: 3, base: 50ms}
   fast: [p99(open) < 30ms, p99(create) < 100ms]
   right: [wrong_answers(links_open) == 0]
-  recovered: ["error_rate(open, after 11s) < 1%", "error_rate(create, after 11s) < 5%", "failed(audit, after 11s) == 0"]
+  recovered: ["error_rate(open, after {back}) < 1%", "error_rate(create, after {back}) < 5%", "failed(audit, after {back}) == 0"]
 
 components:
   authors:
@@ -54,6 +54,7 @@ rounds:
     timeline:                                       # so that a lagging copy shows
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}
+      - {at: 1500ms, every: 1500ms, for: 100ms, slow: "city.zone[1]", speed: 5%}
     hints:
       - Each server must find each link, also if another server has created it.
       - Two URLs must never get one code. A counter gives such codes. A hash or a random number needs a check.

@@ -136,6 +136,12 @@ class Rounds(WithQuestion):
         self.assertEqual(json.loads(self.ends(0, "run", "plain.yaml", "--json"))["fingerprint"], first)
         self.ends(0, "run", "good.yaml", "--set", "run.duration=2s", "--set", "fans.users=1")
 
+    def test_advice_counts_the_steps_of_the_answer(self):
+        pool = "web.on.count[0].connections={max: 1}"
+        text = self.ends(1, "run", "good.yaml", "--set", pool, "--set", "components.readers.arrivals.constant=2k/s",
+                         "--set", "readers.retry.retries=0", "--set", "expect=[p99(count) < 50ms]")
+        self.assertIn("web.on.count[0].connections.max=", text)
+
 
 class Refusals(WithQuestion):
     def test_an_answer_is_refused_at_the_line_that_touches_the_question(self):
@@ -153,6 +159,7 @@ class Refusals(WithQuestion):
                 ("  x: {kind: sql, replicas: 2, fail_over_after: 5ms}", "at least 1s"),
                 ("  x: {kind: service, on: {a: [{call: log.secret}]}}", "does not offer"),
                 ("  x: {kind: queue, consumers: [{call: web.like}]}", "would count as the users'"),
+                ("  x: {kind: service, on: {a: []}, overhead: {a: 0s}}", "sets overhead"),
                 ("  x: {kind: cache, replicas: 500}", "at most 20 components")]:
             with self.subTest(line):
                 self.write("bad.yaml", ANSWER + line + "\n")

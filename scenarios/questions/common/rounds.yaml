@@ -2,7 +2,7 @@
 #
 #   fast        latency and errors while nothing fails
 #   right       the checks of the answers
-#   recovered   errors from 11 s on, 8 s after a fault; the default failover of a store needs 5 s
+#   recovered   errors from the time `back` on
 napkin: 1
 
 params:
@@ -10,6 +10,7 @@ params:
   writes: 1
   hot: 0                # 1: the users with one popular key are active
   audit: 0              # 1: auditors read old writes again
+  back: 11s             # 8 s after a loss; the default failover of a store needs 5 s
 
 run: {duration: 7s, warm_up: 1s}
 
@@ -61,12 +62,10 @@ rounds:
       - The other zones must have a copy of all data, and carry the whole load.
   split:
     title: A split network
-    about: For 8 s, the first zone cannot reach the other two. Users reach all three.
+    about: For 8 s, one zone cannot reach the other two. Users reach all three.
     params: {audit: 1}
     run: *long
-    timeline:
-      - {at: 500ms, for: 8s, partition: ["city.zone[0]", "city.zone[1]"]}
-      - {at: 500ms, for: 8s, partition: ["city.zone[0]", "city.zone[2]"]}
+    lose: {of: the network of each zone, at: 500ms, for: 8s}
     expect: *after_loss
     hints:
       - Both sides are alive, and each takes the other for dead. Only one side may accept writes.
@@ -77,7 +76,7 @@ rounds:
     about: All servers stop for a second, and return with their disks.
     params: {audit: 1}
     run: *long
-    lose: {of: everything, at: 3s, for: 1s}
+    lose: {of: everything, at: 3400ms, for: 1s}
     expect: *after_loss
     hints:
       - Copies in memory do not help if all servers stop.

@@ -194,25 +194,25 @@ class RoundWriter {
 
   /// Each operation of a service begins with the CPU time that the question demands.
   [[nodiscard]] Node with_least_work(const std::string& name, const Node& component) const {
+    if (const NodeEntry* const own = component.find("overhead")) {
+      diagnostics_.error(*own, "the question sets overhead", "add a work step instead");
+    }
     const Node on = component.at("on");
-    std::vector<NodeEntry> operations = on.entries();
-    for (NodeEntry& operation : operations) {
+    std::vector<NodeEntry> times;
+    for (const NodeEntry& operation : on.entries()) {
       const auto way = ways_.find(operation.key);
       const bool is_first = way != ways_.end() && way->second.service == name && way->second.work;
-      const Node& work = is_first ? way->second.work : question_.other_work;
-      if (work && operation.value.is_list()) {
-        operation.value = Node::list(joined({map_with("work", work)}, operation.value.items()),
-                                     operation.value.mark());
-      } else if (operation.value.is_null()) {
-        diagnostics_.error(operation, "expected a list of steps", "write [] for no steps");
+      if (const Node& work = is_first ? way->second.work : question_.other_work) {
+        times.push_back({operation.key, work.mark(), work});
       }
     }
-    std::vector<NodeEntry> entries = component.entries();
-    if (!on.is_map()) {
+    if (times.empty()) {
       return component;
     }
-    find_in(entries, "on", &NodeEntry::key)->value = Node::map(std::move(operations), on.mark());
-    return Node::map(std::move(entries), component.mark());
+    const Mark mark = times.front().mark;
+    return Node::map(joined(without(component, {"overhead"}).entries(),
+                            {{"overhead", mark, Node::map(std::move(times), mark)}}),
+                     component.mark());
   }
 
   const Node& answer_;

@@ -17,8 +17,14 @@ bool take_prefix(std::string_view& text, std::string_view prefix) {
 
 std::optional<FaultRole> parse_role(std::string_view text) {
   using Target = FaultRole::Target;
-  if (text == "each zone" || text == "everything") {
-    return FaultRole{.target = text == "each zone" ? Target::kZone : Target::kEverything};
+  constexpr std::pair<std::string_view, Target> kPlaces[] = {
+      {"each zone", Target::kZone},
+      {"the network of each zone", Target::kZoneNetwork},
+      {"everything", Target::kEverything}};
+  for (const auto& [words, target] : kPlaces) {
+    if (text == words) {
+      return FaultRole{.target = target};
+    }
   }
   constexpr std::pair<std::string_view, Target> kServers[] = {
       {"a server of ", Target::kServer},

@@ -14,6 +14,7 @@ struct FaultRole {
     kPrimary,  ///< the first copy of the busiest data
     kAllServers,
     kZone,
+    kZoneNetwork,  ///< its servers live, and reach only each other and the users
     kEverything,
   };
 

@@ -122,9 +122,11 @@ void declare(Declaration<LossKeys>& keys) {
       .help("time before the fault in which the servers reach only their callers");
   keys.duration("for", &LossKeys::length)
       .more_than("0s")
-      .help("the servers return with their disks after this time; default: never");
+      .help("the network or the servers return after this time; default: never");
   keys.check([](const LossKeys& loss, const KeyPlaces& places) {
-    if (loss.lag > loss.at) {
+    if (loss.role.target == FaultRole::Target::kZoneNetwork && places.given("lag")) {
+      places.error("lag", "a lost network has no lag", "remove lag");
+    } else if (loss.lag > loss.at) {
       places.error("lag", "the lag would begin before the run", "write a later time for at");
     }
   });

@@ -41,6 +41,7 @@ class DesignJudge {
                           .cost = cost_of_design(),
                           .currency = request_.prices.currency(),
                           .seed = plan.keys.run.seed,
+                          .budget = plan.keys.run.budget,
                           .warnings = plan.warnings};
     run_without_losses();
     run_losses();

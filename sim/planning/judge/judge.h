@@ -52,6 +52,7 @@ struct DesignVerdict {
   FleetCost cost{};  ///< of the design, without the components of the question
   Currency currency{};
   std::uint64_t seed = 0;
+  BudgetKeys budget{};                 ///< of each run
   std::vector<Diagnostic> warnings{};  ///< about the answer
 
   [[nodiscard]] std::size_t passed() const;

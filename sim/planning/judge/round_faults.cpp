@@ -11,6 +11,7 @@
 #include "sim/compile/question/design_rules.h"
 #include "sim/measure/result_queries.h"
 #include "sim/planning/failure_cases.h"
+#include "sim/spec/address_book.h"
 
 namespace napkin::planning {
 
@@ -42,7 +43,9 @@ class FaultWriter {
     return collected(zones, [&](const std::string& zone) {
       std::vector<std::string> others = zones;
       std::erase(others, zone);
-      return RoundFault{zone, "", timeline_of({zone}, others)};
+      return loss_.role.target == FaultRole::Target::kZone
+                 ? RoundFault{zone, "", timeline_of({zone}, others)}
+                 : RoundFault{"the network of " + zone, "", split_of(zone, others)};
     });
   }
 
@@ -134,6 +137,25 @@ class FaultWriter {
     return servers;
   }
 
+  /// Control groups belong to no zone. Most of their hosts would be on the other side.
+  [[nodiscard]] std::string split_of(const std::string& zone,
+                                     std::vector<std::string> others) const {
+    for (const ScenarioPlan::Part* const part : design_) {
+      Parsed<Address> group = parse_address(part->name + ".control");
+      if (group && !AddressBook(plan_).complete(*group)) {
+        others.push_back(group->text());
+      }
+    }
+    const auto cut = [&](const std::string& other) {
+      return fmt::format(R"({{at: {}, {}partition: ["{}", "{}"]}})",
+                         format_quantity(loss_.at),
+                         loss_.length ? "for: " + format_quantity(*loss_.length) + ", " : "",
+                         zone,
+                         other);
+    };
+    return fmt::format("[{}]", fmt::join(collected(others, cut), ",\n"));
+  }
+
   [[nodiscard]] std::string timeline_of(const std::vector<std::string>& targets,
                                         const std::vector<std::string>& unreached) const {
     std::vector<std::string> entries;
@@ -174,6 +196,7 @@ std::vector<RoundFault> faults_of(const questions::LossKeys& loss,
   const FaultWriter writer(loss, question, plan, healthy);
   switch (loss.role.target) {
     case FaultRole::Target::kZone:
+    case FaultRole::Target::kZoneNetwork:
       return writer.of_zones();
     case FaultRole::Target::kEverything:
       return {writer.of_everything()};

@@ -14,7 +14,7 @@ components:
 components: {values: {nodes: 12}}
 --- # small quorums: loses answers: newer write was acknowledged
 components: {values: {r: 1, w: 1}}
---- # reads from replicas: loses hot_key: newer write was acknowledged
+--- # reads from replicas: loses answers: newer write was acknowledged
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, read_from: replicas, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
@@ -29,8 +29,12 @@ components:
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, acknowledge_timeout: 20ms, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
---- # a sloppy quorum: loses answers: latest_value
+--- # a sloppy quorum: loses split: latest_value
 components: {values: {quorum: sloppy}}
+--- # a primary without fencing: loses split: latest_value
+components:
+  values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, fail_over_after: 1s, acknowledge_timeout: 3s, fencing: false, cores: 2}
+  api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
 --- # a primary that goes on alone: loses split: lost them
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, cores: 2}
