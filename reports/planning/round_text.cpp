@@ -26,9 +26,9 @@ std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) 
     return fmt::format("The price list has no machine for {}. Use more servers with fewer cores.",
                        fmt::join(cost.without_price, " and "));
   }
-  const std::string text = fmt::format("The machines cost {} a month; the budget is {}.",
-                                       price_text(verdict, cost.dollars_per_month()),
-                                       price_text(verdict, verdict.question->budget));
+  std::string text = fmt::format("The machines cost {} a month; the budget is {}.",
+                                 price_text(verdict, cost.dollars_per_month()),
+                                 price_text(verdict, verdict.question->budget));
   if (round.verdict == Verdict::kMet) {
     return text;
   }

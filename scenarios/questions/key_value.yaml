@@ -17,7 +17,10 @@ operations:
   put: {about: Stores the value under the key., work: {exponential: 500us}}
   get: {about: "The reply is the value of the key, or not_found.", work: {exponential: 500us}}
 
+regions: {city: {between_zones: {latency: "{line}"}}}
+
 params:
+  line: 2ms
   keys: {uniform: {low: 0, high: 3k}}
   retry: {retries: 3, base: 50ms}
   fast: [p99(get) < 30ms, p99(put) < 50ms]
@@ -34,8 +37,8 @@ components:
 
 rounds:
   answers:
-    about: All users share five keys, so that many reads follow a write at once.
-    params: {keys: {uniform: {low: 0, high: 5}}}
+    about: All users share five keys, and some messages are slow. So many reads race with a write.
+    params: {keys: {uniform: {low: 0, high: 5}}, line: {p50: 2ms, p99: 50ms}}
     timeline:                                       # so that a lagging copy shows
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[0]"]}
       - {at: 2s, every: 1500ms, for: 300ms, partition: ["city.zone[1]", "city.zone[2]"]}

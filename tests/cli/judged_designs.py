@@ -7,8 +7,8 @@ tests/cli/designs/QUESTION.yaml has changes of the reference design, each below 
 "--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE".
 
 quick: the reference designs in their checks of the answers, and four wrong designs in the rounds that they lose.
-all:   each design in all rounds. A wrong design passes the rounds before the one that it loses. The good designs also pass
-       with two further seeds, and the wrong ones also lose with them.
+all:   each design in all rounds. A wrong design passes the rounds before the one that it loses. Two further seeds give
+       the same verdicts.
 """
 import json
 import pathlib
@@ -57,7 +57,8 @@ def check_question(question):
         name, round_name, pattern = re.fullmatch(r"(.*?): (?:passes|loses (\w+): (.*))", head).groups("")
         only = ["--round", round_name or "answers"] if round_name or is_quick else []
         if not is_quick or not change or (round_name and name.startswith(tuple(REQUIRED))):
-            expect(f"{question}, {name}", judge("design.yaml", *(only if is_quick else [])), round_name or None, pattern)
+            lost = judge("design.yaml", *(only if is_quick else []))
+            expect(f"{question}, {name}", lost, round_name or None, pattern)
         for seed in [] if is_quick else ["2", "3"]:
             expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name or None)
 

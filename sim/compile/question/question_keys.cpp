@@ -14,13 +14,12 @@ namespace {
 Value<Quantity> positive_quantity() {
   return {{.type = ValueType::kText},
           [](const Node& node, const ValueInfo&, const ReadContext& context) {
-            const Parsed<Quantity> quantity = parse_any_quantity(node.text());
+            Parsed<Quantity> quantity = parse_any_quantity(node.text());
             if (!quantity || quantity->value <= 0) {
               context.diagnostics.error(
                   node, "expected a quantity above 0", "write such as 1200/s, 36TB or 7");
-              return std::optional<Quantity>();
             }
-            return std::optional(*quantity);
+            return quantity;
           }};
 }
 
@@ -28,14 +27,14 @@ Value<std::filesystem::path> file_beside() {
   return {{.type = ValueType::kText},
           [](const Node& node, const ValueInfo&, const ReadContext& context) {
             const std::optional<std::string> name = read_text(node, context);
-            if (!name) {
-              return std::optional<std::filesystem::path>();
+            Parsed<std::filesystem::path> file;
+            if (name) {
+              file = locate(*node.mark().source, *name);
             }
-            const Parsed<std::filesystem::path> file = locate(*node.mark().source, *name);
-            if (!file) {
+            if (name && !file) {
               context.diagnostics.error(node, file.mistake);
             }
-            return file ? std::optional(*file) : std::nullopt;
+            return file;
           }};
 }
 

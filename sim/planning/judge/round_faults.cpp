@@ -37,6 +37,7 @@ class FaultWriter {
   [[nodiscard]] std::vector<RoundFault> of_zones() const {
     const ScenarioPlan::Region& region = plan_.regions.at(design_.front()->region);
     std::vector<std::string> zones;
+    zones.reserve(static_cast<std::size_t>(region.keys.zones));
     for (std::int64_t zone = 0; zone < region.keys.zones; ++zone) {
       zones.push_back(fmt::format("{}.zone[{}]", region.name, zone));
     }
