@@ -84,6 +84,10 @@ void declare(Declaration<Balancer::Options>& keys) {
       .help("active health checks of each instance; default: only failed requests eject one");
   keys.duration("learns_after", &Options::learns_after)
       .help("delay until it knows that a replica of a service is ready or gone; default: 0s");
+  keys.duration("avoided_for", &Options::avoided_for)
+      .more_than("0s")
+      .acts_unless("replicas", {"1"})
+      .help("how long a caller avoids a dead replica of the balancer; default: it does not");
   keys.check(&check_balancer);
 }
 
@@ -291,7 +295,7 @@ class Balancer::Machine final : public Endpoint {
 };
 
 Balancer::Balancer(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options) {
+    : Component(context), options_(options), avoided_(options.avoided_for.value_or(Duration(0))) {
   for (std::int64_t index = 0; index < options_.fleet.replicas; ++index) {
     Host& host = add_host(options_.fleet.host.host(
         fmt::format("{}[{}]", name(), index), region(), static_cast<std::size_t>(index)));
@@ -348,12 +352,23 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
 }
 
 /// Several machines share a name: the name service returns them in turn.
-Endpoint* Balancer::route(const Request&, Host&, const Endpoint* avoid) {
-  next_ = (next_ + 1) % machines_.size();
-  if (machines_[next_].get() == avoid) {
+Endpoint* Balancer::route(const Request&, Host& caller, const Endpoint* avoid) {
+  for (std::size_t left = machines_.size(); left > 0; --left) {
     next_ = (next_ + 1) % machines_.size();
+    if (machines_[next_].get() != avoid && !avoided_.avoids(caller, next_, kernel().now())) {
+      break;
+    }
   }
   return machines_[next_].get();
+}
+
+void Balancer::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
+  if (options_.avoided_for && AvoidedByCaller::is_down(reply.status) && !reply.inherited) {
+    const auto found =
+        std::ranges::find_if(machines_, [&](const auto& one) { return one.get() == &chosen; });
+    avoided_.add_failure(
+        caller, static_cast<std::size_t>(found - machines_.begin()), kernel().now());
+  }
 }
 
 void declare(Measures<Balancer>& measures) {

@@ -5,6 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/common/servers/avoided_servers.h"
 #include "models/common/servers/fleet.h"
 #include "models/common/servers/health_check.h"
 #include "models/components/balancer_retry.h"
@@ -31,6 +32,7 @@ class Balancer final : public Component {
     std::optional<EjectKeys> eject;
     std::optional<HealthCheckKeys> check;
     std::optional<Duration> learns_after;
+    std::optional<Duration> avoided_for;
   };
 
   [[nodiscard]] static Profile profile(const Options& options);
@@ -40,6 +42,7 @@ class Balancer final : public Component {
 
   void connect(const Directory& directory) override;
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
+  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
   void restart_statistics() override;
   void report_warnings(std::vector<std::string>& warnings) const override;
 
@@ -52,6 +55,7 @@ class Balancer final : public Component {
   std::vector<std::unique_ptr<Machine>> machines_;
   const Component* behind_ = nullptr;
   std::size_t next_ = 0;
+  AvoidedByCaller avoided_;  // its own replicas
 };
 
 void declare(Declaration<Balancer::Options>& keys);

@@ -10,6 +10,7 @@
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
 #include "sim/planning/judgement.h"
 
 namespace napkin::reports {
@@ -70,11 +71,15 @@ std::string overload_of(const RunResult& result) {
     return short_cause_text(result);
   }
   const auto full = planning::full_part(result);
-  return full ? fmt::format("{} is {} busy; the limit is {}.",
-                            full->name,
-                            whole_percent(full->busy),
-                            whole_percent(planning::kBusyMost))
-              : "";
+  if (!full) {
+    return "";
+  }
+  const ComponentResult& part = *find_in(result.components, full->name, &ComponentResult::name);
+  return fmt::format("{}.{} is {} busy; the limit is {}.",
+                     full->name,
+                     busiest_instance(part).value().resource->name,
+                     whole_percent(full->busy),
+                     whole_percent(planning::kBusyMost));
 }
 
 std::string two_sentences(const std::string& first, const std::string& second) {
@@ -89,7 +94,8 @@ std::string cause_of(const JudgedRound& round) {
   const ExpectationResult& objective = result.expectations.at(round.objective);
   switch (round.flaw) {
     case RoundFlaw::kWrongAnswers:
-      return two_sentences(wrong_answer_text(result, objective), loss_text(result));
+      return two_sentences(wrong_answer_text(result, objective),
+                           loss_text(result).empty() ? overload_of(result) : loss_text(result));
     case RoundFlaw::kUnmeasured:
       return two_sentences(
           fmt::format("The design gave no answer that {} could measure.", objective.measure.text),

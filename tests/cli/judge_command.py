@@ -114,7 +114,7 @@ class Rounds(WithQuestion):
         backlog = "web.on.count=[{call: likes.read, as: n}, {publish: slow.it}, {return: ok, value: n}]"
         slow = "components.slow={kind: service, cores: 1, on: {it: [{work: 40ms}]}}"
         day = self.verdict(1, "good.yaml", "--round", "day", "--set", backlog, "--set", slow)["rounds"][0]
-        self.assertRegex(day["text"], "^slow is .* allows no full part")
+        self.assertRegex(day["text"], "^slow.cores is .* allows no full part")
 
     def test_a_zone_may_be_empty(self):
         self.write("likes.yaml", QUESTION.replace("the primary of the busiest store", "each zone"))

@@ -6,6 +6,12 @@ components:
     on:
       buy: [{call: stock.take, key: 0, on: {conflict: [{return: conflict}]}}, {call: orders.put}]
       look_up: [{call: orders.get, as: address, not_found: [{return: not_found}]}, {return: ok, value: address}]
+--- # two balancers in front, whose users do not retry: passes
+entry: front
+components: {front: {kind: balancer, replicas: 2, cores: 1, to: [shop.buy, shop.look_up]}}
+--- # one balancer in front: loses parts: Loss of front
+entry: front
+components: {front: {kind: balancer, cores: 1, to: [shop.buy, shop.look_up]}}
 --- # stores nothing: loses answers: orders_kept.* found nothing
 components: {shop: {on: {buy: [{call: stock.take, key: 0, on: {conflict: [{return: conflict}]}}]}}}
 --- # one server: loses parts: Loss of stock.* of buy requests fail

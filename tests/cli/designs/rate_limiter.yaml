@@ -6,6 +6,12 @@ components:
     holds: {buckets: {kind: limits, limit: 10, algorithm: sliding_window_log}}
 --- # a sliding window counter: passes
 components: {buckets: {algorithm: sliding_window_counter}}
+--- # two balancers in front, whose users do not retry: passes
+entry: front
+components: {front: {kind: balancer, replicas: 2, cores: 1, to: [gate.allow]}}
+--- # one balancer in front: loses parts: Loss of front
+entry: front
+components: {front: {kind: balancer, cores: 1, to: [gate.allow]}}
 --- # stores nothing: loses answers: succeeded beyond its limit
 components: {gate: {on: {allow: []}}}
 --- # one server: loses parts: Loss of gate
