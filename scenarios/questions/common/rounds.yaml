@@ -76,7 +76,7 @@ rounds:
     about: All servers stop for a second, and return with their disks.
     params: {audit: 1}
     run: *long
-    lose: {of: everything, at: 3400ms, for: 1s}
+    lose: {of: everything, at: 3400ms, lag: 500ms, for: 1s}
     expect: *after_loss
     hints:
       - Copies in memory do not help if all servers stop.

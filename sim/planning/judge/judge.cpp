@@ -80,8 +80,8 @@ class DesignJudge {
 
   [[nodiscard]] CompiledScenario load(std::size_t round, const RoundFault& fault) const {
     LoadRequest request = request_.answer;
-    request.round = std::make_shared<questions::RoundRequest>(
-        questions::RoundRequest{request_.question, round, fault.timeline});
+    request.round = std::make_shared<questions::RoundRequest>(questions::RoundRequest{
+        request_.question, round, fault.timeline.empty() ? "" : "[" + fault.timeline + "]"});
     return request_.runner.load(request);
   }
 

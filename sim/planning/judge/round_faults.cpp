@@ -45,13 +45,20 @@ class FaultWriter {
       std::vector<std::string> others = zones;
       std::erase(others, zone);
       return loss_.role.target == FaultRole::Target::kZone
-                 ? RoundFault{zone, "", timeline_of({zone}, others)}
+                 ? RoundFault{zone, "", loss_of(zone, others)}
                  : RoundFault{"the network of " + zone, "", split_of(zone, others)};
     });
   }
 
+  /// Only the parts that deliver in the background lag, so they have messages when they die.
   [[nodiscard]] RoundFault of_everything() const {
-    return {"all servers", "", timeline_of(collected(design_, &ScenarioPlan::Part::name), {})};
+    std::vector<std::string> entries;
+    for (const ScenarioPlan::Part* const part : design_) {
+      const bool delivers = !part->plan.profile.measured_in_background.empty();
+      entries.push_back(
+          loss_of(part->name, delivers ? parts_behind(*part) : std::vector<std::string>()));
+    }
+    return {"all servers", "", fmt::format("{}", fmt::join(entries, ",\n"))};
   }
 
   [[nodiscard]] std::vector<RoundFault> of_parts() const {
@@ -59,12 +66,12 @@ class FaultWriter {
     for (const ScenarioPlan::Part* const part : parts_with_role()) {
       std::vector<std::string> unreached = parts_behind(*part);
       if (loss_.role.target == FaultRole::Target::kAllServers) {
-        faults.push_back({part->name, part->name, timeline_of({part->name}, unreached)});
+        faults.push_back({part->name, part->name, loss_of(part->name, unreached)});
         continue;
       }
       unreached.push_back(part->name);
       for (const std::string& server : servers_of(*part)) {
-        faults.push_back({server, part->name, timeline_of({server}, unreached)});
+        faults.push_back({server, part->name, loss_of(server, unreached)});
       }
     }
     return faults;
@@ -154,30 +161,24 @@ class FaultWriter {
                          zone,
                          other);
     };
-    return fmt::format("[{}]", fmt::join(collected(others, cut), ",\n"));
+    return fmt::format("{}", fmt::join(collected(others, cut), ",\n"));
   }
 
-  [[nodiscard]] std::string timeline_of(const std::vector<std::string>& targets,
-                                        const std::vector<std::string>& unreached) const {
-    std::vector<std::string> entries;
-    for (const std::string& target : targets) {
-      for (const std::string& other : unreached) {
-        if (loss_.lag > Duration::zero()) {
-          entries.push_back(
-              fmt::format(R"({{at: {}, for: {}, partition: ["{}", "{}"], one_way: true}})",
-                          format_quantity(loss_.at - loss_.lag),
-                          format_quantity(loss_.lag),
-                          target,
-                          other));
-        }
-      }
-      entries.push_back(
-          fmt::format(R"({{at: {}, kill: "{}", {}}})",
-                      format_quantity(loss_.at),
-                      target,
-                      loss_.length ? "for: " + format_quantity(*loss_.length) : "disk_lost: true"));
-    }
-    return fmt::format("[{}]", fmt::join(entries, ",\n"));
+  [[nodiscard]] std::string loss_of(const std::string& target,
+                                    std::vector<std::string> unreached) const {
+    unreached.resize(loss_.lag > Duration::zero() ? unreached.size() : 0);
+    const auto lag = [&](const std::string& other) {
+      return fmt::format(R"({{at: {}, for: {}, partition: ["{}", "{}"], one_way: true}}, )",
+                         format_quantity(loss_.at - loss_.lag),
+                         format_quantity(loss_.lag),
+                         target,
+                         other);
+    };
+    return fmt::format(R"({}{{at: {}, kill: "{}", {}}})",
+                       fmt::join(collected(unreached, lag), ""),
+                       format_quantity(loss_.at),
+                       target,
+                       loss_.length ? "for: " + format_quantity(*loss_.length) : "disk_lost: true");
   }
 
   const questions::LossKeys& loss_;

@@ -14,7 +14,7 @@ namespace napkin::planning {
 struct RoundFault {
   std::string target{};    ///< "links.shard[0].primary", "zone 2", "all servers"
   std::string part{};      ///< the component of the target; empty if there are several
-  std::string timeline{};  ///< a YAML list of entries
+  std::string timeline{};  ///< entries in YAML, separated by commas
 };
 
 /// One fault for each part that fits the role; none if the design has no such part. `healthy` is a
