@@ -208,6 +208,23 @@ void declare(Declaration<GroupKeys>& keys) {
   });
 }
 
+namespace {
+
+/// The keys that name the question or the lesson of a file.
+void declare_tasks(Declaration<ScenarioKeys>& keys) {
+  keys.key("answers", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
+      .optional()
+      .help("the question that this design answers, by its name or its file; see napkin judge");
+  keys.key("entry", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
+      .optional()
+      .help("with answers: the component that receives the requests, or one for each operation");
+  keys.key("lesson", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
+      .optional()
+      .help("the lesson of this task; napkin check refuses changes that the task does not allow");
+}
+
+}  // namespace
+
 void declare(Declaration<ScenarioKeys>& keys) {
   keys.about("A system with its load, its timeline of events and its objectives");
   keys.count("napkin", &ScenarioKeys::version)
@@ -221,15 +238,7 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.text("about", &ScenarioKeys::about)
       .otherwise("\"\"")
       .help("description in one or two sentences");
-  keys.key("answers", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
-      .optional()
-      .help("the question that this design answers, by its name or its file; see napkin judge");
-  keys.key("entry", &ScenarioKeys::params, only_checked({.type = ValueType::kNode}))
-      .optional()
-      .help("with answers: the component that receives the requests, or one for each operation");
-  keys.key("lesson", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
-      .optional()
-      .help("the lesson of this task; napkin check refuses changes that the task does not allow");
+  declare_tasks(keys);
   keys.key("params", &ScenarioKeys::params, node_of(map_of({.type = ValueType::kNode})))
       .optional()
       .help("values that a sweep may vary, used as \"{name}\"");
