@@ -16,6 +16,16 @@ namespace {
 /// Further events for a run whose verdict is hidden by noise.
 constexpr std::uint64_t kRoundEffort = 2'000'000;
 
+/// An event that finds no server counts as a missed objective. But a design may leave a zone empty.
+void excuse_empty_zones(const ScenarioPlan& plan, RunResult& result) {
+  const bool is_excused = std::ranges::all_of(result.timeline, [](const TimelineEvent& event) {
+    return event.happened || event.target.find(".zone[") != std::string::npos;
+  });
+  if (is_excused && result.expectations.size() > plan.expectations.size()) {
+    result.expectations.resize(plan.expectations.size());
+  }
+}
+
 class DesignJudge {
  public:
   explicit DesignJudge(const JudgeRequest& request)
@@ -31,6 +41,7 @@ class DesignJudge {
                           .cost = cost_of_design(),
                           .currency = request_.prices.currency(),
                           .seed = plan.keys.run.seed,
+                          .budget = plan.keys.run.budget,
                           .warnings = plan.warnings};
     run_without_losses();
     run_losses();
@@ -69,8 +80,8 @@ class DesignJudge {
 
   [[nodiscard]] CompiledScenario load(std::size_t round, const RoundFault& fault) const {
     LoadRequest request = request_.answer;
-    request.round = std::make_shared<questions::RoundRequest>(
-        questions::RoundRequest{request_.question, round, fault.timeline});
+    request.round = std::make_shared<questions::RoundRequest>(questions::RoundRequest{
+        request_.question, round, fault.timeline.empty() ? "" : "[" + fault.timeline + "]"});
     return request_.runner.load(request);
   }
 
@@ -91,8 +102,9 @@ class DesignJudge {
         request_.threads,
         [&](std::size_t index) {
           const Job& job = jobs[index];
-          runs_[job.round][job.run].result =
-              std::make_shared<RunResult>(request_.runner.run(job.scenario, kRoundEffort));
+          RunResult result = request_.runner.run(job.scenario, kRoundEffort);
+          excuse_empty_zones(job.scenario.plan, result);
+          runs_[job.round][job.run].result = std::make_shared<RunResult>(std::move(result));
         },
         [this](std::size_t) { return request_.runner.go_on(); });
   }
