@@ -18,7 +18,7 @@ operations:
   allow: {about: The key is a user. The reply is ok or rate_limited., work: {exponential: 1ms}}
 
 params:
-  fast: [p99(allow) < 20ms, rate(flood) > 35/s]
+  fast: [p99(allow) < 20ms, rate(flood) > 43/s]
   right: [wrong_answers(limit_kept) == 0]
   recovered: [error_rate(allow) < 2%, rate(flood) > 35/s]
 
@@ -50,7 +50,7 @@ rounds:
       - That server needs more cores, or each service remembers for a moment that the user is blocked.
   parts:
     about: In each of several runs, one server dies. The limit holds again after 8 s.
-    run: &after_failover {warm_up: 11s}
+    run: &after_failover {warm_up: "{back}"}
     hints:
       - Each part needs a second server that can do its job.
       - A limiter that lets everything pass without its store protects nothing until the store is back.

@@ -11,6 +11,7 @@
 #include "sim/compile/question/design_rules.h"
 #include "sim/measure/result_queries.h"
 #include "sim/planning/failure_cases.h"
+#include "sim/spec/address_book.h"
 
 namespace napkin::planning {
 
@@ -36,18 +37,28 @@ class FaultWriter {
   [[nodiscard]] std::vector<RoundFault> of_zones() const {
     const ScenarioPlan::Region& region = plan_.regions.at(design_.front()->region);
     std::vector<std::string> zones;
+    zones.reserve(static_cast<std::size_t>(region.keys.zones));
     for (std::int64_t zone = 0; zone < region.keys.zones; ++zone) {
       zones.push_back(fmt::format("{}.zone[{}]", region.name, zone));
     }
     return collected(zones, [&](const std::string& zone) {
       std::vector<std::string> others = zones;
       std::erase(others, zone);
-      return RoundFault{zone, "", timeline_of({zone}, others)};
+      return loss_.role.target == FaultRole::Target::kZone
+                 ? RoundFault{zone, "", loss_of(zone, others)}
+                 : RoundFault{"the network of " + zone, "", split_of(zone, others)};
     });
   }
 
+  /// Only the parts that deliver in the background lag, so they have messages when they die.
   [[nodiscard]] RoundFault of_everything() const {
-    return {"all servers", "", timeline_of(collected(design_, &ScenarioPlan::Part::name), {})};
+    std::vector<std::string> entries;
+    for (const ScenarioPlan::Part* const part : design_) {
+      const bool delivers = !part->plan.profile.measured_in_background.empty();
+      entries.push_back(
+          loss_of(part->name, delivers ? parts_behind(*part) : std::vector<std::string>()));
+    }
+    return {"all servers", "", fmt::format("{}", fmt::join(entries, ",\n"))};
   }
 
   [[nodiscard]] std::vector<RoundFault> of_parts() const {
@@ -55,12 +66,12 @@ class FaultWriter {
     for (const ScenarioPlan::Part* const part : parts_with_role()) {
       std::vector<std::string> unreached = parts_behind(*part);
       if (loss_.role.target == FaultRole::Target::kAllServers) {
-        faults.push_back({part->name, part->name, timeline_of({part->name}, unreached)});
+        faults.push_back({part->name, part->name, loss_of(part->name, unreached)});
         continue;
       }
       unreached.push_back(part->name);
       for (const std::string& server : servers_of(*part)) {
-        faults.push_back({server, part->name, timeline_of({server}, unreached)});
+        faults.push_back({server, part->name, loss_of(server, unreached)});
       }
     }
     return faults;
@@ -134,27 +145,40 @@ class FaultWriter {
     return servers;
   }
 
-  [[nodiscard]] std::string timeline_of(const std::vector<std::string>& targets,
-                                        const std::vector<std::string>& unreached) const {
-    std::vector<std::string> entries;
-    for (const std::string& target : targets) {
-      for (const std::string& other : unreached) {
-        if (loss_.lag > Duration::zero()) {
-          entries.push_back(
-              fmt::format(R"({{at: {}, for: {}, partition: ["{}", "{}"], one_way: true}})",
-                          format_quantity(loss_.at - loss_.lag),
-                          format_quantity(loss_.lag),
-                          target,
-                          other));
-        }
+  /// Control groups belong to no zone. Most of their hosts would be on the other side.
+  [[nodiscard]] std::string split_of(const std::string& zone,
+                                     std::vector<std::string> others) const {
+    for (const ScenarioPlan::Part* const part : design_) {
+      Parsed<Address> group = parse_address(part->name + ".control");
+      if (group && !AddressBook(plan_).complete(*group)) {
+        others.push_back(group->text());
       }
-      entries.push_back(
-          fmt::format(R"({{at: {}, kill: "{}", {}}})",
-                      format_quantity(loss_.at),
-                      target,
-                      loss_.length ? "for: " + format_quantity(*loss_.length) : "disk_lost: true"));
     }
-    return fmt::format("[{}]", fmt::join(entries, ",\n"));
+    const auto cut = [&](const std::string& other) {
+      return fmt::format(R"({{at: {}, {}partition: ["{}", "{}"]}})",
+                         format_quantity(loss_.at),
+                         loss_.length ? "for: " + format_quantity(*loss_.length) + ", " : "",
+                         zone,
+                         other);
+    };
+    return fmt::format("{}", fmt::join(collected(others, cut), ",\n"));
+  }
+
+  [[nodiscard]] std::string loss_of(const std::string& target,
+                                    std::vector<std::string> unreached) const {
+    unreached.resize(loss_.lag > Duration::zero() ? unreached.size() : 0);
+    const auto lag = [&](const std::string& other) {
+      return fmt::format(R"({{at: {}, for: {}, partition: ["{}", "{}"], one_way: true}}, )",
+                         format_quantity(loss_.at - loss_.lag),
+                         format_quantity(loss_.lag),
+                         target,
+                         other);
+    };
+    return fmt::format(R"({}{{at: {}, kill: "{}", {}}})",
+                       fmt::join(collected(unreached, lag), ""),
+                       format_quantity(loss_.at),
+                       target,
+                       loss_.length ? "for: " + format_quantity(*loss_.length) : "disk_lost: true");
   }
 
   const questions::LossKeys& loss_;
@@ -174,6 +198,7 @@ std::vector<RoundFault> faults_of(const questions::LossKeys& loss,
   const FaultWriter writer(loss, question, plan, healthy);
   switch (loss.role.target) {
     case FaultRole::Target::kZone:
+    case FaultRole::Target::kZoneNetwork:
       return writer.of_zones();
     case FaultRole::Target::kEverything:
       return {writer.of_everything()};
