@@ -5,7 +5,7 @@ about: Let each user make ten requests a second, and no more.
 
 story: |
   An API has 10M active users, who make 100 requests a day each. A user may make 10 requests at once, and 10 more in each further second. The gateways ask your limiter before each request.
-  A user below the limit is never refused. 99% of the decisions take less than 20 ms. The limit may be inexact during a failover. The state of a user needs 32 bytes.
+  A user below the limit is never refused. 99% of the decisions take less than 30 ms. The limit may be inexact during a failover. The state of a user needs 32 bytes.
 scale: >-
   The rounds simulate a 25th of this load: 460 requests a second, and five users who send 40 each. The budget is for
   this share.
@@ -18,7 +18,7 @@ operations:
   allow: {about: The key is a user. The reply is ok or rate_limited., work: {exponential: 1ms}}
 
 params:
-  fast: [p99(allow) < 20ms, rate(flood) > 43/s]
+  fast: [p99(allow) < 30ms, rate(flood) > 43/s]
   right: [wrong_answers(limit_kept) == 0]
   recovered: [error_rate(allow) < 2%, rate(flood) > 35/s]
 
@@ -36,7 +36,7 @@ components:
 
 rounds:
   day:
-    expect: [p99(allow) < 20ms]
+    expect: [p99(allow) < 30ms]
   answers:
     about: No user passes the limit, and no user below it is refused.
     hints:
