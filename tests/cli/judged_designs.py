@@ -4,7 +4,8 @@
     judged_designs.py NAPKIN SOURCE quick|all [QUESTION...]
 
 tests/cli/designs/QUESTION.yaml has changes of the reference design, each below a line such as
-"--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE".
+"--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE". With "ROUND or ROUND", chance decides whether
+the first one already shows the flaw.
 
 quick: the reference designs in their checks of the answers, and four wrong designs in the rounds that they lose.
 all:   each design in all rounds. A wrong design passes the rounds before the one that it loses. Two further seeds give
@@ -36,9 +37,9 @@ def judge(file, *options):
     return lost
 
 
-def expect(what, lost, round_name=None, pattern=""):
-    first = lost[0] if lost else {"name": None, "verdict": "missed", "text": ""}
-    if first["name"] != round_name or first["verdict"] != "missed" or not re.search(pattern, first["text"]):
+def expect(what, lost, round_name="", pattern=""):
+    first = lost[0] if lost else {"name": "", "verdict": "missed", "text": ""}
+    if first["name"] not in round_name.split(" or ") or first["verdict"] != "missed" or not re.search(pattern, first["text"]):
         failures.append(what)
         print(f"{what}: expected {round_name} {pattern}, found {[one['name'] for one in lost]}: {first['text']}")
 
@@ -54,13 +55,13 @@ def check_question(question):
     assert sum(head.endswith(": passes") for head in designs) >= 2, question
     for head, change in designs.items():
         (folder / "design.yaml").write_text("extends: reference.yaml\n" + change)
-        name, round_name, pattern = re.fullmatch(r"(.*?): (?:passes|loses (\w+): (.*))", head).groups("")
-        only = ["--round", round_name or "answers"] if round_name or is_quick else []
+        name, round_name, pattern = re.fullmatch(r"(.*?): (?:passes|loses ([\w ]+): (.*))", head).groups("")
+        only = ["--round", round_name.split(" or ")[-1] or "answers"] if round_name or is_quick else []
         if not is_quick or not change or (round_name and name.startswith(tuple(REQUIRED))):
             lost = judge("design.yaml", *(only if is_quick else []))
-            expect(f"{question}, {name}", lost, round_name or None, pattern)
+            expect(f"{question}, {name}", lost, round_name, pattern)
         for seed in [] if is_quick else ["2", "3"]:
-            expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name or None)
+            expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name)
 
 
 with tempfile.TemporaryDirectory() as scratch:

@@ -29,7 +29,7 @@ components:
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, acknowledge_timeout: 20ms, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
---- # a sloppy quorum: loses split: latest_value
+--- # a sloppy quorum: loses answers or split: latest_value
 components: {values: {quorum: sloppy}}
 --- # a primary without fencing: loses split: latest_value
 components:
