@@ -10,6 +10,7 @@
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
 #include "sim/planning/judgement.h"
 
 namespace napkin::reports {
@@ -26,9 +27,9 @@ std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) 
     return fmt::format("The price list has no machine for {}. Use more servers with fewer cores.",
                        fmt::join(cost.without_price, " and "));
   }
-  const std::string text = fmt::format("The machines cost {} a month; the budget is {}.",
-                                       price_text(verdict, cost.dollars_per_month()),
-                                       price_text(verdict, verdict.question->budget));
+  std::string text = fmt::format("The machines cost {} a month; the budget is {}.",
+                                 price_text(verdict, cost.dollars_per_month()),
+                                 price_text(verdict, verdict.question->budget));
   if (round.verdict == Verdict::kMet) {
     return text;
   }
@@ -70,11 +71,15 @@ std::string overload_of(const RunResult& result) {
     return short_cause_text(result);
   }
   const auto full = planning::full_part(result);
-  return full ? fmt::format("{} is {} busy; the limit is {}.",
-                            full->name,
-                            whole_percent(full->busy),
-                            whole_percent(planning::kBusyMost))
-              : "";
+  if (!full) {
+    return "";
+  }
+  const ComponentResult& part = *find_in(result.components, full->name, &ComponentResult::name);
+  return fmt::format("{}.{} is {} busy; the limit is {}.",
+                     full->name,
+                     busiest_instance(part).value().resource->name,
+                     whole_percent(full->busy),
+                     whole_percent(planning::kBusyMost));
 }
 
 std::string two_sentences(const std::string& first, const std::string& second) {
@@ -89,13 +94,14 @@ std::string cause_of(const JudgedRound& round) {
   const ExpectationResult& objective = result.expectations.at(round.objective);
   switch (round.flaw) {
     case RoundFlaw::kWrongAnswers:
-      return two_sentences(wrong_answer_text(result, objective), loss_text(result));
+      return two_sentences(wrong_answer_text(result, objective),
+                           loss_text(result).empty() ? overload_of(result) : loss_text(result));
     case RoundFlaw::kUnmeasured:
       return two_sentences(
           fmt::format("The design gave no answer that {} could measure.", objective.measure.text),
           short_cause_text(result));
     case RoundFlaw::kOverload:
-      return two_sentences(overload_of(result), "A longer run would miss the objectives.");
+      return two_sentences(overload_of(result), "A round allows no full part.");
     default:
       break;
   }

@@ -14,13 +14,12 @@ namespace {
 Value<Quantity> positive_quantity() {
   return {{.type = ValueType::kText},
           [](const Node& node, const ValueInfo&, const ReadContext& context) {
-            const Parsed<Quantity> quantity = parse_any_quantity(node.text());
+            Parsed<Quantity> quantity = parse_any_quantity(node.text());
             if (!quantity || quantity->value <= 0) {
               context.diagnostics.error(
                   node, "expected a quantity above 0", "write such as 1200/s, 36TB or 7");
-              return std::optional<Quantity>();
             }
-            return std::optional(*quantity);
+            return quantity;
           }};
 }
 
@@ -28,14 +27,14 @@ Value<std::filesystem::path> file_beside() {
   return {{.type = ValueType::kText},
           [](const Node& node, const ValueInfo&, const ReadContext& context) {
             const std::optional<std::string> name = read_text(node, context);
-            if (!name) {
-              return std::optional<std::filesystem::path>();
+            Parsed<std::filesystem::path> file;
+            if (name) {
+              file = locate(*node.mark().source, *name);
             }
-            const Parsed<std::filesystem::path> file = locate(*node.mark().source, *name);
-            if (!file) {
+            if (name && !file) {
               context.diagnostics.error(node, file.mistake);
             }
-            return file ? std::optional(*file) : std::nullopt;
+            return file;
           }};
 }
 
@@ -122,9 +121,11 @@ void declare(Declaration<LossKeys>& keys) {
       .help("time before the fault in which the servers reach only their callers");
   keys.duration("for", &LossKeys::length)
       .more_than("0s")
-      .help("the servers return with their disks after this time; default: never");
+      .help("the network or the servers return after this time; default: never");
   keys.check([](const LossKeys& loss, const KeyPlaces& places) {
-    if (loss.lag > loss.at) {
+    if (loss.role.target == FaultRole::Target::kZoneNetwork && places.given("lag")) {
+      places.error("lag", "a lost network has no lag", "remove lag");
+    } else if (loss.lag > loss.at) {
       places.error("lag", "the lag would begin before the run", "write a later time for at");
     }
   });
@@ -141,7 +142,8 @@ void declare(Declaration<Round>& keys) {
   keys.node("expect", &Round::expect).help("objectives; an item may be a list of them");
   keys.list_of("hints", &Round::hints, values::text()).help("from the vague to the plain ones");
   keys.check([](const Round& round, const KeyPlaces& places) {
-    if (round.expect.items().empty()) {
+    const auto is_empty = [](const Node& item) { return item.is_list() && item.items().empty(); };
+    if (std::ranges::all_of(round.expect.items(), is_empty)) {
       places.error("expect", "a round needs a list of objectives", "write expect: [...]");
     }
   });
