@@ -8,7 +8,7 @@ napkin: 1
 name: Starter
 about: Users read and change rows through a web tier with a cache.
 
-params: {load: 200/s}               # try --set params.load=900/s
+params: {load: 600/s}               # try --set params.load=2k/s
 
 components:
   users:                            # an open loop: requests do not wait for earlier replies
@@ -36,7 +36,7 @@ components:
     read: {p50: 2ms, p99: 20ms}     # a distribution, given by two percentiles
     write: {mean: 6ms, cv: 1}
 
-run: {seed: 1, duration: 90s, warm_up: 5s}
+run: {seed: 1, duration: 30s, warm_up: 3s}
 
 timeline:
   - {at: 15s, kill: "web[0]", for: 5s}   # how does it affect users?
