@@ -46,8 +46,7 @@ def expect(what, lost, round_name="", pattern=""):
 
 def check_question(question):
     assert call("init", "start", "--force", "--question", question).returncode == 0
-    if not judge("start.yaml", *(["--round", "power" if question != "rate_limiter" else "parts"] if is_quick else [])):
-        failures.append(f"{question}: the first answer passes")
+    expect(f"{question}, the first answer", judge("start.yaml", "--round", "parts"), "parts", "requests fail")
     (folder / "reference.yaml").write_text(call("judge", "start.yaml", "--reference").stdout)
     parts = re.split(r"^--- # (.*)\n", (source / f"tests/cli/designs/{question}.yaml").read_text(), flags=re.M)
     designs = {"the reference: passes": "", **dict(zip(parts[1::2], parts[2::2]))}
