@@ -39,7 +39,8 @@ def judge(file, *options):
 
 def expect(what, lost, round_name="", pattern=""):
     first = lost[0] if lost else {"name": "", "verdict": "missed", "text": ""}
-    if first["name"] not in round_name.split(" or ") or first["verdict"] != "missed" or not re.search(pattern, first["text"]):
+    is_in_its_round = first["name"] in round_name.split(" or ")
+    if not is_in_its_round or first["verdict"] != "missed" or not re.search(pattern, first["text"]):
         failures.append(what)
         print(f"{what}: expected {round_name} {pattern}, found {[one['name'] for one in lost]}: {first['text']}")
 
