@@ -179,6 +179,10 @@ task('a change outside the task of a lesson runs, but does not solve it', async 
   assert.equal((await user.after(() => user.click('Run'))).verdict, 'Outside the task');
   await user.see('.task', 'does not count: the lesson does not let you change expect');
   await user.report.locator('h1').waitFor();
+  // A click on a line that must scroll into view can hit another one, while the editor measures its wrapped lines.
+  await user.page.focus('.cm-content');
+  await user.page.keyboard.press('Control+Home');
+  await user.page.waitForFunction(() => document.querySelector('.cm-scroller').scrollTop < 10);
   await user.typeAfter('lesson: replication', '');
   await user.page.keyboard.press('Control+Shift+k');
   assert.equal((await user.after(() => user.click('Run'))).verdict, 'Outside the task');
