@@ -181,8 +181,7 @@ RowScenarios write_row_scenarios(const RowChoice& choice) {
     const std::string& table = entry.at("table");
     if (table.empty()) {
       scenarios.skipped.push_back(entry.at("id"));
-    } else if (std::ranges::count(choice.covered, "theory/tables/" + table + ".yaml") == 0 &&
-               (models.insert(entry.at("model")).second || !choice.quick)) {
+    } else if (models.insert(entry.at("model")).second || !choice.quick) {
       cases[table].push_back(
           case_of_row(entry, choice.file.empty() ? "" : expected_cell(row, entry, choice)));
     }

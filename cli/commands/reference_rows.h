@@ -14,9 +14,8 @@ namespace napkin::cli {
 struct RowChoice {
   /// Rows with the columns id, expected, tol and tol_type; empty: the shipped values.
   std::filesystem::path file;
-  std::string prefix;                  ///< of the ids
-  bool quick = false;                  ///< only the first row of each model
-  std::vector<std::string> covered{};  ///< scenarios whose rows are left out
+  std::string prefix;  ///< of the ids
+  bool quick = false;  ///< only the first row of each model
 };
 
 struct RowScenarios {

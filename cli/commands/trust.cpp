@@ -110,6 +110,10 @@ struct Selection {
   std::vector<std::string> measured{};  ///< relative to `root`; their verdicts do not count
   std::vector<std::string> drills{};    ///< the same
   RowScenarios rows{};                  ///< in the working folder
+
+  [[nodiscard]] bool has_files() const {
+    return !judged.empty() || !measured.empty() || !drills.empty();
+  }
 };
 
 /// Requires: the shipped scenarios are in the working folder.
@@ -129,10 +133,11 @@ Selection select_scenarios(const TrustArguments& arguments) {
       choice.file = own;
     }
   }
-  // A table that is selected as a whole contains its rows. Shipped rows say nothing about the
-  // scenarios of another folder.
-  if (!choice.file.empty() || (!arguments.only.empty() && arguments.scenarios.empty())) {
-    choice.covered = choice.file.empty() ? selection.judged : std::vector<std::string>();
+  // `--only` means the ids of shipped rows only if it names no file: `mm1` is theory/mm1, and
+  // `mm1-` is its rows. Shipped rows say nothing about the scenarios of another folder.
+  const bool means_ids =
+      !arguments.only.empty() && arguments.scenarios.empty() && !selection.has_files();
+  if (!choice.file.empty() || means_ids) {
     selection.rows = write_row_scenarios(choice);
   }
   return selection;
@@ -207,6 +212,9 @@ int check_all(const TrustArguments& arguments, const Selection& selection) {
   }
   report(check, all.scenarios);
   fmt::print("{}{}", errors_by_measure(measured.scenarios), drills_text(drills.scenarios));
+  if (!drills.scenarios.empty() && arguments.scenarios.empty()) {
+    fmt::print("The models were built with these drills; docs/accuracy.md has blind ones\n");
+  }
   std::fflush(stdout);
   if (output >= 0) {
     dup2(output, STDOUT_FILENO);
@@ -236,8 +244,7 @@ int trust(TrustArguments arguments) {
                skipped.size(),
                skipped.front());
   }
-  if (selection.judged.empty() && selection.measured.empty() && selection.drills.empty() &&
-      selection.rows.files.empty()) {
+  if (!selection.has_files() && selection.rows.files.empty()) {
     return refuse(arguments.only.empty() ? "there is nothing to check"
                                          : "--only " + quote(arguments.only) + " selects nothing",
                   "the scenarios are in theory, theory/tables, published, field and drills");
@@ -267,7 +274,7 @@ Command trust_command() {
   command.add("--quick", &arguments->quick, "Quick check: one row of each table");
   command.add("--only",
               &arguments->only,
-              "Only files with TEXT in the name, or such ids",
+              "Only files with TEXT in the name, else such ids",
               {.type = "TEXT"});
   command.add("--rows",
               &arguments->rows,
