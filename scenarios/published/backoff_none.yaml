@@ -17,7 +17,7 @@ about: A hundred clients update one row under optimistic concurrency.
 params:
   clients: 100
   retry: {backoff: immediate, jitter: none, retries: 1000, conflicts: true}
-  stop_at: 101ns                    # one client starts each nanosecond
+  stop_at: "{(clients + 1) * 1ns}"  # one client starts each nanosecond
 
 regions:
   client_side: {same_zone: {latency: 1ns}}
@@ -50,7 +50,7 @@ timeline:
   - {at: "{stop_at}", set: clients.rate_factor, to: 0}
 
 expect:
-  - completed(update) == 100
+  - "completed(update) == {clients}"
 
 claims:
   - {says: the last client is done after 2.03 s, from: "AWS 2015, simulator, None, N = 100",
