@@ -2,14 +2,16 @@
 for the case Library. New names, fields and columns are allowed."""
 import csv
 import json
+import re
 import shutil
 import sys
 import tempfile
 import unittest
+from itertools import groupby
 from pathlib import Path
 
 from public_names import public_names
-from surface import HERE, SWEEP, run, surface
+from surface import HERE, SWEEP, run, scenario_names, scenario_with_bases, surface
 
 PROGRAM, SOURCE = sys.argv[1:3]
 RELEASES = sorted((HERE / "releases").iterdir())
@@ -67,12 +69,71 @@ class InFolder(unittest.TestCase):
         return done
 
 
+class Scenarios(InFolder):
+    def test_names_and_parameters_exist(self):
+        now = scenario_names(SOURCE)
+        listed = set(re.findall(r"^  (\S+)", self.ends(0, "list", "scenarios").stdout, re.M))
+        listed |= {f"questions/{name}" for name in self.ends(0, "list", "questions").stdout.split()}
+        for release in RELEASES:
+            with self.subTest(release.name):
+                old = stored(release, "scenarios")
+                self.assertEqual(sorted(old - now), [])
+                self.assertEqual(sorted({name.split()[0] for name in old} - listed), [])
+
+    def test_each_parameter_is_used(self):
+        promised = {name for release in RELEASES for name in stored(release, "scenarios") if " " in name}
+        unused = []
+        for name, pairs in groupby(sorted(one.split() for one in promised), key=lambda pair: pair[0]):
+            text = json.dumps(scenario_with_bases(Path(SOURCE) / f"scenarios/{name}.yaml"))
+            used = set(re.findall(r"\w+", " ".join(re.findall(r'\{([^{}"]*)\}', text))))
+            unused += [f"{name} {parameter}" for _, parameter in pairs if parameter not in used]
+        self.assertEqual(unused, [])
+
+    def measured(self, name, measures, *settings):
+        """The values of these measures in a run of applications/NAME."""
+        expect = json.dumps([f"{measure} >= 0{'%' * measure.startswith('error_rate')}" for measure in measures])
+        words = [word for one in (*settings, f"expect={expect}", "claims=[]") for word in ("--set", one)]
+        done = run(PROGRAM, "run", f"applications/{name}", *words, "--json", "-q", folder=self.folder)
+        self.assertIn(done.returncode, (0, 3), done.stderr)
+        return [one["value"] for one in json.loads(done.stdout)["expectations"]]
+
+    def test_a_dead_ticket_server_fails_its_share_of_the_orders(self):
+        measures = ["error_rate(order, 3.6s..4.4s)", "wrong_answers(order_ids)"]
+        failed, duplicates = self.measured("ids", measures, "params.ticket_servers=2")
+        self.assertAlmostEqual(failed, 0.5, delta=0.13)  # 240 orders; four standard deviations
+        self.assertEqual(duplicates, 0)
+
+    def test_providers_take_their_steps_and_their_memory_from_parameters(self):
+        steps = "params.send=[{call: screens.add, key: 1, as: is_new}, {call: sent.add, value: is_new}]"
+        settings = [steps, "params.memory={screens: {kind: members}}", "components.sent={kind: counters, by: value}"]
+        # The key is new once in the memory of each of the four providers.
+        self.assertEqual(self.measured("notifications", ["added(sent)"], *settings), [4])
+
+    def test_a_retry_within_the_lag_charges_twice(self):
+        # A retry comes 0.7 s after the first attempt. The replica keeps its speed.
+        short, long = (self.measured("payment_replicas", ["booked_twice(charges)"], f"params.lag={lag}",
+                                     "timeline[1].speed=100%")[0] for lag in ("100ms", "1s"))
+        self.assertEqual(short, 0)
+        self.assertAlmostEqual(long, 108, delta=42)  # 2,400 payments x 95% x 5% x 95%; four standard deviations
+
+
 class Results(InFolder):
     def test_every_stored_value_is_compared(self):
         for release in RELEASES:
             changes = json.loads(self.ends(0, "compare", release, release, "--json").stdout)["changes"]
             self.assertEqual({change["verdict"] for change in changes}, {"equal"})
             self.assertLessEqual({"p99(serve)", "rate(ask)", "inside(desk)"}, {change["name"] for change in changes})
+
+    def test_compared_values_are_the_means_of_the_stored_replications(self):
+        for release in RELEASES:
+            changes = json.loads(self.ends(0, "compare", release, release, "--json").stdout)["changes"]
+            read = {change["name"]: change["first"] for change in changes}
+            runs = json.loads((release / "result.json").read_text())["replications"]
+            for same in zip(*(one["values"] for one in runs)):
+                name, values = same[0]["name"], [one["value"] for one in same]
+                # A percentile of failed requests has no value, and `value(desk.inside)` is a second name.
+                if None not in values and not name.startswith("value("):
+                    self.assertAlmostEqual(read[name], sum(values) / len(values), delta=1e-9 * max(values), msg=name)
 
     def test_percentiles_without_failures_are_not_compared_with_those_that_count_them(self):
         for pair in ((FIRST, SECOND), (SECOND, FIRST), (FIRST, HERE / "desk.yaml")):
@@ -142,13 +203,15 @@ class Sweeps(InFolder):
 
     def test_stored_journal_is_continued_or_kept(self):
         self.ends(0, *SWEEP, "--out", "whole")
-        shutil.copy(SECOND / "half.journal", self.folder)
-        done = run(PROGRAM, *SWEEP, "--out", "half", "--resume", folder=self.folder)
-        if done.returncode == 0:
-            self.assertEqual(lines_of(self.folder / "half/sweep.jsonl"), lines_of(self.folder / "whole/sweep.jsonl"))
-        else:
-            self.assertIn("computed other numbers", done.stderr)
-            self.assertEqual((self.folder / "half.journal").read_bytes(), (SECOND / "half.journal").read_bytes())
+        for journal in sorted(HERE.glob("releases/*/half.journal")):
+            name = journal.parent.name
+            copy = shutil.copy(journal, self.folder / f"{name}.journal")
+            done = run(PROGRAM, *SWEEP, "--out", name, "--resume", folder=self.folder)
+            if done.returncode == 0:
+                self.assertEqual(*(lines_of(self.folder / one / "sweep.jsonl") for one in (name, "whole")))
+            else:
+                self.assertIn("computed other numbers", done.stderr)
+                self.assertEqual(copy.read_bytes(), journal.read_bytes())
 
     def test_equal_numbers_continue(self):
         self.write("half.journal", self.as_of_older_version("whole")[:3])
@@ -177,6 +240,19 @@ class Trust(InFolder):
         self.assertEqual(table.count("| confirmed |"), 1, table)
         self.assertIn(r"mm1\-01", table)
         self.assertEqual(list(self.folder.iterdir()), [])
+
+    def selected(self, *arguments):
+        """The files that `trust` checks, and the ids of their rows."""
+        table = self.ends(0, "trust", *arguments, "--markdown", "-q", "--max-wall", "2min").stdout.replace("\\", "")
+        return set(re.findall(r"^(\S+)\.yaml", table, re.M)), set(re.findall(r"^\| (\S+-\d\d) ", table, re.M))
+
+    def test_name_of_a_file_selects_no_rows(self):
+        self.assertEqual(self.selected("--only", "mm1"), ({"theory/mm1"}, set()))
+
+    def test_text_that_names_no_file_selects_rows(self):
+        self.assertEqual(self.selected("--only", "token-bucket-d")[1], {"token-bucket-drip-01", "token-bucket-drip-02"})
+        # A quick check has only tables, so it leaves out the file published/hedged_requests.
+        self.assertEqual(self.selected("--quick", "--only", "hedged")[1], {"hedged-request-01"})
 
     def test_empty_selection_is_an_error(self):
         self.assertIn("selects nothing", self.ends(2, "trust", "--only", "zzzz").stderr)

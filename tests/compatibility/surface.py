@@ -1,21 +1,37 @@
-"""Lists what a napkin program offers: commands and flags, scenario keys, result fields and CSV columns."""
+"""Lists what a napkin program offers: commands and flags, scenario keys, result fields and CSV columns, shipped
+scenarios with their parameters, and JSON documents."""
 import json
 import re
 import subprocess
 import tempfile
 from pathlib import Path
 
+import yaml
+
 HERE = Path(__file__).resolve().parent
 SWEEP = ["sweep", HERE / "desk.yaml", "--vary", "desk.servers=1..4", "-q"]
+# The commands of the stored JSON documents, with their exit statuses. They run in a copy of a folder `inputs`.
+PRICES = ["--prices", "prices.csv"]
+PLAN = ["plan", "shop.yaml", "-q"]
+DOCUMENTS = {
+    "estimate": (0, ["estimate", "shop.yaml", *PRICES]),
+    "whole": (0, [*PLAN, "--set", "web.replicas=1", *PRICES]),
+    "max": (0, [*PLAN, "--max", "load"]),
+    "min": (0, [*PLAN, "--min", "cost", "--vary", "web.replicas=1..2", *PRICES]),
+    "survive": (1, [*PLAN, "--survive", "any 1 of web, rows"]),
+    "fix": (0, [*PLAN, "--fix", "--for", "load=250/s"]),
+    "availability": (0, [*PLAN, "--availability"]),
+    "judge": (1, ["judge", "answer.yaml", "--hint"]),
+}
 
 
 def run(napkin, *arguments, folder=None):
     return subprocess.run([napkin, *arguments], cwd=folder, capture_output=True, text=True, check=False)
 
 
-def output(napkin, *arguments, folder=None):
+def output(napkin, *arguments, folder=None, statuses=(0, 3)):
     done = run(napkin, *arguments, folder=folder)
-    if done.returncode not in (0, 3):
+    if done.returncode not in statuses:
         raise RuntimeError(f"napkin {arguments} ended with {done.returncode}: {done.stdout}{done.stderr}")
     return done.stdout
 
@@ -86,6 +102,29 @@ def result_files(napkin, has_sweep):
             elif file.suffix == ".csv":
                 names.update(f"{file.name} {column}" for column in file.read_text().splitlines()[0].split(","))
         return names
+
+
+def document(napkin, name, folder):
+    status, arguments = DOCUMENTS[name]
+    return output(napkin, *arguments, "--json", folder=folder, statuses=(status,))
+
+
+def scenario_with_bases(file):
+    """A scenario, and those that it extends. All values stay texts."""
+    scenario = yaml.load(file.read_text(), Loader=yaml.CBaseLoader)
+    return [scenario, *(scenario_with_bases(file.parent / scenario["extends"]) if "extends" in scenario else [])]
+
+
+def scenario_names(source):
+    """Each shipped scenario and question, `first/shop`, and each parameter of a scenario, `first/shop load`."""
+    folder = Path(source) / "scenarios"
+    names = set()
+    for file in set(folder.rglob("*.yaml")) - set(folder.glob("questions/*/**/*.yaml")):
+        name = str(file.relative_to(folder).with_suffix(""))
+        names.add(name)
+        if not name.startswith("questions/"):  # only its own rounds set the parameters of a question
+            names.update(f"{name} {key}" for one in scenario_with_bases(file) for key in one.get("params", {}))
+    return names
 
 
 def surface(napkin):

@@ -1,0 +1,153 @@
+"""documents.py NAPKIN SOURCE CASE: the JSON documents and the input files of each release keep their meaning."""
+import json
+import shutil
+import sys
+import unittest
+
+from releases import PROGRAM, InFolder
+from surface import HERE, document, scenario_with_bases
+
+
+def typed_fields(value, path=""):
+    """The path of each field, alone and with the type of its value unless that is null."""
+    yield path
+    if isinstance(value, dict):
+        for key, child in value.items():
+            yield from typed_fields(child, f"{path}.{key}")
+    elif isinstance(value, list):
+        for item in value:
+            yield from typed_fields(item, path + "[]")
+    elif value is not None:
+        yield f"{path}: {'float' if type(value) is int else type(value).__name__}"
+
+
+def column(rows, *names):
+    return [row[names[0]] if len(names) == 1 else tuple(row[name] for name in names) for row in rows]
+
+
+class Documents(InFolder):
+    """The JSON of plan, estimate and judge for the inputs of each release. The stored document and today's must both
+    fit the meaning of their fields. These checks follow from the inputs, so corrected simulations pass them."""
+
+    def both(self, name):
+        """Yields the stored and today's document of each release, after a comparison of their fields."""
+        files = sorted(HERE.glob(f"releases/*/documents/{name}.json"))
+        self.assertTrue(files)
+        for file in files:
+            folder = shutil.copytree(file.parent.parent / "inputs", self.folder / file.parent.parent.name)
+            old, now = json.loads(file.read_text()), json.loads(document(PROGRAM, name, folder))
+            self.assertEqual(sorted(set(typed_fields(old)) - set(typed_fields(now))), [], file)
+            for field in ("version", "question"):
+                self.assertEqual(now.get(field), old.get(field))
+            self.assertLessEqual(old.get("units", {}).items(), now.get("units", {}).items())
+            yield from (old, now)
+
+    def assert_bill(self, bill, web_servers):
+        amounts = {(line["name"], line["subject"]): line["amount"] for line in bill["lines"]}
+        self.assertEqual(bill["currency"], "EUR")
+        self.assertAlmostEqual(amounts["machines", "web"], web_servers * 730 * 0.01)
+        self.assertAlmostEqual(amounts["storage", "rows"], 200e9 / 2**30 * 0.25)
+        self.assertAlmostEqual(bill["total"], sum(column(bill["lines"], "amount")))
+
+    def test_estimate(self):
+        for estimate in self.both("estimate"):
+            lines = {(line["name"], line["subject"]): line["value"] for line in estimate["lines"]}
+            self.assertAlmostEqual(lines["busy", "web"], 40 * 0.010 / 2)
+            self.assert_bill(estimate["bill"], web_servers=2)
+
+    def test_whole_plan(self):
+        for plan in self.both("whole"):
+            first, last = plan["months"][0], plan["months"][-1]
+            # Eight times the load in a year is twice the load in four months. The reserve is 50%.
+            self.assertEqual(column([first, last], "month", "date"), [(0, "2027-01"), (4, "2027-05")])
+            self.assertEqual([round(one) for one in (first["peak"], last["peak"], last["needed"])], [40, 80, 120])
+            self.assertEqual(column(plan["steps"], "settings"), [[], ["web.replicas=2"]])
+            self.assertAlmostEqual(plan["steps"][1]["extra_cost"], 730 * 0.01)
+            self.assert_bill(plan["bills"][0], web_servers=1)
+            self.assertEqual(plan["verdict"], "met")
+
+    def test_largest_load(self):
+        for plan in self.both("max"):
+            self.assertEqual((plan["asked"], plan["verdict"]), (40, "met"))
+            self.assertTrue(140 <= plan["load"] <= 200, plan["load"])  # two cores, and 10 ms for a request
+            self.assertTrue(plan["lowest"] <= plan["likely"] <= plan["highest"])
+            asked = next(one["measures"] for one in plan["tried"] if one["load"] == 40)
+            self.assertTrue(11e6 <= asked["p50(buy)"] <= 50e6, asked)
+
+    def test_cheapest_configuration(self):
+        for plan in self.both("min"):
+            best = plan["configurations"][0]
+            self.assertEqual((best["numbers"], best["verdict"]), ({"web.replicas": 1}, "met"))
+            self.assert_bill(best["bill"], web_servers=1)
+            self.assertAlmostEqual(best["cost"], 2 * 730 * 0.01 + 200e9 / 2**30 * 0.25)
+            self.assertAlmostEqual(best["dollars_per_month"], best["cost"] / 0.5)
+
+    def test_survived_failures(self):
+        for plan in self.both("survive"):
+            cases = {case["kills"][0]: case for case in plan["cases"]}
+            web, rows = cases["web[0]"], cases["rows.shard[0].primary"]
+            self.assertEqual(column([web, rows], "verdict", "service_returns"), [("met", True), ("missed", False)])
+            self.assertTrue(0 <= web["failed"] < 0.5 < rows["failed"] <= 1)
+
+    def test_fixes(self):
+        for plan in self.both("fix"):
+            self.assertEqual((plan["before"], plan["verdict"]), ("missed", "met"))
+            fix = next(one for one in plan["fixes"] if one["settings"][0].startswith("web.replicas="))
+            self.assertEqual(fix["relieves"], ["web.cores"])
+            self.assertGreater(fix["extra_dollars_per_month"], 0)
+
+    def test_availability(self):
+        for plan in self.both("availability"):
+            (operation,) = plan["operations"]
+            self.assertTrue(0.99 < operation["availability"] < 1)
+            self.assertAlmostEqual(operation["requests"] / (40 * 30 * 86400), 1, delta=0.15)
+            self.assertAlmostEqual(plan["failed_requests"] / operation["requests"], 1 - operation["availability"], 5)
+            # The only database fails once a year for 15 minutes.
+            database = next(one for one in plan["faults"] if one["name"].startswith("rows"))
+            self.assertAlmostEqual(database["outage_minutes"], 15 / 12, delta=0.2)
+
+    def test_judgement_of_the_stored_answer_to_the_stored_question(self):
+        for judgement in self.both("judge"):
+            self.assertEqual(column([judgement], "verdict", "passed", "budget", "currency"),
+                             [("missed", 2, 200, "USD")])
+            self.assertEqual(column(judgement["rounds"], "name", "verdict", "runs_lost"),
+                             [("day", "met", 0), ("crash", "missed", 1), ("budget", "met", 0)])
+            self.assertEqual(column([judgement["rounds"][1]], "title", "fault", "moment_ns", "hints"),
+                             [("A server dies", "web[0]", 1e9, ["One server is not enough."])])
+
+
+class Inputs(InFolder):
+    def inputs(self):
+        folders = sorted(HERE.glob("releases/*/inputs"))
+        self.assertTrue(folders)
+        return folders
+
+    def test_prices_convert_and_discount_the_other_items(self):
+        for inputs in self.inputs():
+            bills = (json.loads(self.ends(0, "estimate", inputs / "shop.yaml", "--json", *more).stdout)["bill"]
+                     for more in ([], ["--prices", inputs / "prices.csv"]))
+            listed, own = (dict(column(bill["lines"], "subject", "amount"))["replies"] for bill in bills)
+            self.assertAlmostEqual(own / listed, 0.5 * 0.9)
+
+    def imported(self, inputs, facts):
+        self.ends(0, "init", "now", "--force", "--from-traces", inputs / "traces.otlp.json", "--facts", inputs / facts)
+        return scenario_with_bases(self.folder / "now.yaml")[0]
+
+    def test_each_fact_reaches_the_scenario(self):
+        for inputs in self.inputs():
+            self.ends(0, "validate", inputs / "traced.yaml")
+            old, now = scenario_with_bases(inputs / "traced.yaml")[0], self.imported(inputs, "facts.yaml")
+            self.assertNotIn("unknown", now)
+            self.assertEqual(column([now["components"]["web"]], "replicas", "cores"), [("3", "2")])
+            self.assertIn('"max": "8"', json.dumps(now["components"]["web"]))
+            self.assertIn("p99(web) < 100ms", now["expect"])
+            self.assertEqual(now["params"]["load"], old["params"]["load"])
+            self.assertEqual(now["cpu_measured_at"], old["cpu_measured_at"])
+
+    def test_unanswered_facts_stay_unknown(self):
+        for inputs in self.inputs():
+            self.assertIn("cpu_seconds", " ".join(self.imported(inputs, "open.facts.yaml")["unknown"]))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
