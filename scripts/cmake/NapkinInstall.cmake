@@ -42,9 +42,9 @@ if(TARGET napkin_algorithms)
     DESTINATION "${package_dir}" COMPONENT algorithms)
   configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/napkin-config.cmake.in"
     "${PROJECT_BINARY_DIR}/napkin-config.cmake" INSTALL_DESTINATION "${package_dir}")
-  # A release keeps the names of earlier releases (tests/compatibility), so it serves a request for one of them.
+  # A release keeps the interface of all earlier ones (docs/stability.md), so it serves a request for any of them.
   write_basic_package_version_file("${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
-    COMPATIBILITY SameMajorVersion)
+    COMPATIBILITY AnyNewerVersion)
   install(FILES "${PROJECT_BINARY_DIR}/napkin-config.cmake"
     "${PROJECT_BINARY_DIR}/napkin-config-version.cmake"
     DESTINATION "${package_dir}" COMPONENT algorithms)
