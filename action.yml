@@ -5,7 +5,7 @@ inputs:
     description: check or compare
     default: check
   arguments:
-    description: The files and options of the command, one on each line. Patterns such as designs/*.yaml are expanded.
+    description: The files and options of the command, one on each line. Patterns such as designs/**/*.yaml are expanded.
     required: true
   package:
     description: The address or path of a tarball of napkin. Without it, napkin must be on the path.

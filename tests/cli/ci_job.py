@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+from xml.etree import ElementTree
 
 import yaml
 
@@ -32,11 +33,12 @@ with tarfile.open(package, "w:gz") as archive:
 address, checksum = package.as_uri(), hashlib.sha256(package.read_bytes()).hexdigest()
 
 
-def run_job(script, environment, expectation):
-    """Runs a job on one scenario; returns its status and its folder."""
+def run_job(script, environment, designs):
+    """Runs a job on scenarios with these objectives, by their paths; returns its status and its folder."""
     folder = pathlib.Path(tempfile.mkdtemp(dir=top))
-    (folder / "designs").mkdir()
-    (folder / "designs/my shop.yaml").write_text(f"""
+    for name, expectation in (designs if isinstance(designs, dict) else {"my shop.yaml": designs}).items():
+        (folder / "designs" / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / "designs" / name).write_text(f"""
 napkin: 1
 name: Shop
 components:
@@ -49,15 +51,15 @@ expect: ["{expectation}"]
     return subprocess.run(["bash", "-e", "-c", script], cwd=folder, env=environment, check=False).returncode, folder
 
 
-def on_github(expectation, **changes):
+def on_github(designs, **changes):
     inputs = manual_inputs | {"package": address, "sha256": checksum} | changes
     [step] = action["runs"]["steps"]
     environment = {name: inputs[re.search(r"inputs\.(\w+)", value)[1]] for name, value in step["env"].items()}
-    return run_job(step["run"], environment | {"GITHUB_ACTION_PATH": str(source.resolve())}, expectation)
+    return run_job(step["run"], environment | {"GITHUB_ACTION_PATH": str(source.resolve())}, designs)
 
 
-def on_gitlab(expectation):
-    return run_job("\n".join(gitlab["script"]), {"PACKAGE": address, "SHA256": checksum}, expectation)
+def on_gitlab(designs):
+    return run_job("\n".join(gitlab["script"]), {"PACKAGE": address, "SHA256": checksum}, designs)
 
 
 MET, MISSED = "p99(browse) < 1s", "p99(browse) < 1us"
@@ -67,6 +69,26 @@ for service in (on_github, on_gitlab):
         assert status == wanted, f"status {status}, not {wanted}"
         assert word in (folder / "verdicts.md").read_text().lower()
         assert ("<failure" in (folder / "junit.xml").read_text()) == (wanted == 1)
+
+# A design that misses fails the job at any depth, and so does a pattern without a file.
+TREE = ["a/b c/deep.yaml", "a/one [1].yaml", "top.yaml"]
+for service in (on_github, on_gitlab):
+    for slow in TREE:
+        assert service(dict.fromkeys(TREE, MET) | {slow: MISSED})[0] == 1, (service.__name__, slow)
+    assert service({"shop.yml": MET})[0] != 0, service.__name__
+
+for lines, wanted in (("designs/**/*.yaml", TREE), ("designs/**", TREE), ("**.yaml", TREE),
+                      ("designs/*.yaml", TREE[2:]), ("designs/a/b c/*.yaml", TREE[:1]),
+                      ("designs/a/one [1].yaml", TREE[1:2]), ("./designs/a/**/*.yaml\ndesigns/**/*.yaml", TREE),
+                      ("  # all\r\n\r\n\tdesigns/**/*.yaml \r\n  --seed=2\r", TREE),
+                      ("designs/**/*.yaml\n!designs/a/b c", TREE[1:]), ("designs/**/*.yaml\n!**/top.*", TREE[:2]),
+                      ("--quiet\ndesigns/**/*.yaml\n--set\nweb.on.browse[0].work=2ms", TREE)):
+    status, folder = on_github(dict.fromkeys(TREE, MET), arguments=lines + "\n--junit=junit.xml\n")
+    assert status == 0, (lines, status)
+    suites = [suite.get("name") for suite in ElementTree.parse(folder / "junit.xml").iter("testsuite")]
+    assert suites == [f"designs/{name}" for name in wanted], (lines, suites)
+for lines in ("designs/*.yaml\nplans/**/*.yaml", "designs/*.yaml\n--quiet\nplans/*.yaml", "designs/*.yaml\n!designs"):
+    assert on_github(MET, arguments=lines)[0] == 2, lines
 
 status, folder = on_github(MET, command="compare", arguments="designs/*.yaml\n--set=web.on.browse[0].work=5ms\n")
 assert status == 1 and "worse" in (folder / "verdicts.md").read_text().lower(), status
