@@ -89,7 +89,7 @@ Value<double> bandwidth() {
 }
 
 Value<double> money() {
-  return real(quantity_info(QuantityKind::kMoney));
+  return real(quantity_from(QuantityKind::kMoney, "$0"));
 }
 
 Value<Law> law(QuantityKind unit) {
