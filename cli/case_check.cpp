@@ -1,6 +1,7 @@
 #include "cli/case_check.h"
 
 #include <algorithm>
+#include <string>
 
 #include "sim/planning/capacity.h"
 
@@ -9,6 +10,9 @@ namespace napkin::cli {
 ScenarioArguments arguments_of(const ScenarioArguments& scenario, const Case& row) {
   ScenarioArguments arguments = scenario;
   arguments.settings.insert(arguments.settings.begin(), row.settings.begin(), row.settings.end());
+  for (const std::string& setting : row.settings) {
+    arguments.places.push_back({setting, Node::scalar("", row.mark)});
+  }
   return arguments;
 }
 

@@ -2,13 +2,14 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/scenario/variations.h"
 #include "sim/yaml/files.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin::cli {
 
-std::vector<std::string> settings_that_remove(const std::string& file, const std::string& name) {
+std::vector<SettingPlace> settings_that_remove(const std::string& file, const std::string& name) {
   Diagnostics diagnostics;
   const Node root = load_file(scenario_path(file), diagnostics);
   const Variations variations = read_variations(root, diagnostics);
@@ -16,7 +17,8 @@ std::vector<std::string> settings_that_remove(const std::string& file, const std
   std::vector<std::string> names;
   for (const auto& [mechanism, settings] : variations.fails_without) {
     if (mechanism == name) {
-      return settings;
+      return collected(root.at("fails_without").at(name).items(),
+                       [](const Node& setting) { return SettingPlace{setting.text(), setting}; });
     }
     names.push_back(mechanism);
   }

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <ctime>
 #include <filesystem>
+#include <memory>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -15,7 +17,9 @@
 #include "cli/process/watchdog.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/compile/slice.h"
+#include "sim/planning/growth/section_check.h"
 #include "sim/schema/table_reading.h"
 #include "sim/yaml/files.h"
 
@@ -120,7 +124,60 @@ class ReadingTime {
   Duration for_tables_{0};
 };
 
+/// Moves a mistake in a setting to the text from which napkin has made the setting.
+Diagnostic at_its_origin(const Diagnostic& mistake,
+                         const ScenarioArguments& arguments,
+                         const LoadRequest& request) {
+  const std::optional<Setting> setting = setting_with(mistake);
+  if (!setting) {
+    return mistake;
+  }
+  const std::string& path = setting->path;
+  const std::string text = path + "=" + setting->value;
+  const SettingPlace* known = find_in(arguments.places, text, &SettingPlace::setting);
+  if (known == nullptr && find_in(arguments.settings, text) != nullptr) {
+    return mistake;
+  }
+  known = known != nullptr ? known : find_in(arguments.places, path, &SettingPlace::setting);
+  if (known != nullptr) {
+    const bool is_named = known->place.text().starts_with(path);
+    return moved_to(known->place, mistake, is_named ? "" : path);
+  }
+  if (find_in(request.budgets, path, &Setting::path) != nullptr) {
+    const std::string option = "--max-" + path.substr(path.rfind('.') + 1);
+    return moved_to(option_value(option, setting->value), mistake);
+  }
+  if (text == "run.seed=" + arguments.seed) {
+    return moved_to(option_value("--seed", arguments.seed), mistake);
+  }
+  if (!arguments.slice.empty() && find_in(request.settings, text) == nullptr) {
+    return moved_to(option_value("--slice", arguments.slice), mistake, path);
+  }
+  const auto file = std::make_shared<const Source>(Source{arguments.file, ""});
+  return moved_to(Node::scalar("", {file}), mistake, "napkin tried " + text);
+}
+
+void move_to_origins(Diagnostics& diagnostics,
+                     const ScenarioArguments& arguments,
+                     const LoadRequest& request) {
+  Diagnostics moved;
+  bool has_moved = false;
+  for (const Diagnostic& mistake : diagnostics.sorted()) {
+    Diagnostic placed = at_its_origin(mistake, arguments, request);
+    has_moved = has_moved || placed.mark.source != mistake.mark.source;
+    moved.add(std::move(placed));
+  }
+  if (has_moved) {  // else the number of further mistakes stays
+    diagnostics = std::move(moved);
+  }
+}
+
 }  // namespace
+
+void add_varied_places(ScenarioArguments& arguments, const std::vector<std::string>& axes) {
+  const auto written = [](const std::string& axis) { return option_value("--vary", axis); };
+  arguments.places = joined(std::move(arguments.places), places_of_axes(collected(axes, written)));
+}
 
 LoadRequest request_of(const ScenarioArguments& arguments) {
   return {.file = arguments.file,
@@ -149,6 +206,7 @@ LoadedScenario load(const ScenarioArguments& arguments,
                             return reason_to_stop_reading(arguments, budget, use);
                           }});
   static_cast<CompiledScenario&>(loaded) = compile_scenario(request, diagnostics);
+  move_to_origins(diagnostics, arguments, request);
   std::int64_t& memory = loaded.plan.keys.run.budget.memory;
   memory = std::min(memory, Machine::memory_bytes_max());
   return loaded;
@@ -159,6 +217,31 @@ LoadedScenario load(const ScenarioArguments& arguments) {
   LoadedScenario loaded = load(arguments, diagnostics);
   diagnostics.throw_if_any();
   return loaded;
+}
+
+ScenarioArguments check_planning_section(ScenarioArguments arguments,
+                                         const CompiledScenario& scenario,
+                                         bool is_for_plan,
+                                         Diagnostics& diagnostics) {
+  if (!scenario.plan.root.at("planning")) {
+    return arguments;
+  }
+  arguments.slice.clear();  // a plan is about the whole system
+  const auto load_variant = [&arguments](const std::vector<std::string>& settings,
+                                         Diagnostics& mistakes) -> CompiledScenario {
+    LoadRequest request = request_of(arguments);
+    request.settings = joined(std::move(request.settings), settings);
+    LoadedScenario loaded = load(arguments, request, mistakes);
+    return {std::move(loaded.tree), std::move(loaded.plan), std::move(loaded.settings)};
+  };
+  Diagnostics known;
+  const ScenarioPlan whole = load_variant({}, known).plan;
+  arguments.places = joined(std::move(arguments.places), planning::places_in_section(whole));
+  for (const ValueRange& range : scenario.tree.ranges) {
+    arguments.places.push_back({range.path, range.node});
+  }
+  planning::check_section(whole, {load_variant, is_for_plan}, diagnostics);
+  return arguments;
 }
 
 std::string file_name_of(const ScenarioArguments& arguments) {

@@ -7,6 +7,7 @@
 #include "cli/options.h"
 #include "cli/process/machine.h"
 #include "sim/compile/load_request.h"
+#include "sim/scenario/places.h"
 
 namespace napkin::cli {
 
@@ -18,6 +19,8 @@ struct ScenarioArguments {
   std::string seed;                   ///< empty: the seed of the scenario
   std::string slice{};                ///< "1/4": simulate a part of the system; empty: all of it
   BudgetArguments budget{};
+  /// The origins of the settings that the user did not write as `--set`, for their mistakes.
+  std::vector<SettingPlace> places{};
 };
 
 /// A scenario that was read without errors.
@@ -30,6 +33,9 @@ void add_setting_options(Command& command, ScenarioArguments& arguments);
 
 /// Adds the required argument FILE and the options above.
 void add_scenario_options(Command& command, ScenarioArguments& arguments);
+
+/// Adds the places of the values of `--vary`.
+void add_varied_places(ScenarioArguments& arguments, const std::vector<std::string>& axes);
 
 [[nodiscard]] LoadRequest request_of(const ScenarioArguments& arguments);
 
@@ -47,6 +53,13 @@ void add_scenario_options(Command& command, ScenarioArguments& arguments);
 
 /// Like the first function, but throws ScenarioError with all mistakes.
 [[nodiscard]] LoadedScenario load(const ScenarioArguments& arguments);
+
+/// Adds the mistakes of the section `planning` to those of reading the scenario. `is_for_plan`: the
+/// caller makes the whole plan. Returns the arguments with the places of the section.
+ScenarioArguments check_planning_section(ScenarioArguments arguments,
+                                         const CompiledScenario& scenario,
+                                         bool is_for_plan,
+                                         Diagnostics& diagnostics);
 
 /// The file name without folders, so that the result does not depend on the location of the
 /// scenario.

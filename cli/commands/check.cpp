@@ -202,7 +202,9 @@ std::vector<Checked> check_file(const CheckArguments& arguments, const std::stri
   scenario.file = file;
   try {
     if (!arguments.without.empty()) {
-      scenario.settings = joined(settings_that_remove(file, arguments.without), scenario.settings);
+      scenario.places = settings_that_remove(file, arguments.without);
+      scenario.settings =
+          joined(collected(scenario.places, &SettingPlace::setting), scenario.settings);
     }
     const LoadedScenario loaded = load(scenario);
     const std::optional<Lesson> lesson = check_lesson_changes(loaded.plan.root);

@@ -201,7 +201,9 @@ RunResult run_within(const BudgetArguments& budget, LoadRequest request) {
   request.budgets = settings_of(budget);
   Diagnostics diagnostics;
   const LoadedScenario scenario =
-      load({.file = file, .settings = {}, .seed = {}, .budget = budget}, request, diagnostics);
+      load({.file = file, .settings = request.settings, .seed = {}, .budget = budget},
+           request,
+           diagnostics);
   diagnostics.throw_if_any();
   RunResult result = simulate(scenario, file, {.quiet = true}).result;
   if (!result.complete) {

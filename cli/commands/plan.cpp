@@ -203,10 +203,16 @@ bool has_question(const PlanArguments& arguments) {
   return questions == 1;
 }
 
-int plan(const PlanArguments& arguments) {
+int plan(PlanArguments arguments) {
   const bool is_whole = !has_question(arguments);
   check_outputs({arguments.page, arguments.markdown}, {arguments.scenario.file, arguments.prices});
-  const LoadedScenario scenario = load(arguments.scenario);
+  add_varied_places(arguments.scenario, arguments.vary);
+  Diagnostics diagnostics;
+  const LoadedScenario scenario = load(arguments.scenario, diagnostics);
+  if (is_whole) {
+    arguments.scenario = check_planning_section(arguments.scenario, scenario, true, diagnostics);
+  }
+  diagnostics.throw_if_any();
   if (is_whole && !scenario.plan.root.at("planning")) {
     refuse_plan("plan expects one question, or a section planning in the scenario",
                 "write --max load, --min cost, --fix, or --survive \"any 1 of web, rows\"");

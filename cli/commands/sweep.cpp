@@ -188,7 +188,8 @@ int status_of_points(const SweepLines& lines) {
   return status;
 }
 
-int sweep(const SweepArguments& arguments) {
+int sweep(SweepArguments arguments) {
+  add_varied_places(arguments.scenario, arguments.vary);
   Diagnostics diagnostics;
   const Grid grid = Grid::read(arguments.vary, diagnostics);
   diagnostics.throw_if_any();

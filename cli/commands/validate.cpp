@@ -60,6 +60,7 @@ int validate(const ValidateArguments& arguments) {
     ScenarioArguments scenario = arguments.scenario;
     scenario.file = file;
     LoadedScenario loaded = load(scenario, diagnostics);
+    check_planning_section(scenario, loaded, false, diagnostics);
     for (const Diagnostic& diagnostic : diagnostics.sorted()) {
       mistakes.push_back(json_of(diagnostic));
     }

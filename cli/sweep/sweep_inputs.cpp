@@ -100,9 +100,14 @@ void read_combinations(const ScenarioArguments& scenario,
 
 }  // namespace
 
-LoadedScenario load_with(ScenarioArguments scenario, const std::vector<std::string>& settings) {
-  scenario.settings = joined(std::move(scenario.settings), settings);
-  return load(scenario);
+LoadedScenario load_with(const ScenarioArguments& scenario,
+                         const std::vector<std::string>& settings) {
+  LoadRequest request = request_of(scenario);
+  request.settings = joined(std::move(request.settings), settings);
+  Diagnostics diagnostics;
+  LoadedScenario loaded = load(scenario, request, diagnostics);
+  diagnostics.throw_if_any();
+  return loaded;
 }
 
 std::string check_inputs(const ScenarioArguments& scenario, const Grid& grid) {

@@ -9,7 +9,7 @@
 namespace napkin::cli {
 
 /// The scenario with further settings, such as those of a point. Throws ScenarioError.
-[[nodiscard]] LoadedScenario load_with(ScenarioArguments scenario,
+[[nodiscard]] LoadedScenario load_with(const ScenarioArguments& scenario,
                                        const std::vector<std::string>& settings);
 
 /// Reads the scenario once with each value of each axis, so that mistakes are found before the

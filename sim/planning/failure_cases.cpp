@@ -215,6 +215,7 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
   const std::size_t most = sampling == Sampling::kBusiest                ? count.value_or(1)
                            : count == 1 && healthy.events < kCheapEvents ? 16
                                                                          : 6;
+  const std::size_t mistakes_before = diagnostics.count();
   std::vector<Candidate> candidates;
   std::vector<InstanceSample> samples;
   while (count && !rest.empty()) {
@@ -228,6 +229,9 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
     for (std::string& address : addresses) {
       candidates.push_back({name, std::move(address)});
     }
+  }
+  if (diagnostics.count() != mistakes_before) {
+    return {};
   }
   if (!count || candidates.empty()) {
     diagnostics.error(Mark{}, fmt::format("{} names no parts", quote(text)), kFailureExample);

@@ -9,6 +9,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
+#include "sim/scenario/places.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin {
@@ -33,21 +34,6 @@ void require_keys(const Node& map,
     require_of_product(
         std::ranges::find(known, entry.key) != known.end(), name, "unknown key " + entry.key);
   }
-}
-
-/// The same value at another position.
-Node placed_at(const Node& node, const Mark& mark) {
-  if (node.is_scalar()) {
-    return Node::scalar(node.text(), mark, {.quoted = node.quoted()});
-  }
-  std::vector<NodeEntry> entries;
-  entries.reserve(node.entries().size());
-  for (const NodeEntry& entry : node.entries()) {
-    entries.push_back({entry.key, mark, placed_at(entry.value, mark)});
-  }
-  const auto placed = [&mark](const Node& item) { return placed_at(item, mark); };
-  return node.is_map() ? Node::map(std::move(entries), mark)
-                       : Node::list(collected(node.items(), placed), mark);
 }
 
 ProductValue read_product_value(const Node& item, std::string_view name) {

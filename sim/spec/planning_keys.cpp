@@ -1,6 +1,7 @@
 #include "sim/spec/planning_keys.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -256,6 +257,15 @@ void check_planning(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   check_planned_names(plan, section.at("data"), {}, diagnostics);
   check_planned_names(plan, section.at("faults"), {"zone", "region"}, diagnostics);
   static_cast<void>(monthly_objectives(plan, diagnostics));
+  const std::vector<Node>& peaks = section.at("peaks").items();
+  const PlanningKeys keys = peaks.empty() ? PlanningKeys() : planning_keys(plan);
+  for (std::size_t index = 0; index < keys.peaks.size(); ++index) {
+    if (keys.peaks[index].month > keys.months) {
+      diagnostics.warn(
+          *peaks[index].find("month"),
+          fmt::format("this peak has no effect, because the plan ends with month {}", keys.months));
+    }
+  }
 }
 
 }  // namespace napkin

@@ -11,6 +11,7 @@
 #include "sim/base/ranges.h"
 #include "sim/compile/question/design_rules.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/places.h"
 #include "sim/spec/scenario_keys.h"
 #include "sim/yaml/loader.h"
 
@@ -269,9 +270,10 @@ Node scenario_of(const Node& answer,
     root = answer.at(key) ? merge(root, map_with(key, answer.at(key))) : root;
   }
   if (!request.faults.empty()) {
-    const Node faults = load_text(
+    const Node generated = load_text(
         std::make_shared<Source>(Source{"the faults of the round", request.faults, Origin::kBase}),
         diagnostics);
+    const Node faults = round.lose ? placed_at(generated, round.lose->role.node.mark()) : generated;
     const Node own = root.at("timeline");
     root = merge(
         root, map_with("timeline", Node::list(joined(own.items(), faults.items()), faults.mark())));

@@ -5,6 +5,7 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/compile/written_component.h"
@@ -12,6 +13,7 @@
 #include "sim/scenario/bases.h"
 #include "sim/scenario/parameters.h"
 #include "sim/scenario/with_products.h"
+#include "sim/spec/scenario_keys.h"
 #include "sim/yaml/files.h"
 #include "sim/yaml/loader.h"
 
@@ -127,6 +129,17 @@ void check_names_in(const Node& root, Diagnostics& diagnostics) {
   }
 }
 
+/// Reports a loss after the end of its round. `lose` is the loss as it is written.
+void check_time_of_loss(const Round& round, const Node& lose, Diagnostics& diagnostics) {
+  Diagnostics of_run;  // they appear together with an answer
+  const Duration end = declaration_of<RunKeys>().read(round.scenario.at("run"), of_run).duration;
+  if (of_run.empty() && round.lose && round.lose->at >= end) {
+    diagnostics.error(lose.at("at"),
+                      "this never happens: the round ends at " + format_quantity(end),
+                      "write an earlier time, or give the round a longer run.duration");
+  }
+}
+
 }  // namespace
 
 const KindRules* Question::find_kind(std::string_view kind) const {
@@ -182,6 +195,11 @@ Question read_question(const std::filesystem::path& file, Diagnostics& diagnosti
       has_mistakes() ? Question() : declaration_of<Question>().read(resolved, diagnostics);
   for (auto& [name, round] : question.rounds) {
     round.scenario = has_mistakes() ? Node() : text.scenario_of(name, round);
+  }
+  for (const auto& [name, round] : question.rounds) {
+    if (round.scenario) {
+      check_time_of_loss(round, resolved.at("rounds").at(name).at("lose"), diagnostics);
+    }
   }
   return question;
 }

@@ -111,13 +111,7 @@ class StepSearch {
         plan_(plan),
         grid_(read_configurations(plan.keys.vary)),
         conditions_{plan.keys.survive.value_or(""), plan.keys.reserve},
-        survival_(trials, conditions_.survive) {
-    for (const Axis& axis : grid_.axes()) {  // reports mistakes before the first run
-      for (const std::string& value : axis.values) {
-        static_cast<void>(trials_.load({axis.path + "=" + value}));
-      }
-    }
-  }
+        survival_(trials, conditions_.survive) {}
 
   void run() {
     PlanStep step{.last_month = -1};

@@ -9,10 +9,10 @@
 
 #include <fmt/format.h>
 
-#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/planning/growth/plan_steps.h"
-#include "sim/yaml/yaml_text.h"
+#include "sim/planning/growth/section_check.h"
+#include "sim/scenario/places.h"
 
 namespace napkin::planning {
 
@@ -24,26 +24,6 @@ double workload_rate(const CompiledScenario& scenario) {
     rate += scenario.tree.workload->average_rate(operation);
   }
   return rate;
-}
-
-/// Else every fleet would seem to be enough.
-void check_that_load_grows(const Trials& trials, const WholePlan& plan) {
-  const auto users_at = [&](double load) {
-    std::string users;
-    const CompiledScenario scenario = trials.load(plan.parameter.settings(load));
-    for (const ScenarioPlan::Part& part : scenario.plan.parts) {
-      users += yaml_text(part.node);
-    }
-    return users;
-  };
-  const double today = plan.parameter.value();
-  if (users_at(today) == users_at(plan.parameter.at_least(1.1 * today))) {
-    Diagnostics diagnostics;
-    diagnostics.error(Mark{},
-                      fmt::format("no component uses {}", quote(plan.keys.growth.of)),
-                      "use it in the arrivals of the clients, or change planning.growth.of");
-    throw ScenarioError(diagnostics);
-  }
 }
 
 /// The busiest instance of each resource, by names such as "web (cores)".
@@ -212,17 +192,18 @@ Verdict WholePlan::verdict() const {
 WholePlan make_whole_plan(Trials& trials,
                           const PriceBook& prices,
                           const std::function<void(const std::string&)>& tell) {
-  const PlanningKeys keys = planning_keys(trials.whole_plan());
+  const ScenarioPlan written = trials.whole_plan();
+  const PlanningKeys keys = planning_keys(written);
   const LoadParameter parameter = find_parameter(trials, keys.growth.of);
   WholePlan plan{.keys = keys,
                  .parameter = parameter,
                  .currency = prices.currency(),
                  .demand = demand_by_month(keys, parameter),
                  .has_own_objectives = trials.has_own_objectives()};
-  check_that_load_grows(trials, plan);
   trials.until_stopped([&] {
     PlanDetails details(trials, prices, plan);
-    find_steps(trials, prices, tell, plan);
+    // A fleet may have too few or too many parts for the failures.
+    blame(place_in_section(written, "survive"), [&] { find_steps(trials, prices, tell, plan); });
     tell("measuring the resources and the bills");
     details.add_outlook();
     if (plan.steps.empty()) {
@@ -238,7 +219,7 @@ WholePlan make_whole_plan(Trials& trials,
     if (plan.steps.size() > 1) {
       details.add_availability(plan.steps.back());
     }
-    details.add_effects(plan.steps.back());
+    blame(place_in_section(written, "growth"), [&] { details.add_effects(plan.steps.back()); });
   });
   plan.stop_reason = trials.stop_reason();
   plan.effort = trials.effort();

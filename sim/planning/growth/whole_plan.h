@@ -116,6 +116,7 @@ struct WholePlan {
 };
 
 /// `tell` gets a sentence whenever a part of the work begins. Throws ScenarioError.
+/// Requires: check_section has found no mistake.
 [[nodiscard]] WholePlan make_whole_plan(Trials& trials,
                                         const PriceBook& prices,
                                         const std::function<void(const std::string&)>& tell);
