@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/init/files/input_file.h"
 #include "sim/base/ranges.h"
 #include "sim/random/math.h"
+#include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
 
@@ -71,13 +71,16 @@ class CpuSplitter {
     Processor& processor = model_.processors[index];
     processor = {true, std::ceil(*cores), busy_cores(index) / *cores / *known.replicas.value};
     if (processor.utilisation >= 1) {
-      refuse_at({known.cpu_seconds.origin},
-                fmt::format("{} has used {:.3g} cores, but its threads and cores allow {:.3g}",
-                            requests_.components[index].name,
-                            busy_cores(index),
-                            *cores * *known.replicas.value),
-                fmt::format("give the CPU seconds of the traced {:.3g}s, and check the replicas",
-                            requests_.seconds));
+      Diagnostics diagnostics;
+      diagnostics.error(
+          known.cpu_seconds.place,
+          fmt::format("{} has used {:.3g} cores, but its threads and cores allow {:.3g}",
+                      requests_.components[index].name,
+                      busy_cores(index),
+                      *cores * *known.replicas.value),
+          fmt::format("give the CPU seconds of the traced {:.3g}s, and check the replicas",
+                      requests_.seconds));
+      throw ScenarioError(diagnostics);
     }
     // A limit of half a core is one core at half the speed.
     const double cpu = 1e9 * busy_cores(index) * static_cast<double>(requests_.entries) / *rate *
@@ -110,8 +113,8 @@ class CpuSplitter {
     const std::string& machine = facts_.components[index].machine;
     double cores = processor.cores;
     double utilisation = processor.utilisation;
-    if (!machine.empty() && facts_.machines.at(machine) <= cores) {
-      cores = facts_.machines.at(machine);
+    if (!machine.empty() && facts_.machines.at(machine).value <= cores) {
+      cores = *facts_.machines.at(machine).value;
       utilisation = 0;
       for (std::size_t other = 0; other < facts_.components.size(); ++other) {
         const bool shares =

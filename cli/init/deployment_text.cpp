@@ -50,7 +50,7 @@ std::string balancer_text(const Deployed& deployed, const std::vector<std::strin
                               probe.every,
                               probe.timeout,
                               probe.failures),
-                  "readiness probe in " + deployed.origin);
+                  "readiness probe in " + deployed.named_at.origin);
 }
 
 std::string autoscaler_text(const Deployed& deployed, const std::string& component, double cores) {

@@ -9,11 +9,16 @@
 #include <fmt/ranges.h>
 
 #include "cli/init/facts_file.h"
+#include "cli/init/files/images.h"
 #include "cli/init/files/input_file.h"
 #include "cli/init/files/prometheus.h"
+#include "cli/init/files/yaml_documents.h"
 #include "cli/init/names.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
 
@@ -78,17 +83,39 @@ std::size_t component_of(const Deployed& deployed,
                                   requests.components.begin());
 }
 
+/// Removes the programs that do not run.
+std::vector<Deployed> running(std::vector<Deployed> all, std::vector<std::string>& notes) {
+  const auto is_stopped = [](const Deployed& one) { return one.replicas == 0; };
+  for (const Deployed& one : all) {
+    if (is_stopped(one)) {
+      notes.push_back(fmt::format("{}: {} has 0 replicas, so its manifest is left out.",
+                                  origin_of(one.replicas_at.place.mark()),
+                                  one.name));
+    }
+  }
+  std::erase_if(all, is_stopped);
+  return all;
+}
+
 void add_manifests(const std::vector<Node>& documents, const Requests& requests, Facts& facts) {
-  const std::vector<Deployed> all = read_manifests(documents, facts.notes);
+  const std::vector<Deployed> all = running(read_manifests(documents, facts.notes), facts.notes);
   std::vector<std::string> untraced;
   for (const Deployed& deployed : all) {
     const std::size_t index = component_of(deployed, all, requests);
-    if (index == kNoIndex || facts.components[index].deployed || deployed.replicas == 0) {
+    if (index == kNoIndex) {
       untraced.push_back(deployed.name);
       continue;
     }
     ComponentFacts& known = facts.components[index];
-    known.cores = {deployed.cores, deployed.origin};
+    if (known.deployed) {
+      facts.notes.push_back(fmt::format("{}: {} is left out, because {} already describes {}.",
+                                        deployed.named_at.origin,
+                                        deployed.name,
+                                        known.deployed->name,
+                                        requests.components[index].name));
+      continue;
+    }
+    known.cores = {deployed.cores, deployed.cores_at.origin, deployed.cores_at.place};
     if (requests.components[index].role != Role::kService) {
       known.deployed = {.name = deployed.name};  // further servers of a store are copies
       continue;
@@ -97,10 +124,12 @@ void add_manifests(const std::vector<Node>& documents, const Requests& requests,
       facts.notes.push_back(fmt::format("{} has {} replicas in {}, and {} instances in the traces.",
                                         deployed.name,
                                         *deployed.replicas,
-                                        deployed.origin,
+                                        deployed.replicas_at.origin,
                                         *known.replicas.value));
     }
-    known.replicas = deployed.replicas ? Fact{deployed.replicas, deployed.origin} : known.replicas;
+    if (deployed.replicas) {
+      known.replicas = {deployed.replicas, deployed.replicas_at.origin, deployed.replicas_at.place};
+    }
     known.deployed = deployed;
   }
   if (!untraced.empty()) {
@@ -157,8 +186,38 @@ Fact* fact_of(const Metric& metric, const Requests& requests, std::size_t index,
   return is_pool && databases.size() == 1 ? &known.pools[databases.front()] : nullptr;
 }
 
-void add_metrics(const std::filesystem::path& file, const Requests& requests, Facts& facts) {
+/// Refuses a series that cannot be a fact of its component. `spaces` has the namespace of the
+/// earlier series, by component.
+void check_series(const std::filesystem::path& file,
+                  const Metric& metric,
+                  const std::string& component,
+                  std::map<std::string, std::string>& spaces) {
+  if (metric.value < 0) {
+    refuse_at({file},
+              fmt::format("a series of {} has the value {:.4g}", component, metric.value),
+              "expected at least 0; query the metric itself");
+  }
+  const auto space = metric.labels.find("namespace");
+  if (space == metric.labels.end()) {
+    return;
+  }
+  const std::string& first = spaces.try_emplace(component, space->second).first->second;
+  if (first != space->second) {
+    refuse_at({file},
+              fmt::format("{} has series in the namespaces {} and {}",
+                          component,
+                          quote(first),
+                          quote(space->second)),
+              fmt::format("add a selector to the query, such as {{namespace={}}}", quote(first)));
+  }
+}
+
+void add_metrics(const std::filesystem::path& file,
+                 const Requests& requests,
+                 std::map<std::string, std::string>& spaces,
+                 Facts& facts) {
   const std::string origin = file.filename().string();
+  const Node place = whole_file(file);
   const TimeWindow window{static_cast<double>(requests.first_start) / 1e9,
                           static_cast<double>(requests.last_start) / 1e9};
   std::map<std::pair<std::size_t, std::string>, double> busy;  // cores, by component and metric
@@ -176,22 +235,35 @@ void add_metrics(const std::filesystem::path& file, const Requests& requests, Fa
         metric.labels.contains("pod") && metric.labels.contains("id") &&
         (!metric.labels.contains("container") || is_among(metric.labels.at("container"), "POD") ||
          metric.labels.at("container").empty());
-    if (index == kNoIndex || is_sum || metric.value <= 0) {
+    if (index == kNoIndex || is_sum || metric.value == 0) {
       continue;
     }
+    const std::string& name = requests.components[index].name;
     if (metric.name.empty() ||
         is_among(metric.name,
                  "container_cpu_usage_seconds_total "
                  "process_cpu_seconds_total process_cpu_time_seconds_total")) {
+      check_series(file, metric, name, spaces);
       busy[{index, metric.name}] += metric.value;
     } else if (Fact* const fact = fact_of(metric, requests, index, facts)) {
+      check_series(file, metric, name, spaces);
       const bool is_whole = fact != &facts.components[index].cores;
-      *fact = {is_whole ? std::max(1.0, std::round(metric.value)) : metric.value, origin};
+      const double value = is_whole ? std::max(1.0, std::round(metric.value)) : metric.value;
+      if (fact->origin == origin && std::abs(*fact->value - value) > 1e-6) {
+        add_once(facts.notes,
+                 fmt::format("{}: {:.4g} of {} overrides {:.4g} of an earlier series of {}.",
+                             origin,
+                             value,
+                             metric.name,
+                             *fact->value,
+                             name));
+      }
+      *fact = {value, origin, place};
       is_used = true;
     }
   }
   for (const auto& [key, cores] : busy) {
-    facts.components[key.first].cpu_seconds = {cores * requests.seconds, origin};
+    facts.components[key.first].cpu_seconds = {cores * requests.seconds, origin, place};
   }
   if (!is_used && busy.empty()) {
     facts.notes.push_back(origin + " has no known metric of a traced component.");
@@ -209,8 +281,9 @@ std::optional<double> Facts::rate(const Requests& requests) const {
 
 std::optional<double> Facts::usable_cores(std::size_t component, Role role) const {
   const ComponentFacts& known = components[component];
-  const std::optional<double> cores =
-      known.cores.value || known.machine.empty() ? known.cores.value : machines.at(known.machine);
+  const std::optional<double> cores = known.cores.value || known.machine.empty()
+                                          ? known.cores.value
+                                          : machines.at(known.machine).value;
   if (known.threads.value == 1) {
     return std::min(1.0, cores.value_or(1));
   }
@@ -236,8 +309,9 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
   Facts facts;
   add_conclusions(requests, facts);
   add_manifests(manifests, requests, facts);
+  std::map<std::string, std::string> spaces;
   for (const std::filesystem::path& file : answers) {
-    add_metrics(file, requests, facts);
+    add_metrics(file, requests, spaces, facts);
   }
   for (const Node& document : files) {
     read_facts_file(document, requests, facts);
@@ -258,10 +332,17 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
       manifests.push_back(document);
     }
   }
-  std::vector<Deployed> deployed = read_manifests(manifests, notes);
-  std::erase_if(deployed, [](const Deployed& one) { return one.replicas == 0; });
-  if (deployed.empty()) {
+  const std::vector<Deployed> all = read_manifests(manifests, notes);
+  if (all.empty()) {
     refuse_at({paths.front()}, "there is no service, Deployment or StatefulSet");
+  }
+  std::vector<Deployed> deployed = running(all, notes);
+  if (deployed.empty()) {
+    Diagnostics diagnostics;
+    diagnostics.error(all.front().replicas_at.place,
+                      quote(all.front().name) + " has 0 replicas, and nothing else runs",
+                      "write the number of replicas that serve the load");
+    throw ScenarioError(diagnostics);
   }
   return deployed;
 }

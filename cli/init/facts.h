@@ -22,6 +22,7 @@ inline constexpr double kNoLimit = std::numeric_limits<double>::infinity();
 struct Fact {
   std::optional<double> value{};
   std::string origin{};  ///< "compose.yaml:12"
+  Node place{};          ///< of the value; absent for a conclusion from the traces
 
   /// Known, and not `none`.
   [[nodiscard]] bool limits() const { return value && *value != kNoLimit; }
@@ -46,10 +47,10 @@ struct ComponentFacts {
 };
 
 struct Facts {
-  Fact sampling{};       ///< the share of the requests that are traced
-  Fact load{};           ///< requests of users per second, instead of `sampling`
-  Fact latency_limit{};  ///< of p99, in nanoseconds
-  std::map<std::string, double> machines{};  ///< cores by name
+  Fact sampling{};                         ///< the share of the requests that are traced
+  Fact load{};                             ///< requests of users per second, instead of `sampling`
+  Fact latency_limit{};                    ///< of p99, in nanoseconds
+  std::map<std::string, Fact> machines{};  ///< cores by name
   std::vector<ComponentFacts> components{};  ///< in the order of the traced components
   std::vector<std::string> notes{};
 

@@ -1,13 +1,15 @@
 #include "cli/init/facts_file.h"
 
 #include <algorithm>
-#include <filesystem>
+#include <cstdint>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "cli/init/files/input_file.h"
+#include "cli/init/files/yaml_documents.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -106,15 +108,16 @@ class FactsReader {
     for (const NodeEntry& entry : entries_of(document.at("machines"))) {
       Fact cores;
       read(entry.value, QuantityKind::kCount, cores);
-      facts_.machines[entry.key] = cores.value.value_or(1);
+      facts_.machines[entry.key] = cores;
       if (find_in(requests_.components, entry.key, &Component::name) != nullptr || !cores.value ||
           !std::ranges::all_of(entry.key, is_name_letter) || !is_letter(entry.key.front())) {
         diagnostics_.error(
             entry, "expected a machine with a name of its own, and its cores", "write box: 4");
       }
     }
+    Lines seen;
     for (const NodeEntry& entry : entries_of(document.at("components"))) {
-      if (const std::size_t index = index_of(entry); index != kNoIndex) {
+      if (const std::size_t index = index_of(entry, seen); index != kNoIndex) {
         read_component(entry.value, index);
       }
     }
@@ -122,6 +125,8 @@ class FactsReader {
   }
 
  private:
+  using Lines = std::map<const Component*, std::uint32_t>;
+
   static bool is_open(const Node& node) {
     return !node || node.is_null() || node.text() == "unknown";
   }
@@ -141,7 +146,8 @@ class FactsReader {
     }
   }
 
-  std::size_t index_of(const NodeEntry& entry) {
+  /// A component has two names, so a map may have it twice. `seen` has the earlier entries.
+  std::size_t index_of(const NodeEntry& entry, Lines& seen) {
     const Component* found = find_in(requests_.components, entry.key, &Component::name);
     found = found != nullptr ? found
                              : find_in(requests_.components, entry.key, &Component::traced_name);
@@ -149,6 +155,13 @@ class FactsReader {
       diagnostics_.error(entry,
                          "the traces have no component " + quote(entry.key),
                          suggestion(entry.key, collected(requests_.components, &Component::name)));
+      return kNoIndex;
+    }
+    if (!seen.try_emplace(found, entry.mark.line).second) {
+      diagnostics_.error(
+          entry,
+          fmt::format("line {} also names the component {}", seen[found], found->name),
+          "write its facts once");
       return kNoIndex;
     }
     return static_cast<std::size_t>(found - requests_.components.data());
@@ -162,10 +175,9 @@ class FactsReader {
     if (is_open(node)) {
       return;
     }
-    const std::string origin = fmt::format(
-        "{}:{}", std::filesystem::path(node.mark().file()).filename().string(), node.mark().line);
+    const std::string origin = origin_of(node.mark());
     if (may_be_none && node.text() == "none") {
-      fact = {kNoLimit, origin};
+      fact = {kNoLimit, origin, node};
       return;
     }
     // A share may be a plain number, cores may be thousandths, and seconds may have their unit.
@@ -185,7 +197,7 @@ class FactsReader {
                                      format_quantity(kind, highest),
                                      quote(text)));
     } else {
-      fact = {value, origin};
+      fact = {value, origin, node};
     }
   }
 
@@ -243,8 +255,9 @@ class FactsReader {
                            fmt::format("write machines: {{{}: CORES}}", known.machine));
       }
     }
+    Lines seen;
     for (const NodeEntry& pool : entries_of(node.at("pools"))) {
-      const std::size_t callee = index_of(pool);
+      const std::size_t callee = index_of(pool, seen);
       if (component.callees.contains(callee)) {
         read(pool.value, QuantityKind::kCount, known.pools[callee], 1'000'000, true);
       } else if (callee != kNoIndex) {

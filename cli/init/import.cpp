@@ -62,7 +62,7 @@ CheckedModel best_model(const Requests& requests,
   CheckedModel best;
   for (const double fast_share : {0.0, 0.5, 0.3}) {
     CheckedModel next{model_of(requests, facts, fast_share), {}};
-    next.check = check_model(requests, facts, next.model, options.file, options.is_quiet);
+    next.check = check_model(requests, facts, next.model, options);
     if (fast_share == 0 ||
         next.check.worst_difference() < best.check.worst_difference() - kClearlyBetter) {
       best = std::move(next);
@@ -75,6 +75,11 @@ CheckedModel best_model(const Requests& requests,
   return best;
 }
 
+std::string valid_text(const ImportOptions& options, WrittenScenario written) {
+  static_cast<void>(load_written(options, written));
+  return std::move(written.text);
+}
+
 Imported import_manifests(const ImportOptions& options, const std::string& name) {
   std::vector<std::string> notes;
   const std::vector<Deployed> deployed = read_deployed(options.facts, notes);
@@ -82,7 +87,8 @@ Imported import_manifests(const ImportOptions& options, const std::string& name)
       "The manifests give a skeleton with {}. Its load, calls and times are placeholders, so plan "
       "names no capacity. Add --from-traces to measure them.",
       fmt::join(collected(deployed, &Deployed::name), ", ")));
-  return {.scenario = skeleton_text(deployed, name), .report = paragraphs_of(notes)};
+  return {.scenario = valid_text(options, skeleton_text(deployed, name)),
+          .report = paragraphs_of(notes)};
 }
 
 Imported import_traces(const ImportOptions& options, const std::string& name) {
@@ -104,10 +110,12 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
         "leaves that out, and the results of a run include it.",
         reports::duration(check.before_span)));
   }
-  Imported imported{.scenario = scenario_text(
-                        requests, facts, model, {.name = name, .remarks = joined(read, verdict)}),
-                    .report = fmt::format(
-                        "{}\n{}\n{}", paragraphs_of(read), check.table(), paragraphs_of(verdict))};
+  Imported imported{
+      .scenario = valid_text(
+          options,
+          scenario_text(requests, facts, model, {.name = name, .remarks = joined(read, verdict)})),
+      .report =
+          fmt::format("{}\n{}\n{}", paragraphs_of(read), check.table(), paragraphs_of(verdict))};
   if (const std::vector<std::string> open = open_questions(facts, requests); !open.empty()) {
     imported.questions = facts_file_text(facts, requests);
     imported.report += "\nplan names no capacity without these facts:\n";
@@ -122,10 +130,7 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
 
 Imported import_system(const ImportOptions& options) {
   const std::string name = std::filesystem::path(options.file).stem().string();
-  Imported imported =
-      options.traces.empty() ? import_manifests(options, name) : import_traces(options, name);
-  static_cast<void>(load_written(options.file, imported.scenario));
-  return imported;
+  return options.traces.empty() ? import_manifests(options, name) : import_traces(options, name);
 }
 
 }  // namespace napkin::traced

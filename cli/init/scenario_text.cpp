@@ -64,7 +64,7 @@ class ScenarioWriter {
     }
   }
 
-  std::string write(const ScenarioOptions& options) {
+  WrittenScenario write(const ScenarioOptions& options) {
     std::string text = head_text(
         options.name, joined(options.remarks, {kOrigins}), open_questions(facts_, requests_));
     text += parameters_text() + places_text() + "\ncomponents:\n" + users_text();
@@ -79,17 +79,39 @@ class ScenarioWriter {
                           role_text(component));
       text += component.role == Role::kQueue ? queue_text(index)
                                              : service_text(index) + controls_text(index);
+      add_places(index);
     }
     if (written_.has_probe) {
       text += fmt::format("  {}: {{kind: service, on: {{mark: [{{return: ok}}]}}}}\n", kProbe);
     }
-    return text +
-           fmt::format("\nrun: {{seed: 1, {}}}\n",
-                       run_length(model_, rate_of(requests_, facts_), 20'000)) +
-           objectives_text();
+    text += fmt::format("\nrun: {{seed: 1, {}}}\n",
+                        run_length(model_, rate_of(requests_, facts_), 20'000));
+    places_["components.users.arrivals"] =
+        facts_.load.value ? facts_.load.place : facts_.sampling.place;
+    for (const auto& [name, cores] : facts_.machines) {
+      places_["machines." + name] = cores.place;
+    }
+    places_["expect"] = facts_.latency_limit.place;
+    return {text + objectives_text(), places_};
   }
 
  private:
+  void add_places(std::size_t index) {
+    const ComponentFacts& known = facts_.components[index];
+    const std::string path = "components." + requests_.components[index].name;
+    const bool has_threads =
+        facts_.usable_cores(index, requests_.components[index].role) == known.threads.value;
+    places_[path + ".replicas"] = known.replicas.place;
+    places_[path + ".cores"] = has_threads ? known.threads.place : known.cores.place;
+    std::size_t consumers = 0;
+    for (const Operation& operation : model_.operations) {
+      if (operation.queues.contains(index)) {
+        places_[fmt::format("{}.consumers[{}]", path, consumers++)] =
+            facts_.components[operation.component].workers.place;
+      }
+    }
+  }
+
   [[nodiscard]] std::string load_origin() const {
     if (facts_.load.value) {
       return facts_.load.origin;
@@ -156,7 +178,7 @@ class ScenarioWriter {
             : "the times of the spans contain the network");
     text += facts_.machines.empty() ? "" : "machines:  # from the facts\n";
     for (const auto& [name, cores] : facts_.machines) {
-      text += fmt::format("  {}: {{vcpus: {}, vcpu_is: core}}\n", name, cores);
+      text += fmt::format("  {}: {{vcpus: {}, vcpu_is: core}}\n", name, *cores.value);
     }
     return text;
   }
@@ -255,11 +277,14 @@ class ScenarioWriter {
                           written_.balancer_names.at(index),
                           balancer_text(*known.deployed, operations),
                           time_text(written_.longest_timeout()));
+      places_["components." + written_.balancer_names.at(index)] = known.deployed->probe->place;
     }
     if (known.deployed && known.deployed->autoscaler && model_.processors[index].is_known) {
+      const std::string controller = names_.add(name + "_autoscaler");
+      places_["components." + controller] = known.deployed->autoscaler->place;
       text += fmt::format(
           "  {}:\n{}",
-          names_.add(name + "_autoscaler"),
+          controller,
           autoscaler_text(*known.deployed, name, *facts_.usable_cores(index, Role::kService)));
     }
     return text;
@@ -305,14 +330,15 @@ class ScenarioWriter {
   const Facts& facts_;
   const Model& model_;
   Names names_{"service"};  // of components
+  std::map<std::string, Node> places_;
 };
 
 }  // namespace
 
-std::string scenario_text(const Requests& requests,
-                          const Facts& facts,
-                          const Model& model,
-                          const ScenarioOptions& options) {
+WrittenScenario scenario_text(const Requests& requests,
+                              const Facts& facts,
+                              const Model& model,
+                              const ScenarioOptions& options) {
   return ScenarioWriter({requests, facts, model, options.has_probe}).write(options);
 }
 

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
 #include "cli/init/model.h"
+#include "sim/yaml/node.h"
 
 namespace napkin::traced {
 
@@ -15,15 +17,23 @@ struct ScenarioOptions {
   bool has_probe = false;
 };
 
+/// A scenario that `init` has written.
+struct WrittenScenario {
+  std::string text{};
+  /// The user's values that its parts come from, by paths such as "components.db.replicas". A part
+  /// without a place, or with an absent one, has the place of its parent.
+  std::map<std::string, Node> places{};
+};
+
 /// The scenario of a model, with the origin of each value in a comment.
-[[nodiscard]] std::string scenario_text(const Requests& requests,
-                                        const Facts& facts,
-                                        const Model& model,
-                                        const ScenarioOptions& options);
+[[nodiscard]] WrittenScenario scenario_text(const Requests& requests,
+                                            const Facts& facts,
+                                            const Model& model,
+                                            const ScenarioOptions& options);
 
 /// A scenario with the services, replicas and limits of manifests, and placeholders for the rest.
-[[nodiscard]] std::string skeleton_text(const std::vector<Deployed>& deployed,
-                                        const std::string& name);
+[[nodiscard]] WrittenScenario skeleton_text(const std::vector<Deployed>& deployed,
+                                            const std::string& name);
 
 /// The load of the scenario, per second. If the facts do not give it, the traced one.
 [[nodiscard]] double rate_of(const Requests& requests, const Facts& facts);

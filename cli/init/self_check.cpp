@@ -9,11 +9,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "cli/init/scenario_text.h"
+#include "cli/init/files/input_file.h"
 #include "cli/init/steps_text.h"
 #include "reports/text/table.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/scenario/places.h"
+#include "sim/yaml/loader.h"
 
 namespace napkin::traced {
 
@@ -93,6 +95,31 @@ std::vector<CheckedRow> compared(const std::vector<EntryRow>& traced,
   return rows;
 }
 
+/// The paths of the values that contain a position, from the outermost one: "components",
+/// "components.db", "components.db.replicas".
+std::vector<std::string> paths_to(Node node, const Mark& mark) {
+  const auto is_reached = [&mark](const Mark& start) {
+    return std::pair(start.line, start.column) <= std::pair(mark.line, mark.column);
+  };
+  std::vector<std::string> paths;
+  for (std::string path; node;) {
+    const auto keys = std::ranges::count_if(node.entries(), is_reached, &NodeEntry::mark);
+    const auto items = std::ranges::count_if(node.items(), is_reached, &Node::mark);
+    if (keys > 0) {
+      const NodeEntry entry = node.entries()[static_cast<std::size_t>(keys - 1)];
+      path += (path.empty() ? "" : ".") + entry.key;
+      node = entry.value;
+    } else if (items > 0) {
+      path += fmt::format("[{}]", items - 1);
+      node = Node(node.items()[static_cast<std::size_t>(items - 1)]);
+    } else {
+      break;
+    }
+    paths.push_back(path);
+  }
+  return paths;
+}
+
 }  // namespace
 
 double SelfCheck::worst_difference() const {
@@ -169,24 +196,41 @@ std::string SelfCheck::table() const {
   return rows.empty() ? "" : result.render({.lines_max = 12});
 }
 
-cli::LoadedScenario load_written(const std::string& file,
-                                 const std::string& text,
+cli::LoadedScenario load_written(const ImportOptions& options,
+                                 const WrittenScenario& written,
                                  const std::vector<std::string>& settings) {
-  Diagnostics diagnostics;
-  cli::LoadedScenario loaded =
-      cli::load({.file = file, .settings = {}, .seed = ""},
-                {.source = std::make_shared<const Source>(Source{.name = file, .text = text}),
-                 .settings = settings},
-                diagnostics);
-  diagnostics.throw_if_any();
-  return loaded;
+  const auto source =
+      std::make_shared<const Source>(Source{.name = options.file, .text = written.text});
+  Diagnostics mistakes;
+  cli::LoadedScenario loaded = cli::load({.file = options.file, .settings = settings, .seed = ""},
+                                         {.source = source, .settings = settings},
+                                         mistakes);
+  if (mistakes.empty()) {
+    return loaded;
+  }
+  Diagnostics placed;
+  Diagnostics known;
+  const Node root = load_text(source, known);
+  const Node input =
+      whole_file(options.traces.empty() ? options.facts.front() : options.traces.front());
+  for (const Diagnostic& mistake : mistakes.sorted()) {
+    Node place = input;
+    std::string subject = "the new scenario";
+    for (const std::string& path :
+         paths_to(mistake.mark.source == source ? root : Node(), mistake.mark)) {
+      const auto found = written.places.find(path);
+      place = found != written.places.end() && found->second ? found->second : place;
+      subject = path + " of the new scenario";
+    }
+    placed.add(moved_to(place, mistake, subject));
+  }
+  throw ScenarioError(placed);
 }
 
 SelfCheck check_model(const Requests& requests,
                       const Facts& facts,
                       const Model& model,
-                      const std::string& file,
-                      bool is_quiet) {
+                      const ImportOptions& options) {
   // The run keeps all spans, so its length depends on the spans of a request.
   const double spans =
       1 + static_cast<double>(requests.all.size()) / static_cast<double>(requests.entries);
@@ -195,12 +239,14 @@ SelfCheck check_model(const Requests& requests,
                  200.0,
                  30'000.0);
   const cli::LoadedScenario scenario =
-      load_written(file,
+      load_written(options,
                    scenario_text(requests, facts, model, {.name = "check", .has_probe = true}),
                    {fmt::format("run={{{}, budget: {{events: 20M, memory: 900MiB}}}}",
                                 run_length(model, rate_of(requests, facts), wanted))});
   const RunResult result =
-      cli::simulate(scenario, file, {.threads = 1, .quiet = is_quiet, .all_traces = true}).result;
+      cli::simulate(
+          scenario, options.file, {.threads = 1, .quiet = options.is_quiet, .all_traces = true})
+          .result;
   std::map<std::string, const Operation*> entries;
   for (const Operation& operation : model.operations) {
     if (operation.entries > 0) {

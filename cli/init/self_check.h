@@ -7,7 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "cli/init/import.h"
 #include "cli/init/model.h"
+#include "cli/init/scenario_text.h"
 #include "cli/simulate.h"
 
 namespace napkin::traced {
@@ -43,16 +45,16 @@ struct SelfCheck {
   [[nodiscard]] std::string table() const;
 };
 
-/// Throws ScenarioError if the text is no valid scenario. `file` is its name in messages.
-[[nodiscard]] cli::LoadedScenario load_written(const std::string& file,
-                                               const std::string& text,
+/// Throws ScenarioError if the text is no valid scenario. The user has not seen this text, so each
+/// mistake names its origin in the files of `options`.
+[[nodiscard]] cli::LoadedScenario load_written(const ImportOptions& options,
+                                               const WrittenScenario& written,
                                                const std::vector<std::string>& settings = {});
 
 /// Throws ScenarioError.
 [[nodiscard]] SelfCheck check_model(const Requests& requests,
                                     const Facts& facts,
                                     const Model& model,
-                                    const std::string& file,
-                                    bool is_quiet);
+                                    const ImportOptions& options);
 
 }  // namespace napkin::traced

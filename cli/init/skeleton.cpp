@@ -1,12 +1,16 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "cli/init/deployment_text.h"
+#include "cli/init/files/images.h"
 #include "cli/init/names.h"
 #include "cli/init/scenario_text.h"
 #include "sim/base/ranges.h"
@@ -17,20 +21,15 @@ namespace {
 
 class SkeletonWriter {
  public:
-  explicit SkeletonWriter(const std::vector<Deployed>& all) : all_(all), callees_(all.size()) {
+  explicit SkeletonWriter(const std::vector<Deployed>& all)
+      : all_(all), callees_(all.size()), visits_(all.size()) {
     for (const Deployed& deployed : all) {
+      indices_.emplace(deployed.name, own_names_.size());
       own_names_.push_back(names_.add(deployed.name));
       products_.push_back(product_of_image(deployed.image));
     }
     for (std::size_t caller = 0; caller < all.size(); ++caller) {
-      for (std::size_t callee = 0; callee < all.size() && is_program(caller); ++callee) {
-        std::set<std::size_t> seen;
-        if (find_in(all[caller].mentions, all[callee].name) != nullptr &&
-            kind_of(callee) != "queue" && !reaches(callee, caller, seen)) {
-          callees_[caller].push_back(callee);
-          called_.insert(callee);
-        }
-      }
+      add_calls(caller);
     }
     for (std::size_t index = 0; index < all.size(); ++index) {
       const bool has_balancer = is_program(index) && all[index].probe && all[index].replicas != 1;
@@ -39,7 +38,7 @@ class SkeletonWriter {
     }
   }
 
-  std::string write(const std::string& name) {
+  WrittenScenario write(const std::string& name) {
     std::vector<std::string> entries;
     std::string components;
     for (std::size_t index = 0; index < all_.size(); ++index) {
@@ -62,10 +61,12 @@ class SkeletonWriter {
     for (std::size_t index = 0; index < entries.size(); ++index) {
       text += fmt::format("      - {{call: {}, share: {}}}\n", entries[index], shares[index]);
     }
-    return text + components + "\nrun: {seed: 1, warm_up: 5s, duration: 60s}\n";
+    return {text + components + "\nrun: {seed: 1, warm_up: 5s, duration: 60s}\n", places_};
   }
 
  private:
+  enum class Visit : std::uint8_t { kNone, kOnTheWay, kDone };
+
   /// A proxy is a balancer if it has exactly one service behind it, which may use stores.
   [[nodiscard]] std::string_view kind_of(std::size_t index) const {
     const std::string_view kind = products_[index] == nullptr ? "service" : products_[index]->kind;
@@ -79,11 +80,27 @@ class SkeletonWriter {
     return products_[index] == nullptr || products_[index]->kind == "balancer";
   }
 
-  bool reaches(std::size_t from, std::size_t to, std::set<std::size_t>& seen) const {
-    return from == to ||
-           (seen.insert(from).second && std::ranges::any_of(callees_[from], [&](std::size_t next) {
-              return reaches(next, to, seen);
-            }));
+  /// Turns the mentions of a program into calls, and then those of its callees. A mention of a
+  /// program on the way to this one would close a loop, and is left out.
+  void add_calls(std::size_t caller) {
+    if (visits_[caller] != Visit::kNone) {
+      return;
+    }
+    visits_[caller] = Visit::kOnTheWay;
+    std::set<std::size_t> mentioned;
+    for (const std::string& name : all_[caller].mentions) {
+      if (const auto found = indices_.find(name); found != indices_.end() && is_program(caller)) {
+        mentioned.insert(found->second);
+      }
+    }
+    for (const std::size_t callee : mentioned) {
+      if (kind_of(callee) != "queue" && visits_[callee] != Visit::kOnTheWay) {
+        callees_[caller].push_back(callee);
+        called_.insert(callee);
+        add_calls(callee);
+      }
+    }
+    visits_[caller] = Visit::kDone;
   }
 
   [[nodiscard]] std::string address_of(std::size_t index) const {
@@ -118,34 +135,41 @@ class SkeletonWriter {
     const double replicas =
         deployed.replicas.value_or(deployed.autoscaler ? deployed.autoscaler->from : 1);
     const std::string count = fmt::format("{:.0f}", replicas);
-    text += key_line(kind == "queue"       ? "brokers"
-                     : kind == "key_value" ? "nodes"
-                                           : "replicas",
-                     count,
-                     deployed.origin);
+    const std::string key = kind == "queue"       ? "brokers"
+                            : kind == "key_value" ? "nodes"
+                                                  : "replicas";
+    text += key_line(key, count, deployed.replicas_at.origin);
+    const std::string path = "components." + name;
+    places_[path] = deployed.named_at.place;
+    places_[path + "." + key] =
+        deployed.autoscaler ? deployed.autoscaler->place : deployed.replicas_at.place;
+    places_[path + ".cores"] = deployed.cores_at.place;
     if ((kind == "queue" || kind == "key_value") && replicas < 3) {
       text +=
           key_line(kind == "queue" ? "replicas" : "n", count, "at most one copy on each server");
       text += kind == "queue" ? "    in_sync_min: 1\n" : "    r: 1\n    w: 1\n";
     }
     const double cores = std::ceil(deployed.cores.value_or(1));
-    text += key_line("cores",
-                     fmt::format("{}", cores),
-                     deployed.cores
-                         ? fmt::format("the limit is {} in {}", *deployed.cores, deployed.origin)
-                         : "placeholder");
+    text += key_line(
+        "cores",
+        fmt::format("{}", cores),
+        deployed.cores
+            ? fmt::format("the limit is {} in {}", *deployed.cores, deployed.cores_at.origin)
+            : "placeholder");
     if (!deployed.cores) {
       unknown_.push_back(name + ": cores");
     }
     text += is_program(index) ? steps_text(index) : "";
     if (fronts_[index] != name) {
+      places_["components." + fronts_[index]] = deployed.probe->place;
       text +=
           fmt::format("  {}:\n{}", fronts_[index], balancer_text(deployed, {name + ".request"}));
     }
     if (deployed.autoscaler && kind == "service") {
-      text += fmt::format("  {}:\n{}",
-                          names_.add(name + "_autoscaler"),
-                          autoscaler_text(deployed, name, deployed.cores.value_or(1)));
+      const std::string controller = names_.add(name + "_autoscaler");
+      places_["components." + controller] = deployed.autoscaler->place;
+      text += fmt::format(
+          "  {}:\n{}", controller, autoscaler_text(deployed, name, deployed.cores.value_or(1)));
     }
     return text;
   }
@@ -157,14 +181,17 @@ class SkeletonWriter {
   std::vector<std::string> fronts_;  // the component that its callers call
   std::vector<const ImageProduct*> products_;
   std::vector<std::vector<std::size_t>> callees_;
+  std::vector<Visit> visits_;
 
+  std::map<std::string_view, std::size_t> indices_;  // by the name in the manifests
+  std::map<std::string, Node> places_;
   std::set<std::size_t> called_;
   std::vector<std::string> unknown_;
 };
 
 }  // namespace
 
-std::string skeleton_text(const std::vector<Deployed>& deployed, const std::string& name) {
+WrittenScenario skeleton_text(const std::vector<Deployed>& deployed, const std::string& name) {
   return SkeletonWriter(deployed).write(name);
 }
 

@@ -347,6 +347,107 @@ class Facts(Case):
                       self.napkin("validate", "x.yaml", "--set", "cpu_measured_at={wb: 20%}", status=(2,)))
 
 
+def workload(replicas, space="", name="web", kind="Deployment", container=""):
+    return f"""---
+apiVersion: apps/v1
+kind: {kind}
+metadata: {{name: {name}, namespace: "{space}"}}
+spec:
+  replicas: {replicas}
+  template: {{spec: {{containers: [{{image: shop/web, {container}}}]}}}}
+"""
+
+
+class Manifests(Case):
+    def skeleton(self, *texts, status=(0,)):
+        given = [word for name, text in zip("ab", texts) for word in ("--facts", self.write(f"{name}.yaml", text))]
+        return self.napkin("init", "x", "--force", *given, status=status)
+
+    def test_two_programs_of_one_name_are_refused_with_both_places(self):
+        for first, second, place in ((workload(20, "production"), workload(1, "staging"), "b.yaml:4:18"),
+                                     (workload(20), workload(1, "staging"), "b.yaml:4:18"),
+                                     (workload(20), workload(1, kind="StatefulSet"), "b.yaml:4:18"),
+                                     (workload(20), "services: {web: {}}", "b.yaml:1:12"),
+                                     ("name: shop\n\n\nservices: {web: {}}", "name: blog\nservices: {web: {}}",
+                                      "b.yaml:2:12")):
+            self.assertRegex(self.skeleton(first, second, status=(2,)), f"^{place}: error: .* in a.yaml:4 .* rename")
+        self.assertFalse((self.folder / "x.yaml").exists())
+        both = self.write("k.yaml", workload(20, "production") + workload(1, "staging"))
+        self.assertRegex(self.init([ITEM] * 20, both, status=(2,)), "k.yaml:11:18: error: .*staging.*production")
+
+    def test_an_override_is_named_and_cited(self):
+        self.assertIn("b.yaml:2: web replaces that of a.yaml:2", self.skeleton(workload(20), workload(3, "default")))
+        self.assertIn("replicas: 3  # b.yaml:2", self.read("x.yaml"))
+        self.assertIn("b.yaml:1: 3 overrides 20 of web in a.yaml:1",
+                      self.skeleton("services: {web: {scale: 20, cpus: 2}}", "services: {web: {scale: 3}}"))
+        self.assertRegex(self.read("x.yaml"), "replicas: 3  # b.yaml:1\n.*the limit is 2 in a.yaml:1")
+
+    def test_an_autoscaler_acts_in_its_own_namespace(self):
+        scaler = KUBERNETES.split("---")[1] + "metadata: {namespace: staging}\n"
+        for space, replicas in (("production", 20), ("staging", 2)):
+            self.skeleton(workload(20, space, container="resources: {limits: {cpu: 1}}"), scaler)
+            self.assertIn(f"replicas: {replicas} ", self.read("x.yaml"))
+
+    def test_no_number_is_rounded_or_cut(self):
+        for text, place in ((workload(2.5), "6:13"), (workload(-1), "6:13"), (workload("2000m"), "6:13"),
+                            (workload("[2]"), "6:13"), ("services: {web: {scale: 0.4}}", "1:25"),
+                            ("services: {web: {cpus: -1}}", "1:24"), ("services: {web: {deploy: 3}}", "1:26"),
+                            ("services: {web: {replicas: 3}}", "1:18"),
+                            ("services: {web: {scale: 2, deploy: {replicas: 3}}}", "1:47"),
+                            (KUBERNETES.replace("Seconds: 7", "Seconds: 0.5"), "9:44"),
+                            (KUBERNETES.replace("minReplicas: 2", "minReplicas: 1.5"), "15:16"),
+                            (KUBERNETES.replace("maxReplicas: 9", "maxReplicas: 1"), "16:16")):
+            self.assertRegex(self.skeleton(text, status=(2,)), f"^a.yaml:{place}: error: ")
+
+    def test_zero_has_the_meaning_that_kubernetes_gives_it(self):
+        self.assertIn('a.yaml:6:13: error: "web" has 0 replicas', self.skeleton(workload(0), status=(2,)))
+        self.assertIn("a.yaml:6: web has 0 replicas", self.skeleton(workload(0) + workload(1, name="api")))
+        self.assertNotIn("web", self.read("x.yaml"))
+        self.skeleton(workload(2, container="readinessProbe: {periodSeconds: 0, failureThreshold: 0}"))
+        self.assertIn("{every: 10s, timeout: 1s, failures: 3}", self.read("x.yaml"))
+
+    def test_a_limit_of_the_scenario_is_reported_at_the_manifest(self):
+        text = self.skeleton("services:\n  db:\n    image: postgres\n    deploy: {replicas: 20}\n", status=(2,))
+        self.assertRegex(text, "^a.yaml:4:24: error: components.db.replicas .* 20 is too high")
+        self.assertNotIn("x.yaml", text)
+        facts = self.write("f.yaml", ITEM_FACTS.replace("0.2, threads", "30, threads"))
+        self.assertIn("f.yaml:3:22: error: web has used", self.init([ITEM] * 200, facts, status=(2,)))
+
+    def test_each_known_image_gives_a_valid_scenario(self):
+        images = "patroni postgres mysql redis memcached kafka rabbitmq cassandra etcd mongo nginx haproxy envoy"
+        for replicas in (1, 2, 3):
+            self.skeleton("services:\n" + "".join(f"  {one}: {{image: {one}, scale: {replicas}}}\n"
+                                                  for one in images.split()))
+            self.assertIn("etcd:\n    kind: sql\n    like: etcd", self.read("x.yaml"))
+
+    def test_a_workload_of_another_kind_is_named(self):
+        self.assertIn('b.yaml:2: the kind "deployment" is left out',
+                      self.skeleton(workload(1), workload(2, name="api", kind="deployment")))
+
+    def test_a_document_may_begin_on_the_line_of_its_separator(self):
+        self.skeleton("--- {services: {web: {scale: 4}}}\n")
+        self.assertIn("replicas: 4  # a.yaml:1", self.read("x.yaml"))
+
+    def test_dependencies_become_calls_without_a_loop(self):
+        self.skeleton("services: {a: {depends_on: [c, b]}, b: {depends_on: [c]}, c: {depends_on: [a, c]}}")
+        self.assertEqual(re.findall(r"call: (\w)\.", self.read("x.yaml")), ["a", "b", "c", "c"])
+
+    def test_series_of_two_namespaces_are_not_added(self):
+        def answer(*series):
+            result = [{"metric": {"__name__": "kube_deployment_status_replicas", "deployment": "web",
+                                  "namespace": space}, "values": [[EPOCH, str(value)]]} for space, value in series]
+            return self.write("p.json", json.dumps({"data": {"resultType": "matrix", "result": result}}))
+        self.assertIn('p.json: error: web has series in the namespaces "production" and "staging"',
+                      self.init([ITEM] * 20, answer(("production", 20), ("staging", 1)), status=(2,)))
+        self.assertIn("has the value -2", self.init("t.jsonl", answer(("production", -2)), status=(2,)))
+        self.assertRegex(self.init("t.jsonl", answer(("production", 20), ("production", 1))), "1 of .* overrides 20")
+
+    def test_a_component_has_its_facts_once(self):
+        facts = self.write("f.yaml", "components:\n  my-web: {cores: 1}\n  my_web: {cores: 2}\n")
+        self.assertIn("f.yaml:3:3: error: line 2 also names",
+                      self.init([span("my-web", "item", 0, 32)] * 20, facts, status=(2,)))
+
+
 class Calibration(Case):
     """The time in an M/M/1 queue is exponential, with the mean 1 / (250/s - load) for 4 ms of work."""
 
@@ -428,5 +529,5 @@ class Capacities(Case):
         self.assertAlmostEqual(self.calibrated("b", 337), 1, delta=0.1)
 
 
-QUICK = ["Structure", "Files", "Facts", "Calibration", "Stacks"]
+QUICK = ["Structure", "Files", "Facts", "Manifests", "Calibration", "Stacks"]
 unittest.main(argv=sys.argv[:1] + (["Capacities"] if sys.argv[3:] == ["--long"] else sys.argv[3:] or QUICK))

@@ -10,9 +10,14 @@
 
 namespace napkin::traced {
 
+Node whole_file(const std::filesystem::path& file) {
+  return Node::scalar("",
+                      {std::make_shared<const Source>(
+                          Source{.name = file.string(), .text = "", .origin = Origin::kData})});
+}
+
 void refuse_at(const FilePlace& place, std::string message, std::string hint) {
-  const auto source = std::make_shared<const Source>(
-      Source{.name = place.file.string(), .text = "", .origin = Origin::kData});
+  const std::shared_ptr<const Source> source = whole_file(place.file).mark().source;
   Diagnostics diagnostics;
   diagnostics.error(Mark{source, place.line, place.column}, std::move(message), std::move(hint));
   throw ScenarioError(diagnostics);

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/yaml/node.h"
+
 namespace napkin::traced {
 
 /// A place in a file. Line 0 stands for the whole file.
@@ -15,6 +17,9 @@ struct FilePlace {
   std::uint32_t line = 0;
   std::uint32_t column = 1;
 };
+
+/// The place of a value whose line is unknown.
+[[nodiscard]] Node whole_file(const std::filesystem::path& file);
 
 /// Throws a ScenarioError that names the place.
 [[noreturn]] void refuse_at(const FilePlace& place, std::string message, std::string hint = {});

@@ -2,42 +2,25 @@
 
 #include <algorithm>
 #include <cmath>
-#include <memory>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "cli/init/files/input_file.h"
+#include "cli/init/files/yaml_documents.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
-#include "sim/table/table_mistake.h"
-#include "sim/table/text_lines.h"
-#include "sim/yaml/loader.h"
+#include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
 
 namespace {
-
-constexpr ImageProduct kImageProducts[] = {
-    {"patroni spilo", "patroni", "sql"},
-    {"postgres postgis timescaledb pgvector", "postgresql", "sql"},
-    {"mysql mariadb percona-server", "mysql", "sql"},
-    {"redis valkey", "redis", "cache"},
-    {"memcached", "memcached", "cache"},
-    {"kafka cp-kafka", "kafka", "queue"},
-    {"rabbitmq", "rabbitmq", "queue"},
-    {"cassandra scylla", "cassandra", "key_value"},
-    {"etcd", "etcd", "key_value"},
-    {"mongo", "mongodb", "sql"},
-    {"nginx", "nginx", "balancer"},
-    {"haproxy", "haproxy", "balancer"},
-    {"envoy", "envoy", "balancer"},
-};
-
-constexpr std::size_t kManifestBytesMax = std::size_t{16} << 20U;
 
 /// The value at a path such as "spec.replicas"; absent if there is none.
 Node at_path(Node node, std::string_view path) {
@@ -47,13 +30,30 @@ Node at_path(Node node, std::string_view path) {
   return node;
 }
 
-std::string origin_of(const Mark& mark) {
-  return fmt::format("{}:{}", std::filesystem::path(mark.file()).filename().string(), mark.line);
-}
+/// Besides the name, these tell two programs apart.
+struct Identity {
+  std::string kind;   ///< "Deployment", or "service" for Compose
+  std::string scope;  ///< the namespace, or the project of Compose; empty if it is not written
+
+  [[nodiscard]] bool is_compose() const { return kind == "service"; }
+
+  /// A further Compose file need not repeat the project.
+  [[nodiscard]] bool is_same(const Identity& other) const {
+    const bool is_open = is_compose() ? scope.empty() || other.scope.empty()
+                                      : is_among(scope + other.scope, "default");
+    return kind == other.kind && (scope == other.scope || is_open);
+  }
+
+  [[nodiscard]] std::string text() const {
+    const char* const word = is_compose() ? "project" : "namespace";
+    return scope.empty() ? "a " + kind : fmt::format("a {} of the {} {}", kind, word, quote(scope));
+  }
+};
 
 class ManifestReader {
  public:
-  explicit ManifestReader(std::vector<std::string>& notes) : notes_(notes) {}
+  ManifestReader(std::vector<std::string>& notes, Diagnostics& diagnostics)
+      : notes_(notes), diagnostics_(diagnostics) {}
 
   void read(const Node& document) {
     const std::string kind = document.at("kind").text();
@@ -66,10 +66,16 @@ class ManifestReader {
       read_workload(document);
     } else if (kind == "HorizontalPodAutoscaler") {
       autoscalers_.push_back(document);
+    } else if (at_path(document, "spec.template.spec.containers") &&
+               !at_path(document, "metadata.ownerReferences")) {
+      notes_.push_back(fmt::format(
+          "{}: the kind {} is left out; napkin reads Deployment, StatefulSet and Rollout.",
+          origin_of(document.mark()),
+          quote(kind)));
     } else if (kind.empty()) {
       const Node services = document.at("services");
       for (const NodeEntry& service : services.entries()) {
-        read_service(service);
+        read_service(service, document.at("name").text());
       }
     }
   }
@@ -82,8 +88,13 @@ class ManifestReader {
   }
 
  private:
-  /// A number, or thousandths such as `500m`. A variable has no value.
-  std::optional<double> number(const Node& node) {
+  enum class Unit : std::uint8_t {
+    kWhole,
+    kCores,  ///< also thousandths, such as `500m`
+  };
+
+  /// Nothing for a variable, and after a mistake.
+  std::optional<double> number(const Node& node, Unit unit = Unit::kWhole) {
     const std::string& text = node.text();
     if (!node || node.is_null()) {
       return std::nullopt;
@@ -94,21 +105,68 @@ class ManifestReader {
                                    text));
       return std::nullopt;
     }
-    const bool is_milli = text.ends_with('m');
+    const bool is_whole = unit == Unit::kWhole;
+    const bool is_milli = !is_whole && text.ends_with('m');
     const std::optional<double> read =
         parse_number<double>(std::string_view(text).substr(0, text.size() - (is_milli ? 1 : 0)));
-    if (!read || !std::isfinite(*read) || *read < 0 || *read > (is_milli ? 1e7 : 1e4)) {
-      refuse_at({std::string(node.mark().file()), node.mark().line, node.mark().column},
-                "expected a number up to 10000, found " + quote(text));
+    const double value = read.value_or(-1) / (is_milli ? 1000 : 1);
+    if (value >= 0 && value <= 10'000 && (!is_whole || value == std::floor(value))) {
+      return value;
     }
-    return *read / (is_milli ? 1000 : 1);
+    diagnostics_.error(node,
+                       fmt::format("expected a {}number from 0 to 10000, found {}",
+                                   is_whole ? "whole " : "",
+                                   node.is_scalar() ? quote(text) : std::string(shape_of(node))),
+                       is_whole ? "write such as 3" : "write cores such as 2 or 0.5");
+    return std::nullopt;
   }
 
-  Deployed& named(const std::string& name, const Mark& mark) {
-    Deployed* const known = find_in(deployed_, name, &Deployed::name);
-    return known != nullptr ? *known
-                            : deployed_.emplace_back(
-                                  Deployed{.name = name, .origin = origin_of(mark), .replicas = 1});
+  /// The program of this name, which may be new. Null after a report if the name is taken.
+  Deployed* named(const Citation& name, const Identity& identity) {
+    const auto [known, is_new] = known_.try_emplace(name.place.text(), deployed_.size(), identity);
+    auto& [index, earlier] = known->second;
+    if (is_new) {
+      deployed_.push_back(
+          {.name = known->first, .named_at = name, .replicas = 1, .replicas_at = name});
+    } else if (!earlier.is_same(identity)) {
+      const Mark& first = deployed_[index].named_at.place.mark();
+      diagnostics_.error(name.place,
+                         fmt::format("{} is {} here, and {} in {}:{}",
+                                     quote(known->first),
+                                     identity.text(),
+                                     earlier.text(),
+                                     first.file(),
+                                     first.line),
+                         "a scenario needs different names: pass only the manifests of one "
+                         "environment, or rename one of the two");
+      return nullptr;
+    }
+    earlier.scope = earlier.scope.empty() ? identity.scope : earlier.scope;
+    return &deployed_[index];
+  }
+
+  /// The value of a service that has two spellings in Compose.
+  Node either(const Node& first, const Node& second, Unit unit) {
+    if (first && second && number(first, unit) != number(second, unit)) {
+      diagnostics_.error(
+          second,
+          fmt::format(
+              "line {} has another value for this, {}", first.mark().line, quote(first.text())),
+          "remove one of the two");
+    }
+    return second ? second : first;
+  }
+
+  void note_override(const Node& value, const Citation& earlier, const Deployed& deployed) {
+    const Node& old = earlier.place;
+    if (old && old.text() != deployed.name && old.text() != value.text()) {
+      notes_.push_back(fmt::format("{}: {} overrides {} of {} in {}.",
+                                   origin_of(value.mark()),
+                                   value.text(),
+                                   old.text(),
+                                   deployed.name,
+                                   origin_of(old.mark())));
+    }
   }
 
   static void read_variable(std::string_view name, std::string_view value, Deployed& deployed) {
@@ -128,17 +186,36 @@ class ManifestReader {
     }
   }
 
-  void read_service(const NodeEntry& entry) {
+  void read_service(const NodeEntry& entry, const std::string& project) {
     const Node& service = entry.value;
-    Deployed& deployed = named(entry.key, entry.mark);
-    deployed.image = service.at("image") ? service.at("image").text() : deployed.image;
-    for (const std::string_view path : {"scale", "deploy.replicas"}) {
-      const Node replicas = at_path(service, path);
-      deployed.replicas = replicas ? number(replicas) : deployed.replicas;
+    const std::string origin = origin_of(entry.mark);
+    Deployed* const found =
+        named({origin, Node::scalar(entry.key, entry.mark)}, {"service", project});
+    if (found == nullptr) {
+      return;
     }
-    for (const std::string_view path : {"cpus", "deploy.resources.limits.cpus"}) {
-      const std::optional<double> cores = number(at_path(service, path));
-      deployed.cores = cores > 0 ? cores : deployed.cores;
+    if (const NodeEntry* const misplaced = service.find("replicas")) {
+      diagnostics_.error(*misplaced, "Compose has no such key here", "move it below deploy");
+    }
+    for (const Node& map : {service, service.at("deploy")}) {
+      if (map && !map.is_null() && !map.is_map()) {
+        diagnostics_.error(map, fmt::format("expected a map of keys, found {}", shape_of(map)));
+      }
+    }
+    Deployed& deployed = *found;
+    deployed.image = service.at("image") ? service.at("image").text() : deployed.image;
+    if (const Node replicas =
+            either(service.at("scale"), at_path(service, "deploy.replicas"), Unit::kWhole)) {
+      note_override(replicas, deployed.replicas_at, deployed);
+      deployed.replicas = number(replicas);
+      deployed.replicas_at = {origin, replicas};
+    }
+    if (const Node limit = either(
+            service.at("cpus"), at_path(service, "deploy.resources.limits.cpus"), Unit::kCores)) {
+      note_override(limit, deployed.cores_at, deployed);
+      const std::optional<double> cores = number(limit, Unit::kCores);
+      deployed.cores = cores > 0 ? cores : std::nullopt;  // 0 means no limit
+      deployed.cores_at = {origin, limit};
     }
     deployed.aliases.push_back(service.at("container_name").text());
     deployed.aliases.push_back(service.at("hostname").text());
@@ -169,14 +246,30 @@ class ManifestReader {
     for (const Node& other : containers.items()) {
       container = other.at("name").text() == name ? other : container;
     }
-    Deployed& deployed = named(name, workload.mark());
-    deployed.image = container.at("image").text();
+    const Citation own{origin_of(workload.mark()), at_path(workload, "metadata.name")};
+    const bool is_repeated = known_.contains(name);
+    Deployed* const found =
+        named(own, {workload.at("kind").text(), at_path(workload, "metadata.namespace").text()});
+    if (found == nullptr) {
+      return;
+    }
+    if (is_repeated) {  // as with kubectl apply
+      notes_.push_back(
+          fmt::format("{}: {} replaces that of {}.", own.origin, name, found->named_at.origin));
+    }
     const Node replicas = at_path(workload, "spec.replicas");
-    deployed.replicas = replicas ? number(replicas) : 1;
-    const std::optional<double> limit = number(at_path(container, "resources.limits.cpu"));
-    deployed.cores = limit > 0 ? limit : std::nullopt;
-    deployed.requested_cores =
-        number(at_path(container, "resources.requests.cpu")).value_or(limit.value_or(0));
+    const Node cpu = at_path(container, "resources.limits.cpu");
+    const std::optional<double> limit = number(cpu, Unit::kCores);
+    Deployed& deployed = *found;
+    deployed = {.name = name,
+                .named_at = own,
+                .image = container.at("image").text(),
+                .replicas = replicas ? number(replicas) : 1,
+                .replicas_at = {own.origin, replicas ? replicas : own.place},
+                .cores = limit > 0 ? limit : std::nullopt,
+                .cores_at = {own.origin, cpu}};
+    deployed.requested_cores = number(at_path(container, "resources.requests.cpu"), Unit::kCores)
+                                   .value_or(limit.value_or(0));
     const Node labels = at_path(workload, "spec.template.metadata.labels");
     deployed.aliases = {labels.at("app").text(), labels.at("app.kubernetes.io/name").text()};
     const Node environment = container.at("env");
@@ -184,18 +277,33 @@ class ManifestReader {
       read_variable(variable.at("name").text(), variable.at("value").text(), deployed);
     }
     if (const Node probe = container.at("readinessProbe")) {
-      deployed.probe = {
-          std::max(1.0, number(probe.at("periodSeconds")).value_or(Probe().every)),
-          std::max(1.0, number(probe.at("timeoutSeconds")).value_or(Probe().timeout)),
-          std::max(1.0, number(probe.at("failureThreshold")).value_or(Probe().failures))};
+      const auto given = [&](std::string_view key, double usual) {  // 0 means the default
+        const double value = number(probe.at(key)).value_or(0);
+        return value > 0 ? value : usual;
+      };
+      deployed.probe = {given("periodSeconds", Probe().every),
+                        given("timeoutSeconds", Probe().timeout),
+                        given("failureThreshold", Probe().failures),
+                        probe};
     }
+  }
+
+  /// Null if the manifests lack the workload. An autoscaler acts only in its own namespace.
+  Deployed* target_of(const Node& autoscaler) {
+    const auto known = known_.find(at_path(autoscaler, "spec.scaleTargetRef.name").text());
+    if (known == known_.end()) {
+      return nullptr;
+    }
+    const auto& [index, identity] = known->second;
+    const std::string scope = at_path(autoscaler, "metadata.namespace").text();
+    const bool is_near = scope.empty() || identity.scope.empty() || scope == identity.scope;
+    return is_near ? &deployed_[index] : nullptr;
   }
 
   void read_autoscaler(const Node& document) {
     constexpr double kUsualPercent = 80;
     const Node spec = document.at("spec");
-    Deployed* const target =
-        find_in(deployed_, at_path(spec, "scaleTargetRef.name").text(), &Deployed::name);
+    Deployed* const target = target_of(document);
     const Node metrics = spec.at("metrics");
     const double requested = target == nullptr ? 0 : target->requested_cores;
     double cores =
@@ -205,7 +313,7 @@ class ManifestReader {
             : 0;
     for (const Node& metric : metrics.items()) {
       if (at_path(metric, "resource.name").text() == "cpu") {
-        cores = number(at_path(metric, "resource.target.averageValue"))
+        cores = number(at_path(metric, "resource.target.averageValue"), Unit::kCores)
                     .value_or(
                         requested *
                         number(at_path(metric, "resource.target.averageUtilization")).value_or(0) /
@@ -221,85 +329,42 @@ class ManifestReader {
           ": the autoscaler is left out; it needs its workload, a CPU request and a CPU target.");
       return;
     }
-    const double from = std::max(1.0, number(spec.at("minReplicas")).value_or(1));
-    target->autoscaler = {
-        from, std::max(from, number(spec.at("maxReplicas")).value_or(from)), cores};
+    add_autoscaler(spec, cores, *target);
+  }
+
+  void add_autoscaler(const Node& spec, double cores, Deployed& target) {
+    const auto note = [&](const std::string& text) {
+      notes_.push_back(fmt::format("{}: {}.", origin_of(spec.mark()), text));
+    };
+    const Node most = spec.at("maxReplicas");
+    const double least = number(spec.at("minReplicas")).value_or(1);
+    const double from = std::max(1.0, least);
+    const double to = number(most).value_or(from);
+    if (to < from) {
+      diagnostics_.error(most,
+                         fmt::format("expected at least {} replicas, found {}", from, to),
+                         "raise maxReplicas, or lower minReplicas");
+    }
+    if (least == 0) {
+      note("the autoscaler keeps one replica; napkin does not scale it to zero");
+    }
+    if (target.cores && cores > *target.cores) {
+      note("the CPU target of the autoscaler is above the limit; napkin aims at the limit");
+    }
+    if (target.autoscaler) {
+      note("the autoscaler replaces that of " + origin_of(target.autoscaler->place.mark()));
+    }
+    target.autoscaler = {from, to, cores, most ? most : spec};
   }
 
   std::vector<std::string>& notes_;
+  Diagnostics& diagnostics_;
+  std::map<std::string, std::pair<std::size_t, Identity>> known_;  // by name; an index of deployed_
   std::vector<Deployed> deployed_;
   std::vector<Node> autoscalers_;
 };
 
-/// `text` starts with empty lines for the earlier documents, so that messages have the right lines.
-Node load_document(const std::filesystem::path& file, std::string text) {
-  Diagnostics diagnostics;
-  const Node document = load_text(
-      std::make_shared<const Source>(Source{.name = file.string(), .text = std::move(text)}),
-      diagnostics,
-      {.file_bytes_max = kManifestBytesMax,
-       .depth_max = 64,
-       .nodes_max = 1'000'000,
-       .scalar_bytes_max = std::size_t{1} << 20U,
-       .key_bytes_max = 1024});
-  diagnostics.throw_if_any();
-  return document;
-}
-
 }  // namespace
-
-const ImageProduct* product_of_image(std::string_view image) {
-  image = image.substr(0, image.find('@'));
-  image.remove_prefix(image.rfind('/') + 1);
-  const std::string name = lower_case(take_until(image, ":"));
-  for (const ImageProduct& product : kImageProducts) {
-    for (std::string_view beginnings = product.images; !beginnings.empty();) {
-      const std::string_view beginning = take_until(beginnings, " ");
-      // `redis-exporter`, `kafka-ui` and `postgrest` are other programs.
-      if (name.starts_with(beginning) &&
-          (name == beginning || is_among(name.substr(beginning.size()),
-                                         "ql db -server -alpine -cluster -stack -stack-server "
-                                         "-unprivileged -ha -15 -16 -17"))) {
-        return &product;
-      }
-    }
-  }
-  return nullptr;
-}
-
-std::vector<Node> read_yaml_documents(const std::filesystem::path& file) {
-  constexpr std::size_t kDocumentsMax = 2000;
-  std::ifstream input = open_input(file);
-  std::vector<Node> documents;
-  try {
-    TextLines lines(input);
-    std::string text;
-    std::size_t bytes = 0;
-    std::size_t first_line = 0;
-    bool has_content = false;
-    std::string line;
-    for (bool has_line = true; has_line;) {
-      has_line = lines.next(line);
-      bytes += line.size() + 1;
-      if (bytes > kManifestBytesMax || documents.size() > kDocumentsMax) {
-        refuse_at({file}, "the file is too large", "at most 16MiB and 2000 documents");
-      }
-      if (has_line && !line.starts_with("---") && line != "...") {
-        text.append(line).append("\n");
-        has_content |= !trimmed(line).empty() && !trimmed(line).starts_with('#');
-        continue;
-      }
-      if (std::exchange(has_content, false)) {
-        documents.push_back(load_document(file, std::string(first_line, '\n') + text));
-      }
-      text.clear();
-      first_line = lines.number();
-    }
-  } catch (const TableMistake& mistake) {
-    refuse_at({file, mistake.line}, mistake.message, "expected YAML or JSON");
-  }
-  return documents;
-}
 
 bool is_manifest(const Node& document) {
   return document.at("apiVersion") || document.at("services");
@@ -307,11 +372,18 @@ bool is_manifest(const Node& document) {
 
 std::vector<Deployed> read_manifests(const std::vector<Node>& documents,
                                      std::vector<std::string>& notes) {
-  ManifestReader reader(notes);
-  for (const Node& document : documents) {
-    reader.read(document);
+  Diagnostics diagnostics;
+  ManifestReader reader(notes, diagnostics);
+  try {
+    for (const Node& document : documents) {
+      reader.read(document);
+    }
+    std::vector<Deployed> deployed = reader.finish();
+    diagnostics.throw_if_any();
+    return deployed;
+  } catch (const TooManyMistakes&) {
+    throw ScenarioError(diagnostics);
   }
-  return reader.finish();
 }
 
 }  // namespace napkin::traced
