@@ -10,6 +10,8 @@
 #include <Eigen/SparseCore>
 #include <Eigen/SparseLU>
 
+#include "sim/base/ranges.h"
+
 namespace napkin {
 
 namespace {
@@ -60,6 +62,99 @@ void add_callees(const Callees& known, Traffic::Operation& operation) {
       operation.callees.push_back(callee);
     }
   }
+}
+
+double calls_for_each(const Traffic::Operation& caller, const Traffic::Callee& callee) {
+  return callee.share * caller.profile->calls[callee.call].times;
+}
+
+/// The requests for each of the operations `indices`. `arriving` has, for all operations, the
+/// requests that none of these causes. Empty if a loop of calls grows.
+std::vector<double> solved_rates(const std::vector<Traffic::Operation>& operations,
+                                 const std::vector<std::size_t>& indices,
+                                 const std::vector<double>& arriving) {
+  const auto size = static_cast<Eigen::Index>(indices.size());
+  std::map<std::size_t, int> rows;
+  Eigen::VectorXd from_outside(size);
+  std::vector<Eigen::Triplet<double, int>> entries;
+  for (int row = 0; row < size; ++row) {
+    const std::size_t index = indices[static_cast<std::size_t>(row)];
+    rows[index] = row;
+    from_outside[row] = arriving[index];
+    entries.emplace_back(row, row, 1.0);
+  }
+  for (int column = 0; column < size; ++column) {
+    const Traffic::Operation& operation = operations[indices[static_cast<std::size_t>(column)]];
+    for (const Traffic::Callee& callee : operation.callees) {
+      if (const auto row = rows.find(callee.operation); row != rows.end()) {
+        entries.emplace_back(row->second, column, -calls_for_each(operation, callee));
+      }
+    }
+  }
+  Eigen::SparseMatrix<double> equations(size, size);
+  equations.setFromTriplets(entries.begin(), entries.end());
+  Eigen::SparseLU<Eigen::SparseMatrix<double>> solver(equations);
+  if (solver.info() != Eigen::Success) {
+    return {};  // each request of the loop causes exactly one other
+  }
+  const Eigen::VectorXd rates = solver.solve(from_outside);
+  const bool is_finite =
+      rates.allFinite() && rates.minCoeff() >= 0 && rates.maxCoeff() < Traffic::kEndless;
+  return is_finite ? std::vector<double>(rates.begin(), rates.end()) : std::vector<double>();
+}
+
+/// Appends the operations that `first` reaches and that are not yet seen, each after its
+/// successors.
+void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
+                     std::size_t first,
+                     std::vector<bool>& is_seen,
+                     std::vector<std::size_t>& order) {
+  std::vector<std::pair<std::size_t, std::size_t>> way;  // an operation, and its next successor
+  const auto enter = [&](std::size_t index) {
+    if (!is_seen[index]) {
+      is_seen[index] = true;
+      way.emplace_back(index, 0);
+    }
+  };
+  for (enter(first); !way.empty();) {
+    auto& [index, next] = way.back();
+    if (next < successors[index].size()) {
+      enter(successors[index][next++]);
+    } else {
+      order.push_back(index);
+      way.pop_back();
+    }
+  }
+}
+
+/// The groups of operations that cause each other, each group after its callers. An operation
+/// outside of all loops is a group of its own. This is the algorithm of Kosaraju and Sharir.
+std::vector<std::vector<std::size_t>> loops_in_order(
+    const std::vector<Traffic::Operation>& operations, const std::vector<std::size_t>& reached) {
+  std::vector<std::vector<std::size_t>> callees(operations.size());
+  std::vector<std::vector<std::size_t>> callers(operations.size());
+  for (const std::size_t index : reached) {
+    for (const Traffic::Callee& callee : operations[index].callees) {
+      if (calls_for_each(operations[index], callee) > 0) {
+        callees[index].push_back(callee.operation);
+        callers[callee.operation].push_back(index);
+      }
+    }
+  }
+  std::vector<bool> is_seen(operations.size());
+  std::vector<std::size_t> order;
+  for (const std::size_t index : reached) {
+    add_depth_first(callees, index, is_seen, order);
+  }
+  std::ranges::reverse(order);
+  is_seen.assign(operations.size(), false);
+  std::vector<std::vector<std::size_t>> loops;
+  for (const std::size_t index : order) {
+    if (!is_seen[index]) {
+      add_depth_first(callers, index, is_seen, loops.emplace_back());
+    }
+  }
+  return loops;
 }
 
 }  // namespace
@@ -132,66 +227,33 @@ std::vector<std::size_t> Traffic::reached() const {
 
 /// Solves the traffic equations: the requests for an operation are those from users, and those that
 /// the requests for other operations cause. If a loop of calls grows, no solution is positive
-/// (theorem of Perron and Frobenius). Then each operation is solved with only its callers.
+/// (theorem of Perron and Frobenius). Then each loop is solved alone, after all of its callers.
 void Traffic::solve() {
   const std::vector<std::size_t> all = reached();
   if (all.empty()) {
     return;  // there are only closed loops
   }
-  const std::vector<double> rates = rates_of(all);
+  std::vector<double> arriving = collected(operations_, &Operation::from_sources);
+  const std::vector<double> rates = solved_rates(operations_, all, arriving);
   is_finite_ = !rates.empty();
-  for (std::size_t row = 0; row < all.size(); ++row) {
-    operations_[all[row]].requests = is_finite_ ? rates[row] : rate_below(all[row], all);
+  for (std::size_t row = 0; row < rates.size(); ++row) {
+    operations_[all[row]].requests = rates[row];
   }
-}
-
-/// The requests for one operation, which may be called from a loop that grows.
-double Traffic::rate_below(std::size_t callee, const std::vector<std::size_t>& all) const {
-  std::vector<std::size_t> callers = {callee};
-  for (std::size_t next = 0; next < callers.size(); ++next) {
-    for (const std::size_t index : all) {
-      const std::vector<Callee>& callees = operations_[index].callees;
-      if (std::ranges::find(callers, index) == callers.end() &&
-          std::ranges::find(callees, callers[next], &Callee::operation) != callees.end()) {
-        callers.push_back(index);
+  if (is_finite_) {
+    return;
+  }
+  for (const std::vector<std::size_t>& loop : loops_in_order(operations_, all)) {
+    const std::vector<double> own = solved_rates(operations_, loop, arriving);
+    for (std::size_t row = 0; row < loop.size(); ++row) {
+      Operation& operation = operations_[loop[row]];
+      operation.requests = own.empty() ? kEndless : own[row];
+      for (const Callee& callee : operation.callees) {
+        const double times = calls_for_each(operation, callee);
+        arriving[callee.operation] +=
+            own.empty() && times > 0 ? kEndless : operation.requests * times;
       }
     }
   }
-  const std::vector<double> rates = rates_of(callers);
-  return rates.empty() ? kEndless : rates.front();
-}
-
-/// The requests for each of these operations, which include all their callers. Empty if a loop of
-/// calls grows.
-std::vector<double> Traffic::rates_of(const std::vector<std::size_t>& indices) const {
-  const auto size = static_cast<Eigen::Index>(indices.size());
-  std::vector<int> row_of(operations_.size(), -1);
-  Eigen::VectorXd from_sources(size);
-  std::vector<Eigen::Triplet<double, int>> entries;
-  for (int row = 0; row < size; ++row) {
-    const std::size_t index = indices[static_cast<std::size_t>(row)];
-    row_of[index] = row;
-    from_sources[row] = operations_[index].from_sources;
-    entries.emplace_back(row, row, 1.0);
-  }
-  for (const std::size_t index : indices) {
-    const Operation& operation = operations_[index];
-    for (const Callee& callee : operation.callees) {
-      if (const int row = row_of[callee.operation]; row >= 0) {
-        const double times = callee.share * operation.profile->calls[callee.call].times;
-        entries.emplace_back(row, row_of[index], -times);
-      }
-    }
-  }
-  Eigen::SparseMatrix<double> equations(size, size);
-  equations.setFromTriplets(entries.begin(), entries.end());
-  Eigen::SparseLU<Eigen::SparseMatrix<double>> solver(equations);
-  if (solver.info() != Eigen::Success) {
-    return {};  // each request of the loop causes exactly one other
-  }
-  const Eigen::VectorXd rates = solver.solve(from_sources);
-  const bool is_finite = rates.allFinite() && rates.minCoeff() >= 0 && rates.maxCoeff() < kEndless;
-  return is_finite ? std::vector<double>(rates.begin(), rates.end()) : std::vector<double>();
 }
 
 }  // namespace napkin

@@ -62,8 +62,6 @@ class Traffic {
  private:
   [[nodiscard]] std::vector<std::size_t> reached() const;
   void solve();
-  [[nodiscard]] double rate_below(std::size_t callee, const std::vector<std::size_t>& all) const;
-  [[nodiscard]] std::vector<double> rates_of(const std::vector<std::size_t>& indices) const;
 
   const ScenarioPlan& plan_;
   std::vector<Operation> operations_;  // in the order of the scenario

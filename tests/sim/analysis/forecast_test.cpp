@@ -96,6 +96,36 @@ TEST(Forecast, FindsALoopOfCallsThatGrows) {
   EXPECT_THAT(forecast_loop("60%"), grows);
 }
 
+TEST(Forecast, SolvesTheLoopsBesideOneThatGrows) {
+  // Half of the requests for `again` return to it, so 100/s become 200/s, each with 10 ms.
+  EXPECT_THAT(forecast(R"(
+components:
+  after: {kind: service, cores: 1, on: {get: [{work: 20ms}]}}
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: front.get}
+  front: {kind: service, on: {get: [{call: again.get}, {call: grows.get}]}}
+  again:
+    kind: service
+    cores: 1
+    on:
+      get:
+        - work: 10ms
+        - branch:
+            - {share: 50%, steps: [{call: again.get}]}
+            - {share: 50%, steps: [{call: after.get}]}
+  grows:
+    kind: service
+    on:
+      get:
+        - work: 1ms
+        - branch:
+            - {share: 60%, steps: [{repeat: 2, steps: [{call: grows.get}]}]}
+            - {share: 40%, steps: []}
+)"),
+              ElementsAre("load 2 at after: 100 requests a second need 2 cores, it has 1",
+                          "load 2 at again: 200 requests a second need 2 cores, it has 1",
+                          "load without limit at grows: a loop of calls multiplies the requests"));
+}
+
 TEST(Forecast, AReplicaAppliesOneWriteAfterTheOther) {
   EXPECT_THAT(
       forecast(R"(
