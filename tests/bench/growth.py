@@ -1,4 +1,5 @@
-"""Measures how costs grow: ten times the calls to a structure, with and without its checker, and limits of memory.
+"""Measures how costs grow: ten times the calls to a structure, with and without its checker, ten times the load
+of a pool, and limits of memory.
 
 Usage: growth.py NAPKIN. Ten times the work may cost at most 15 times the processor time and the memory.
 """
@@ -35,6 +36,10 @@ CASES = {
 }
 
 
+# The keys of a pool. Each call takes 800 ms, so ten times the load needs ten times the connections.
+POOLS = {"pool, idle_timeout": "idle_timeout: 10s", "pool, max_age": "idle_timeout: 1s, max_age: 3s"}
+
+
 def cost(folder, text, *options):
     """The exit status, the processor time in seconds and the peak memory in MiB."""
     (folder / "it.yaml").write_text("napkin: 1\nname: Growth\n" + text, encoding="utf-8")
@@ -55,21 +60,38 @@ expect: [{objective}]
 """
 
 
+def pool_scenario(name, load):
+    return f"""components:
+  users: {{kind: clients, arrivals: {{poisson: {load}/s}}, calls: web.go}}
+  web: {{kind: service, on: {{go: [{{call: api.go, connections: {{max: {2 * load}, {POOLS[name]}}}}}]}}}}
+  api: {{kind: service, replicas: 4, on: {{go: [{{wait: 800ms}}]}}}}
+run: {{duration: {2 * SECONDS}s, trace: false}}
+expect: [failed(go) == 0]
+"""
+
+
 def report(name, figures, is_met):
     print(f"{name:<28}{figures:<44}{'met' if is_met else 'MISSED'}", flush=True)
     return is_met
 
 
+def report_growth(folder, name, small_text, large_text):
+    small, large = (cost(folder, text, "--max-wall", "30s") for text in (small_text, large_text))
+    time, memory = large[1] / small[1], large[2] / small[2]
+    return report(name, f"time x{time:.1f}, memory x{memory:.1f}, status {large[0]}",
+                  small[0] == large[0] == 0 and max(time, memory) <= GROWTH_MAX)
+
+
 verdicts = []
 with tempfile.TemporaryDirectory() as scratch:
     here = pathlib.Path(scratch)
-    for case in sys.argv[2:] or CASES:
+    for case in sys.argv[2:] or [*CASES, *POOLS]:
+        if case in POOLS:
+            verdicts.append(report_growth(here, case, pool_scenario(case, 2000), pool_scenario(case, 20000)))
+            continue
         for label, expected in (("", "rate(go) > 0/s"), (", checked", "violations(it) == 0")):
-            small, large = (cost(here, scenario(case, expected, seconds), "--max-wall", "30s")
-                            for seconds in (SECONDS, 10 * SECONDS))
-            time, memory = large[1] / small[1], large[2] / small[2]
-            verdicts.append(report(case + label, f"time x{time:.1f}, memory x{memory:.1f}, status {large[0]}",
-                                   small[0] == large[0] == 0 and max(time, memory) <= GROWTH_MAX))
+            verdicts.append(report_growth(here, case + label, scenario(case, expected, SECONDS),
+                                          scenario(case, expected, 10 * SECONDS)))
     ended, _, peak = cost(here, """components:
   users: {kind: clients, arrivals: {poisson: 200/s}, calls: store.put}
   store: {kind: key_value, nodes: 100, tree_depth: 20, compare_every: 1s}

@@ -62,9 +62,11 @@ bool ConnectionTable::open(const Host& caller) {
 
 void ConnectionTable::close(const Host& caller, std::optional<Time> abandoned) {
   Client& client = clients_[&caller];
-  const auto running = std::ranges::find_if(client.running, [&](const Running& request) {
+  const auto is_left = [&](const Running& request) {
     return !request.is_abandoned && request.intended == abandoned;
-  });
+  };
+  const auto running =
+      abandoned ? std::ranges::find_if(client.running, is_left) : client.running.end();
   const std::int64_t kept = running == client.running.end() ? 0 : 1;
   if (kept > 0) {
     running->is_abandoned = true;

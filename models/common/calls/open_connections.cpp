@@ -63,11 +63,13 @@ OpenConnections::OpenConnections(Host& host,
 /// Sends no message, because the process may end with its host or with the run.
 OpenConnections::Use::~Use() {
   if (connection_ != nullptr) {
-    --connection_->calls;
-    if (!connection_->is_open || !owner_.keys_.is_multiplexed()) {
-      connection_->is_ending = true;
-      connection_->abandoned = connection_->is_open ? std::optional(intended_) : std::nullopt;
-    }
+    group_->connections.change(*connection_, [this](Connection& connection) {
+      --connection.calls;
+      if (!connection.is_open || !owner_.keys_.is_multiplexed()) {
+        connection.is_ending = true;
+        connection.abandoned = connection.is_open ? std::optional(intended_) : std::nullopt;
+      }
+    });
     owner_.changed_.notify();
   }
 }
@@ -77,18 +79,19 @@ void OpenConnections::Use::give_back(Status status) {
   if (connection_ == nullptr) {
     return;
   }
-  Connection& connection = *std::exchange(connection_, nullptr);
-  --connection.calls;
-  connection.idle_since = owner_.now();
-  if (!connection.is_open) {
-    connection.is_ending = true;
-  } else if (status == Status::kTimeout && !owner_.keys_.is_multiplexed()) {
-    connection.is_ending = true;
-    connection.abandoned = intended_;
-  } else if (status == Status::kRefused || status == Status::kReset) {
-    for (Connection& other : group_->connections) {  // the server has died
-      other.is_ending = other.is_ending || other.port == connection.port;
+  const Connection& given = *std::exchange(connection_, nullptr);
+  group_->connections.change(given, [this, status](Connection& connection) {
+    --connection.calls;
+    connection.idle_since = owner_.now();
+    if (!connection.is_open) {
+      connection.is_ending = true;
+    } else if (status == Status::kTimeout && !owner_.keys_.is_multiplexed()) {
+      connection.is_ending = true;
+      connection.abandoned = intended_;
     }
+  });
+  if (given.is_open && (status == Status::kRefused || status == Status::kReset)) {
+    group_->connections.end_all_to(given.port);  // the server has died
   }
   owner_.tidy(*group_);
   owner_.changed_.notify();
@@ -150,34 +153,25 @@ Task<bool> OpenConnections::hold(Use& use, Request request, Time end) {
 OpenConnections::Group& OpenConnections::group_of(Endpoint* server) {
   ConnectionPort* const port = server == nullptr ? nullptr : &dialler_.port_of(*server);
   const auto known = std::ranges::find(groups_, port, &Group::port);
-  return known != groups_.end() ? *known : groups_.emplace_back(Group{.port = port});
-}
-
-std::int64_t OpenConnections::size_of(const Group& group) {
-  return std::ranges::count(group.connections, false, &Connection::is_ending);
+  return known != groups_.end()
+             ? *known
+             : groups_.emplace_back(Group{port, ConnectionList(keys_.is_multiplexed())});
 }
 
 /// Connections take turns. While there are spare ones, the first are used, so that the rest can
 /// close.
-OpenConnections::Connection* OpenConnections::find_free(Group& group) {
-  std::list<Connection>& all = group.connections;
-  const auto found = std::ranges::find_if(all, [this](const Connection& one) {
-    return one.is_open && !one.is_ending && (one.calls == 0 || keys_.is_multiplexed());
-  });
-  if (found != all.end() && (keys_.is_multiplexed() || std::ssize(all) <= kept())) {
-    all.splice(all.end(), all, found);
+const OpenConnections::Connection* OpenConnections::find_free(Group& group) {
+  const Connection* const found = group.connections.first_free();
+  if (found != nullptr && (keys_.is_multiplexed() || group.connections.size() <= kept())) {
+    group.connections.move_to_end(*found);
   }
-  return found == all.end() ? nullptr : &*found;
+  return found;
 }
 
-void OpenConnections::attach(Use& use, Group& group, Connection& connection) {
+void OpenConnections::attach(Use& use, Group& group, const Connection& connection) {
   use.group_ = &group;
   use.connection_ = &connection;
-  ++connection.calls;
-}
-
-OpenConnections::Connection& OpenConnections::add_connection(Group& group) {
-  return group.connections.emplace_back(Connection{.number = ++last_number_});
+  group.connections.change(connection, [](Connection& one) { ++one.calls; });
 }
 
 /// Counts a failure against the callee.
@@ -187,13 +181,13 @@ Task<Status> OpenConnections::take(
   Status status = Status::kTimeout;
   while (now() < end) {
     tidy(group);
-    if (Connection* const free = find_free(group)) {
+    if (const Connection* const free = find_free(group)) {
       attach(use, group, *free);
       status = Status::kOk;
       break;
     }
-    if (size_of(group) < keys_.maximum) {
-      attach(use, group, add_connection(group));
+    if (group.connections.lasting() < keys_.maximum) {
+      attach(use, group, group.connections.add(++last_number_));
       status = co_await open(use, request, end, avoid);
       if (status == Status::kOk) {
         fill(group);
@@ -215,7 +209,11 @@ Task<Status> OpenConnections::take(
 
 /// Opens the connection of `use` for the first `request`.
 Task<Status> OpenConnections::open(Use& use, Request request, Time end, const Endpoint* avoid) {
-  Connection& connection = *use.connection_;
+  const Connection& connection = *use.connection_;
+  ConnectionList& connections = use.group_->connections;
+  const auto set_port = [&connections, &connection](ConnectionPort* port) {
+    connections.change(connection, [port](Connection& one) { one.port = port; });
+  };
   const Request opening{.operation = connect_,
                         .bytes = kConnectionNoteBytes,
                         .key = request.key,
@@ -224,16 +222,16 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
                         .content = Content::of(ConnectionNote{.number = connection.number})};
   Reply reply;
   if (ConnectionPort* const port = use.group_->port) {
-    connection.port = port;
+    set_port(port);
     reply = co_await Call(host(), *port, opening, end);
   } else {
     reply = co_await Call(host(), dialler_, opening, end, avoid);
   }
   if (!reply.ok()) {
-    connection.port = reply.status == Status::kTimeout ? connection.port : nullptr;
+    set_port(reply.status == Status::kTimeout ? connection.port : nullptr);
     co_return reply.status;
   }
-  connection.port = reply.content.as<ConnectionPort*>();
+  set_port(reply.content.as<ConnectionPort*>());
   if (opens_in_ > Duration::zero()) {
     const bool is_in_time = opens_in_ < end - now();
     co_await host().sleep(is_in_time ? opens_in_ : std::max(end - now(), Duration::zero()));
@@ -241,12 +239,14 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
       co_return host().failure_of(callee_, Status::kTimeout).status;
     }
   }
-  connection.is_open = true;
-  if (keys_.max_age) {
-    const double factor = 1 + kAgeJitter * (2 * random_.uniform() - 1);
-    connection.retires_at = add_saturating(
-        now(), Law::to_duration(factor * static_cast<double>(keys_.max_age->count())));
-  }
+  connections.change(connection, [this](Connection& one) {
+    one.is_open = true;
+    if (keys_.max_age) {
+      const double factor = 1 + kAgeJitter * (2 * random_.uniform() - 1);
+      one.retires_at = add_saturating(
+          now(), Law::to_duration(factor * static_cast<double>(keys_.max_age->count())));
+    }
+  });
   changed_.notify();
   co_return Status::kOk;
 }
@@ -254,35 +254,36 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
 /// Opens the connections that the pool keeps. After a failure, the next call that opens a
 /// connection tries again.
 void OpenConnections::fill(Group& group) {
-  for (std::int64_t size = size_of(group); is_running_ && size < kept(); ++size) {
-    Connection& connection = add_connection(group);
-    ++connection.calls;
+  for (std::int64_t size = group.connections.lasting(); is_running_ && size < kept(); ++size) {
+    const Connection& connection = group.connections.add(++last_number_);
+    group.connections.change(connection, [](Connection& one) { ++one.calls; });
     host().tasks().spawn(open_spare(group, connection));
   }
 }
 
 /// Requires: `connection` counts this process as a call.
-Task<void> OpenConnections::open_spare(Group& group, Connection& connection) {
+Task<void> OpenConnections::open_spare(Group& group, const Connection& connection) {
   const Request request{
       .operation = first_operation_, .key = connection.number, .user = random_.next()};
   Use use(*this, request);
   attach(use, group, connection);
-  --connection.calls;
+  group.connections.change(connection, [](Connection& one) { --one.calls; });
   const Time end = add_saturating(now(), add_saturating(kMaintainEvery + keys_.timeout, opens_in_));
   use.give_back(co_await open(use, request, end, nullptr));
 }
 
 void OpenConnections::tidy(Group& group) {
-  std::int64_t spare = size_of(group) - (is_running_ ? kept() : 0);
+  std::int64_t spare = group.connections.lasting() - (is_running_ ? kept() : 0);
   const bool is_wanted = slots_ != nullptr && slots_->waiting() > 0;
   const Duration idle_max =
       is_running_ ? keys_.idle_timeout.value_or(Duration::zero()) : Duration::zero();
   bool has_retired = false;
-  for (auto one = group.connections.end(); one != group.connections.begin();) {
-    Connection& connection = *--one;
+  const auto idle_since = spare > 0 && !is_wanted ? std::optional(now() - idle_max) : std::nullopt;
+  for (const Connection* const due : group.connections.due(now(), idle_since)) {
+    const Connection& connection = *due;
     if (!connection.is_ending && now() >= connection.retires_at) {
       record_decision(host().region(), DecisionType::kRetiredConnection, connection.port->host());
-      connection.is_ending = true;
+      group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
       has_retired = true;
       --spare;
     }
@@ -296,7 +297,7 @@ void OpenConnections::tidy(Group& group) {
               .number = connection.number,
               .abandoned = connection.abandoned});
       }
-      one = group.connections.erase(one);
+      group.connections.erase(connection);
     }
   }
   if (has_retired) {
@@ -330,7 +331,7 @@ void OpenConnections::compare(const Group& group, bool is_last) {
   if (group.port != nullptr) {
     ports.push_back(group.port);
   }
-  for (const Connection& connection : group.connections) {
+  for (const Connection& connection : group.connections.all()) {
     if (connection.is_open) {
       add_once(ports, connection.port);
     }
@@ -338,7 +339,7 @@ void OpenConnections::compare(const Group& group, bool is_last) {
   for (ConnectionPort* const port : ports) {
     ConnectionNote note{
         .type = ConnectionNote::Type::kCompare, .number = last_number_, .is_last = is_last};
-    for (const Connection& connection : group.connections) {
+    for (const Connection& connection : group.connections.all()) {
       if (!connection.is_open) {
         note.opening.push_back(connection.number);
       } else if (connection.port == port) {
@@ -358,14 +359,16 @@ void OpenConnections::send(ConnectionPort& port, ConnectionNote note) {
 }
 
 Task<Reply> OpenConnections::handle(const Request& request, Packet&) {
-  const auto& lost = request.content.as<std::vector<std::uint64_t>>();
+  std::vector<std::uint64_t> lost = request.content.as<std::vector<std::uint64_t>>();
+  std::ranges::sort(lost);
   for (Group& group : groups_) {
-    const std::int64_t before = size_of(group);
-    for (Connection& connection : group.connections) {
-      connection.is_ending =
-          connection.is_ending || std::ranges::count(lost, connection.number) > 0;
+    const std::int64_t before = group.connections.lasting();
+    for (const Connection& connection : group.connections.all()) {
+      if (std::ranges::binary_search(lost, connection.number)) {
+        group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
+      }
     }
-    if (size_of(group) < before) {
+    if (group.connections.lasting() < before) {
       tidy(group);
       fill(group);
       changed_.notify();
@@ -379,7 +382,7 @@ Task<Reply> OpenConnections::handle(const Request& request, Packet&) {
 void OpenConnections::host_crashed(DiskFate) {
   is_running_ = false;
   for (Group& group : groups_) {
-    group.connections.clear();
+    group.connections = ConnectionList(keys_.is_multiplexed());
     if (host().crash_manner() == CrashManner::kProcessDies) {
       compare(group, true);
     }
@@ -388,7 +391,7 @@ void OpenConnections::host_crashed(DiskFate) {
 
 bool OpenConnections::reaches(const Endpoint& instance) const {
   return std::ranges::any_of(groups_, [&instance](const Group& group) {
-    return std::ranges::any_of(group.connections, [&instance](const Connection& connection) {
+    return std::ranges::any_of(group.connections.all(), [&instance](const Connection& connection) {
       return connection.is_open && &connection.port->server() == &instance;
     });
   });

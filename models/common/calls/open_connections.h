@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "models/common/calls/call_keys.h"
+#include "models/common/calls/connection_list.h"
 #include "models/common/calls/connection_port.h"
 #include "models/common/calls/sharded_callee.h"
 #include "sim/component/directory.h"
@@ -21,21 +22,12 @@
 namespace napkin::components {
 
 class OpenConnections final : private Endpoint, private HostListener {
-  struct Connection {
-    std::uint64_t number = 0;
-    ConnectionPort* port = nullptr;  // null until the server has accepted it
-    bool is_open = false;
-    bool is_ending = false;  // takes no further calls
-    std::int64_t calls = 0;  // in progress; the process that opens it counts as one
-    Time retires_at = kTimeMax;
-    Time idle_since{0};
-    std::optional<Time> abandoned{};  // see ConnectionTable::close
-  };
+  using Connection = PooledConnection;
 
   /// The connections that can serve the same calls.
   struct Group {
     ConnectionPort* port = nullptr;  // of a server that counts connections; null: any instance
-    std::list<Connection> connections{};
+    ConnectionList connections;
   };
 
  public:
@@ -69,7 +61,7 @@ class OpenConnections final : private Endpoint, private HostListener {
     OpenConnections& owner_;
     Time intended_;
     Group* group_ = nullptr;
-    Connection* connection_ = nullptr;
+    const Connection* connection_ = nullptr;
   };
 
   [[nodiscard]] const Component& callee() const { return callee_; }
@@ -97,16 +89,14 @@ class OpenConnections final : private Endpoint, private HostListener {
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
   [[nodiscard]] Group& group_of(Endpoint* server);
-  [[nodiscard]] static std::int64_t size_of(const Group& group);
-  [[nodiscard]] Connection* find_free(Group& group);
-  static void attach(Use& use, Group& group, Connection& connection);
-  [[nodiscard]] Connection& add_connection(Group& group);
+  [[nodiscard]] const Connection* find_free(Group& group);
+  static void attach(Use& use, Group& group, const Connection& connection);
   [[nodiscard]] Task<Status> take(
       Use& use, Group& group, Request request, Time end, const Endpoint* avoid);
   [[nodiscard]] Task<Status> open(Use& use, Request request, Time end, const Endpoint* avoid);
   [[nodiscard]] Task<Reply> call_store(Request request, Time end, const Endpoint*& tried);
   void fill(Group& group);
-  [[nodiscard]] Task<void> open_spare(Group& group, Connection& connection);
+  [[nodiscard]] Task<void> open_spare(Group& group, const Connection& connection);
   /// Closes the connections that have ended, or that were idle for too long.
   void tidy(Group& group);
   [[nodiscard]] Task<void> maintain();
