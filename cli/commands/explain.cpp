@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/with_products.h"
 
 namespace napkin::cli {
 
@@ -37,12 +39,27 @@ std::string nearest_path(const std::string& path, const std::vector<ExplainedLin
   return suggestion(path, paths);
 }
 
+/// The components that were built from one entry: one for each copy of its group and each region.
+std::vector<Node> nodes_built_from(const ScenarioPlan& plan,
+                                   const std::string& group,
+                                   const std::string& name) {
+  std::vector<Node> nodes;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (part.group.substr(0, part.group.find_first_of(".[")) == group &&
+        (part.name + ".").starts_with(part.group + name + ".")) {
+      nodes.push_back(part.node);
+    }
+  }
+  return nodes;
+}
+
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
+  const Node root = with_removals(scenario.tree.root,
+                                  std::bind_front(nodes_built_from, std::cref(scenario.plan)));
   // With all its defaults, the text is no longer the task of a lesson.
-  std::vector<ExplainedLine> lines = explain(declaration_of<ScenarioKeys>().info(),
-                                             without(scenario.plan.root, {"lesson"}),
-                                             *scenario.tree.names);
+  std::vector<ExplainedLine> lines = explain(
+      declaration_of<ScenarioKeys>().info(), without(root, {"lesson"}), *scenario.tree.names);
   // A component that sets the timeout of its callers takes the place of their default.
   if (std::ranges::any_of(lines, [](const ExplainedLine& line) {
         return line.path.ends_with(".publisher.timeout");

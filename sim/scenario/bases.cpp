@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/with_products.h"
 #include "sim/schema/data_file_watch.h"
 #include "sim/schema/law_reader.h"
 #include "sim/schema/value_reader.h"
@@ -49,6 +50,36 @@ std::string circle(const std::vector<std::filesystem::path>& chain,
   return result + last.filename().string();
 }
 
+/// `product` is that of the enclosing component, or null. Its values come later than all merges.
+/// So a null stays in the result if it is meant for one of them, and not for a value of the base.
+Node merged_like(const Node& base, const Node& above, const Product* product) {
+  if (!base.is_map() || !above.is_map() || says_something_else(base, above)) {
+    return above;
+  }
+  if (const Node like = above.at("like") ? above.at("like") : base.at("like")) {
+    product = find_product(like.text());
+  }
+  const auto is_for_product = [&](const NodeEntry& entry) {
+    const Node before = base.at(entry.key);
+    return product != nullptr && (!before || takes_out(before)) && sets_key(*product, entry.key);
+  };
+  std::vector<NodeEntry> entries;
+  for (const NodeEntry& entry : base.entries()) {
+    const NodeEntry* over = above.find(entry.key);
+    if (over == nullptr) {
+      entries.push_back(entry);
+    } else if (!takes_out(over->value) || is_for_product(entry)) {
+      entries.push_back({entry.key, over->mark, merged_like(entry.value, over->value, product)});
+    }
+  }
+  for (const NodeEntry& entry : above.entries()) {
+    if (base.find(entry.key) == nullptr && (!takes_out(entry.value) || is_for_product(entry))) {
+      entries.push_back(entry);
+    }
+  }
+  return Node::map(std::move(entries), above.mark());
+}
+
 }  // namespace
 
 Node without(const Node& map, const std::vector<std::string>& keys) {
@@ -60,24 +91,7 @@ Node without(const Node& map, const std::vector<std::string>& keys) {
 }
 
 Node merge(const Node& base, const Node& above) {
-  if (!base.is_map() || !above.is_map() || says_something_else(base, above)) {
-    return above;
-  }
-  std::vector<NodeEntry> entries;
-  for (const NodeEntry& entry : base.entries()) {
-    const NodeEntry* over = above.find(entry.key);
-    if (over == nullptr) {
-      entries.push_back(entry);
-    } else if (!takes_out(over->value)) {
-      entries.push_back({entry.key, over->mark, merge(entry.value, over->value)});
-    }
-  }
-  for (const NodeEntry& entry : above.entries()) {
-    if (base.find(entry.key) == nullptr && !takes_out(entry.value)) {
-      entries.push_back(entry);
-    }
-  }
-  return Node::map(std::move(entries), above.mark());
+  return merged_like(base, above, nullptr);
 }
 
 Node load_named(const Node& name, Diagnostics& diagnostics) {

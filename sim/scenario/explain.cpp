@@ -75,6 +75,18 @@ std::string origin_of(const Node& node) {
   return fmt::format("{}", fmt::join(origins, ", "));
 }
 
+// True for a key that the scenario has removed from its product; see with_removals.
+bool is_removal(const Node& node) {
+  return node.is_null() && node.mark().origin() == Origin::kProduct;
+}
+
+Node without_removals(const Node& map) {
+  std::vector<NodeEntry> entries = map.entries();
+  const auto removed =
+      std::erase_if(entries, [](const NodeEntry& entry) { return is_removal(entry.value); });
+  return removed == 0 ? map : Node::map(std::move(entries), map.mark());
+}
+
 class Explainer {
  public:
   /// `names` may be null.
@@ -104,8 +116,15 @@ class Explainer {
                 const Node& node,
                 const std::string& path,
                 std::size_t indent) {
+    const Node given = without_removals(node);
     for (const KeyInfo& key : declaration.keys) {
-      if (!is_default_in_force(key, node) || !why_inert(key, declaration, node).empty()) {
+      if (!is_default_in_force(key, given) || !why_inert(key, declaration, given).empty()) {
+        continue;
+      }
+      if (is_removal(node.at(key.name))) {
+        const std::string place = child_path(path, key.name);
+        std::ranges::find(lines.rbegin(), lines.rend(), place, &ExplainedLine::path)->origin +=
+            ", default " + *key.default_text;
         continue;
       }
       const bool object = key.value.type == ValueType::kObject;
@@ -130,6 +149,10 @@ class Explainer {
              std::size_t indent) {
     const std::string place = child_path(path, key);
     const std::string name = yaml_scalar(key, false) + ":";
+    if (is_removal(node)) {
+      add(place, indent, name + " null", "instead of " + origin_of(node));
+      return;
+    }
     if (!stands_in_lines(value, node)) {
       if (node && node.mark().origin() == Origin::kProduct) {
         defaults_in_force.push_back(

@@ -17,7 +17,8 @@ namespace napkin {
 
 namespace {
 
-/// The map with `value` at `path`, unless it has a value there.
+/// The map with `value` at `path`, unless it has a value there. A null goes to the first missing
+/// step of the path.
 Node filled_in(const Node& map, std::string_view path, const Node& value) {
   if (!map.is_map()) {
     return map;
@@ -31,8 +32,8 @@ Node filled_in(const Node& map, std::string_view path, const Node& value) {
   auto entry = std::ranges::find(entries, key, &NodeEntry::key);
   const bool is_last = dot == std::string_view::npos;
   if (entry == entries.end() && !must_exist) {
-    entry = entries.insert(
-        entry, {std::string(key), value.mark(), is_last ? value : Node::map({}, value.mark())});
+    const Node added = is_last || value.is_null() ? value : Node::map({}, value.mark());
+    entry = entries.insert(entry, {std::string(key), value.mark(), added});
   }
   if (entry != entries.end() && !is_last) {
     const auto fill = [&](const Node& node) {
@@ -104,41 +105,79 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
   return with_product(component, *product);
 }
 
-/// `owner` is the scenario or a group.
-Node with_products_in(const Node& owner, Diagnostics& diagnostics) {
+/// `owner` is the scenario, or the group with the name `group`. `change` gets this name and the
+/// entry of a component.
+template <class Change>
+Node with_changed_components(const Node& owner, const std::string& group, const Change& change) {
   return with_changed_entries(owner, [&](const NodeEntry& section) {
-    const auto component = [&](const NodeEntry& one) {
-      return component_like(one.value, diagnostics);
-    };
-    const auto group = [&](const NodeEntry& one) {
-      return with_products_in(one.value, diagnostics);
+    const auto component = [&](const NodeEntry& one) { return change(group, one); };
+    const auto inner = [&](const NodeEntry& one) {
+      return with_changed_components(one.value, one.key, change);
     };
     return section.key == "components" ? with_changed_entries(section.value, component)
-           : section.key == "groups"   ? with_changed_entries(section.value, group)
+           : section.key == "groups"   ? with_changed_entries(section.value, inner)
                                        : section.value;
+  });
+}
+
+/// Each value of a product has its own source.
+bool has_value_from(const Node& node, const Mark& mark) {
+  bool is_found = node.mark().source == mark.source;
+  for_each_child(node, [&](const Node& one) { is_found = is_found || has_value_from(one, mark); });
+  return is_found;
+}
+
+Node component_with_removals(const Node& component,
+                             const Product& product,
+                             const std::vector<Node>& built) {
+  Node result = component;
+  for (const ProductValue& value : product.values) {
+    result = filled_in(result, value.key, Node::scalar("null", value.value.mark()));
+  }
+  return pruned(result, [&built](const NodeEntry& entry) {
+    const auto has_it = [&entry](const Node& one) { return has_value_from(one, entry.mark); };
+    return entry.mark.origin() == Origin::kProduct && !entry.value.is_null() &&
+           std::ranges::none_of(built, has_it);
   });
 }
 
 }  // namespace
 
-Node with_product(const Node& component, const Product& product) {
-  Node result = component;
-  std::vector<std::string_view> keys;
+bool sets_key(const Product& product, std::string_view key) {
   for (const ProductValue& value : product.values) {
-    result = filled_in(result, value.key, value.value);
     for (std::string_view path = value.key; !path.empty();) {
       const std::string_view step = take_until(path, ".");
-      keys.push_back(step.substr(0, step.find_first_of("[?")));
+      if (step.substr(0, step.find_first_of("[?")) == key) {
+        return true;
+      }
     }
   }
-  return pruned(result, [&keys](const NodeEntry& entry) {
-    return entry.value.is_null() && !entry.value.text().empty() &&
-           find_in(keys, entry.key) != nullptr;
+  return false;
+}
+
+Node with_product(const Node& component, const Product& product) {
+  Node result = component;
+  for (const ProductValue& value : product.values) {
+    result = filled_in(result, value.key, value.value);
+  }
+  return pruned(result, [&product](const NodeEntry& entry) {
+    return entry.value.is_null() && !entry.value.text().empty() && sets_key(product, entry.key);
   });
 }
 
 Node with_products(const Node& root, Diagnostics& diagnostics) {
-  return with_products_in(root, diagnostics);
+  return with_changed_components(root, "", [&](const std::string&, const NodeEntry& component) {
+    return component_like(component.value, diagnostics);
+  });
+}
+
+Node with_removals(const Node& root, const BuiltFrom& built_from) {
+  return with_changed_components(root, "", [&](const std::string& group, const NodeEntry& one) {
+    const Product* const product = find_product(one.value.at("like").text());
+    return product == nullptr
+               ? one.value
+               : component_with_removals(one.value, *product, built_from(group, one.key));
+  });
 }
 
 Node without_refused_values(const Node& node, const std::vector<Diagnostic>& mistakes) {

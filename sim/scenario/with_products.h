@@ -1,5 +1,8 @@
 #pragma once
 
+#include <functional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/scenario/product.h"
@@ -15,6 +18,19 @@ namespace napkin {
 /// The scenario, in which each component with `like` has the values of its product. Reports unknown
 /// products and those of another kind.
 [[nodiscard]] Node with_products(const Node& root, Diagnostics& diagnostics);
+
+/// Returns the components that were built from one entry of `components`, as they were read.
+/// `group` is empty outside of groups.
+using BuiltFrom =
+    std::function<std::vector<Node>(const std::string& group, const std::string& name)>;
+
+/// The scenario in a form that `with_products` does not change. `root` is a result of
+/// `with_products`. Each removed key of a product is `null` again, and has the mark of the product.
+/// A value of a product is left out if all built components have refused it.
+[[nodiscard]] Node with_removals(const Node& root, const BuiltFrom& built_from);
+
+/// True if `null` removes a key with this name from the components of the product.
+[[nodiscard]] bool sets_key(const Product& product, std::string_view key);
 
 /// The node without the values of a product at which one of the mistakes was found.
 [[nodiscard]] Node without_refused_values(const Node& node,
