@@ -62,6 +62,12 @@ void add(Pooling pooling, const Reading& reading, std::optional<Reading>& sum) {
   }
 }
 
+/// True for counts and rates of requests. Latencies and shares of no requests have no value.
+bool is_zero_without_requests(const Measure& measure) {
+  return measure.info.source == MeasureSource::kRequests &&
+         (measure.kind == QuantityKind::kCount || measure.kind == QuantityKind::kRate);
+}
+
 /// Reads one part of a measure at one component.
 class MeasureReader {
  public:
@@ -124,6 +130,10 @@ class MeasureReader {
   }
 
   void read_requests(const Address& target, const Component& component) {
+    if (is_zero_without_requests(measure_) && !component.endpoints().empty() &&
+        component.is_named_by(target)) {
+      add(component.name() + " idle", {});  // an operation has no counts before its first request
+    }
     const std::optional<Split> operation = split(target);
     for (const Endpoint* const endpoint : component.endpoints()) {
       const bool is_named = matches(target, endpoint->address());

@@ -184,6 +184,51 @@ TEST(Verdict, AFailedRequestIsSlowerThanAnyLimit) {
   EXPECT_THAT(failing[1].reason, HasSubstr("no samples"));
 }
 
+/// The result of an objective about `mail`, which gets ten requests a second from `from` on.
+ExpectationResult about_mail(const std::string& objective, const std::string& from = "1h") {
+  return run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: web.order}
+  web:
+    kind: service
+    on: {order: [{branch: [{when: now > )" +
+             from + R"(, steps: [{call: mail.send}]}, {steps: []}]}]}
+  mail: {kind: service, on: {send: [{work: 1ms}]}}
+  db: {kind: sql}
+run: {duration: 10s}
+timeline: [{at: 9950ms, add: {to: mail, replicas: 1}}]
+expect: [")" +
+             objective + "\"]\n")
+      .result.expectations.at(0);
+}
+
+TEST(Verdict, CountsAndRatesOfNoRequestsAreZero) {
+  for (const std::string target :
+       {"(mail)", "(mail.send)", "(mail.send, 2s..5s)", "(mail[1], before 5s)", "(db.read)"}) {
+    for (const std::string measure :
+         {"completed", "failed", "rate", "throughput", "max_throughput", "arrival_rate"}) {
+      const std::string unit = measure.ends_with("ed") ? "" : "/s";
+      EXPECT_EQ(about_mail(measure + target + " == 0" + unit).verdict, Verdict::kMet) << target;
+      EXPECT_EQ(about_mail(measure + target + " >= 1" + unit).verdict, Verdict::kMissed) << target;
+    }
+  }
+}
+
+TEST(Verdict, LatenciesAndSharesOfNoRequestsAreUndecided) {
+  for (const char* const objective : {"p99(mail.send) < 1s",
+                                      "mean(mail.send) < 1s",
+                                      "max(mail.send) < 1s",
+                                      "error_rate(mail.send) == 0%",
+                                      "availability(mail.send) == 100%"}) {
+    EXPECT_EQ(about_mail(objective).reason, "no samples") << objective;
+  }
+}
+
+TEST(Verdict, ARateIncludesTheTimeBeforeTheFirstRequest) {
+  EXPECT_EQ(about_mail("completed(mail.send, before 8s) == 20", "6s").value, 20);
+  EXPECT_NEAR(about_mail("rate(mail.send, before 8s) > 1/s", "6s").value.value(), 20.0 / 8, 1e-6);
+}
+
 TEST(Verdict, AnAnswerIsNoFailure) {
   EXPECT_EQ(judged("{respond: not_found}", "p99(get) < 100ms")[0].verdict, Verdict::kMet);
 }
