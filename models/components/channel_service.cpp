@@ -1,11 +1,13 @@
 #include "models/components/channel_service.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
 #include "models/algorithms/hash/mix.h"
 #include "sim/component/directory.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -207,13 +209,18 @@ ChannelService::Server& ChannelService::server_of(std::uint64_t channel) const {
 std::vector<std::uint64_t> ChannelService::members_of(std::uint64_t channel) const {
   RandomStream draw(region().seed(), name(), fmt::format("members {}", channel));
   constexpr double kMembersMax = 1e7;
-  const double drawn = std::clamp(options_.members.sample(draw) + 0.5, 0.0, kMembersMax);
+  const double wanted =
+      std::min(options_.members.sample(draw), static_cast<double>(options_.users_online));
+  const double drawn = within_limit(server_of(channel).host(),
+                                    std::floor(std::max(wanted + 0.5, 0.0)),
+                                    kMembersMax,
+                                    "a channel starts with at most 10M members; write fewer");
   const auto count = static_cast<std::size_t>(drawn);
   const auto users = static_cast<std::uint64_t>(options_.users);
   const auto online = static_cast<std::uint64_t>(options_.users_online);
   std::vector<std::uint64_t> members;
-  members.reserve(std::min<std::size_t>(count, online));
-  for (std::size_t index = 0; index < std::min<std::size_t>(count, online); ++index) {
+  members.reserve(count);
+  for (std::size_t index = 0; index < count; ++index) {
     members.push_back(draw.below(online) * users / online);
   }
   return members;

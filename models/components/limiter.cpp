@@ -6,6 +6,7 @@
 #include "models/algorithms/limiters/limiter_registry.h"
 #include "models/algorithms/limiters/token_bucket.h"
 #include "sim/component/directory.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -175,6 +176,9 @@ std::optional<double> RateLimiter::set(std::string_view key, double value) {
   constexpr double kLimitMax = 1e9;
   if (key != "limit") {
     return Component::set(key, value);
+  }
+  if (value > kLimitMax) {
+    report_limit(*hosts().front(), "the limit of a limiter is at most 1G; write a smaller one");
   }
   if (value < 1 || value > kLimitMax) {
     return std::nullopt;

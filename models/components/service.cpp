@@ -9,6 +9,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -109,7 +110,11 @@ std::vector<Service::Replica*> Service::members() const {
 /// Instances that were removed return first. A removed instance finishes its requests.
 std::int64_t Service::resize(std::int64_t by) {
   const std::int64_t before = std::ssize(members());
-  const std::int64_t wanted = std::clamp(before + by, std::int64_t{1}, kReplicasMax);
+  const std::int64_t wanted =
+      within_limit(*hosts().front(),
+                   std::max(before + by, std::int64_t{1}),
+                   kReplicasMax,
+                   "a service has at most 10,000 replicas; write larger ones");
   for (std::int64_t count = before; count > wanted;) {
     Replica& replica = *replicas_[--in_use_];
     if (!replica.is_retired) {

@@ -1,8 +1,9 @@
 #pragma once
 
-#include <cstddef>  // size_t
-#include <cstdint>  // uint64_t
-#include <memory>   // make_unique, unique_ptr
+#include <cstddef>      // size_t
+#include <cstdint>      // uint64_t
+#include <memory>       // make_unique, unique_ptr
+#include <string_view>  // string_view
 
 #include "models/structures/arguments.h"
 #include "models/structures/operations.h"
@@ -44,10 +45,20 @@ class Structure {
   /// Called at the end of the warm-up: sets counts of past events to 0, and keeps the state.
   virtual void restart_statistics() {}
 
+  /// A limit of the simulator that has changed the result of a command; empty if there is none.
+  /// The owner of the structure passes it to `report_limit`.
+  [[nodiscard]] std::string_view reached_limit() const { return reached_limit_; }
+
  protected:
+  /// `text` is a literal that names the limit and the remedy.
+  void reach_limit(std::string_view text) { reached_limit_ = text; }
+
   Structure() = default;
   Structure(const Structure&) = default;
   Structure& operator=(const Structure&) = default;
+
+ private:
+  std::string_view reached_limit_;
 };
 
 /// The base of a structure `S` that can be copied. A command runs the member function that

@@ -68,16 +68,15 @@ void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
-/// A failed audit shows a defect of the simulator, so the values prove nothing.
-void withdraw_verdicts(RunResult& result) {
-  constexpr const char* kReason = "the audit failed";
+/// For a run whose values prove nothing.
+void withdraw_verdicts(const std::string& reason, RunResult& result) {
   for (ExpectationResult& objective : result.expectations) {
     objective.verdict = Verdict::kInconclusive;
-    objective.reason = kReason;
+    objective.reason = reason;
   }
   for (ClaimResult& claim : result.claims) {
     claim.verdict = ClaimVerdict::kInconclusive;
-    claim.reason = kReason;
+    claim.reason = reason;
   }
 }
 
@@ -189,7 +188,9 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
   if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {
-    withdraw_verdicts(result);
+    withdraw_verdicts("the audit failed", result);
+  } else if (!result.complete && replications.front().evidence.empty()) {
+    withdraw_verdicts("the run is incomplete", result);
   }
   result.bottleneck = find_bottleneck(plan, result);
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/quantity.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/run/counters.h"
 #include "sim/run/damping.h"
@@ -148,7 +149,8 @@ class Controllers::Loop {
                   : control.from),
         up_(Damping::Way::kUp, rules_of(control, components).up, size_),
         down_(Damping::Way::kDown, rules_of(control, components).down, size_),
-        due_(control.every) {
+        due_(control.every),
+        has_own_bound_(plan.find_part(control.name)->node.at("to")) {
     if (control.add && !control.is_size) {
       change(control.from, Time{0});
     }
@@ -270,6 +272,10 @@ class Controllers::Loop {
       return;
     }
     const Time when = control_.is_size && by > 0 ? add_checked(now, control_.takes) : now;
+    if (control_.is_size && value >= control_.to && !has_own_bound_) {
+      report_limit(*changed_.front().component().hosts().front(),
+                   "a controller starts at most 10,000 instances; write to in the controller");
+    }
     size_ = value;
     cool_until_ = add_checked(when, control_.cool_down);
     for (InstanceKeeper& keeper : changed_) {
@@ -318,6 +324,7 @@ class Controllers::Loop {
   Damping up_;
   Damping down_;
   Time due_;
+  bool has_own_bound_;  // the scenario gives the highest value
   Time cool_until_{0};
 };
 

@@ -81,6 +81,9 @@ std::vector<RunResult> Replications::usable() && {
   const std::string reason = std::ranges::find_if(results_, [](const RunResult& one) {
                                return !one.complete;
                              })->incomplete_reason;
+  const bool has_reached_limit = std::ranges::any_of(results_, [](const RunResult& one) {
+    return !one.complete && one.duration > Duration::zero() && one.evidence.empty();
+  });
   std::vector<RunResult> whole;
   for (RunResult& one : results_) {
     if (one.complete) {
@@ -94,6 +97,9 @@ std::vector<RunResult> Replications::usable() && {
     return {std::move(begun == results_.end() ? results_.front() : *begun)};
   }
   whole.front().complete = false;
+  if (has_reached_limit) {  // the replications that stayed below it are no fair sample
+    whole.front().evidence.clear();
+  }
   whole.front().incomplete_reason =
       fmt::format("{}; {} of {} replications are complete", reason, whole.size(), wanted);
   return whole;

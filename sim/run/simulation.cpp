@@ -5,10 +5,14 @@
 #include <iterator>
 #include <map>
 
+#include <fmt/format.h>
+
 #include "sim/analysis/theory.h"
 #include "sim/component/machines.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/history/check_alarm.h"
 #include "sim/kernel/sanitizer.h"
+#include "sim/measure/expectation.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
 #include "sim/run/collect.h"
@@ -53,6 +57,30 @@ void assign_parties(const ScenarioPlan& plan,
       }
     }
   }
+}
+
+/// The first limit of the simulator that a host has reached, in words; empty if there is none.
+std::string first_reached_limit(World& world) {
+  const ReachedLimit* first = nullptr;
+  std::string_view name;
+  for (const auto& region : world.regions()) {
+    for (const auto& host : region->hosts()) {
+      const ReachedLimit* const limit = ReachedLimit::of(*host);
+      if (limit != nullptr && (first == nullptr || limit->time() < first->time())) {
+        const auto* const owner = dynamic_cast<const Component*>(host->owner());
+        first = limit;
+        name = owner == nullptr ? host->name() : owner->name();
+      }
+    }
+  }
+  if (first == nullptr) {
+    return {};
+  }
+  const auto time = static_cast<double>(first->time().count());
+  return fmt::format("{} reached a limit of the simulator at {}: {}",
+                     name,
+                     value_text(QuantityKind::kDuration, time),
+                     first->text());
 }
 
 }  // namespace
@@ -194,6 +222,11 @@ RunResult Simulation::simulate() {
     // The alarm is set, so the guard ends the run and finds the cause.
     complete = guard_->may_go_on(*world_.regions().front(), keys.duration);
     reason = in_words(guard_->stop()->cause, keys.budget) + ". A history was not checked";
+  }
+  if (const std::string limit = first_reached_limit(world_); !limit.empty()) {
+    reason = complete ? limit : limit + "; later: " + reason;
+    complete = false;
+    result.evidence.clear();  // no verdict may rest on a value that was cut
   }
   result.complete = complete;
   result.incomplete_reason = std::move(reason);

@@ -7,6 +7,7 @@
 #include "models/common/embedded/held_reader.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -245,7 +246,9 @@ HeldInMemory::HeldInMemory(const HoldsKeys& holds,
 }
 
 Reply HeldInMemory::perform_in(std::size_t structure, const structures::Command& command) {
-  return structures::perform(*structures_[structure], command);
+  Reply reply = structures::perform(*structures_[structure], command);
+  report_limit(host(), structures_[structure]->reached_limit());
+  return reply;
 }
 
 void HeldInMemory::for_each_copy(std::size_t structure, const Visitor& visit) const {

@@ -79,6 +79,8 @@ class Held : protected HostListener {
 
   [[nodiscard]] const HoldsKeys& holds() const { return holds_; }
 
+  [[nodiscard]] Host& host() const { return host_; }
+
   /// Remembers the counts of caches that are about to disappear.
   void keep_counts();
 

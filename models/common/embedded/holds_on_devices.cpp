@@ -2,6 +2,7 @@
 #include "models/algorithms/base/id_slots.h"
 #include "models/algorithms/hash/mix.h"
 #include "models/common/embedded/holds.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -36,16 +37,21 @@ class SharedStructure final : public Structure {
 /// One structure of all users.
 class HeldOnDevices::Copies {
  public:
-  Copies(const StructurePlan& plan, std::uint64_t rows) : plan_(plan), rows_(rows) { clear(); }
+  Copies(Host& host, const StructurePlan& plan, std::uint64_t rows)
+      : host_(host), plan_(plan), rows_(rows) {
+    clear();
+  }
 
   Reply perform(const Command& command) {
     if (plan_.has_equal_keys) {
       SharedStructure shared(*unchanged_);
-      return structures::perform(shared, command);
+      Reply reply = structures::perform(shared, command);
+      report_limit(host_, unchanged_->reached_limit());
+      return reply;
     }
     const std::uint32_t slot = users_.find(command.user);
     return slot == algorithms::IdSlots::kNone ? perform_first(command)
-                                              : structures::perform(*own_[slot], command);
+                                              : perform_on(*own_[slot], command);
   }
 
   void for_each(const Visitor& visit) const {
@@ -67,18 +73,25 @@ class HeldOnDevices::Copies {
     return plan_.make({.number = user, .rows = rows_});
   }
 
+  Reply perform_on(Structure& structure, const Command& command) {
+    Reply reply = structures::perform(structure, command);
+    report_limit(host_, structure.reached_limit());
+    return reply;
+  }
+
   /// Users without changes share one structure. A user gets a separate one with the first change.
   Reply perform_first(const Command& command) {
-    const Reply reply = structures::perform(*unchanged_, command);
+    const Reply reply = perform_on(*unchanged_, command);
     if (unchanged_->digest() == digest_) {
       return reply;
     }
     unchanged_ = make_for(0);
     users_.insert(command.user);
     own_.push_back(make_for(command.user));
-    return structures::perform(*own_.back(), command);
+    return perform_on(*own_.back(), command);
   }
 
+  Host& host_;
   const StructurePlan& plan_;
   std::uint64_t rows_;                           // see CopyInfo
   std::unique_ptr<Structure> unchanged_;         // or of all users, if the keys are equal
@@ -90,7 +103,7 @@ class HeldOnDevices::Copies {
 HeldOnDevices::HeldOnDevices(const HoldsKeys& holds, Host& host, const Directory& directory)
     : Held(holds, host, Owner::kUser, directory) {
   for (const auto& [name, held] : holds) {
-    structures_.push_back(std::make_unique<Copies>(held.plan, held.plan.rows(directory)));
+    structures_.push_back(std::make_unique<Copies>(host, held.plan, held.plan.rows(directory)));
   }
 }
 

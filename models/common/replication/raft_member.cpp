@@ -5,13 +5,33 @@
 
 #include "models/common/replication/caller_view.h"
 #include "models/common/servers/host_keys.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
 namespace {
 
-/// A replica that lacks more entries than this is reported with the age of the first of them.
+/// The times of at least this many last entries are exact.
 constexpr std::size_t kTimesKept = 4096;
+
+/// Drops older times whose neighbours differ by at most 0.1% of their age. The age of any entry is
+/// then known within 0.1%, and the memory grows only with the logarithm of the run's length.
+template <class Times>
+void thin_out(Times& times, Time now) {
+  constexpr std::int64_t kPrecision = 1000;
+  if (times.size() <= kTimesKept + 1) {
+    return;
+  }
+  const auto exact = times.end() - kTimesKept;
+  auto kept = times.begin();
+  for (auto one = kept + 1; one != exact; ++one) {
+    const Time next = (one + 1)->at;
+    if (next - kept->at > (now - next) / kPrecision) {
+      *++kept = *one;
+    }
+  }
+  times.erase(kept + 1, exact);
+}
 
 /// As in the paper: timeouts from one to two times the shortest, and two heartbeats in that time.
 algorithms::RaftOptions raft_options(const ReplicationKeys& keys) {
@@ -92,6 +112,7 @@ Task<Reply> RaftMember::read(const Request& request) {
   observer_.read(request, addresses_.shard, log_, log_.applied, host().kernel().now());
   Reply reply =
       structure_ ? perform(*structure_, command_of(request)) : Reply{.value = log_.applied.records};
+  report_limit(host(), structure_ ? structure_->reached_limit() : "");
   co_return co_await work_then_reply(
       host(), work_of(request), request.trace, std::move(reply), request.priority);
 }
@@ -139,12 +160,13 @@ void RaftMember::apply(RaftServer::Place place, const Content& entry) {
   log_.end = {place.index};
   log_.durable = log_.end;
   log_.applied = log_.end;
-  applied_at_.push_back({place.index, host().kernel().now()});
-  if (applied_at_.size() > kTimesKept) {
-    applied_at_.pop_front();
+  if (!applied_at_.empty() && applied_at_.back().index / kTimesKept != place.index / kTimesKept) {
+    thin_out(applied_at_, host().kernel().now());
   }
+  applied_at_.push_back({place.index, host().kernel().now()});
   Reply reply = structure_ ? apply_record(*structure_, entry.as<structures::Command>())
                            : Reply{.value = place.index};
+  report_limit(host(), structure_ ? structure_->reached_limit() : "");
   if (gate_ != nullptr) {
     gate_->applied(entry.as<structures::Command>());
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "models/common/replication/caller_view.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -243,6 +244,7 @@ void ShardMember::apply_next() {
   const Position next = log_.applied + 1;
   if (data_) {
     data_->apply(next);
+    report_limit(host(), data_->structure().reached_limit());
   }
   log_.applied = next;
 }

@@ -6,6 +6,7 @@
 #include "models/algorithms/base/time.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/servers/host_keys.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -77,6 +78,7 @@ Task<Reply> ShardMember::read(const Request& request) {
   observer_.read(request, addresses_.shard, log_, position, host().kernel().now());
   Reply reply =
       data_ ? perform(data_->structure(), command_of(request)) : Reply{.value = position.records};
+  report_limit(host(), data_ ? data_->structure().reached_limit() : "");
   return work_then_reply(
       host(), work_of(request), request.trace, std::move(reply), request.priority);
 }
@@ -190,6 +192,9 @@ Request ShardMember::last_record() const {
 
 /// `records` is the number of records that were not sent before.
 Request ShardMember::piece_after(Position from, std::uint64_t records) const {
+  if (records * LogPiece::kRecordBytes > kMessageBytesMax) {
+    report_limit(host(), "a replica gets at most 14M records at once; write a shorter log_length");
+  }
   Request piece =
       LogPiece{.term = term_, .from = from, .to = log_.durable}.request(replicate_, records);
   if (data_ && from < log_.durable) {

@@ -5,6 +5,7 @@
 #include "models/common/resharding/key_mover.h"
 #include "models/structures/arguments.h"
 #include "models/structures/digested.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -205,7 +206,7 @@ Task<Reply> KeyMover::send_keys(Request request) {
     co_return Reply::failed(Status::kOverloaded);
   }
   const double bytes = batch.rows * map().plan.row_bytes;
-  co_return Reply{.bytes = static_cast<std::uint32_t>(bytes),
+  co_return Reply{.bytes = message_bytes(host(), static_cast<std::uint64_t>(bytes)),
                   .content = Content::of(std::move(batch))};
 }
 

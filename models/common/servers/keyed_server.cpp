@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <exception>
-#include <limits>
 #include <span>
 #include <utility>
 #include <vector>
 
 #include "models/structures/arguments.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/packet.h"
 
 namespace napkin::components {
@@ -31,7 +31,8 @@ class OwnPacket {
 };
 
 /// A rejection carries the version of the shard map to the caller.
-Reply reply_for(std::span<const std::uint64_t> keys,
+Reply reply_for(Host& host,
+                std::span<const std::uint64_t> keys,
                 std::span<const Reply> replies,
                 bool returns_lists) {
   std::vector<Reply> found;
@@ -47,9 +48,8 @@ Reply reply_for(std::span<const std::uint64_t> keys,
                   : version;
   }
   Reply reply = structures::merged(found, structures::Arguments::kAll);
-  constexpr std::uint64_t kBytesMax = std::numeric_limits<std::uint32_t>::max();
   reply.version = version;
-  reply.bytes = static_cast<std::uint32_t>(std::min(reply.bytes + bytes, kBytesMax));
+  reply.bytes = message_bytes(host, reply.bytes + bytes);
   return reply;
 }
 
@@ -78,7 +78,7 @@ Task<Reply> KeyedServer::handle_each(const Request& request, std::uint64_t Reque
   for (std::size_t further = 1; further < keys.size(); ++further) {  // results count keys
     count_background(request.operation, replies[further].status, host().kernel().now() - since);
   }
-  co_return reply_for(keys, replies, returns_lists());
+  co_return reply_for(host(), keys, replies, returns_lists());
 }
 
 Task<void> KeyedServer::handle_one(Request request,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <limits>
 
 #include "models/common/calls/open_connections.h"
 #include "models/common/steps/bounded.h"
@@ -11,11 +12,16 @@ namespace napkin::components {
 
 namespace {
 
-constexpr std::uint64_t kRoundsMax = 1'000'000;
 /// After this many rounds without a wait, a loop lets other events run. An endless loop then shows
 /// as a storm of events, which the budgets can stop.
 constexpr std::uint32_t kRoundsAtOnce = 1024;
-constexpr std::uint64_t kWhileTimesMax = 1000;
+/// From this round of one loop on, each round is an event, so that the budgets act soon.
+constexpr std::uint64_t kLongLoop = 1'000'000;
+
+/// Counts a round, which is number `round` of its loop. True if other events run before the next.
+bool must_yield(StepFrame& frame, std::uint64_t round) {
+  return ++frame.rounds % kRoundsAtOnce == 0 || round >= kLongLoop;
+}
 
 }  // namespace
 
@@ -84,9 +90,8 @@ Task<void> StepRunner::run_part(
 
 Task<Status> StepRunner::run_repeat(const StepAction& action, StepFrame& frame, Time deadline) {
   const bool counted = action.step->repeat.has_value();
-  const std::uint64_t times =
-      counted ? std::min(action.times.whole(frame, host_.kernel().now(), random_), kRoundsMax)
-              : kWhileTimesMax;
+  const std::uint64_t times = counted ? action.times.whole(frame, host_.kernel().now(), random_)
+                                      : std::numeric_limits<std::uint64_t>::max();
   const bool asks = action.step->while_true.has_value();
   for (std::uint64_t done = 0; done < times; ++done) {
     if (asks && !action.condition.holds(frame, host_.kernel().now(), random_)) {
@@ -96,7 +101,7 @@ Task<Status> StepRunner::run_repeat(const StepAction& action, StepFrame& frame, 
     if (status != Status::kOk || frame.answer) {
       co_return status;
     }
-    if (++frame.rounds % kRoundsAtOnce == 0) {
+    if (must_yield(frame, done)) {
       co_await host_.sleep(Duration::zero());
     }
   }
@@ -106,7 +111,7 @@ Task<Status> StepRunner::run_repeat(const StepAction& action, StepFrame& frame, 
 Task<Status> StepRunner::run_for_each(const StepAction& action, StepFrame& frame, Time deadline) {
   Sweep sweep{action};
   if (action.items.empty()) {
-    sweep.count = std::min(action.times.whole(frame, host_.kernel().now(), random_), kRoundsMax);
+    sweep.count = action.times.whole(frame, host_.kernel().now(), random_);
   } else if (action.has_lists) {
     for (const std::uint64_t item : items_of(action, frame)) {
       sweep.items.push_back(StepValue::of(item));
@@ -144,7 +149,7 @@ Task<Status> StepRunner::run_sweep(Sweep& sweep, StepFrame& frame, Time deadline
     if (status != Status::kOk || frame.answer) {
       co_return status;
     }
-    if (++frame.rounds % kRoundsAtOnce == 0) {
+    if (must_yield(frame, index)) {
       co_await host_.sleep(Duration::zero());
     }
   }

@@ -1,6 +1,7 @@
 // Calls of held structures, calls for several keys, and calls to all shards.
 
 #include <algorithm>
+#include <cmath>
 #include <exception>
 #include <map>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "models/common/caching/memory.h"
 #include "models/common/calls/sharded_callee.h"
 #include "models/common/steps/step_runner.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -225,7 +227,7 @@ void StepRunner::send_share(Gather& calls,
   Arguments arguments = request.content.as<Arguments>();
   arguments.keys = share.keys;
   const std::uint64_t bytes = request.bytes + share.keys.size() * sizeof(std::uint64_t);
-  request.bytes = static_cast<std::uint32_t>(std::min(bytes, kBytesMax));
+  request.bytes = message_bytes(host_, bytes);
   request.content = Content::of(std::move(arguments));
   calls.send(*share.server, request);
 }
@@ -283,9 +285,14 @@ Content StepRunner::arguments_for(const StepAction& action, const StepFrame& fra
   };
   const auto amount = [&](const std::optional<StepNumber>& number) -> std::optional<std::int64_t> {
     constexpr double kMost = 0x1p53;  // up to here, whole numbers are exact
-    return number ? std::optional(static_cast<std::int64_t>(
-                        std::clamp(number->number(frame, now, random_), -kMost, kMost)))
-                  : std::nullopt;
+    if (!number) {
+      return std::nullopt;
+    }
+    const double wanted = number->number(frame, now, random_);
+    if (std::abs(wanted) > kMost) {
+      report_limit(host_, "an amount in changes has at most 53 bits; write a smaller one");
+    }
+    return static_cast<std::int64_t>(std::clamp(wanted, -kMost, kMost));
   };
   Arguments arguments{.value = std::move(value),
                       .first = action.step->first.value_or(Arguments::kAll)};

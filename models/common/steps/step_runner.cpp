@@ -6,6 +6,7 @@
 #include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/ring_note.h"
 #include "models/common/calls/sharded_callee.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -355,8 +356,7 @@ Reply StepRunner::answer(const StepAction& action, const StepFrame& frame, Statu
                                    structures::Arguments::kAll);
     reply.status = status;
   }
-  reply.bytes =
-      static_cast<std::uint32_t>(std::min(action.bytes.whole(frame, now, random_), kBytesMax));
+  reply.bytes = message_bytes(host_, action.bytes.whole(frame, now, random_));
   return reply;
 }
 
@@ -373,8 +373,7 @@ Request StepRunner::request_for(const StepAction& action, const StepFrame& frame
   if (!action.value.is_lone(StepSlot::Place::kValue)) {
     sent.value = action.value.whole(frame, now, random_);
   }
-  sent.bytes =
-      static_cast<std::uint32_t>(std::min(action.bytes.whole(frame, now, random_), kBytesMax));
+  sent.bytes = message_bytes(host_, action.bytes.whole(frame, now, random_));
   if (action.has_arguments || !sent.content.empty() || action.value.may_be_list()) [[unlikely]] {
     sent.content = arguments_for(action, frame);
   }

@@ -33,8 +33,6 @@ class StepRunner {
   void restart_statistics();
 
  private:
-  static constexpr std::uint64_t kBytesMax = std::uint64_t{4095} << 20U;  // of a message
-
   struct Sweep;
   struct Share;
 
@@ -108,10 +106,7 @@ class StepRunner {
   [[nodiscard]] std::vector<Share> shares_of(const MessageTarget& target,
                                              Request request,
                                              const structures::List& keys);
-  static void send_share(Gather& calls,
-                         const MessageTarget& target,
-                         Request request,
-                         const Share& share);
+  void send_share(Gather& calls, const MessageTarget& target, Request request, const Share& share);
   [[nodiscard]] static Reply reply_to_single(const MessageTarget& target,
                                              const Reply& reply,
                                              const Share& share);

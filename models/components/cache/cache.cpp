@@ -7,6 +7,7 @@
 
 #include "models/components/cache/server.h"
 #include "sim/base/ranges.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -99,7 +100,10 @@ void Cache::start() {
 /// are not read any more. Removed servers return first, with their old objects.
 std::int64_t Cache::resize(std::int64_t by) {
   const auto before = static_cast<std::int64_t>(map_.placement.members());
-  const std::int64_t wanted = std::clamp(before + by, options_.copies, kServersMax);
+  const std::int64_t wanted = within_limit(*hosts().front(),
+                                           std::max(before + by, options_.copies),
+                                           kServersMax,
+                                           "a cache has at most 1,000 servers; write larger ones");
   while (std::cmp_less(servers_.size(), wanted)) {
     add_server();
     servers_.back()->connect(*directory_);

@@ -8,6 +8,7 @@
 #include "models/common/calls/ring_note.h"
 #include "models/components/clients/devices.h"
 #include "models/components/clients/request_kind.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -16,7 +17,6 @@ namespace {
 const ComponentRegistration<Clients> registration;
 
 constexpr double kKeyMax = 0x1p63;
-constexpr double kRequestBytesMax = double{1U << 20U} * 4095;
 
 /// The mean rate of the open loop. Peaks and changing rates do not count.
 double mean_rate(const Clients::Options& options) {
@@ -264,12 +264,18 @@ void Clients::report_warnings(std::vector<std::string>& warnings) const {
 
 std::optional<double> Clients::set(std::string_view key, double value) {
   constexpr double kValueMax = 1e12;
+  if (value > kValueMax) {
+    report_limit(host_, "a setting of clients is at most 1T; write a smaller value");
+  }
   if (value < 0 || value > kValueMax) {
     return std::nullopt;
   }
   if (key == "population") {
     const std::int64_t before = population_;
-    population_ = std::min(static_cast<std::int64_t>(std::min(value, 0x1p62)), kPopulationMax);
+    population_ = within_limit(host_,
+                               static_cast<std::int64_t>(value),
+                               kPopulationMax,
+                               "a population has at most 1M users; write several clients");
     if (host_.up()) {
       start_users(Duration::zero());
     }
@@ -307,8 +313,8 @@ const Clients::Kind& Clients::choose() {
 
 Request Clients::draw(const Kind& kind) {
   Request request;
-  request.bytes =
-      static_cast<std::uint32_t>(std::clamp(kind.keys.bytes.sample(sizes_), 0.0, kRequestBytesMax));
+  const double bytes = std::clamp(kind.keys.bytes.sample(sizes_), 0.0, kKeyMax);
+  request.bytes = message_bytes(host_, static_cast<std::uint64_t>(bytes));
   request.priority = static_cast<std::uint16_t>(kind.keys.priority);
   const auto users = static_cast<std::uint64_t>(options_.users);
   const bool takes_turns = options_.arrivals && options_.arrivals->each_user;

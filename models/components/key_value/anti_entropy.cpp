@@ -6,6 +6,7 @@
 
 #include "models/algorithms/hash/mix.h"
 #include "models/components/key_value/checks/write_observer.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 
@@ -345,7 +346,7 @@ Task<Reply> AntiEntropy::answer(const Request& request) {
   }
   bytes += answer.hashes.size() * sizeof(std::uint64_t) +
            answer.entries.size() * 2 * sizeof(std::uint64_t);  // key and version
-  co_return Reply{.bytes = static_cast<std::uint32_t>(std::min<std::size_t>(bytes, 0xFFFFFFFF)),
+  co_return Reply{.bytes = message_bytes(parts_.host, bytes),
                   .content = Content::of(std::move(answer))};
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -138,8 +139,11 @@ std::int64_t KeyValue::resize(std::int64_t by) {
   // A node that a change has left out does not count. A new one replaces it.
   const std::int64_t absent = std::ssize(ring().as<KeyValueRing>().absent);
   const auto before = static_cast<std::int64_t>(in_use_);
-  const std::int64_t after = std::clamp(
-      before + by, static_cast<std::int64_t>(options_.total_copies()), kNodesMax - absent);
+  const std::int64_t after =
+      within_limit(*hosts().front(),
+                   std::max(before + by, static_cast<std::int64_t>(options_.total_copies())),
+                   kNodesMax - absent,
+                   "a store has at most 1,000 nodes; write larger ones");
   while (std::ssize(nodes_) < after + absent) {
     add_node();
     nodes_.back()->adopt(ring().copy());

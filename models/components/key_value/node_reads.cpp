@@ -5,6 +5,7 @@
 #include "models/algorithms/replication/quorum.h"
 #include "models/components/key_value/node.h"
 #include "models/components/key_value/versions.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -138,7 +139,7 @@ Reply KeyValueNode::answer(const Request& request,
                            const Expected& expected) {
   if (options().has_siblings()) [[unlikely]] {
     Reply reply = reply_with(newest);
-    reply.bytes = static_cast<std::uint32_t>(request.bytes * reply.value);
+    reply.bytes = message_bytes(host(), request.bytes * reply.value);
     setup_.observer.read(request, reply, expected.siblings);
     return reply;
   }

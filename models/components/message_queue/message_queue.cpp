@@ -9,6 +9,7 @@
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -153,7 +154,10 @@ void MessageQueue::add_elections(const Content& first) {
 std::int64_t MessageQueue::resize(std::int64_t by) {
   const std::int64_t before = order_.brokers;
   const std::int64_t after =
-      std::clamp(before + by, options_.replicas, std::min(kBrokersMax, options_.partitions));
+      within_limit(*hosts().front(),
+                   std::max(std::min(before + by, options_.partitions), options_.replicas),
+                   kBrokersMax,
+                   "a queue has at most 1,000 brokers; write larger ones");
   if (after == before) {
     return 0;
   }

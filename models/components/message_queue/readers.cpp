@@ -3,6 +3,7 @@
 
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -62,8 +63,7 @@ Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
   }
   co_await host().work(cost);
   const std::uint64_t bytes = count * static_cast<std::uint64_t>(keys(question.consumer).bytes);
-  co_return Reply{.bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(bytes, 1U << 31U)),
-                  .content = Content::of(std::move(answer))};
+  co_return Reply{.bytes = message_bytes(host(), bytes), .content = Content::of(std::move(answer))};
 }
 
 Task<Reply> MessageQueue::Broker::accept_offset(const Request& request) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/components/message_queue/broker.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -231,7 +232,7 @@ Task<Reply> MessageQueue::Broker::supply(const Request& request) {
     co_return Reply::failed(Status::kConflict);
   }
   PartitionLog::Piece piece = partition.log.piece(question.from, kMessagesMax);
-  const auto bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(piece.bytes(), 1U << 31U));
+  const std::uint32_t bytes = message_bytes(host(), piece.bytes());
   co_return Reply{.bytes = bytes, .content = Content::of(std::move(piece))};
 }
 

@@ -126,6 +126,7 @@ void declare(Declaration<Sql::Options>& keys) {
           "and can move to other shards; default: the simulation covers only the log");
   keys.bytes("row_bytes", &Options::row_bytes)
       .acts_with("rows")
+      .at_most("4095MiB")
       .otherwise("300B")
       .help("size of a row, in replies and when it moves");
   keys.include(&Options::replication);

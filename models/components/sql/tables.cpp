@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/algorithms/hash/mix.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -173,8 +174,11 @@ Reply Tables::apply_sorted(Table& table, TableOperation operation, const Command
   if (operation == TableOperation::kScan) {
     const std::size_t first = command.arguments().first;
     Reply reply = structures::list_reply(scan(table, command.key, first), first);
-    reply.bytes = static_cast<std::uint32_t>(std::min<std::uint64_t>(
-        reply.value * static_cast<std::uint64_t>(table.keys.bytes), 0xffffffff));
+    const std::uint64_t bytes = reply.value * static_cast<std::uint64_t>(table.keys.bytes);
+    if (bytes > kMessageBytesMax) {
+      reach_limit(kMessageBytesLimit);
+    }
+    reply.bytes = static_cast<std::uint32_t>(std::min(bytes, kMessageBytesMax));
     return reply;
   }
   structures::SortedIds& list = list_of(table, command.key);

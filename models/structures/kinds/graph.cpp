@@ -22,14 +22,18 @@ class Graph final : public StructureOf<Graph> {
   };
 
   Graph(const Options& options, const CopyInfo& /*info*/)
-      : celebrity_(options.celebrity), graph_(groups_of(options), kSeed) {}
+      : celebrity_(options.celebrity),
+        graph_(groups_of(options), kSeed),
+        followers_(options.followers) {}
 
   Reply count(const Command& command) {
+    check_followers(command);
     return is_known(command) ? Reply{.value = graph_.count(command.key)}
                              : Reply::failed(Status::kNotFound);
   }
 
   Reply followers(const Command& command) {
+    check_followers(command);
     return list_reply(is_known(command) ? graph_.followers(command.key) : List(),
                       command.arguments().first);
   }
@@ -55,6 +59,15 @@ class Graph final : public StructureOf<Graph> {
 
   [[nodiscard]] bool is_known(const Command& command) const { return command.key < graph_.users(); }
 
+  void check_followers(const Command& command) {
+    const auto users = static_cast<double>(graph_.users());
+    if (users > kFollowersMax && is_known(command) &&
+        static_cast<double>(graph_.count(command.key)) == kFollowersMax &&
+        followers_.quantile(1 - (static_cast<double>(command.key) + 0.5) / users) > kFollowersMax) {
+      reach_limit("a user has at most 2M followers; write a truncated distribution with high: 2M");
+    }
+  }
+
   /// Neighbouring ranks share a number of followers: single users at the top, larger groups below.
   static std::vector<algorithms::FollowerGraph::Group> groups_of(const Options& options) {
     constexpr std::uint64_t kFineness = 16;
@@ -77,6 +90,7 @@ class Graph final : public StructureOf<Graph> {
 
   std::uint64_t celebrity_;
   algorithms::FollowerGraph graph_;
+  Law followers_;
 };
 
 void declare(Declaration<Graph::Options>& keys) {

@@ -40,6 +40,9 @@ class Documents final : public StructureOf<Documents> {
   Reply edit(const Command& command) {
     EditedFile& file = changed(command).present;
     constexpr std::size_t kSizeMax = std::size_t{128} << 20U;
+    if (options_.inserts && file.size() >= kSizeMax) {
+      reach_limit("a document grows to at most 128MiB; write edits: overwrite");
+    }
     const std::size_t removed = options_.inserts && file.size() < kSizeMax ? 0 : options_.edit;
     file.apply({.offset = static_cast<std::size_t>(command.random % (file.size() - removed + 1)),
                 .removed = removed,

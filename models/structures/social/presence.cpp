@@ -23,7 +23,11 @@ class Presence final : public StructureOf<Presence> {
       : tick_(options.timeout / kTicks), table_({.timeout_ticks = kTicks}) {}
 
   Reply beat(const Command& command) {
+    if (command.now / tick_ > kTickMax) {
+      reach_limit("presence counts at most 4M timeouts; write a longer timeout or a shorter run");
+    }
     if (command.key > kUserMax) {
+      reach_limit("a key of presence has at most 32 bits; write a smaller key");
       return Reply::failed(Status::kConflict);
     }
     digest_.add(command);
@@ -59,11 +63,11 @@ class Presence final : public StructureOf<Presence> {
   using Tick = algorithms::PresenceTable::Tick;
 
   static constexpr Tick kTicks = 1000;  // of one timeout
+  static constexpr std::int64_t kTickMax = std::numeric_limits<Tick>::max() - 2 * kTicks;
   static constexpr std::uint64_t kUserMax = std::numeric_limits<std::uint32_t>::max();
 
   /// A clock that goes back counts as standing still.
   [[nodiscard]] Tick tick_of(const Command& command) const {
-    constexpr std::int64_t kTickMax = std::numeric_limits<Tick>::max() - 2 * kTicks;
     return static_cast<Tick>(std::clamp<std::int64_t>(command.now / tick_, latest_, kTickMax));
   }
 

@@ -82,10 +82,6 @@ TEST(StepLanguage, ALoopEndsAtItsBound) {
   EXPECT_NEAR(run_language("[{while: key == 40, repeat: 5, steps: [{wait: 2ms}]}]").mean_ms("send"),
               kRoundTrip + 10,
               0.1);
-  // By default a thousand times; without waiting that takes no time.
-  EXPECT_NEAR(run_language("[{while: key == 40, steps: [{set: {n: 1}}]}]").mean_ms("send"),
-              kRoundTrip,
-              0.01);
 }
 
 TEST(StepLanguage, ForEachGoesThroughNumbersOneAfterTheOther) {
