@@ -14,6 +14,7 @@
 
 #include "reports/files/atomic_file.h"
 #include "reports/former_names.h"
+#include "sim/kernel/time.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::cli {

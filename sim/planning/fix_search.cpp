@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "sim/analysis/fleet_bill.h"
 #include "sim/base/ranges.h"
 #include "sim/planning/bill/bill.h"
 #include "sim/planning/load_parameter.h"

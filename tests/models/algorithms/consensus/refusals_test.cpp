@@ -1,4 +1,5 @@
 #include "models/algorithms/consensus/lease.h"
+#include "models/algorithms/consensus/raft.h"
 #include "tests/models/algorithms/nodes.h"
 #include "tests/models/algorithms/refusal.h"
 

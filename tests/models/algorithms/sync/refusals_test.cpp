@@ -15,7 +15,8 @@ TEST(Sync, RefusesWhatCannotWork) {
        [] { ContentChunker({.bytes_average = 64, .bytes_min = 65}); }},
       {"ContentChunker: bytes_min <= bytes_average <= bytes_max",
        [] { ContentChunker({.bytes_average = 64, .bytes_max = 63}); }},
-      {"BlockSignature: block_bytes", [] { BlockSignature({}, 0, strong_hash); }},
+      {"BlockSignature: block_bytes",
+       [] { BlockSignature({}, 0, [](auto bytes) { return bytes.size(); }); }},
   });
 }
 
