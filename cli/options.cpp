@@ -11,6 +11,7 @@
 #include "cli/process/exit_status.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::cli {
@@ -107,6 +108,12 @@ void add_option(CLI::App& app, const Option& option) {
   }
   if (!rules.choices.empty()) {
     added->check(CLI::IsMember(rules.choices));
+  }
+  if (rules.type == "EVENTS") {
+    added->transform([](const std::string& text) {
+      const Parsed<Quantity> count = parse_quantity(text, QuantityKind::kCount);  // such as 20M
+      return count ? std::to_string(count->whole) : text;
+    });
   }
   if (rules.range.first < rules.range.second) {
     added->check(CLI::Range(rules.range.first, rules.range.second));

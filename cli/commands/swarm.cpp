@@ -42,24 +42,25 @@ struct SwarmArguments {
   ScenarioArguments scenario;
   int seeds = 1000;
   int failures = 1;
+  int effort = 0;  ///< 0: no limit
   int threads = std::max(1, static_cast<int>(std::thread::hardware_concurrency()));
   std::string folder = "results/swarm";
   bool quiet = false;
 };
 
 /// "17 of 2,000 seeds broke a promise".
-void print_verdict(const SwarmReport& report, int wanted) {
+void print_verdict(const SwarmReport& report, std::uint64_t wanted) {
   const std::uint64_t finished = report.seeds - report.stopped;
   if (report.failed > 0) {
     fmt::print("BROKEN  {} of {} seeds broke a promise.\n",
                reports::grouped(report.failed),
                reports::grouped(report.seeds));
-  } else if (finished == static_cast<std::uint64_t>(wanted)) {
+  } else if (finished == wanted) {
     fmt::print("KEPT  No promise was broken with {} seeds.\n", reports::grouped(finished));
   } else {
     fmt::print("STOPPED  {} of {} seeds ran to their end{}.\n",
                reports::grouped(finished),
-               reports::grouped(static_cast<std::uint64_t>(wanted)),
+               reports::grouped(wanted),
                finished > 0 ? ", and broke no promise" : "");
   }
 }
@@ -134,14 +135,14 @@ void check_swarm_folder(const fs::path& folder) {
   reports::check_output_file(missing);
 }
 
-int status_of(const SwarmReport& report, int wanted) {
+int status_of(const SwarmReport& report, std::uint64_t wanted) {
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
   if (report.has_defect) {
     return kDefect;
   }
-  const bool is_whole = report.seeds - report.stopped == static_cast<std::uint64_t>(wanted);
+  const bool is_whole = report.seeds - report.stopped == wanted;
   return report.failed > 0 ? kMissed : is_whole ? kMet : kStopped;
 }
 
@@ -158,20 +159,24 @@ int swarm(const SwarmArguments& arguments) {
   const auto go_on = [&] {
     return Interrupt::signal() == 0 && !supervised.alarm() && !spent(budget, supervised.use());
   };
+  SwarmOptions options{.first_seed = loaded.plan.keys.run.seed,
+                       .seeds = static_cast<std::uint64_t>(arguments.seeds),
+                       .threads = arguments.threads,
+                       .failures_max = static_cast<std::uint64_t>(arguments.failures)};
+  if (arguments.effort > 0) {
+    options.effort = static_cast<std::uint64_t>(arguments.effort);
+  }
   SwarmReport report;
   {
     Progress progress(loaded.plan.keys.name, loaded.plan.keys.run.duration, !arguments.quiet);
-    report = run_swarm(trials,
-                       {.first_seed = loaded.plan.keys.run.seed,
-                        .seeds = static_cast<std::uint64_t>(arguments.seeds),
-                        .threads = arguments.threads,
-                        .failures_max = static_cast<std::uint64_t>(arguments.failures),
-                        .go_on = [&](std::uint64_t done) {
-                          progress.show(static_cast<double>(done) * seconds, arguments.seeds);
-                          return go_on();
-                        }});
+    options.go_on = [&](std::uint64_t done) {
+      progress.show(static_cast<double>(done) * seconds, arguments.seeds);
+      return go_on();
+    };
+    report = run_swarm(trials, options);
   }
-  print_verdict(report, arguments.seeds);
+  const std::uint64_t wanted = report.effort >= options.effort ? report.seeds : options.seeds;
+  print_verdict(report, wanted);
   print_report(report);
   std::fflush(stdout);
   if (const std::optional<StopCause> cause = spent(budget, supervised.use());
@@ -183,7 +188,7 @@ int swarm(const SwarmArguments& arguments) {
   if (!report.failures.empty() && Interrupt::signal() == 0) {
     shrink_failure(trials, report.failures.front(), arguments, go_on);
   }
-  return status_of(report, arguments.seeds);
+  return status_of(report, wanted);
 }
 
 Command swarm_command() {
@@ -201,6 +206,10 @@ Command swarm_command() {
               &arguments->failures,
               "End after this number of broken seeds (1)",
               {.type = "NUMBER", .range = {1, 1'000'000'000}});
+  command.add("--effort",
+              &arguments->effort,
+              "Start no further seed after these events (no limit)",
+              {.type = "EVENTS", .range = {1, 2'000'000'000}});
   command.add("--out",
               &arguments->folder,
               "Folder of the failing scenario (results/swarm)",

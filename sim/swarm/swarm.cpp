@@ -20,18 +20,22 @@ class OrderedReport {
   void add(std::uint64_t number, TrialOutcome outcome) {
     const std::lock_guard lock(mutex_);
     waiting_.emplace(number, std::move(outcome));
-    while (report_.failed < options_.failures_max && waiting_.contains(report_.seeds)) {
+    while (needs_more() && waiting_.contains(report_.seeds)) {
       auto next = waiting_.extract(report_.seeds);
       report_.add(options_.first_seed + next.key(), std::move(next.mapped()));
     }
     const bool is_wanted = !options_.go_on || options_.go_on(++done_);
     report_.is_complete = report_.is_complete && is_wanted;
-    goes_on_ = goes_on_ && is_wanted && report_.failed < options_.failures_max;
+    goes_on_ = goes_on_ && is_wanted && needs_more();
   }
 
   [[nodiscard]] SwarmReport take() { return std::move(report_); }
 
  private:
+  [[nodiscard]] bool needs_more() const {
+    return report_.failed < options_.failures_max && report_.effort < options_.effort;
+  }
+
   const SwarmOptions& options_;
   std::mutex mutex_;
   std::atomic<bool> goes_on_ = true;
@@ -44,6 +48,7 @@ class OrderedReport {
 
 void SwarmReport::add(std::uint64_t seed, TrialOutcome outcome) {
   ++seeds;
+  effort += outcome.effort;
   is_complete = is_complete && outcome.is_complete;
   has_defect = has_defect || outcome.is_defect;
   for (const auto& [name, count] : outcome.events) {

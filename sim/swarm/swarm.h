@@ -3,6 +3,7 @@
 #include <cstddef>     // size_t
 #include <cstdint>     // int64_t, uint64_t
 #include <functional>  // function
+#include <limits>      // numeric_limits
 #include <map>         // map
 #include <string>      // string
 #include <vector>      // vector
@@ -22,7 +23,8 @@ struct TrialFailure {
 struct SwarmReport {
   static constexpr std::size_t kFailuresKept = 100;
 
-  std::uint64_t seeds = 0;  ///< that were tried, from the first one on
+  std::uint64_t seeds = 0;   ///< that were tried, from the first one on
+  std::uint64_t effort = 0;  ///< the simulated events of these seeds
   std::uint64_t failed = 0;
   std::uint64_t undecided = 0;
   std::uint64_t stopped = 0;     ///< seeds whose run did not reach its end
@@ -42,6 +44,8 @@ struct SwarmOptions {
   std::uint64_t seeds = 1;
   int threads = 1;                 ///< at least one
   std::uint64_t failures_max = 1;  ///< the swarm ends after this number
+  /// The swarm ends with the seed whose simulated events bring the sum to this number.
+  std::uint64_t effort = std::numeric_limits<std::uint64_t>::max();
   /// Called after each trial with the number of finished trials; returning false ends the swarm.
   /// One call at a time, from any thread.
   std::function<bool(std::uint64_t done)> go_on{};

@@ -331,7 +331,8 @@ TrialOutcome TrialSource::run_once(const Trial& trial, std::uint32_t replication
     judge_expectations(plan.expectations, {&result, 1}, judged);
   }
   TrialOutcome outcome{.is_complete = result.complete,
-                       .incomplete_reason = result.incomplete_reason};
+                       .incomplete_reason = result.incomplete_reason,
+                       .effort = result.events};
   for (const ExpectationResult& objective : judged.expectations) {
     if (objective.verdict == Verdict::kMissed) {
       outcome.broken.push_back(objective.text);

@@ -32,6 +32,7 @@ struct TrialOutcome {
   /// Objectives that are missed even without the faults, and so are no broken promises.
   std::vector<std::string> missed_anyway{};
   std::string incomplete_reason{};
+  std::uint64_t effort = 0;  ///< the simulated events of the run with faults
 };
 
 /// Draws and runs the trials of a scenario.
