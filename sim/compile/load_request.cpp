@@ -53,6 +53,7 @@ ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
       diagnostics.add(diagnostic);
     }
   }
+  plan.warnings = joined(diagnostics.warnings(), plan.warnings);  // from reading the tree
   return plan;
 }
 

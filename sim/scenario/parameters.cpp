@@ -83,8 +83,19 @@ Node Parameters::substitute(const Node& node) {
 }
 
 Node Parameters::find(std::string_view name) {
-  const Parameter* parameter = parameters_.contains(name) ? resolve(name) : nullptr;
+  const auto found = parameters_.find(name);
+  if (found == parameters_.end()) {
+    return {};
+  }
+  const bool was_used = found->second.is_used;
+  const Parameter* parameter = resolve(name);
+  found->second.is_used = was_used;
   return parameter != nullptr ? parameter->node : Node();
+}
+
+bool Parameters::is_used(std::string_view name) const {
+  const auto found = parameters_.find(name);
+  return found != parameters_.end() && found->second.is_used;
 }
 
 Node Parameters::substitute_scalar(const Node& node) {
@@ -190,6 +201,7 @@ bool Parameters::admit(const Node& node, const Parameter& parameter) {
 
 const Parameters::Parameter* Parameters::resolve(std::string_view name) {
   Parameter& parameter = parameters_.find(name)->second;
+  parameter.is_used = true;
   if (parameter.state == State::kResolving || nesting_ == kNestingMax) {
     diagnostics_.error(parameter.node,
                        fmt::format("the parameter {} depends on itself", quote(name)));

@@ -48,6 +48,9 @@ class Parameters final {
   /// The value of a parameter, with other parameters replaced; absent if it does not exist.
   [[nodiscard]] Node find(std::string_view name);
 
+  /// True if an expression has used this parameter so far.
+  [[nodiscard]] bool is_used(std::string_view name) const;
+
   /// Adds names that later expressions can use.
   void set_names(const QuantityNames* names) { names_ = names; }
 
@@ -59,6 +62,7 @@ class Parameters final {
     State state = State::kOpen;
     std::size_t size = 0;  // nodes, once resolved
     std::size_t depth = 0;
+    bool is_used = false;
   };
 
   [[nodiscard]] Node substitute_scalar(const Node& node);

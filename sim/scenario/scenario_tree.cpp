@@ -11,6 +11,7 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/parameters.h"
 #include "sim/scenario/variations.h"
@@ -150,8 +151,26 @@ Node resolve_all(Parameters& parameters, const Node& params) {
   return Node::map(std::move(entries), params.mark());
 }
 
+/// A setting can add a parameter, so a misspelled name is no error. `declared` are the parameters
+/// before the settings.
+void warn_of_unused_additions(const Node& params,
+                              const Node& declared,
+                              const Parameters& parameters,
+                              Diagnostics& diagnostics) {
+  for (const NodeEntry& entry : params.entries()) {
+    if (declared.find(entry.key) == nullptr && !parameters.is_used(entry.key)) {
+      const std::string hint =
+          suggestion(entry.key, collected(declared.entries(), &NodeEntry::key));
+      diagnostics.warn(entry,
+                       fmt::format("the scenario has no parameter {}, so this has no effect{}",
+                                   quote(entry.key),
+                                   hint.empty() ? "" : "; " + hint));
+    }
+  }
+}
+
 // The workload may use parameters; all other parts may use both.
-ScenarioTree put_in_parameters(const Node& root, Diagnostics& diagnostics) {
+ScenarioTree put_in_parameters(const Node& root, const Node& declared, Diagnostics& diagnostics) {
   ScenarioTree result;
   Parameters parameters(root.at("params"), diagnostics);
   const Node workload = parameters.substitute(root.at("workload"));
@@ -172,6 +191,7 @@ ScenarioTree put_in_parameters(const Node& root, Diagnostics& diagnostics) {
                        entry.key == "groups" ? import_groups(value, *names, diagnostics) : value});
     lacks_components = lacks_components || diagnostics.count() != mistakes_before;
   }
+  warn_of_unused_additions(root.at("params"), declared, parameters, diagnostics);
   // After a failed import, further mistakes would only follow from the missing components.
   result.root = lacks_components ? Node() : Node::map(std::move(entries), root.mark());
   return result;
@@ -193,12 +213,14 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
     static_cast<void>(read_variations(root, diagnostics));
     root = without_variations(with_bases(root, diagnostics));
   }
+  const Node declared = root.at("params");
   for (const Setting& setting : settings) {
     root = root.is_map() ? apply_setting(root, setting, folder, diagnostics) : root;
   }
   std::vector<ValueRange> ranges;
   root = root.is_map() ? with_middles(root, ranges, diagnostics) : root;
-  ScenarioTree tree = diagnostics.empty() ? put_in_parameters(root, diagnostics) : empty_tree();
+  ScenarioTree tree =
+      diagnostics.empty() ? put_in_parameters(root, declared, diagnostics) : empty_tree();
   if (tree.root) {  // after the parameters and imports, which can name a product
     tree.root = with_middles(with_products(tree.root, diagnostics), ranges, diagnostics);
   }

@@ -146,9 +146,19 @@ class Places(unittest.TestCase):
         self.write("likes.yaml", QUESTION.replace("at: 2s}", f"at: 2s, lag: 1s}}, timeline: [{cuts}]"))
         self.assertRegex(self.ends(2, "judge", "a.yaml"), "^[^ ]*" + self.place("likes.yaml", "each zone") + ": error")
 
-    def test_no_price_is_negative(self):
+    def test_negative_price_gets_a_warning(self):
         self.write("s.yaml", SHOP + "machines: {box: {vcpus: 4, price: -$1}}\n")
-        self.blames([self.place("s.yaml", "-$1")], "validate", "s.yaml")
+        self.assertIn(self.place("s.yaml", "-$1") + ": warning: this price is negative",
+                      self.ends(0, "validate", "s.yaml"))
+
+    def test_new_parameter_that_nothing_uses_gets_a_warning(self):
+        self.write("s.yaml", SHOP)
+        self.assertIn('has no parameter "lod", so this has no effect; did you mean "load"?',
+                      " ".join(self.ends(0, "validate", "s.yaml", "--set", "params.lod=5/s").split()))
+        for settings in (["params.load=5/s"], ["params.size=3", "web.replicas='{size}'"],
+                         ["params.base=5/s", "params.load='{base}'"]):
+            words = [word for setting in settings for word in ("--set", setting)]
+            self.assertNotIn("warning", self.ends(0, "validate", "s.yaml", *words))
 
 
 unittest.main()

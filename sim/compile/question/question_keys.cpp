@@ -81,7 +81,10 @@ void declare_rules(Declaration<Question>& keys) {
       .help("the shortest times that a design may give to these keys");
   keys.node("other_work", &Question::other_work)
       .help("the least CPU time of each further operation of a service");
-  keys.money("budget", &Question::budget).required().help("the price of the machines in a month");
+  keys.money("budget", &Question::budget)
+      .required()
+      .at_least("$0")
+      .help("the price of the machines in a month");
   keys.key("prices", &Question::prices, file_beside()).optional().help("a table of prices (CSV)");
 }
 
