@@ -129,6 +129,19 @@ TEST(SimulatorLimits, TheNumberOfInstancesAndUsers) {
                "at most 1T");
 }
 
+TEST(SimulatorLimits, TheSizesThatTheTimelineChanges) {
+  const auto changed = [](const std::string& keys, const std::string& event) {
+    return run_one_request("", "  it: {" + keys + "}\ntimeline: [{at: 38999ms, " + event + "}]");
+  };
+  expect_limit(
+      changed("kind: key_value, nodes: 3", "add: {to: it, nodes: 998}"), "it", "1,000 nodes");
+  expect_limit(
+      changed("kind: limiter, to: app.go, limit: 5", "set: it.limit, to: 2G"), "it", "at most 1G");
+  expect_limit(run_one_request("{call: it.join, key: 1000}", "  it: {kind: directory}"),
+               "it",
+               "below 1,000");
+}
+
 TEST(SimulatorLimits, ThoseOfStructuresOnServersAndInAHost) {
   const std::string graph = "{kind: graph, users: 3M, followers: 2.5M}";
   expect_limit(run_one_request("{call: it.count, key: 0}", "  it: " + graph), "it", "2M followers");
