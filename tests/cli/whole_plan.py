@@ -137,7 +137,8 @@ components:
   redis: {kind: cache, like: redis, replicas: 3, cores: 1, memory: 12GB}
 run: {duration: 20s, warm_up: 5s}
 """, encoding="utf-8")
-    for run in ([], ["--run"]):
+    link = ["--set", "links=[{between: [eu, us], latency: 40ms, bandwidth: 1Gbps}]"]
+    for run in ([], ["--run", *link], ["--run"]):
         bill = answer(0, "estimate", "zones.yaml", *run)["bill"]
         lines = amounts(bill)
         near(lines["between zones", "data sent"], 200 * MONTH * 100e3 * 2 / 3 / GIB * 0.02, 0.06)

@@ -82,7 +82,10 @@ TransferRates measured_transfers(const RunResult& result) {
   };
   for (const ComponentResult& component : result.components) {
     const Transfers& sent = component.transfers;
-    rates[component.name] = {rate(sent.to_zones), rate(sent.to_regions), rate(sent.to_users)};
+    // A result also has an entry for the links between regions, which is no part and sends nothing.
+    if (sent.to_zones + sent.to_regions + sent.to_users > 0) {
+      rates[component.name] = {rate(sent.to_zones), rate(sent.to_regions), rate(sent.to_users)};
+    }
   }
   return rates;
 }
