@@ -72,14 +72,8 @@ class KeyDirectory final : public StructureOf<KeyDirectory> {
   /// O(keys).
   Reply join(const Command& command) {
     const std::uint64_t weight = std::max<std::uint64_t>(command.value, 1);
-    if (weights_.contains(command.key)) {
-      return Reply::failed(Status::kConflict);
-    }
-    if (command.key >= kNodesMax || weight > kWeightMax ||
+    if (command.key >= kNodesMax || weights_.contains(command.key) || weight > kWeightMax ||
         (total_weight() + weight) * points_ > kPointsMax) {
-      reach_limit(
-          "a directory has keys of nodes below 1,000, weights up to 100 and at most 1M points; "
-          "write a smaller key or value");
       return Reply::failed(Status::kConflict);
     }
     const algorithms::Node node{.id = static_cast<algorithms::NodeId>(command.key),

@@ -27,7 +27,6 @@ class Presence final : public StructureOf<Presence> {
       reach_limit("presence counts at most 4M timeouts; write a longer timeout or a shorter run");
     }
     if (command.key > kUserMax) {
-      reach_limit("a key of presence has at most 32 bits; write a smaller key");
       return Reply::failed(Status::kConflict);
     }
     digest_.add(command);

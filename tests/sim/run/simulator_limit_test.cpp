@@ -135,11 +135,9 @@ TEST(SimulatorLimits, TheSizesThatTheTimelineChanges) {
   };
   expect_limit(
       changed("kind: key_value, nodes: 3", "add: {to: it, nodes: 998}"), "it", "1,000 nodes");
-  expect_limit(
-      changed("kind: limiter, to: app.go, limit: 5", "set: it.limit, to: 2G"), "it", "at most 1G");
-  expect_limit(run_one_request("{call: it.join, key: 1000}", "  it: {kind: directory}"),
+  expect_limit(changed("kind: limiter, to: [app.go], limit: 5", "set: it.limit, to: 2G"),
                "it",
-               "below 1,000");
+               "at most 1G");
 }
 
 TEST(SimulatorLimits, ThoseOfStructuresOnServersAndInAHost) {
@@ -152,11 +150,9 @@ TEST(SimulatorLimits, ThoseOfStructuresOnServersAndInAHost) {
                                    "}, on: {go: [{call: own.count, key: 0}]}}"),
                "it",
                "2M followers");
-  for (const std::string keys : {"", ", replicas: 3, replication: raft"}) {
-    expect_limit(run_one_request("{call: it.beat, key: 5G}", "  it: {kind: presence" + keys + "}"),
-                 "it",
-                 "32 bits");
-  }
+  const std::string group =
+      "  it: {kind: graph, users: 3M, followers: 2.5M, replicas: 3, replication: raft}";
+  expect_limit(run_one_request("{call: it.count, key: 0}", group), "it", "2M followers");
 }
 
 }  // namespace
