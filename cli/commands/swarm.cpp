@@ -208,7 +208,7 @@ Command swarm_command() {
               {.type = "NUMBER", .range = {1, 1'000'000'000}});
   command.add("--effort",
               &arguments->effort,
-              "Start no further seed after these events (no limit)",
+              "Events after which no seed starts (no limit)",
               {.type = "EVENTS", .range = {1, 2'000'000'000}});
   command.add("--out",
               &arguments->folder,

@@ -29,9 +29,9 @@ cp out one
 ends 0 swarm shop.yaml --seeds 50 --quiet -j 4 && cmp one out || fail "the number of threads changes the output"
 # An effort ends the swarm after the same seed on every machine. Twice the events allow about twice the seeds.
 seeds() { sed -n 's/^KEPT .* with \([0-9]*\) seeds\.$/\1/p' out; }
-ends 0 swarm shop.yaml --effort 100k --quiet -j 1 && cp out one && few=$(seeds)
-ends 0 swarm shop.yaml --effort 100k --quiet -j 4 && cmp one out || fail "the number of threads changes the effort"
-ends 0 swarm shop.yaml --effort 200k --quiet
+ends 0 swarm shop.yaml --effort 500k --quiet -j 1 && cp out one && few=$(seeds)
+ends 0 swarm shop.yaml --effort 500k --quiet -j 4 && cmp one out || fail "the number of threads changes the effort"
+ends 0 swarm shop.yaml --effort 1M --quiet
 [ "$few" -gt 2 ] && [ "$(seeds)" -gt "$few" ] && [ "$(seeds)" -le $((3 * few)) ] || fail "$few seeds, then $(seeds)"
 ends 2 swarm missing.yaml
 ends 4 swarm shop.yaml --seeds 100000 --max-wall 100ms --quiet
