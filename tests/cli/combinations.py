@@ -1,7 +1,8 @@
 """Runs every operation of every kind with its engines, replication modes and placements, with and without faults.
 
-Usage: combinations.py NAPKIN COUNT [SEED]. COUNT limits the combinations of each kind. The kinds, their choices and
-their operations come from the program, so a new kind needs no change here unless it has a new required key.
+Usage: combinations.py NAPKIN EVENTS [SEED]. The kinds take turns until the budget or their combinations end. The
+kinds, their choices and their operations come from the program, so a new kind needs no change here unless it has a new
+required key.
 """
 
 import itertools
@@ -12,7 +13,9 @@ import subprocess
 import sys
 import tempfile
 
-napkin, count = str(pathlib.Path(sys.argv[1]).resolve()), int(sys.argv[2])
+from event_budget import events_in, outcomes_within
+
+napkin, budget = str(pathlib.Path(sys.argv[1]).resolve()), sys.argv[2]
 seed = sys.argv[3] if len(sys.argv) > 3 else "1"
 definitions = json.loads(subprocess.check_output([napkin, "schema"]))["definitions"]
 
@@ -49,11 +52,11 @@ def choices(schema):
     return [value for inner in schema.get("anyOf", []) for value in choices(inner)]
 
 
-def call(*arguments):
+def call(folder, *arguments):
     return subprocess.run([napkin, *arguments], cwd=folder, capture_output=True, text=True, check=False)
 
 
-def write(keys, operations, rest=""):
+def write(folder, keys, operations, rest=""):
     """Writes the scenario. The keys of the component begin in line 5, one in each line."""
     requests = [{"call": f"it.{name}", "share": f"{100 // len(operations)}%"} for name in operations]
     requests[0]["share"] = f"{100 - 100 // len(operations) * (len(operations) - 1)}%"
@@ -66,11 +69,11 @@ def write(keys, operations, rest=""):
     return text
 
 
-def settle(keys):
+def settle(folder, keys):
     """Removes the keys that do not go with the others. Returns the operations of the component."""
     while True:
-        text = write(keys, ["zzzzzzzzzzzz"])
-        mistakes = json.loads(call("validate", "--json", "it.yaml").stdout)
+        text = write(folder, keys, ["zzzzzzzzzzzz"])
+        mistakes = json.loads(call(folder, "validate", "--json", "it.yaml").stdout)
         refused = {key for line, key in enumerate(keys, 5) if any(one["line"] == line for one in mistakes)}
         if not refused:
             assert len(mistakes) == 1 and mistakes[0]["hint"].startswith("one of: "), f"{text}{mistakes}"
@@ -81,7 +84,8 @@ def settle(keys):
         del keys[max(refused, key=lambda key: (key not in CROSSED, key))]
 
 
-def try_kind(kind):
+def cases_of(kind):
+    """The keys of a component of this kind, and a seed for its runs."""
     properties = definitions[f"kind_{kind}"]["properties"]
     options = {key: choices(schema) for key, schema in properties.items() if choices(schema)}
     options.pop("promise", None)  # it may demand more than the other keys give
@@ -91,32 +95,42 @@ def try_kind(kind):
                                             for key in crossed)))
     draw.shuffle(combinations)
     combinations *= 1 + 20 // len(combinations)  # a kind with few combinations gets more draws of its other choices
-    for values in combinations[:count]:
+    for values in combinations:
         keys = {"kind": kind}
         keys |= {key: GIVEN.get((kind, key), GIVEN.get(key)) for key in properties if {key, (kind, key)} & set(GIVEN)}
         keys |= {key: draw.choice(options[key]) for key in options if key not in crossed and draw.random() < 0.3}
         keys |= {key: value for key, value in zip(crossed, values) if value is not None}
         if "tables" in keys:
             del keys["rows"]
-        wanted = set(keys) & set(crossed)
-        operations = settle(keys)
-        assert not wanted or wanted & set(keys), f"{kind} refuses all of {values}"
-        run = f"run: {{seed: {draw.randrange(10**6)}, duration: 1500ms}}\nexpect: [rate({operations[0]}) >= 0/s]\n"
+        yield keys, draw.randrange(10**6)
+
+
+def failures_of(case):
+    keys, run_seed = case
+    failures = []
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = pathlib.Path(scratch)
+        wanted = {key: value for key, value in keys.items() if key in CROSSED}
+        operations = settle(folder, keys)
+        assert not wanted or wanted.keys() & keys, f"{keys['kind']} refuses all of {wanted}"
+        run = f"run: {{seed: {run_seed}, duration: 1500ms}}\nexpect: [rate({operations[0]}) >= 0/s]\n"
+        check = ["check", "--effort", "0", "--out"]
         swarm = ["swarm", "--seeds", "1", "--set", "run.duration=10s", "--set", "users.arrivals.poisson=40/s"]
-        for faults, command in (("", ["check", "--effort", "0"]), (FAULTS, ["check", "--effort", "0"]), ("", swarm)):
-            text = write(keys, operations, run + faults)
-            ended = call(command[0], "it.yaml", "-q", "-j", "1", *command[1:])
+        for faults, command in (("", [*check, "calm"]), (FAULTS, [*check, "faults"]), ("", swarm)):
+            text = write(folder, keys, operations, run + faults)
+            ended = call(folder, command[0], "it.yaml", "-q", "-j", "1", *command[1:])
             if ended.returncode not in (0, 3):
                 failures.append(f"{' '.join(command)}: status {ended.returncode}\n{text}{ended.stdout}{ended.stderr}")
-    return len(combinations[:count])
+        return events_in(folder), failures
 
 
-failures = []
 kinds = sorted(name.removeprefix("kind_") for name in definitions
                if name.startswith("kind_") and not name.endswith("_part"))
 assert {"sql", "record"} <= set(kinds), kinds
-with tempfile.TemporaryDirectory() as scratch:
-    folder = pathlib.Path(scratch)
-    tried = sum(try_kind(kind) for kind in kinds if kind not in WITHOUT_OPERATIONS)
-print(*failures[:10], f"{tried} combinations, {len(failures)} failed runs", sep="\n")
+kinds = [kind for kind in kinds if kind not in WITHOUT_OPERATIONS]
+cases = [case for turn in itertools.zip_longest(*map(cases_of, kinds)) for case in turn if case]
+outcomes = outcomes_within(budget, cases, failures_of)
+failures = [one for some in outcomes for one in some]
+print(*failures[:10], f"{len(outcomes)} of {len(cases)} combinations, {len(failures)} failed runs", sep="\n")
+assert len(outcomes) >= 2 * len(kinds), "the budget must reach each kind twice"
 sys.exit(1 if failures else 0)

@@ -1,10 +1,12 @@
-"""gate_campaign.py NAPKIN PAIRS: compare neither flakes nor sleeps, on generated designs.
+"""gate_campaign.py NAPKIN EVENTS: compare neither flakes nor sleeps, on generated designs.
 
 Equal designs differ in their names and seeds; at most 2% may fail. In the worse designs, every time of one operation is
 20% longer; at most 2% may pass. Every other pair is two stored results with one replication each.
+The budget counts the events of one plain run of each design.
 """
 
 import collections
+import itertools
 import json
 import pathlib
 import random
@@ -12,7 +14,9 @@ import subprocess
 import sys
 import tempfile
 
-napkin, pairs = str(pathlib.Path(sys.argv[1]).resolve()), int(sys.argv[2])
+from event_budget import events_in, outcomes_within
+
+napkin, budget = str(pathlib.Path(sys.argv[1]).resolve()), sys.argv[2]
 
 
 def design(seed, name, run_seed, slower=1.0):
@@ -32,26 +36,34 @@ def design(seed, name, run_seed, slower=1.0):
                 name: {"kind": "service", "cores": draw.choice([4, 8]), "on": operations}}}
 
 
-def status_of(first, second, stored):
+def comparison(first, second, stored):
+    """The events of the two designs, and the status of compare."""
     with tempfile.TemporaryDirectory() as folder:
         def call(*arguments):
             return subprocess.run([napkin, *arguments, "-q", "-j", "1"], cwd=folder, capture_output=True,
                                   check=False).returncode
         for name, scenario in (("a", first), ("b", second)):
             pathlib.Path(folder, name + ".yaml").write_text(json.dumps(scenario), encoding="utf-8")
-            if stored and call("run", name + ".yaml", "--out", name) != 0:
+            if call("run", name + ".yaml", "--out", name) != 0:
                 sys.exit(f"cannot run {json.dumps(scenario)}")
-        return call("compare", "a", "b") if stored else call("compare", "a.yaml", "b.yaml")
+        events = events_in(pathlib.Path(folder))
+        return events, call("compare", "a", "b") if stored else call("compare", "a.yaml", "b.yaml")
+
+
+def judged(pair):
+    is_stored = pair % 2 == 1
+    other_seed = pair if pair % 4 < 2 else pair + 1000
+    events, found = 0, []
+    for case, slower_by in (("equal", 1.0), ("worse", 1.2))[:2 if pair % 8 < 2 else 1]:
+        more, status = comparison(design(pair, "web", pair), design(pair, "app", other_seed, slower_by), is_stored)
+        events += more
+        found += [(case, status), (f"{case}, {'stored' if is_stored else 'scenarios'}", status)]
+    return events, found
 
 
 statuses = collections.defaultdict(collections.Counter)
-for pair in range(pairs):
-    is_stored = pair % 2 == 1
-    other_seed = pair if pair % 4 < 2 else pair + 1000
-    for case, slower_by in (("equal", 1.0), ("worse", 1.2))[:2 if pair % 8 < 2 else 1]:
-        status = status_of(design(pair, "web", pair), design(pair, "app", other_seed, slower_by), is_stored)
-        statuses[case][status] += 1
-        statuses[f"{case}, {'stored' if is_stored else 'scenarios'}"][status] += 1
+for name, ending in itertools.chain(*outcomes_within(budget, itertools.count(), judged)):
+    statuses[name][ending] += 1
 for case, counts in sorted(statuses.items()):
     print(f"{case}: {counts[0]} pass, {counts[1]} fail, {counts[3]} undecided")
 equal, worse = statuses["equal"], statuses["worse"]

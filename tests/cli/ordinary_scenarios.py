@@ -1,18 +1,20 @@
 """Gives small ordinary scenarios to every command: round numbers, constant times, repeated names and objectives.
 
-Usage: ordinary_scenarios.py NAPKIN COUNT [FIRST_SEED]. Every scenario is valid, so every command must give an answer.
+Usage: ordinary_scenarios.py NAPKIN EVENTS [FIRST_SEED]. Every scenario is valid, so every command must give an answer.
+The budget counts the events of one plain run of each scenario; the searches make some dozens of such runs.
 """
 
-import concurrent.futures
+import itertools
 import json
-import os
 import pathlib
 import random
 import subprocess
 import sys
 import tempfile
 
-napkin, count = str(pathlib.Path(sys.argv[1]).resolve()), int(sys.argv[2])
+from event_budget import events_in, outcomes_within
+
+napkin, budget = str(pathlib.Path(sys.argv[1]).resolve()), sys.argv[2]
 first_seed = int(sys.argv[3]) if len(sys.argv) > 3 else 1
 
 ANSWERS = (0, 1, 3)
@@ -20,7 +22,7 @@ COMMANDS = (
     ("validate", (0,)),
     ("explain", (0,)),
     ("estimate --run", (0,)),
-    ("run -v -j 1", ANSWERS),
+    ("run -v -j 1 --out plain", ANSWERS),
     ("run --twice -j 1", (0,)),
     ("check --effort 20000 -j 1 --junit junit.xml --markdown summary.md", ANSWERS),
     ("graph", (0,)),
@@ -78,10 +80,10 @@ def failures_of(seed):
                                    check=False)
             if ended.returncode not in statuses:
                 failures.append(f"seed {seed}, {command}: status {ended.returncode}\n{text}\n{ended.stderr}")
-    return failures
+        return events_in(pathlib.Path(folder, "plain")), failures
 
 
-with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("NAPKIN_TEST_JOBS", "1"))) as pool:
-    found = [one for some in pool.map(failures_of, range(first_seed, first_seed + count)) for one in some]
-print(*found[:10], f"{count} scenarios, {len(found)} failed commands", sep="\n")
+outcomes = outcomes_within(budget, itertools.count(first_seed), failures_of)
+found = [one for some in outcomes for one in some]
+print(*found[:10], f"{len(outcomes)} scenarios from seed {first_seed}, {len(found)} failed commands", sep="\n")
 sys.exit(1 if found else 0)

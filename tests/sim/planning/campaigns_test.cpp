@@ -1,8 +1,6 @@
-// The answers of plan are predictions. Independent runs test them on generated systems. The gate
-// tries a few systems; NAPKIN_LONG tries all, and NAPKIN_SYSTEMS any number.
+// The answers of plan are predictions. Independent runs test them on generated systems.
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <limits>
 #include <string>
 #include <vector>
@@ -11,12 +9,12 @@
 #include <gtest/gtest.h>
 
 #include "sim/analysis/fleet_cost.h"
-#include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/planning/capacity.h"
 #include "sim/planning/cost_search.h"
 #include "sim/planning/fix_search.h"
 #include "sim/planning/survival.h"
+#include "tests/sim/planning/campaign.h"
 #include "tests/sim/planning/planted_system.h"
 
 namespace napkin::planning {
@@ -25,18 +23,8 @@ namespace {
 constexpr double kRequests = 600;  // of a run as it is written
 constexpr std::uint64_t kOtherSeed = 1000;
 
-int systems_of(int in_gate, int all) {
-  const char* const chosen = std::getenv("NAPKIN_SYSTEMS");
-  return chosen != nullptr                       ? parse_number<int>(chosen).value()
-         : std::getenv("NAPKIN_LONG") == nullptr ? in_gate
-                                                 : all;
-}
-
-Trials simulated_trials(const LoadRequest& request) {
-  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
-    return run_study(variant.plan, {.seed = variant.plan.keys.run.seed}, effort);
-  };
-  return Trials({.scenario = request, .runner = {.run = run}, .effort = 100'000});
+Trials simulated_trials(const LoadRequest& request, Campaign& campaign) {
+  return Trials({.scenario = request, .runner = campaign.runner(), .effort = 100'000});
 }
 
 RunResult independent_run(LoadRequest request,
@@ -75,18 +63,19 @@ std::string work_of_first(double cores, double load) {
 }
 
 TEST(PlanCampaign, TheLargestLoadIsSustainedAndFifteenPercentMoreIsNot) {
-  const int systems = systems_of(2, 300);
+  Campaign campaign({.least = 2, .most = 300});
   int sustained = 0;
   int tight = 0;
-  for (int seed = 0; seed < systems; ++seed) {
+  for (int seed = 0; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     const LoadRequest request =
         system.request(system.share * system.limit, kRequests, objectives_of(system, seed));
-    Trials trials = simulated_trials(request);
+    Trials trials = simulated_trials(request, campaign);
     const double answer = find_capacity(trials, "load").load().value_or(0);
     const auto sustains = [&](double load) {
       return load > 0 && load < system.limit &&
-             keeps_objectives(independent_run(request, {fmt::format("load={:.3f}/s", load)}, 10));
+             keeps_objectives(campaign.counted(
+                 independent_run(request, {fmt::format("load={:.3f}/s", load)}, 10)));
     };
     const bool holds = sustains(answer);
     const bool holds_more = sustains(1.15 * answer);
@@ -100,6 +89,7 @@ TEST(PlanCampaign, TheLargestLoadIsSustainedAndFifteenPercentMoreIsNot) {
                  holds ? "low" : "high");
     }
   }
+  const int systems = campaign.systems();
   fmt::print(
       "{} systems: {} sustain the answer, {} do not sustain 115%\n", systems, sustained, tight);
   EXPECT_GE(sustained, 0.98 * systems);
@@ -110,7 +100,8 @@ TEST(PlanCampaign, TheCheapestFleetIsThatOfAFullSweep) {
   const Grid grid =
       read_configurations({"s0.replicas=1..3", "s0.cores=1,2,4", "users.timeout=2s,5s"});
   int unsure = 0;
-  for (int seed = 0; seed < systems_of(1, 50); ++seed) {
+  Campaign campaign({.least = 1, .most = 50});
+  for (int seed = 0; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     const double load = 0.5 * system.limit;
     const LoadRequest request = system.request(
@@ -119,7 +110,7 @@ TEST(PlanCampaign, TheCheapestFleetIsThatOfAFullSweep) {
         {work_of_first(1 + 5 * system.share, load),
          "run.warm_up=2s",
          fmt::format("expect=[p50(page) < 1500ms, utilisation(s0) < {}%]", 60 + seed % 4 * 10)});
-    Trials trials = simulated_trials(request);
+    Trials trials = simulated_trials(request, campaign);
     double swept = std::numeric_limits<double>::infinity();
     for (std::size_t point = 0; point < grid.size(); ++point) {
       const CompiledScenario scenario = trials.load(grid.settings(point));
@@ -143,11 +134,12 @@ TEST(PlanCampaign, TheCheapestFleetIsThatOfAFullSweep) {
     }
     EXPECT_NEAR(cheapest->cost, swept, 0.01) << "seed " << seed;
   }
-  EXPECT_LE(unsure, systems_of(1, 50) / 20);
+  EXPECT_LE(unsure, campaign.systems() / 20);
 }
 
 TEST(PlanCampaign, SurvivalIsThatOfALongRunWithoutEachInstance) {
-  for (int seed = 0; seed < systems_of(1, 50); ++seed) {
+  Campaign campaign({.least = 1, .most = 50});
+  for (int seed = 0; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     const double load = std::min(0.4 * system.limit, 40.0);
     // After a loss, the other two instances are 40%, 70% or 120% busy.
@@ -159,15 +151,15 @@ TEST(PlanCampaign, SurvivalIsThatOfALongRunWithoutEachInstance) {
                                                 "s0.cores=1",
                                                 "users.timeout=5s",
                                                 "expect=[error_rate(page) < 10%]"});
-    Trials trials = simulated_trials(request);
+    Trials trials = simulated_trials(request, campaign);
     const SurvivalReport report = find_survival(trials, "any 1 of s0, x");
     EXPECT_TRUE(report.samples.empty());
     for (const Survival& one : report.cases) {
-      const RunResult result =
-          independent_run(request,
-                          {"run.duration=200s",
-                           "run.warm_up=80s",
-                           fmt::format("timeline=[{{at: 9s, kill: \"{}\"}}]", one.failure.text())});
+      const RunResult result = campaign.counted(independent_run(
+          request,
+          {"run.duration=200s",
+           "run.warm_up=80s",
+           fmt::format("timeline=[{{at: 9s, kill: \"{}\"}}]", one.failure.text())}));
       EXPECT_EQ(to_string(one.verdict), keeps_objectives(result) ? "met" : "missed")
           << "seed " << seed << ", " << one.failure.text();
     }
@@ -175,16 +167,17 @@ TEST(PlanCampaign, SurvivalIsThatOfALongRunWithoutEachInstance) {
 }
 
 TEST(PlanCampaign, EachFixEndsThePlantedOverload) {
-  for (int seed = 0; seed < systems_of(2, 50); ++seed) {
+  Campaign campaign({.least = 2, .most = 50});
+  for (int seed = 0; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     const LoadRequest request =
         system.request(1.3 * system.limit, kRequests, objectives_of(system, 0));
-    Trials trials = simulated_trials(request);
+    Trials trials = simulated_trials(request, campaign);
     const FixReport report = find_fixes(trials);
     EXPECT_EQ(report.before, Verdict::kMissed) << "seed " << seed;
     EXPECT_FALSE(report.fixes.empty()) << "seed " << seed;
     for (const Fix& fix : report.fixes) {
-      EXPECT_TRUE(keeps_objectives(independent_run(request, fix.settings, 5)))
+      EXPECT_TRUE(keeps_objectives(campaign.counted(independent_run(request, fix.settings, 5))))
           << "seed " << seed << ", " << fix.settings.front();
     }
   }

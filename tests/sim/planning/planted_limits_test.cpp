@@ -1,7 +1,6 @@
 // Headroom, bottleneck and advice are predictions. A seeded generator builds a chain of services
 // with spare capacity, and plants one limit of known size at a random place. Further runs then test
-// each statement. NAPKIN_LONG raises the number of systems from 40 to 1,000.
-#include <cstdlib>
+// each statement.
 #include <string>
 #include <vector>
 
@@ -14,23 +13,23 @@
 #include "sim/planning/estimate/estimate.h"
 #include "sim/random/random.h"
 #include "sim/run/study.h"
+#include "tests/sim/planning/campaign.h"
 #include "tests/sim/planning/planted_system.h"
 
 namespace napkin::planning {
 namespace {
-
-int systems(int in_gate) {
-  return std::getenv("NAPKIN_LONG") == nullptr ? in_gate : 1000;
-}
 
 bool is_planted(const PlantedSystem& system, const Bottleneck& found) {
   return found.component == system.planted.component && found.resource == system.planted.resource;
 }
 
 /// Expects that no statement is wrong. Returns false if napkin says that it is unsure.
-bool makes_true_statements(const PlantedSystem& system) {
+bool makes_true_statements(const PlantedSystem& system, Campaign& campaign) {
+  const auto run = [&](const LoadRequest& request) {
+    return campaign.counted(system.run(request));
+  };
   const LoadRequest light = system.request(system.share * system.limit, 4000);
-  const Bottleneck headroom = system.run(light).bottleneck.value();
+  const Bottleneck headroom = run(light).bottleneck.value();
   EXPECT_TRUE(is_planted(system, headroom)) << headroom.component << "." << headroom.resource;
   if (!headroom.is_unsure) {
     EXPECT_NEAR(headroom.full_at.value_or(0), system.limit, 0.1 * system.limit);
@@ -40,59 +39,56 @@ bool makes_true_statements(const PlantedSystem& system) {
   EXPECT_THAT(find_in(sections, "Load", &EstimateSection::name)->notes.at(0),
               testing::StartsWith(system.planted.estimated + " is full at"));
 
-  const Bottleneck overload =
-      system.run(system.request(1.5 * system.limit, 4000)).bottleneck.value();
+  const Bottleneck overload = run(system.request(1.5 * system.limit, 4000)).bottleneck.value();
   EXPECT_TRUE(is_planted(system, overload)) << overload.component << "." << overload.resource;
   EXPECT_FALSE(overload.full_at);
   if (overload.advice.empty()) {
     EXPECT_TRUE(overload.is_unsure);
     return false;
   }
-  const RunResult advised = system.run(system.request(1.5 * system.limit, 4000, {overload.advice}));
+  const RunResult advised = run(system.request(1.5 * system.limit, 4000, {overload.advice}));
   EXPECT_TRUE(advised.overloads.empty()) << overload.advice;
   return !headroom.is_unsure;
 }
 
 TEST(PlantedLimit, OfConnectionsShardsOrBatchesIsNamedWithItsSizeAndEndedByTheAdvice) {
-  const int count = std::max(systems(0) / 10, 2 * kPlantedCallKinds);
-  for (int seed = kFirstCallSeed; seed < kFirstCallSeed + count; ++seed) {
+  Campaign campaign({.least = 2 * kPlantedCallKinds, .most = 100});
+  for (int seed = kFirstCallSeed; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, system.text()));
     // A limit without a queue refuses over 5% before it is full (Erlang B). napkin is then unsure.
-    EXPECT_TRUE(makes_true_statements(system) || system.planted.resource == "connections");
+    EXPECT_TRUE(makes_true_statements(system, campaign) ||
+                system.planted.resource == "connections");
   }
 }
 
 TEST(PlantedLimit, IsNamedWithItsSizeAndEndedByTheAdvice) {
   std::vector<int> unsure;
-  for (int seed = 0; seed < systems(40); ++seed) {
+  Campaign campaign({.least = 40, .most = 1000});
+  for (int seed = 0; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, system.text()));
-    if (!makes_true_statements(system)) {
+    if (!makes_true_statements(system, campaign)) {
       unsure.push_back(seed);
     }
   }
-  fmt::print("napkin is unsure about {} of {} systems\n", unsure.size(), systems(40));
-  EXPECT_THAT(unsure, testing::SizeIs(testing::Le(systems(40) / 50)));
+  fmt::print("napkin is unsure about {} of {} systems\n", unsure.size(), campaign.systems());
+  EXPECT_THAT(unsure, testing::SizeIs(testing::Le(campaign.systems() / 50)));
 }
 
 TEST(PlantedLimit, OfAContainerIsNamedWithItsSizeAndEndedByTheAdvice) {
-  const int count = std::max(systems(0) / 5, 2 * kPlantedContainerKinds);
-  for (int seed = kFirstContainerSeed; seed < kFirstContainerSeed + count; ++seed) {
+  Campaign campaign({.least = 2 * kPlantedContainerKinds, .most = 200});
+  for (int seed = kFirstContainerSeed; campaign.takes_another(); ++seed) {
     const PlantedSystem system(seed);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, system.text()));
-    EXPECT_TRUE(makes_true_statements(system));
+    EXPECT_TRUE(makes_true_statements(system, campaign));
   }
 }
 
-// A search takes ten times as long, so the gate tries each kind once.
-class PlantedLimitInAPlan : public testing::TestWithParam<int> {};
-
-TEST_P(PlantedLimitInAPlan, BreaksFirst) {
-  const PlantedSystem system(GetParam());
+void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign) {
   SCOPED_TRACE(system.text());
-  const auto run = [](const CompiledScenario& variant, std::uint64_t) {
-    return run_study(variant.plan, {.seed = variant.plan.keys.run.seed});
+  const auto run = [&campaign](const CompiledScenario& variant, std::uint64_t) {
+    return campaign.counted(run_study(variant.plan, {.seed = variant.plan.keys.run.seed}));
   };
   Trials trials(
       {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
@@ -103,14 +99,25 @@ TEST_P(PlantedLimitInAPlan, BreaksFirst) {
   EXPECT_LT(report.answer.capacity.load.value(), 1.05 * system.limit);
 }
 
-INSTANTIATE_TEST_SUITE_P(Calls,
-                         PlantedLimitInAPlan,
-                         testing::Range(kFirstCallSeed, kFirstCallSeed + kPlantedCallKinds));
-INSTANTIATE_TEST_SUITE_P(Seeds, PlantedLimitInAPlan, testing::Range(0, systems(kPlantedKinds)));
-INSTANTIATE_TEST_SUITE_P(Containers,
-                         PlantedLimitInAPlan,
-                         testing::Range(kFirstContainerSeed,
-                                        kFirstContainerSeed + kPlantedContainerKinds));
+/// Tries each kind once, and further systems within the budget.
+void expect_that_they_break_first(int first_seed, Campaign::Size size) {
+  Campaign campaign(size);
+  for (int seed = first_seed; campaign.takes_another(); ++seed) {
+    expect_that_it_breaks_first(PlantedSystem(seed), campaign);
+  }
+}
+
+TEST(PlantedLimit, BreaksFirstInAPlan) {
+  expect_that_they_break_first(0, {.least = kPlantedKinds, .most = 1000});
+}
+
+TEST(PlantedLimit, OfConnectionsShardsOrBatchesBreaksFirstInAPlan) {
+  expect_that_they_break_first(kFirstCallSeed, {.least = kPlantedCallKinds, .most = 100});
+}
+
+TEST(PlantedLimit, OfAContainerBreaksFirstInAPlan) {
+  expect_that_they_break_first(kFirstContainerSeed, {.least = kPlantedContainerKinds, .most = 200});
+}
 
 }  // namespace
 }  // namespace napkin::planning
