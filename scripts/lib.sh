@@ -4,9 +4,11 @@
 #   configure PRESET [-DX=Y...]  configures build/PRESET, unless it already has these settings
 #   build PRESET TARGET...       builds; prints nothing if all is up to date
 #   build_napkin [TARGET...]     builds build/release/napkin, and other targets of this build
+#   build_tests TARGET...        builds targets of build/release that need the test libraries
 #   napkin_version               prints the version of this source tree
 #   usage                        prints the comment at the top of the script, and exits
 #   step NAME COMMAND...         runs one of several checks; `end_of_steps` lists the failed ones
+# Warnings are errors if NAPKIN_STRICT is set in the environment.
 # Messages go to standard error, because standard output belongs to the program that the script runs.
 
 NAPKIN_ROOT=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
@@ -25,13 +27,33 @@ usage() {
 
 napkin_version() { sed -n 's/.*kNapkinVersion = "\(.*\)";/\1/p' "$NAPKIN_ROOT/sim/base/version.h"; }
 
+in_git() { git -c safe.directory="$NAPKIN_ROOT" -C "$NAPKIN_ROOT" "$@"; }
+
+# Prints the commit where the branch left main. Fails on main itself.
+branch_point() {
+  local head base main
+  head=$(in_git rev-parse HEAD 2>/dev/null) || return
+  for main in origin/main main; do
+    base=$(in_git merge-base HEAD "$main" 2>/dev/null) || continue
+    [ "$base" = "$head" ] || { printf '%s\n' "$base"; return; }
+  done
+  return 1
+}
+
+# require_budget EVENTS SEED: checks the arguments of a generator.
+require_budget() {
+  [[ $1 =~ ^[1-9][0-9]*[kMG]?$ ]] || die "expected a number of events such as 5M, found '$1'"
+  [[ $2 =~ ^[0-9]+$ ]] || die "expected a seed such as 1, found '$2'"
+}
+
 failed_steps=()
 
 step() {
-  local name=$1
+  local name=$1 began=$SECONDS
   shift
-  printf '== %s (after %d s)\n' "$name" "$SECONDS"
+  printf '== %s\n' "$name"
   "$@" || failed_steps+=("$name")
+  printf '== %s took %d s\n' "$name" $((SECONDS - began))
 }
 
 end_of_steps() {
@@ -152,7 +174,7 @@ configure() {
 run_ninja() {
   local tree=$NAPKIN_ROOT/build/$1
   shift
-  # Shows progress on a terminal during the first, long build. Later builds print only warnings and errors.
+  # The first build shows its progress in one line of a terminal. Other builds print a line for each step.
   if [ -t 2 ] && [ ! -f "$tree/.ninja_log" ]; then
     ninja -C "$tree" "$@" </dev/null >&2
   else
@@ -162,23 +184,7 @@ run_ninja() {
   fi
 }
 
-# With NAPKIN_TOGETHER, sources with a common name do not compile. Sets NAPKIN_ALONE to the sources that failed, and
-# fails if there are none.
-separate_sources() {
-  local tree=$NAPKIN_ROOT/build/$1 failed sources
-  shift
-  mapfile -t failed < <(ninja -C "$tree" -k 0 "$@" </dev/null 2>&1 |
-    sed -n 's|^FAILED: \(.*/Unity/unity_[^ ]*\)\.o *$|\1|p')
-  [ ${#failed[@]} -gt 0 ] || return
-  sources=$(cd "$tree" && sed -n 's/^#include "\(.*\)"$/\1/p' "${failed[@]}")
-  say "These sources do not compile together, so each is compiled alone:" "$sources"
-  sources+=$'\n'$(sed -n 's/^NAPKIN_ALONE:STRING=//p' "$tree/CMakeCache.txt")
-  cmake -D "NAPKIN_ALONE=${sources//$'\n'/;}" "$tree" >/dev/null
-}
-
-build() {
-  run_ninja "$@" || { separate_sources "$@" && run_ninja "$@"; } || die "Could not build ${*:2}."
-}
+build() { run_ninja "$@" || die "Could not build ${*:2}."; }
 
 # Locks the build folder until unlock_build, because two builds at once would conflict.
 lock_build() {
@@ -192,11 +198,23 @@ lock_build() {
 
 unlock_build() { exec 9>&-; }
 
+# The settings of build/release that change its objects. They are the same for the program and for the tests, so that
+# neither compiles the objects of the other again.
+release_settings=(-DNAPKIN_TOGETHER=ON ${NAPKIN_STRICT:+-DNAPKIN_WARNINGS_AS_ERRORS=ON})
+
+build_tests() {
+  need_packages build test
+  lock_build
+  configure release -DBUILD_TESTING=ON "${release_settings[@]}"
+  build release "$@"
+  unlock_build
+}
+
 build_napkin() {
   need_packages build
   lock_build
   # napkin needs no test libraries. An existing configuration with tests stays.
-  is_configured release || configure release -DBUILD_TESTING=OFF -DNAPKIN_TOGETHER=ON
+  is_configured release "${release_settings[@]}" || configure release -DBUILD_TESTING=OFF "${release_settings[@]}"
   build release napkin "$@"
   unlock_build
 }

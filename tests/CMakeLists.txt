@@ -29,9 +29,13 @@ function(napkin_optimise_test name level)
   target_precompile_headers(${name} REUSE_FROM ${napkin_test_headers_O${level}})
 endfunction()
 
-# napkin_add_tests(NAME folders [libraries...]): one executable for all *_test.cpp below these folders of tests. The
-# label `long` marks tests that run in scripts/nightly only.
+# napkin_add_tests(NAME folders [libraries...]): one executable for all *_test.cpp below these folders of tests.
+# programs.txt tells `scripts/test --quick` the executable of each folder.
+file(WRITE "${CMAKE_CURRENT_BINARY_DIR}/programs.txt" "")
 function(napkin_add_tests name folders)
+  foreach(folder IN LISTS folders)
+    file(APPEND "${CMAKE_CURRENT_BINARY_DIR}/programs.txt" "${folder} ${name}\n")
+  endforeach()
   list(TRANSFORM folders REPLACE "(.+)"
     "${CMAKE_CURRENT_SOURCE_DIR}/\\1/*_test.cpp;${CMAKE_CURRENT_SOURCE_DIR}/\\1/*_support.cpp" OUTPUT_VARIABLE patterns)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
@@ -48,11 +52,20 @@ function(napkin_add_tests name folders)
   endif()
   set(label "")
   if(folders STREQUAL "coverage")
-    set(label LABELS long)
+    set(label LABELS gate)
   endif()
   # Property tests draw the same cases every time; the executable run by itself draws others.
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST
     PROPERTIES TIMEOUT 300 ENVIRONMENT "RC_PARAMS=seed=20261121" ${label})
+endfunction()
+
+# napkin_set_tier(TIER tests...): moves tests out of the usual ones. .ci/run adds the tier `gate`, and scripts/nightly
+# runs the tier `long`. The limit of time only ends a test that hangs.
+function(napkin_set_tier tier)
+  if(NOT tier MATCHES "^(gate|long)$")
+    message(FATAL_ERROR "expected the tier gate or long, found ${tier}")
+  endif()
+  set_tests_properties(${ARGN} PROPERTIES LABELS ${tier} TIMEOUT 2400)
 endfunction()
 
 napkin_add_tests(algorithms_tests models/algorithms napkin_algorithms)
@@ -63,6 +76,27 @@ target_link_libraries(table_tests PRIVATE ZLIB::ZLIB)
 napkin_add_tests(scenario_tests "sim/yaml;sim/schema;sim/scenario" napkin_sim yaml-cpp::yaml-cpp)
 foreach(part measure swarm planning)
   napkin_add_tests(${part}_tests sim/${part} napkin_sim napkin_models yaml-cpp::yaml-cpp)
+endforeach()
+# The tests on generated systems run again in the slower tiers, with these budgets of events.
+set(events_of_gate 15000000)
+set(events_of_long 500000000)
+foreach(test IN ITEMS
+    PlanCampaign.TheLargestLoadIsSustainedAndFifteenPercentMoreIsNot
+    PlanCampaign.TheCheapestFleetIsThatOfAFullSweep
+    PlanCampaign.SurvivalIsThatOfALongRunWithoutEachInstance
+    PlanCampaign.EachFixEndsThePlantedOverload
+    PlantedLimit.OfConnectionsShardsOrBatchesIsNamedWithItsSizeAndEndedByTheAdvice
+    PlantedLimit.IsNamedWithItsSizeAndEndedByTheAdvice
+    PlantedLimit.OfAContainerIsNamedWithItsSizeAndEndedByTheAdvice
+    PlantedLimit.BreaksFirstInAPlan
+    PlantedLimit.OfConnectionsShardsOrBatchesBreaksFirstInAPlan
+    PlantedLimit.OfAContainerBreaksFirstInAPlan)
+  foreach(tier IN ITEMS gate long)
+    add_test(NAME Campaign.${test}/${tier} COMMAND planning_tests --gtest_filter=${test})
+    set_tests_properties(Campaign.${test}/${tier} PROPERTIES ENVIRONMENT NAPKIN_EVENTS=${events_of_${tier}}
+      FAIL_REGULAR_EXPRESSION "Running 0 tests")
+    napkin_set_tier(${tier} Campaign.${test}/${tier})
+  endforeach()
 endforeach()
 napkin_add_tests(structures_tests models/structures napkin_sim napkin_models yaml-cpp::yaml-cpp)
 # These tests run whole systems.

@@ -97,13 +97,11 @@ endfunction()
 # a time, which halves the time of a first build. A group ends with its folder unless it is small, so a new file regroups
 # few others. With WHOLE_FOLDERS, a group has as many folders as fit into 24 sources. Such a group shares more templates,
 # and the compiler can inline calls between its sources.
-# Sources in NAPKIN_ALONE are compiled one by one; scripts/lib.sh lists those that have a name in common with another one.
 # Code that runs before or after a simulation is optimised for size, which takes a third less time.
 set(napkin_cold_sources
   "/(cli/([a-z_]+\\.cpp|calibrate|commands|help|learn|process|sweep)|reports/|sim/(analysis|compile|planning|scenario|spec|swarm|timeline)/)")
 option(NAPKIN_TOGETHER "Compile several sources at a time" ON)
-set(NAPKIN_ALONE "" CACHE STRING "Sources that do not compile together with others")
-# napkin_compile_alone(SOURCE...): the same for sources that are known to have a name in common with another one.
+# napkin_compile_alone(SOURCE...): keeps sources out of the groups, because they have a name in common with another one.
 macro(napkin_compile_alone)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endmacro()
@@ -154,9 +152,7 @@ function(napkin_compile_together target)
           PROPERTIES COMPILE_OPTIONS "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:Clang>>:-Oz;-Xclang;-fno-validate-pch>")
       endif()
     endif()
-    if(NOT source IN_LIST NAPKIN_ALONE)
-      set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
-    endif()
+    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
     math(EXPR size "${size} + 1")
   endforeach()
   # Each source that registers something has a constant `registration`; CMake gives it another name in each file.

@@ -24,8 +24,8 @@ if(TARGET napkin_algorithms)
     COMMAND ${CMAKE_COMMAND}
       -D source=${PROJECT_SOURCE_DIR} -D scratch=${CMAKE_CURRENT_BINARY_DIR}/subproject
       -D generator=${CMAKE_GENERATOR} -D compiler=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/is_a_subproject.cmake)
-  set_tests_properties(Build.InstalledAlgorithmsServeAnotherProject Build.LibraryIsASubproject
-    PROPERTIES TIMEOUT 900 LABELS long)
+  napkin_set_tier(gate Build.InstalledAlgorithmsServeAnotherProject)
+  napkin_set_tier(long Build.LibraryIsASubproject)  # compiles the library again
 endif()
 
 if(TARGET napkin)
@@ -38,8 +38,8 @@ if(TARGET napkin)
 endif()
 
 # A header without a .cpp file is compiled alone, to show that it includes what it uses. Each other header is the first
-# include of its .cpp file; tests/lint checks that, and the standard headers, which are precompiled here. The gate
-# compiles only the changed ones.
+# include of its .cpp file; tests/lint checks that, and the standard headers, which are precompiled here.
+# scripts/alone compiles these files.
 set(sources "")
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/sim/*.h"
   "${PROJECT_SOURCE_DIR}/models/*.h" "${PROJECT_SOURCE_DIR}/reports/*.h" "${PROJECT_SOURCE_DIR}/cli/*.h")

@@ -27,8 +27,18 @@ add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judge_command.py $<TARGET_FILE:napkin>)
 set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Judge.KnowsGoodAndWrongDesigns/some COMMAND ${designs} quick)
-add_test(NAME Judge.KnowsGoodAndWrongDesigns/all COMMAND ${designs} all)
-set_tests_properties(Judge.KnowsGoodAndWrongDesigns/all PROPERTIES TIMEOUT 1800 LABELS long)
+file(GLOB questions CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/questions/*.yaml")
+foreach(question IN LISTS questions)
+  cmake_path(GET question STEM question)
+  add_test(NAME Judge.KnowsGoodAndWrongDesigns/${question} COMMAND ${designs} all ${question})
+  add_test(NAME Judge.DoesNotDependOnTheSeed/${question} COMMAND ${designs} seeds ${question})
+  napkin_set_tier(gate Judge.KnowsGoodAndWrongDesigns/${question})
+  napkin_set_tier(long Judge.DoesNotDependOnTheSeed/${question})
+endforeach()
+add_test(NAME CommandLine.ReportsAMistakeWhereItWasWritten
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/mistake_places.py $<TARGET_FILE:napkin>)
+add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided honest_plans.sh)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning_ranges.sh)
@@ -42,14 +52,8 @@ add_test(NAME Availability.SumIsThatOfARun
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/monthly_faults.py $<TARGET_FILE:napkin> balanced)
 add_test(NAME Availability.SumIsThatOfARunInFiveSystems
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/monthly_faults.py $<TARGET_FILE:napkin>)
-set_tests_properties(Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
-  PROPERTIES TIMEOUT 3600 LABELS long)
-add_test(NAME Generated.GateNeitherFlakesNorSleeps
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/gate_campaign.py $<TARGET_FILE:napkin> 2)
-add_test(NAME Generated.GateNeitherFlakesNorSleepsIn400Pairs
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/gate_campaign.py $<TARGET_FILE:napkin> 400)
-set_tests_properties(CommandLine.PlansWithUncertainInputs Generated.GateNeitherFlakesNorSleepsIn400Pairs
-  PROPERTIES TIMEOUT 3600 LABELS long)
+napkin_set_tier(gate Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
+  CommandLine.PlansWithUncertainInputs)
 napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill sweeping.sh)
 if(TARGET napkin-mpi)
   napkin_add_cli_test(CommandLine.SweepIsTheSameOnSeveralRanks mpi.sh $<TARGET_FILE:napkin-mpi>)
@@ -63,7 +67,7 @@ napkin_add_cli_test(CommandLine.SurvivesHostileScenarios hostile_runs.sh)
 napkin_add_cli_test(CommandLine.TutorialOfTheReadmeRuns tutorial.sh)
 napkin_add_cli_test(CommandLine.ReadmeShowsWhatItsScenarioPrints readme_sample.sh)
 napkin_add_cli_test(Trust.RowsAreMetAndDocumented trust.sh)
-set_tests_properties(Trust.RowsAreMetAndDocumented PROPERTIES LABELS long)
+napkin_set_tier(gate Trust.RowsAreMetAndDocumented)
 
 # Debian's Python, whatever else is first in the path: it has the packages of scripts/packages.txt.
 add_test(NAME CommandLine.SchemaKnowsWhatTheParserKnows
@@ -82,8 +86,7 @@ add_test(NAME CommandLine.SlowCommandsOfTheManualRunToTheEnd
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 add_test(NAME CommandLine.TranscriptsAreCurrent
   COMMAND ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}/scripts/transcripts --check)
-set_tests_properties(CommandLine.SlowCommandsOfTheManualRunToTheEnd CommandLine.TranscriptsAreCurrent
-  PROPERTIES TIMEOUT 3600 LABELS long)
+napkin_set_tier(long CommandLine.SlowCommandsOfTheManualRunToTheEnd CommandLine.TranscriptsAreCurrent)
 add_test(NAME CommandLine.EveryFieldOfAResultHasAValue
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Cache.HasTheExactHitsOfItsPolicyOnATrace
@@ -97,31 +100,42 @@ add_test(NAME Keys.ActOrAreReported/some
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
 add_test(NAME Keys.ActOrAreReported/all
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-set_tests_properties(Reports.ShowTheSameNumbers/all Keys.ActOrAreReported/all PROPERTIES TIMEOUT 1800 LABELS long)
+napkin_set_tier(gate Keys.ActOrAreReported/all)
+napkin_set_tier(long Reports.ShowTheSameNumbers/all)
 add_test(NAME CommandLine.MakesAScenarioFromTraces
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
-set_tests_properties(CommandLine.FindsTheCapacityOfTracedStacks PROPERTIES TIMEOUT 900 LABELS long)
+napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario
   CommandLine.EveryFieldOfAResultHasAValue PROPERTIES TIMEOUT 300)
-napkin_add_cli_test(Scenario.TableOfTheLadderIsTrue ladder.sh)  # 45 s of computing
-set_tests_properties(Scenario.TableOfTheLadderIsTrue PROPERTIES TIMEOUT 900 LABELS long)
+napkin_add_cli_test(Scenario.TableOfTheLadderIsTrue ladder.sh)
+napkin_set_tier(gate Scenario.TableOfTheLadderIsTrue)
 napkin_add_cli_test(CommandLine.BudgetLeavesPartialResults budgets.sh)
 
-# Generated scenarios. scripts/nightly tries all combinations, and 20,000 ordinary scenarios.
-add_test(NAME Generated.FeaturesWorkTogether
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/combinations.py $<TARGET_FILE:napkin> 2)
-add_test(NAME Generated.EveryCommandAnswers
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/ordinary_scenarios.py $<TARGET_FILE:napkin> 3)
+# napkin_add_generator(NAME script TIER EVENTS [TIER EVENTS]...): the script with a budget for each tier.
+function(napkin_add_generator name script)
+  while(ARGN)
+    list(POP_FRONT ARGN tier events)
+    add_test(NAME ${name}/${tier}
+      COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:napkin> ${events})
+    if(NOT tier STREQUAL usual)
+      napkin_set_tier(${tier} ${name}/${tier})
+    endif()
+  endwhile()
+endfunction()
+
+# scripts/generated tries all combinations, and more ordinary scenarios.
+napkin_add_generator(Generated.FeaturesWorkTogether combinations.py usual 2500k gate 6M)
+napkin_add_generator(Generated.EveryCommandAnswers ordinary_scenarios.py usual 10k gate 75k)
+napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps gate_campaign.py usual 30k gate 800k long 6500k)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm_everywhere.sh help 20)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm_everywhere.sh applications 4)
-set_tests_properties(Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/applications
-  PROPERTIES TIMEOUT 1800 LABELS long)
+napkin_set_tier(long Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/applications)
 
 # Random faults: 100 seeds for each store. scripts/faults tries more.
 napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm.sh)
@@ -150,20 +164,22 @@ foreach(scenario IN LISTS scenarios)
   if(scenario MATCHES "^(applications|data|edge|incidents)/")
     add_test(NAME Scenario.AnswersItsQuestions/${scenario} COMMAND ${variations} answers ${scenario})
     add_test(NAME Scenario.FailsWithoutItsMechanisms/${scenario} COMMAND ${variations} fails ${scenario})
-    set_tests_properties(Scenario.AnswersItsQuestions/${scenario} Scenario.FailsWithoutItsMechanisms/${scenario}
-      PROPERTIES LABELS long TIMEOUT 900)
+    napkin_set_tier(gate Scenario.FailsWithoutItsMechanisms/${scenario})
+    napkin_set_tier(long Scenario.AnswersItsQuestions/${scenario})
   endif()
   if(NOT scenario MATCHES "^(theory|lessons)/")  # they are made of few parts
     napkin_add_cli_test(Scenario.IsExplained/${scenario} explained.sh ${scenario})
   endif()
 endforeach()
-# Each of these takes 4 s or more. Scenario.IsExplained runs their first events in the gate.
+# Each of these takes 4 s or more.
 foreach(scenario
     applications/autocomplete applications/broker applications/crawler applications/ids applications/like_counter
     applications/drive_sync applications/shortener_hash applications/unread_counts data/anti_entropy data/backup
     data/engines data/placement data/quorum data/quorum_promise data/resharding data/ring_changes data/stores
     edge/ladder/09_queue edge/ladder/10_sharding edge/tied_requests
     data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration)
-  set_tests_properties(Scenario.RunsAsPromised/${scenario}.yaml PROPERTIES LABELS long)
+  napkin_set_tier(gate Scenario.RunsAsPromised/${scenario}.yaml)
 endforeach()
-set_tests_properties(Verdicts.DoNotDependOnLuck CommandLine.SurvivesHostileScenarios PROPERTIES LABELS long)
+napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml runs_as_promised.sh chat/peak.yaml whole)
+napkin_set_tier(gate Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml Verdicts.DoNotDependOnLuck
+  CommandLine.SurvivesHostileScenarios)

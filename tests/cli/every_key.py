@@ -108,7 +108,8 @@ def components_of(file):
     components = yaml.load(file.read_text(), yaml.CBaseLoader).get("components", {})
     components = {name: keys for name, keys in components.items() if isinstance(keys, dict)}
     return components | {f"{name}.holds.{held}": keys for name, holder in components.items()
-                         for held, keys in holder.get("holds", {}).items() if isinstance(keys, dict)}
+                         if isinstance(holder.get("holds"), dict)
+                         for held, keys in holder["holds"].items() if isinstance(keys, dict)}
 
 
 def acts_in_a_scenario(kind, path, values):

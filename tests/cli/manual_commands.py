@@ -53,12 +53,12 @@ def commands_of(page):
 def prepared(command, statuses):
     if command.split()[0].endswith(".yaml"):
         command = "run " + command  # as scripts/run does
-    if is_long or not SLOW.search(command) or command.endswith("--help"):
+    if not SLOW.search(command) or command.endswith("--help") or (command.startswith("trust") and "--only" in command):
         return command, statuses
-    if command.startswith("trust") and "--only" in command:
-        return command, statuses
-    if command.startswith("trust"):
+    if command.startswith("trust"):  # `scripts/nightly trust` runs all rows
         return command + " --quick --only tables/parallel", {0}
+    if is_long:
+        return command, statuses
     return command + " --max-events 1k", VERDICTS | {STOPPED}
 
 

@@ -1,9 +1,10 @@
-# runs_as_promised.sh NAPKIN SOURCE SCENARIO: a shipped scenario runs, meets its objectives, and every audit holds. A
-# shortened one may leave something undecided.
+# runs_as_promised.sh NAPKIN SOURCE SCENARIO [whole]: a shipped scenario runs, meets its objectives, and every audit holds. A
+# shortened one may leave something undecided; with `whole` it keeps its size.
 napkin=$1 source=$2 scenario=$3
 . "${0%/*}/lib.sh"
 
 settings_of "$scenario"
+[ "${4-}" != whole ] || settings=()
 "$napkin" check "$source/scenarios/$scenario" --quiet --out "$scratch/out" "${settings[@]}" >"$scratch/verdicts"
 status=$?
 cat "$scratch/verdicts"

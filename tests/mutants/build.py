@@ -22,7 +22,7 @@ class Build:
 
     def __init__(self, root, program, files):
         self.root, self.files = root, files
-        self.ninja = root / "build/release"
+        self.ninja = root / "build/alone"
         self.work = root / "build/mutants"
         self.program = self.work / program
         self.changes = {}  # by file
