@@ -101,6 +101,13 @@ double level_of(const RunResult& result, const ResourceResult& resource) {
   return result.steady || is_covered ? resource.utilisation : peak_of(resource);
 }
 
+double taken_share(const ResourceResult& resource) {
+  return resource.name == "cores"
+             ? std::clamp(
+                   resource.demand, resource.utilisation, std::max(resource.utilisation, 1.0))
+             : resource.utilisation;
+}
+
 std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component) {
   std::optional<BusiestInstance> found;
   for (const InstanceResult& instance : component.instances) {

@@ -35,6 +35,10 @@ struct BusiestInstance {
 /// The busy share to show, 0 to 1: the average of the run. If load or system change, the peak.
 [[nodiscard]] double level_of(const RunResult& result, const ResourceResult& resource);
 
+/// The share of a resource that further work cannot use: its utilisation, and for cores also the
+/// pauses of their instance.
+[[nodiscard]] double taken_share(const ResourceResult& resource);
+
 /// Like `busiest_instance`, but only by cores and disks, as `utilisation(component)` counts.
 [[nodiscard]] std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component);
 

@@ -25,9 +25,12 @@ std::optional<FullPart> full_part(const RunResult& result) {
     return full;
   }
   for (const ComponentResult& component : result.components) {
-    const auto busiest = busiest_instance(component);
-    if (busiest && busiest->resource->utilisation > (full ? full->busy : kBusyMost)) {
-      full = {component.name, busiest->resource->utilisation};
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        if (taken_share(resource) > (full ? full->busy : kBusyMost)) {
+          full = {component.name, taken_share(resource)};
+        }
+      }
     }
   }
   return full;

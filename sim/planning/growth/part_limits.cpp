@@ -24,7 +24,7 @@ std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& compo
   for (const InstanceResult& instance : component.instances) {
     for (const ResourceResult& resource : instance.resources) {
       if (resource.name != kLog &&
-          (!found || resource.utilisation > found->resource->utilisation)) {
+          (!found || taken_share(resource) > taken_share(*found->resource))) {
         found = {&instance, &resource};
       }
     }
@@ -46,8 +46,8 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
     }
     const ResourceResult& resource = *busiest->resource;
     PartLimit limit{
-        .component = component.name, .resource = resource.name, .busy = resource.utilisation};
-    limit.full_at = load / resource.utilisation;
+        .component = component.name, .resource = resource.name, .busy = taken_share(resource)};
+    limit.full_at = load / limit.busy;
     for (const ForecastLoad& forecast : forecasts) {
       const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
       if (is_processor && forecast.part->name == component.name && forecast.load > limit.forecast &&

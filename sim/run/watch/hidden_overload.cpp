@@ -7,13 +7,32 @@
 #include "sim/analysis/resource_forecast.h"
 #include "sim/analysis/traffic.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
 
 namespace napkin {
 
+namespace {
+
+/// True if the run shows an overload, but too small a one for its failures: timeouts have cut the
+/// arrivals down to the capacity.
+bool understates_overload(const RunResult& result) {
+  constexpr double kSlightLoad = 1.1;
+  constexpr double kMostFail = 0.5;
+  const std::optional<Overload>& overload = result.bottleneck->overload;
+  return overload && overload->load < kSlightLoad &&
+         overload->component != result.bottleneck->component &&
+         std::ranges::any_of(
+             result.operations,
+             [](const OperationResult& operation) {
+               return operation.tally.error_ratio() > kMostFail;
+             });
+}
+
+}  // namespace
+
 std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResult& result) {
   constexpr double kFullLevel = 0.9;
-  if (!result.bottleneck || !result.bottleneck->is_unsure ||
-      result.bottleneck->level < kFullLevel) {
+  if (!result.bottleneck || !(result.bottleneck->is_unsure || understates_overload(result))) {
     return std::nullopt;
   }
   const Bottleneck& full = *result.bottleneck;
@@ -23,12 +42,17 @@ std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResul
                     .resource = full.resource};
   const ComponentResult& owner =
       *find_in(result.components, full.component, &ComponentResult::name);
+  double level = full.level;
   if (const auto* const instance =
           find_in(owner.instances, full.address, &InstanceResult::address)) {
     const auto* const resource = find_in(instance->resources, full.resource, &ResourceResult::name);
+    level = resource == nullptr ? level : std::max(level, taken_share(*resource));
     if (resource != nullptr && resource->credits_end && *resource->credits_end < result.duration) {
       overload.since = std::max(overload.since, *resource->credits_end);
     }
+  }
+  if (level < kFullLevel) {
+    return std::nullopt;
   }
   const auto consider = [&overload](double load, double requests_per_second) {
     if (load > overload.load) {

@@ -38,8 +38,12 @@ inline PlantedContainer plant_in_container(int kind, int units, double time) {
               .capacity = 5 * working,
               .share_max = 0.55};
     case 2:
-      return {
-          fmt::format("replicas: {}, on_demand: {{}}, ", 10 * units), wait, "replicas", working};
+      // Without a queue, 20 instances refuse 3% at a load of 0.7, and 6% at 0.8 (Erlang B).
+      return {.keys = fmt::format("replicas: {}, on_demand: {{}}, ", 10 * units),
+              .step = wait,
+              .resource = "replicas",
+              .capacity = working,
+              .share_max = 0.7};
     case 3:
       return {"machine: box, ",
               work,

@@ -1,6 +1,7 @@
 // Headroom, bottleneck and advice are predictions. A seeded generator builds a chain of services
 // with spare capacity, and plants one limit of known size at a random place. Further runs then test
 // each statement.
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -85,6 +86,26 @@ TEST(PlantedLimit, OfAContainerIsNamedWithItsSizeAndEndedByTheAdvice) {
   }
 }
 
+// Users that time out make no second call, so the arrivals fall to the capacity. The first system
+// lacks CPU credits, and the second one pauses for its garbage collector.
+TEST(PlantedLimit, ThatTimeoutsHideIsEndedByTheAdvice) {
+  Campaign campaign({});
+  for (const int seed : {kFirstContainerSeed + 118, kFirstContainerSeed + 194}) {
+    EXPECT_TRUE(makes_true_statements(PlantedSystem(seed), campaign)) << seed;
+  }
+}
+
+TEST(PlantedLimit, OfAGarbageCollectorHasItsSizeInAPlan) {
+  const PlantedSystem system(kFirstContainerSeed + 4);
+  Campaign campaign({});
+  Trials trials(
+      {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
+       .runner = campaign.runner(),
+       .effort = 100'000});
+  const CapacityReport report = find_capacity(trials, "load");
+  EXPECT_NEAR(report.answer.limits().at(0).full_at, system.limit, 0.05 * system.limit);
+}
+
 void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign) {
   SCOPED_TRACE(system.text());
   const auto run = [&campaign](const CompiledScenario& variant, std::uint64_t) {
@@ -94,8 +115,16 @@ void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign
       {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),
        .runner = {.run = run}});
   const CapacityReport report = find_capacity(trials, "load");
+  if (!report.answer.capacity.load) {
+    // Two slow calls in a row can outlast the default timeout of their callers at any load.
+    const RunResult idle = system.run(system.request(0.05 * system.limit, 400));
+    EXPECT_GT(idle.operations.at(0).tally.error_ratio(), 0.05);
+    return;
+  }
   ASSERT_NE(report.answer.first_missed(), nullptr);
-  EXPECT_TRUE(is_planted(system, report.answer.first_missed()->second.bottleneck.value()));
+  const std::optional<Bottleneck>& found = report.answer.first_missed()->second.bottleneck;
+  ASSERT_TRUE(found);
+  EXPECT_TRUE(is_planted(system, *found));
   EXPECT_LT(report.answer.capacity.load.value(), 1.05 * system.limit);
 }
 
@@ -103,6 +132,7 @@ void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign
 void expect_that_they_break_first(int first_seed, Campaign::Size size) {
   Campaign campaign(size);
   for (int seed = first_seed; campaign.takes_another(); ++seed) {
+    SCOPED_TRACE(fmt::format("seed {}", seed));
     expect_that_it_breaks_first(PlantedSystem(seed), campaign);
   }
 }
