@@ -63,7 +63,7 @@ questions:
     answer: The database has even less to do, but more scores are lost.
     runs:
       - set: [params.later=10s]
-        shows: {rate(back_rows.write): 75.5/s, lost(back): 209}
+        shows: {rate(back_rows.write): 50.7/s, lost(back): 209}
   - ask: The database is down for five seconds. Who notices?
     answer: All who write through the cache.
     runs:
