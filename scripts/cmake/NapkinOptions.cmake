@@ -33,6 +33,12 @@ if(NAPKIN_SANITIZE)
     $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=function>)
   target_link_options(napkin_options INTERFACE "-fsanitize=${NAPKIN_SANITIZE}")
 endif()
+if(NAPKIN_FUZZ)
+  # These checks take a quarter of the build's time, and the address sanitizer finds most of what they look for.
+  # Traces of comparisons would slow every run; the fuzzer has a dictionary instead.
+  target_compile_options(napkin_options INTERFACE -fno-sanitize=null,object-size,pointer-overflow,alignment,vptr
+    -fsanitize=fuzzer-no-link -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
+endif()
 if(NAPKIN_COVERAGE)
   target_compile_options(napkin_options INTERFACE -fprofile-instr-generate -fcoverage-mapping)
   target_link_options(napkin_options INTERFACE -fprofile-instr-generate -fcoverage-mapping)
@@ -72,9 +78,6 @@ list(TRANSFORM napkin_commands_headers PREPEND "${PROJECT_SOURCE_DIR}/")
 function(napkin_precompile target kind)
   if(NOT NAPKIN_TOGETHER AND NOT kind STREQUAL standard)
     set(kind text)  # so a changed header rebuilds only its users
-  endif()
-  if(NAPKIN_FUZZ)
-    return()  # only some files are instrumented, and all users of a precompiled header need the same flags
   endif()
   set(carrier "napkin_precompiled_${kind}")
   if(NOT TARGET ${carrier})

@@ -1,6 +1,6 @@
-"""first_answers.py VERSION KIND SOURCE [FOLDER]: a user installs napkin, and has answers within 30 s.
+"""first_answers.py VERSION KIND SOURCE [COPY]: a user installs napkin, and has answers within 30 s.
 
-KIND is tarball, deb or npm, with the package as SOURCE; or clone, with a git URL. FOLDER is the place of the clone.
+KIND is tarball, deb or npm, with the package as SOURCE; or clone, with a git URL. COPY gets the program of the clone.
 Root runs the commands as the user nobody. The static program then sees only the files of its package.
 """
 import os
@@ -121,12 +121,14 @@ def clocks():
     return times.elapsed, times.children_user + times.children_system
 
 
-def main(top, version, kind, source, clone=None):
+def main(top, version, kind, source, copy=None):
     user = User(top)
     is_static = kind in ("tarball", "deb")
     started = clocks()
     if kind == "clone":
-        program = build_clone(source, Path(clone or top / "clone"), top / "prefix")
+        program = build_clone(source, top / "clone", top / "prefix")
+        if copy:
+            shutil.copy(program, copy)
         started = clocks()
     else:
         program = {"tarball": install_tarball, "deb": install_deb, "npm": install_npm}[kind](user, source)

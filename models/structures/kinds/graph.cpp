@@ -27,23 +27,25 @@ class Graph final : public StructureOf<Graph> {
         followers_(options.followers) {}
 
   Reply count(const Command& command) {
-    check_followers(command);
+    check_followers(command.key);
     return is_known(command) ? Reply{.value = graph_.count(command.key)}
                              : Reply::failed(Status::kNotFound);
   }
 
   Reply followers(const Command& command) {
-    check_followers(command);
+    check_followers(command.key);
     return list_reply(is_known(command) ? graph_.followers(command.key) : List(),
                       command.arguments().first);
   }
 
   Reply following(const Command& command) {
+    check_followers(kMostFollowed);
     return list_reply(is_known(command) ? graph_.following(command.key) : List(),
                       command.arguments().first);
   }
 
   Reply celebrities(const Command& command) {
+    check_followers(kMostFollowed);
     List authors = is_known(command) ? graph_.following(command.key) : List();
     std::erase_if(authors,
                   [this](std::uint64_t author) { return graph_.count(author) < celebrity_; });
@@ -56,14 +58,15 @@ class Graph final : public StructureOf<Graph> {
  private:
   static constexpr std::uint64_t kSeed = 1;  // the same data in each run, and on each server
   static constexpr double kFollowersMax = 2e6;
+  static constexpr std::uint64_t kMostFollowed = 0;  // anybody could be among its missing followers
 
   [[nodiscard]] bool is_known(const Command& command) const { return command.key < graph_.users(); }
 
-  void check_followers(const Command& command) {
+  void check_followers(std::uint64_t user) {
     const auto users = static_cast<double>(graph_.users());
-    if (users > kFollowersMax && is_known(command) &&
-        static_cast<double>(graph_.count(command.key)) == kFollowersMax &&
-        followers_.quantile(1 - (static_cast<double>(command.key) + 0.5) / users) > kFollowersMax) {
+    if (users > kFollowersMax && user < graph_.users() &&
+        static_cast<double>(graph_.count(user)) == kFollowersMax &&
+        followers_.quantile(1 - (static_cast<double>(user) + 0.5) / users) > kFollowersMax) {
       reach_limit("a user has at most 2M followers; write a truncated distribution with high: 2M");
     }
   }

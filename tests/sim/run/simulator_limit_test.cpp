@@ -155,5 +155,14 @@ TEST(SimulatorLimits, ThoseOfStructuresOnServersAndInAHost) {
   expect_limit(run_one_request("{call: it.count, key: 0}", group), "it", "2M followers");
 }
 
+TEST(SimulatorLimits, TheAccountsThatAUserFollows) {
+  for (const std::string operation : {"following", "celebrities"}) {
+    const std::string step = "{call: it." + operation + ", key: 2999999}";
+    const std::string graph = "  it: {kind: graph, users: 3M, followers: ";
+    expect_limit(run_one_request(step, graph + "{mean: 200, cv: 100}}"), "it", "2M followers");
+    expect_within_limits(run_one_request(step, graph + "{mean: 200, cv: 1}}"));
+  }
+}
+
 }  // namespace
 }  // namespace napkin::components
