@@ -13,6 +13,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 EXEMPT = "scripts/lint_exempt.txt"
 COMPILER_FLAGS = ["-std=c++20", f"-I{ROOT}", "-isystem", "/usr/include/eigen3", '-DNAPKIN_COMPILER=""', "-w"]
+# The default of 225,000 nodes for each function takes six times as long.
+ANALYSER_FLAGS = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 
 
 def run(*command: str, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
@@ -66,7 +68,7 @@ def tidy(paths: list[str], deep: bool) -> str:
         own_files = "/(" + "|".join(re.escape(path) for path in paths) + ")$"
         done = run("clang-tidy-22", "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
                    f"--header-filter={own_files}", *([] if deep else ["--checks=-clang-analyzer-*"]),
-                   str(batch), "--", *COMPILER_FLAGS)
+                   str(batch), "--", *COMPILER_FLAGS, *ANALYSER_FLAGS)
     clashing = [path for path in paths if re.search(f"/{re.escape(path)}:.*clang-diagnostic-error", done.stdout)]
     if "clang-diagnostic-error" in done.stdout and len(paths) > 1:
         apart = clashing if 0 < len(clashing) < len(paths) else paths[:len(paths) // 2]
