@@ -24,10 +24,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// One mutant in 29, unless NAPKIN_MUTANTS_ALL is set: a prime, so that all kinds of damage
-// come up.
-std::size_t step_between_mutants() {
-  return std::getenv("NAPKIN_MUTANTS_ALL") != nullptr ? 1 : 29;
+// The test takes one of these shares of the mutants: a prime, so that all kinds of damage come up.
+constexpr std::size_t kShares = 29;
+
+std::size_t share_to_try() {
+  const char* const share = std::getenv("NAPKIN_MUTANTS_SHARE");
+  return share != nullptr ? std::stoul(share) % kShares : 0;
 }
 
 constexpr double kBuiltBytesMax = 256.0 * 1024 * 1024;
@@ -64,8 +66,17 @@ std::string parent_of(const std::string& path) {
 
 /// Keys that the author of a scenario invents: any other name is valid, too.
 bool is_invented(const std::string& path) {
-  static const std::vector<std::string> kMaps = {
-      "params", "workload", "regions", "machines", "components", "on", "classes", "set", "tables"};
+  static const std::vector<std::string> kMaps = {"params",
+                                                 "workload",
+                                                 "regions",
+                                                 "machines",
+                                                 "components",
+                                                 "on",
+                                                 "classes",
+                                                 "set",
+                                                 "tables",
+                                                 "groups",
+                                                 "stages"};
   return std::find(kMaps.begin(), kMaps.end(), parent_of(path)) != kMaps.end();
 }
 
@@ -96,12 +107,13 @@ std::string reason_for_type(const Mutant& mutant, bool extends) {
     return "a plain quantity in place of a law or formula";
   }
   if (mutant.change == "is ~" && extends) {
-    return "takes out what the scenario that is extended says";
+    return "takes out what a base scenario, a part or a product says";
   }
-  if (mutant.change == "is []" && parent_of(mutant.path) == "on") {
-    return "an operation without steps";
+  if (mutant.change == "is []" && (parent_of(mutant.path) == "on" || mutant.key == "not_found")) {
+    return "an operation or an outcome without steps";
   }
-  if (mutant.change == "is [1, 2]" && (mutant.key == "for_each_of" || mutant.key == "keys")) {
+  if (mutant.change == "is [1, 2]" && (mutant.key == "for_each_of" || mutant.key == "keys" ||
+                                       mutant.path.find(".empirical") != std::string::npos)) {
     return "a list of numbers";
   }
   const bool is_switch =
@@ -110,7 +122,7 @@ std::string reason_for_type(const Mutant& mutant, bool extends) {
 }
 
 /// The reason why a mutant may be a valid scenario; empty if there is none. `extends`: the scenario
-/// has a base.
+/// has a base, a part or a product.
 std::string reason_to_accept(const Mutant& mutant, bool extends) {
   static const std::vector<std::string> kTexts = {
       "name", "about", "says", "from", "as", "record_wait_as"};
@@ -125,7 +137,11 @@ std::string reason_to_accept(const Mutant& mutant, bool extends) {
     return is_invented(mutant.path) ? "a name of the author's choice"
            : is_percentile          ? "another percentile"
            : mutant.key == "keys"   ? "a call for a list of one key"
+           : mutant.key == "key"    ? "a reply that may be a number or a list"
                                     : "";
+  }
+  if (mutant.path == "lesson" || mutant.path == "planning.survive") {
+    return "a name that the commands look up";
   }
   if (std::find(kTexts.begin(), kTexts.end(), mutant.key) != kTexts.end()) {
     return "any text will do";
@@ -228,22 +244,22 @@ void print(const Tally& tally) {
 }
 
 TEST(Mutants, AreRefusedWithKeyAndLineOrValid) {
-  const std::size_t every = step_between_mutants();
   Tally tally;
   for (const fs::path& file : shipped_scenarios()) {
     Diagnostics diagnostics;
     const Node root = load_file(file, diagnostics);
     ASSERT_TRUE(diagnostics.empty()) << render(diagnostics);
-    const bool extends = static_cast<bool>(root.at("extends"));
+    const bool extends = root.at("extends") || root.at("groups") ||
+                         written(root).find(" like: ") != std::string::npos;
     // Questions are free text, and Scenario.VariationsAreValid tries their settings.
     const std::vector<Mutant> mutants = mutants_of(without_variations(root));
-    for (std::size_t index = 0; index < mutants.size(); index += every) {
+    for (std::size_t index = share_to_try(); index < mutants.size(); index += kShares) {
       judge(mutants[index], file, extends, tally);
     }
   }
   print(tally);
   EXPECT_THAT(tally.unexplained, ::testing::IsEmpty());
-  EXPECT_GT(tally.mutants, every == 1 ? 60'000U : 4'000U);
+  EXPECT_GT(tally.mutants, 4'000U);
   EXPECT_GE(static_cast<double>(tally.named), 0.95 * static_cast<double>(tally.refused));
 }
 

@@ -159,6 +159,8 @@ std::vector<std::string> other_types(const Node& value) {
   std::vector<std::string> values = {"{a: 1}", "[1, 2]", "[]", "~", "\"\"", "[[[]]]"};
   if (is_number(value.text())) {
     values.insert(values.end(), {"word", "true", "\"a b\""});
+  } else if (value.text() == "true" || value.text() == "false") {
+    values.insert(values.end(), {"7", "word", "5ms"});
   } else {
     values.insert(values.end(), {"7", "true", "5ms"});
   }
