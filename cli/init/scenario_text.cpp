@@ -282,10 +282,8 @@ class ScenarioWriter {
     if (known.deployed && known.deployed->autoscaler && model_.processors[index].is_known) {
       const std::string controller = names_.add(name + "_autoscaler");
       places_["components." + controller] = known.deployed->autoscaler->place;
-      text += fmt::format(
-          "  {}:\n{}",
-          controller,
-          autoscaler_text(*known.deployed, name, *facts_.usable_cores(index, Role::kService)));
+      const double cores = facts_.usable_cores(index, requests_.components[index].role).value();
+      text += fmt::format("  {}:\n{}", controller, autoscaler_text(*known.deployed, name, cores));
     }
     return text;
   }

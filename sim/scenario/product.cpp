@@ -16,9 +16,13 @@ namespace napkin {
 
 namespace {
 
+[[noreturn]] void refuse_product(std::string_view name, std::string_view rule) {
+  throw std::logic_error(fmt::format("product {}: {}", name, rule));
+}
+
 void require_of_product(bool holds, std::string_view name, std::string_view rule) {
   if (!holds) {
-    throw std::logic_error(fmt::format("product {}: {}", name, rule));
+    refuse_product(name, rule);
   }
 }
 
@@ -61,8 +65,9 @@ void add_product_file(const std::vector<ProductFile>& files,
                       std::size_t depth,
                       Product& product) {
   const ProductFile* const file = find_in(files, name, &ProductFile::name);
-  require_of_product(
-      file != nullptr && depth < files.size(), product.name, "extends itself or a missing product");
+  if (file == nullptr || depth >= files.size()) {
+    refuse_product(product.name, "extends itself or a missing product");
+  }
   Diagnostics mistakes;
   const Node root = load_text(
       std::make_shared<Source>(Source{std::string(name), std::string(file->text)}), mistakes);
