@@ -4,7 +4,7 @@ import type {Editor} from './editor.ts';
 import {dataOf} from './place.ts';
 import type {Command, Files} from './program.ts';
 import {childOf} from './schema.ts';
-import type {Attempt, Shelf, Work} from './shelf.ts';
+import type {Attempt, Shelf, Start, Work} from './shelf.ts';
 import {byId, notify} from './text.ts';
 
 const ATTEMPTS_MAX = 12;
@@ -42,6 +42,12 @@ export class Desk {
     this.shelf.setCurrent(work.id);
     this.save();
     [...this.listeners.open, ...this.listeners.edit].forEach(listen => listen());
+  }
+
+  /** A work with exactly this start. The shelf must know the last edit, or it would offer the edited work. */
+  adopt(start: Start, origin: Work['origin']): Work {
+    this.saveIfDue();
+    return this.shelf.adopt(start, origin);
   }
 
   save(): void {

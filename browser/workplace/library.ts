@@ -122,6 +122,6 @@ export class Library {
   private async begin(): Promise<void> {
     const outcome = await this.program.run({words: ['init', 'design']});
     const text = outcome!.files['design.yaml'].replace(/^(#.*\n)*/, '');
-    this.open(this.desk.shelf.adopt({name: 'own/design', text, seed: '', lesson: '', files: {}}, 'new'));
+    this.open(this.desk.adopt({name: 'own/design', text, seed: '', lesson: '', files: {}}, 'new'));
   }
 }

@@ -253,7 +253,7 @@ export class Rounds {
     const text = written.slice(0, from) + insert + written.slice(to);
     byId('reference-text').replaceChildren(printed(outcome.status === 0 ? written : outcome.errors));
     byId('try-reference').hidden = outcome.status !== 0;
-    byId('try-reference').onclick = () => this.open(desk.shelf.adopt(
+    byId('try-reference').onclick = () => this.open(desk.adopt(
       {name: name.replace(/(_reference)?$/, '_reference'), text, seed: '', lesson: '', files}, 'new'));
     byId<HTMLDialogElement>('reference').showModal();
   }

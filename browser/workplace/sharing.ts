@@ -63,7 +63,7 @@ async function openCode(desk: Desk, open: Open, code: string): Promise<boolean> 
     return false;
   }
   const {t, view, round, ...start} = shared;
-  open(desk.shelf.adopt(start, 'link'), t === undefined && !round ? undefined : {t, view, round});
+  open(desk.adopt(start, 'link'), t === undefined && !round ? undefined : {t, view, round});
   return true;
 }
 
@@ -114,7 +114,7 @@ async function openQuestion({desk, program}: Parts, open: Open, fileName: string
   }
   const text = (JSON.parse(outcome.output) as Question).start;
   const name = `own/${fileName.replace(/\.\w+$/, '')}_answer`;
-  open(desk.shelf.adopt({name, text, seed: '', lesson: '', files}, 'file'));
+  open(desk.adopt({name, text, seed: '', lesson: '', files}, 'file'));
 }
 
 /** Of several files, the scenario is the one that no other file names. A question and its designs name each other. */
@@ -138,7 +138,7 @@ async function openFiles(parts: Parts, open: Open, chosen: File[]): Promise<void
   if (asks) return openQuestion(parts, open, main.name, files);
   const named = childOf(dataOf(main.text), 'lesson');
   const lesson = typeof named === 'string' ? named : folder === 'lessons' ? stem : '';
-  open(desk.shelf.adopt({name: `${folder}/${stem}`, text: main.text, seed: '', lesson, files}, 'file'));
+  open(desk.adopt({name: `${folder}/${stem}`, text: main.text, seed: '', lesson, files}, 'file'));
 }
 
 export function acceptFiles(parts: Parts, open: Open): void {
