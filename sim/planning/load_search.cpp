@@ -64,7 +64,8 @@ LoadSearch::Bracket LoadSearch::bracket(
       trials_, [](const auto& one) { return is_met(one.second) || !one.second.is_idle; });
   first = first != trials_.end() && is_met(first->second) ? first : trials_.begin();
   Bracket bracket;
-  for (const auto& [load, trial] : std::ranges::subrange(first, trials_.end())) {
+  for (auto one = first; one != trials_.end(); ++one) {
+    const auto& [load, trial] = *one;
     if (!is_good(trial)) {
       bracket.above = load;
       break;

@@ -9,7 +9,6 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -38,8 +37,8 @@ class ConnectionList {
   /// With `is_multiplexed`, a connection is free also while it has calls.
   explicit ConnectionList(bool is_multiplexed) : is_multiplexed_(is_multiplexed) {}
 
-  /// In the order of the list.
-  [[nodiscard]] auto all() const { return std::views::values(by_place_); }
+  /// By their place in the list.
+  [[nodiscard]] const std::map<std::uint64_t, PooledConnection>& all() const { return by_place_; }
 
   [[nodiscard]] std::int64_t size() const { return std::ssize(by_place_); }
 
@@ -104,7 +103,7 @@ class ConnectionList {
       add_until(idle_, *idle_since);
     }
     std::ranges::sort(found, std::greater{}, &PooledConnection::place);
-    found.erase(std::ranges::unique(found).begin(), found.end());
+    found.erase(std::unique(found.begin(), found.end()), found.end());
     return found;
   }
 

@@ -331,7 +331,7 @@ void OpenConnections::compare(const Group& group, bool is_last) {
   if (group.port != nullptr) {
     ports.push_back(group.port);
   }
-  for (const Connection& connection : group.connections.all()) {
+  for (const auto& [place, connection] : group.connections.all()) {
     if (connection.is_open) {
       add_once(ports, connection.port);
     }
@@ -339,7 +339,7 @@ void OpenConnections::compare(const Group& group, bool is_last) {
   for (ConnectionPort* const port : ports) {
     ConnectionNote note{
         .type = ConnectionNote::Type::kCompare, .number = last_number_, .is_last = is_last};
-    for (const Connection& connection : group.connections.all()) {
+    for (const auto& [place, connection] : group.connections.all()) {
       if (!connection.is_open) {
         note.opening.push_back(connection.number);
       } else if (connection.port == port) {
@@ -363,7 +363,7 @@ Task<Reply> OpenConnections::handle(const Request& request, Packet&) {
   std::ranges::sort(lost);
   for (Group& group : groups_) {
     const std::int64_t before = group.connections.lasting();
-    for (const Connection& connection : group.connections.all()) {
+    for (const auto& [place, connection] : group.connections.all()) {
       if (std::ranges::binary_search(lost, connection.number)) {
         group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
       }
@@ -391,7 +391,8 @@ void OpenConnections::host_crashed(DiskFate) {
 
 bool OpenConnections::reaches(const Endpoint& instance) const {
   return std::ranges::any_of(groups_, [&instance](const Group& group) {
-    return std::ranges::any_of(group.connections.all(), [&instance](const Connection& connection) {
+    return std::ranges::any_of(group.connections.all(), [&instance](const auto& entry) {
+      const Connection& connection = entry.second;
       return connection.is_open && &connection.port->server() == &instance;
     });
   });

@@ -47,7 +47,7 @@ std::vector<algorithms::NodeId> KeyValueNode::copies_to_ask(std::uint64_t key,
   if (first == nodes.end() && !nodes.empty()) {
     first = nodes.begin() + number() % std::ssize(nodes);
   }
-  std::ranges::rotate(nodes, first);
+  std::rotate(nodes.begin(), first, nodes.end());
   auto far = nodes.begin();  // the first node of another region; both parts keep their order
   for (auto node = nodes.begin(); node != nodes.end(); ++node) {
     if (is_near(*node)) {

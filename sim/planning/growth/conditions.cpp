@@ -62,7 +62,8 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
           trials_.load(settings).plan, faults.healthy(), question_, diagnostics, Sampling::kBusiest)
           .cases;
   diagnostics.throw_if_any();
-  std::ranges::rotate(cases, std::ranges::find(cases, last_fatal_, &FailureCase::group));
+  std::rotate(
+      cases.begin(), std::ranges::find(cases, last_fatal_, &FailureCase::group), cases.end());
   for (const FailureCase& failure : cases) {
     const FaultTrial trial = faults.kill(failure);
     Sustained after = sustained_in(trial.result);
