@@ -31,7 +31,7 @@ CommitCoordinator::Messages CommitCoordinator::begin(std::uint64_t transaction,
   NAPKIN_CONTRACT(!log_.contains(transaction));
   now_ = std::max(now_, now);
   const auto [place, is_new] = votes_.try_emplace(
-      transaction, participants, participants, add_saturating(now_, options_.vote_timeout));
+      transaction, Vote{participants, participants, add_saturating(now_, options_.vote_timeout)});
   NAPKIN_CONTRACT(is_new);
   Messages out;
   for (const NodeId node : participants) {

@@ -392,8 +392,7 @@ void OpenConnections::host_crashed(DiskFate) {
 bool OpenConnections::reaches(const Endpoint& instance) const {
   return std::ranges::any_of(groups_, [&instance](const Group& group) {
     return std::ranges::any_of(group.connections.all(), [&instance](const auto& entry) {
-      const Connection& connection = entry.second;
-      return connection.is_open && &connection.port->server() == &instance;
+      return entry.second.is_open && &entry.second.port->server() == &instance;
     });
   });
 }

@@ -58,7 +58,7 @@ class Graph final : public StructureOf<Graph> {
  private:
   static constexpr std::uint64_t kSeed = 1;  // the same data in each run, and on each server
   static constexpr double kFollowersMax = 2e6;
-  static constexpr std::uint64_t kMostFollowed = 0;  // anybody could be among its missing followers
+  static constexpr std::uint64_t kMostFollowed = 0;  // its missing followers may be any users
 
   [[nodiscard]] bool is_known(const Command& command) const { return command.key < graph_.users(); }
 
