@@ -35,6 +35,7 @@ class Content {
   }
 
   ~Content() {
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDelete): it cannot follow the count of shares
     if (box_ != nullptr && --box_->shares == 0) [[unlikely]] {
       delete box_;
     }

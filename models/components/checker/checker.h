@@ -22,6 +22,7 @@ class Checker final : public Component {
   /// A number of a request or of its reply.
   enum class Field : std::uint8_t { kKey, kUser, kValue, kReply, kNone };
 
+  // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order is by subject
   struct Options {
     Rule promise = Rule::kLatest;
     std::vector<CallReference> writes;
