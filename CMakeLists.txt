@@ -29,8 +29,14 @@ if(NOT NAPKIN_PROGRAM)
   return()
 endif()
 add_subdirectory(sim)
+add_subdirectory(planning)
+add_subdirectory(teaching)
 add_subdirectory(models)
 add_subdirectory(reports)
+add_subdirectory(import)
+# The object libraries of the program. The linker gets the objects only of those that a target names itself.
+set(napkin_parts napkin_shipped_scenarios napkin_sim napkin_planning napkin_teaching napkin_models napkin_reports
+  napkin_import)
 add_subdirectory(cli)
 
 if(NAPKIN_BROWSER)

@@ -17,6 +17,6 @@ endforeach()
 # they are positive numbers in JavaScript.
 target_link_options(napkin_browser PRIVATE -Wl,--strip-all -Wl,--compress-relocations -Wl,--stack-first
   -Wl,-z,stack-size=8388608 -Wl,--max-memory=2147483648)
-target_link_libraries(napkin_browser PRIVATE napkin_shipped_scenarios napkin_sim napkin_models napkin_reports
+target_link_libraries(napkin_browser PRIVATE ${napkin_parts}
   nlohmann_json::nlohmann_json yaml-cpp::yaml-cpp ZLIB::ZLIB OpenSSL::Crypto napkin_runtime
   wasi-emulated-mman wasi-emulated-signal wasi-emulated-process-clocks wasi-emulated-getpid)

@@ -11,19 +11,19 @@
 
 #include "cli/help/help_topics.h"
 #include "cli/help/scenario_topics.h"
-#include "cli/learn/estimate_check.h"
-#include "cli/learn/interview.h"
-#include "cli/learn/lesson.h"
-#include "cli/learn/statement.h"
 #include "cli/process/exit_status.h"
 #include "cli/run_program.h"
 #include "cli/shipped_files.h"
-#include "cli/shipped_scenarios.h"
 #include "reports/files/json.h"
 #include "sim/base/parse_number.h"
 #include "sim/measure/measure_table.h"
 #include "sim/scenario/product.h"
 #include "sim/yaml/files.h"
+#include "teaching/lessons/interview.h"
+#include "teaching/lessons/lesson.h"
+#include "teaching/questions/estimate_check.h"
+#include "teaching/questions/statement.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/planning/capacity.h"
+#include "planning/capacity/capacity.h"
 
 namespace napkin::cli {
 

@@ -1,8 +1,8 @@
 // The answers of `plan` for a scenario whose inputs are unknown, or measured at a low load.
 #pragma once
 
+#include "planning/capacity/capacity.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/capacity.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin::cli {

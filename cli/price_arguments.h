@@ -3,7 +3,7 @@
 #include <string>
 
 #include "cli/options.h"
-#include "sim/analysis/price_book.h"
+#include "planning/cost/price_book.h"
 
 namespace napkin::cli {
 

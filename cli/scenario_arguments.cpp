@@ -15,13 +15,14 @@
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/process/watchdog.h"
+#include "planning/growth/section_check.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/slice.h"
-#include "sim/planning/growth/section_check.h"
 #include "sim/schema/table_reading.h"
 #include "sim/yaml/files.h"
+#include "teaching/questions/answer_loading.h"
 
 namespace napkin::cli {
 
@@ -184,7 +185,8 @@ LoadRequest request_of(const ScenarioArguments& arguments) {
           .settings = arguments.settings,
           .seed = arguments.seed,
           .slice = arguments.slice,
-          .budgets = settings_of(arguments.budget)};
+          .budgets = settings_of(arguments.budget),
+          .rewrite = questions::as_first_round()};
 }
 
 LoadedScenario load(const ScenarioArguments& arguments, Diagnostics& diagnostics) {

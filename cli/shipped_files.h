@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/shipped_scenarios.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

@@ -6,7 +6,7 @@
 
 #include "cli/options.h"
 #include "cli/scenario_arguments.h"
-#include "sim/planning/trials.h"
+#include "planning/trials.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::cli {

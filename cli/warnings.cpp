@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "sim/analysis/forecast.h"
 #include "sim/base/printable.h"
+#include "sim/model/forecast.h"
 
 namespace napkin::cli {
 

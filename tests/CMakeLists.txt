@@ -74,9 +74,10 @@ foreach(part base table kernel random station net stats)
 endforeach()
 target_link_libraries(table_tests PRIVATE ZLIB::ZLIB)
 napkin_add_tests(scenario_tests "sim/yaml;sim/schema;sim/scenario" napkin_sim yaml-cpp::yaml-cpp)
-foreach(part measure swarm planning)
+foreach(part measure swarm)
   napkin_add_tests(${part}_tests sim/${part} napkin_sim napkin_models yaml-cpp::yaml-cpp)
 endforeach()
+napkin_add_tests(planning_tests planning napkin_sim napkin_planning napkin_models yaml-cpp::yaml-cpp)
 # The tests on generated systems run again in the slower tiers, with these budgets of events.
 set(events_of_gate 15000000)
 set(events_of_long 500000000)
@@ -101,14 +102,15 @@ endforeach()
 napkin_add_tests(structures_tests models/structures napkin_sim napkin_models yaml-cpp::yaml-cpp)
 # These tests run whole systems.
 napkin_add_tests(components_tests
-  "sim/component;sim/history;sim/spec;sim/timeline;sim/analysis;sim/compile;sim/run;models/common;models/components"
+  "sim/component;sim/history;sim/spec;sim/timeline;sim/model;sim/compile;sim/run;models/common;models/components"
   napkin_sim napkin_models yaml-cpp::yaml-cpp)
 if(TARGET components_tests)
   # The walk-through of the manual is compiled into a library that uses what is in the executable.
   set_target_properties(components_tests PROPERTIES ENABLE_EXPORTS ON)
   target_compile_definitions(components_tests PRIVATE NAPKIN_COMPILER="${CMAKE_CXX_COMPILER}")
 endif()
-napkin_add_tests(reports_tests reports napkin_sim napkin_reports yaml-cpp::yaml-cpp nlohmann_json::nlohmann_json ZLIB::ZLIB OpenSSL::Crypto)
+napkin_add_tests(reports_tests reports ${napkin_parts}
+  yaml-cpp::yaml-cpp nlohmann_json::nlohmann_json ZLIB::ZLIB OpenSSL::Crypto)
 
 add_subdirectory(coverage)
 napkin_add_tests(coverage_tests coverage napkin_coverage_experiment napkin_sim yaml-cpp::yaml-cpp)

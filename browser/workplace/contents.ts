@@ -29,7 +29,7 @@ export interface Topic {
   scenarios: (Named & {title: string})[];
 }
 
-/** A lesson with the numbers of its runs, see cli/learn/lesson.h. */
+/** A lesson with the numbers of its runs, see teaching/lessons/lesson.h. */
 export interface Lesson {
   situation: string;
   question: string;
@@ -46,7 +46,7 @@ export interface Lesson {
   setting: string;
 }
 
-/** See cli/learn/statement.h. */
+/** See teaching/questions/statement.h. */
 export interface Question {
   title: string;
   /** One paragraph in each line. */

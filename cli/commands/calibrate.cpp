@@ -7,11 +7,12 @@
 
 #include <fmt/format.h>
 
-#include "cli/calibrate/calibration.h"
 #include "cli/command.h"
 #include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/simulate.h"
+#include "import/calibration/calibration.h"
 #include "reports/text/table.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -32,6 +33,8 @@ constexpr double kPredictionErrorMax = 0.25;
 
 /// Arguments of `napkin calibrate`.
 struct CalibrateArguments {
+  ScenarioArguments scenario;
+  SimulateArguments how;
   traced::CalibrationOptions options;
   std::string fitted_max;
   std::string arrivals;
@@ -83,6 +86,8 @@ std::string fitted_text(const traced::Calibration& calibration) {
 
 int run_calibration(CalibrateArguments arguments) {
   traced::CalibrationOptions& options = arguments.options;
+  options.scenario = request_of(arguments.scenario);
+  options.runner = runner_of(arguments.scenario, arguments.how);
   if (options.measured.empty()) {
     return refuse("calibrate needs the results of a load test", "add --measured RESULTS");
   }
@@ -149,7 +154,7 @@ Command calibrate_command() {
                   .about = "Fit the ranges of a scenario to a load test",
                   .run = [arguments] { return calibrate_scenario(*arguments); },
                   .footer = kCalibrateFooter};
-  add_scenario_options(command, arguments->options.scenario);
+  add_scenario_options(command, arguments->scenario);
   command.add("--measured",
               &arguments->options.measured,
               "From k6 or JMeter, or loads and latencies (CSV)",
@@ -170,7 +175,7 @@ Command calibrate_command() {
   command.add(
       "--out", &arguments->out, "Calibrated scenario (NAME.calibrated.yaml)", {.type = "FILE"});
   command.add("--force", &arguments->force, "Replace that file if it exists");
-  add_simulate_options(command, arguments->options.how);
+  add_simulate_options(command, arguments->how);
   return command;
 }
 

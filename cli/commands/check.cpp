@@ -14,7 +14,6 @@
 
 #include "cli/case_check.h"
 #include "cli/command.h"
-#include "cli/learn/lesson_task.h"
 #include "cli/output_paths.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
@@ -31,6 +30,7 @@
 #include "sim/base/parallel.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "teaching/lessons/lesson_task.h"
 
 namespace napkin::cli {
 

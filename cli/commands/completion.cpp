@@ -9,8 +9,8 @@
 #include "cli/command.h"
 #include "cli/help/help_topics.h"
 #include "cli/process/exit_status.h"
-#include "cli/shipped_scenarios.h"
 #include "sim/base/ranges.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

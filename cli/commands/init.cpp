@@ -6,24 +6,27 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "cli/command.h"
 #include "cli/help/scenario_schema.h"
-#include "cli/init/import.h"
 #include "cli/learn/judged_interview.h"
-#include "cli/learn/statement.h"
 #include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/shipped_files.h"
-#include "cli/shipped_scenarios.h"
+#include "cli/simulate.h"
+#include "import/import.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
 #include "sim/base/nearest_name.h"
+#include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/yaml/yaml_text.h"
+#include "teaching/questions/statement.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 
@@ -89,10 +92,25 @@ std::string copy_of(const ShippedScenario& shipped, const std::filesystem::path&
   return with_line(with_line(text, "lesson:", ""), "name:", "name: " + yaml_scalar(name, true));
 }
 
+/// A terminal gets one line, which 0 erases.
+void show_spans(std::size_t spans) {
+  const bool is_terminal = isatty(STDERR_FILENO) != 0;
+  if (spans > 0) {
+    fmt::print(stderr, "Reading: {} spans{}", reports::grouped(spans), is_terminal ? "\r" : "\n");
+  } else if (is_terminal) {
+    std::fputs("\x1b[K", stderr);
+  }
+}
+
 /// Writes the scenario of a running system. A facts file that exists is never replaced.
 int init_from_system(const InitArguments& arguments, const std::filesystem::path& file) {
-  const traced::Imported imported =
-      traced::import_system({file.string(), arguments.traces, arguments.facts, arguments.quiet});
+  const traced::Imported imported = traced::import_system(
+      {.file = file.string(),
+       .traces = arguments.traces,
+       .facts = arguments.facts,
+       .runner = runner_of({.file = file.string(), .settings = {}, .seed = ""},
+                           {.threads = 1, .quiet = arguments.quiet, .all_traces = true}),
+       .progress = arguments.quiet ? +[](std::size_t) {} : show_spans});
   reports::write_output_file(file, imported.scenario);
   write_schema_beside(file);
   const std::string shown = printable(shell_word(file.string()));

@@ -11,7 +11,6 @@
 
 #include "cli/command.h"
 #include "cli/learn/judged_file.h"
-#include "cli/learn/statement.h"
 #include "cli/output_paths.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
@@ -19,12 +18,13 @@
 #include "cli/summary_options.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
-#include "reports/planning/round_text.h"
+#include "reports/teaching/round_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/yaml/loader.h"
+#include "teaching/questions/statement.h"
 
 namespace napkin::cli {
 

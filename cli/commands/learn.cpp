@@ -9,10 +9,7 @@
 #include <unistd.h>
 
 #include "cli/command.h"
-#include "cli/learn/interview.h"
 #include "cli/learn/judged_interview.h"
-#include "cli/learn/lesson.h"
-#include "cli/learn/paragraphs.h"
 #include "cli/learn/workplace_page.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
@@ -24,7 +21,10 @@
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
-#include "sim/compile/question/question.h"
+#include "teaching/lessons/interview.h"
+#include "teaching/lessons/lesson.h"
+#include "teaching/lessons/paragraphs.h"
+#include "teaching/questions/question.h"
 
 namespace napkin::cli {
 

@@ -15,12 +15,12 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
-#include "sim/compile/question/question.h"
 #include "sim/component/component_kind.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
 #include "sim/scenario/product.h"
 #include "sim/spec/scenario_keys.h"
+#include "teaching/questions/question.h"
 
 namespace napkin::cli {
 

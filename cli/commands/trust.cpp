@@ -24,10 +24,10 @@
 #include "cli/commands/reference_rows.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
-#include "cli/shipped_scenarios.h"
 #include "reports/files/atomic_file.h"
 #include "reports/markdown.h"
 #include "sim/base/printable.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

@@ -8,7 +8,6 @@
 #include <fmt/ranges.h>
 
 #include "cli/help/product_topics.h"
-#include "cli/shipped_scenarios.h"
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
@@ -18,6 +17,7 @@
 #include "sim/schema/help.h"
 #include "sim/spec/scenario_keys.h"
 #include "sim/swarm/trials.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/shipped_scenarios.h"
 #include "sim/yaml/loader.h"
+#include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
 

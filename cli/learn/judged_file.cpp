@@ -11,14 +11,14 @@
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "reports/files/result_folder.h"
-#include "reports/planning/round_text.h"
+#include "reports/teaching/round_text.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/question/answer.h"
 #include "sim/scenario/bases.h"
 #include "sim/yaml/files.h"
 #include "sim/yaml/loader.h"
+#include "teaching/questions/answer.h"
 
 namespace napkin::cli {
 

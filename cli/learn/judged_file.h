@@ -7,8 +7,8 @@
 
 #include "cli/result_files.h"
 #include "cli/simulate.h"
-#include "reports/planning/judge_findings.h"
-#include "sim/compile/question/question.h"
+#include "reports/teaching/judge_findings.h"
+#include "teaching/questions/question.h"
 
 namespace napkin::cli {
 

@@ -7,10 +7,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "cli/learn/estimate_check.h"
-#include "cli/learn/interview.h"
 #include "cli/learn/judged_file.h"
-#include "cli/learn/statement.h"
 #include "cli/process/exit_status.h"
 #include "cli/summary_options.h"
 #include "reports/files/atomic_file.h"
@@ -20,6 +17,9 @@
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/yaml/files.h"
+#include "teaching/lessons/interview.h"
+#include "teaching/questions/estimate_check.h"
+#include "teaching/questions/statement.h"
 
 namespace napkin::cli {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "cli/scenario_arguments.h"
-#include "sim/planning/grid.h"
+#include "planning/grid.h"
 
 namespace napkin::cli {
 

@@ -10,8 +10,8 @@
 #include <string>      // string
 #include <vector>      // vector
 
-#include "sim/planning/grid.h"
-#include "sim/planning/sweep_row.h"
+#include "planning/grid.h"
+#include "planning/sweep_row.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::cli {

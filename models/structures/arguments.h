@@ -6,7 +6,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 #include "models/structures/movable.h"
 
 namespace napkin::structures {

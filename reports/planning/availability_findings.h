@@ -2,9 +2,9 @@
 
 #include <string>
 
+#include "planning/faults/availability.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/availability/availability.h"
 
 namespace napkin::reports {
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "planning/capacity/capacity.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/capacity.h"
 
 namespace napkin::reports {
 

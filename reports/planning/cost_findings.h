@@ -1,8 +1,8 @@
 #pragma once
 
+#include "planning/cost/cost_search.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/cost_search.h"
 
 namespace napkin::reports {
 

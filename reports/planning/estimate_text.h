@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
+#include "planning/estimate/estimate.h"
 #include "reports/files/json.h"
 #include "reports/terminal/terminal_summary.h"
-#include "sim/planning/estimate/estimate.h"
 
 namespace napkin::reports {
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "planning/remedies/fix_search.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/fix_search.h"
 
 namespace napkin::reports {
 

@@ -1,9 +1,9 @@
 // The basis of a whole plan: its assumptions for people, and all of its numbers for scripts.
 #pragma once
 
+#include "planning/growth/whole_plan.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/growth/whole_plan.h"
 
 namespace napkin::reports {
 

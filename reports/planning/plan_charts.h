@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "planning/capacity/capacity.h"
+#include "planning/sweep_row.h"
 #include "reports/files/json.h"
 #include "reports/html/chart.h"
 #include "reports/text/table.h"
-#include "sim/planning/capacity.h"
-#include "sim/planning/sweep_row.h"
 
 namespace napkin::reports {
 

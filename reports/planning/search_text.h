@@ -4,13 +4,13 @@
 #include <functional>
 #include <string>
 
+#include "planning/cost/bill.h"
+#include "planning/cost/cost_search.h"
+#include "planning/judgement.h"
+#include "planning/range_effects.h"
+#include "planning/runner.h"
 #include "reports/files/json.h"
 #include "reports/text/table.h"
-#include "sim/planning/bill/bill.h"
-#include "sim/planning/cost_search.h"
-#include "sim/planning/judgement.h"
-#include "sim/planning/range_effects.h"
-#include "sim/planning/runner.h"
 
 namespace napkin::reports {
 

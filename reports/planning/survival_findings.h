@@ -1,8 +1,8 @@
 #pragma once
 
+#include "planning/faults/survival.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/survival.h"
 
 namespace napkin::reports {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "planning/sweep_row.h"
 #include "reports/text/table.h"
-#include "sim/planning/sweep_row.h"
 
 namespace napkin::reports {
 

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 
+#include "planning/growth/whole_plan.h"
 #include "reports/planning/findings.h"
-#include "sim/planning/growth/whole_plan.h"
 
 namespace napkin::reports {
 

@@ -9,7 +9,7 @@
 #   lfu                        survives scans, but keeps objects that are no longer popular
 #   arc, 2q, s3_fifo, sieve    keep a new object only for a short time, unless it is read again
 #
-# tests/cli/eviction.py writes the trace, and calculates the hits of five policies without napkin.
+# tests/cli/scenarios/eviction.py writes the trace, and calculates the hits of five policies without napkin.
 napkin: 1
 name: Eviction policies
 about: Eight policies get the same trace. Scans hurt LRU, and a change of taste hurts LFU.

@@ -102,7 +102,7 @@ endfunction()
 # and the compiler can inline calls between its sources.
 # Code that runs before or after a simulation is optimised for size, which takes a third less time.
 set(napkin_cold_sources
-  "/(cli/([a-z_]+\\.cpp|calibrate|commands|help|learn|process|sweep)|reports/|sim/(analysis|compile|planning|scenario|spec|swarm|timeline)/)")
+  "/(cli|import/(calibration|writing)|planning|reports|teaching|sim/(compile|model|scenario|spec|swarm|timeline))/")
 option(NAPKIN_TOGETHER "Compile several sources at a time" ON)
 # napkin_compile_alone(SOURCE...): keeps sources out of the groups, because they have a name in common with another one.
 macro(napkin_compile_alone)

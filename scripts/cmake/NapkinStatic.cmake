@@ -64,7 +64,8 @@ function(napkin_add_static_program name)
     list(APPEND cold "$<FILTER:$<TARGET_OBJECTS:${part}>,EXCLUDE,${hot_objects}>")
   endforeach()
   # The linker keeps the first copy of an inline function, so the copies that are optimised for size come last.
-  target_sources(${name} PRIVATE ${cold} $<TARGET_OBJECTS:napkin_reports> $<TARGET_OBJECTS:napkin>
+  target_sources(${name} PRIVATE ${cold} $<TARGET_OBJECTS:napkin_planning> $<TARGET_OBJECTS:napkin_teaching>
+    $<TARGET_OBJECTS:napkin_reports> $<TARGET_OBJECTS:napkin_import> $<TARGET_OBJECTS:napkin>
     $<TARGET_OBJECTS:napkin_shipped_scenarios> "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/fmt_functions.cpp")
   set_target_properties(${name} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
   target_link_libraries(${name} PRIVATE napkin_options -lyaml-cpp -lz -lcrypto)

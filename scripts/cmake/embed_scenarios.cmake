@@ -4,7 +4,7 @@ file(GLOB_RECURSE files RELATIVE "${scenarios}" "${scenarios}/*.yaml")
 list(FILTER files EXCLUDE REGEX "^questions/")
 list(SORT files)
 file(WRITE "${output}.new" "// Made by embed_scenarios.cmake from the folder scenarios.
-#include \"cli/shipped_scenarios.h\"
+#include \"teaching/shipped_scenarios.h\"
 
 namespace napkin::cli {
 

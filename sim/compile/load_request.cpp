@@ -9,8 +9,6 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
-#include "sim/compile/question/answer.h"
-#include "sim/compile/question/design_rules.h"
 #include "sim/compile/slice.h"
 #include "sim/yaml/files.h"
 
@@ -57,38 +55,17 @@ ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
   return plan;
 }
 
-/// Reads and checks the files. An answer is joined with its question.
+/// Reads and checks the files.
 void read_into(CompiledScenario& loaded,
                const LoadRequest& request,
                const std::vector<Setting>& settings,
                Diagnostics& diagnostics) {
   loaded.tree = load_tree(request, settings, diagnostics);
   Node& root = loaded.tree.root;
-  questions::RoundRequest round = request.round ? *request.round : questions::RoundRequest();
-  const bool is_answer = request.round || root.find("answers") != nullptr ||
-                         root.find("entry") != nullptr || questions::is_question(root);
-  if (root && is_answer) {
-    try {
-      round.question = round.question ? round.question : questions::question_of(root, diagnostics);
-      const auto overrides =
-          request.round ? questions::Overrides::kOnlySeedAndBudgets : questions::Overrides::kAll;
-      root = round.question && diagnostics.empty()
-                 ? questions::scenario_of(root, round, overrides, diagnostics)
-                 : Node();
-    } catch (const TooManyMistakes&) {
-      root = Node();
-    }
-  }
+  const PlanCheck check = root && request.rewrite ? request.rewrite(root, diagnostics) : nullptr;
   loaded.plan = plan_further(loaded.tree, diagnostics);
-  if (round.question && diagnostics.empty()) {
-    questions::check_design(loaded.plan, *round.question, diagnostics);
-  }
-  if (round.question && !request.round && diagnostics.empty()) {
-    loaded.plan.warnings.push_back(
-        {root.mark(),
-         1,
-         "this answer runs only the first round of its question; napkin judge runs all",
-         {}});
+  if (check && diagnostics.empty()) {
+    check(loaded.plan, diagnostics);
   }
 }
 

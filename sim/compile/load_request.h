@@ -4,6 +4,7 @@
 // budgets mean the same everywhere.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -13,9 +14,12 @@
 
 namespace napkin {
 
-namespace questions {
-struct RoundRequest;
-}  // namespace questions
+/// Adds the mistakes and the warnings of a plan that has no other mistakes.
+using PlanCheck = std::function<void(ScenarioPlan&, Diagnostics&)>;
+
+/// Turns a file of another form, such as the answer to a question, into a scenario. Leaves `root`
+/// absent after a mistake. Returns a check for the plan of this scenario, or an empty function.
+using TreeRewrite = std::function<PlanCheck(Node& root, Diagnostics&)>;
 
 /// A scenario and the changes that its user asks for.
 struct LoadRequest {
@@ -26,9 +30,7 @@ struct LoadRequest {
   std::string slice{};                     ///< "1/4"; empty: the whole system
   std::vector<Setting> budgets{};          ///< settings of `run.budget`; results do not list them
   bool evaluates_ranges = false;  ///< the caller varies uncertain values, and needs no warning
-  /// Judges the file as an answer in this round. Without it, an answer stands for the first round
-  /// of its question, and settings may change everything.
-  std::shared_ptr<const questions::RoundRequest> round{};
+  TreeRewrite rewrite{};          ///< runs after the settings, and before the keys are read
 };
 
 /// A scenario that was read and checked.

@@ -4,12 +4,12 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/analysis/forecast.h"
 #include "sim/base/nearest_name.h"
 #include "sim/compile/connection_checks.h"
 #include "sim/compile/measure_targets.h"
 #include "sim/compile/part_reader.h"
 #include "sim/compile/plan_checks.h"
+#include "sim/model/forecast.h"
 #include "sim/scenario/product.h"
 #include "sim/scenario/workload_figures.h"
 #include "sim/spec/planning_keys.h"

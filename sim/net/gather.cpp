@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/net/call_observer.h"
-#include "sim/net/traffic/traffic_book.h"
+#include "sim/net/traffic_book.h"
 
 namespace napkin {
 

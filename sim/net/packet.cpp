@@ -3,8 +3,8 @@
 #include <optional>
 #include <utility>
 
-#include "sim/net/timeouts/late_replies.h"
-#include "sim/net/traffic/traffic_book.h"
+#include "sim/net/late_replies.h"
+#include "sim/net/traffic_book.h"
 #include "sim/net/world.h"
 
 namespace napkin {

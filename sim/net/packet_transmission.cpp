@@ -2,8 +2,8 @@
 
 #include <optional>
 
+#include "sim/net/late_replies.h"
 #include "sim/net/packet.h"
-#include "sim/net/timeouts/late_replies.h"
 #include "sim/net/user_links.h"
 #include "sim/net/world.h"
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "sim/component/component.h"
-#include "sim/net/timeouts/late_replies.h"
+#include "sim/net/late_replies.h"
 #include "sim/stats/evidence.h"
 
 namespace napkin {

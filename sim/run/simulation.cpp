@@ -7,12 +7,12 @@
 
 #include <fmt/format.h>
 
-#include "sim/analysis/theory.h"
 #include "sim/component/machines.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/history/check_alarm.h"
 #include "sim/kernel/sanitizer.h"
 #include "sim/measure/expectation.h"
+#include "sim/model/theory.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
 #include "sim/run/collect.h"

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/analysis/forecast.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/forecast.h"
 #include "sim/run/simulation.h"
 #include "sim/scenario/bases.h"
 #include "sim/spec/part_owner.h"

@@ -41,8 +41,9 @@ endif()
 # include of its .cpp file; tests/lint checks that, and the standard headers, which are precompiled here.
 # scripts/alone compiles these files.
 set(sources "")
-file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/sim/*.h"
-  "${PROJECT_SOURCE_DIR}/models/*.h" "${PROJECT_SOURCE_DIR}/reports/*.h" "${PROJECT_SOURCE_DIR}/cli/*.h")
+set(patterns sim planning teaching models reports import cli)
+list(TRANSFORM patterns REPLACE "(.+)" "${PROJECT_SOURCE_DIR}/\\1/*.h")
+file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${patterns})
 foreach(header IN LISTS headers)
   cmake_path(REPLACE_EXTENSION header LAST_ONLY cpp OUTPUT_VARIABLE source)
   if(NOT EXISTS "${PROJECT_SOURCE_DIR}/${source}")

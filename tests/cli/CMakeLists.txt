@@ -10,22 +10,22 @@ function(napkin_add_cli_test name script)
   set_tests_properties(${name} PROPERTIES TIMEOUT 300)
 endfunction()
 
-napkin_add_cli_test(Determinism.ResultIsTheSameInEveryEnvironment same_in_every_environment.sh)
-napkin_add_cli_test(CommandLine.RefusesWithTheReasonAndTheWayOut refusals.sh)
-napkin_add_cli_test(CommandLine.InterruptLeavesPartialResults interrupted.sh)
-napkin_add_cli_test(CommandLine.WritesThroughPipesAndLinks output_paths.sh)
-napkin_add_cli_test(CommandLine.EndsHonestly honest_endings.sh)
-napkin_add_cli_test(CommandLine.HelpsANewcomer commands.sh)
-napkin_add_cli_test(CommandLine.NeedsNoSourceTree shipped_names.sh)
-napkin_add_cli_test(CommandLine.JudgesValidatesAndExplains judging.sh)
-napkin_add_cli_test(Verdicts.DoNotDependOnLuck luck.sh)
-napkin_add_cli_test(CommandLine.ComparesResultsAndVariants comparing.sh)
-napkin_add_cli_test(CommandLine.ChecksEachRowOfATable cases.sh)
+napkin_add_cli_test(Determinism.ResultIsTheSameInEveryEnvironment commands/same_in_every_environment.sh)
+napkin_add_cli_test(CommandLine.RefusesWithTheReasonAndTheWayOut commands/refusals.sh)
+napkin_add_cli_test(CommandLine.InterruptLeavesPartialResults commands/interrupted.sh)
+napkin_add_cli_test(CommandLine.WritesThroughPipesAndLinks commands/output_paths.sh)
+napkin_add_cli_test(CommandLine.EndsHonestly commands/honest_endings.sh)
+napkin_add_cli_test(CommandLine.HelpsANewcomer commands/commands.sh)
+napkin_add_cli_test(CommandLine.NeedsNoSourceTree commands/shipped_names.sh)
+napkin_add_cli_test(CommandLine.JudgesValidatesAndExplains verdicts/judging.sh)
+napkin_add_cli_test(Verdicts.DoNotDependOnLuck verdicts/luck.sh)
+napkin_add_cli_test(CommandLine.ComparesResultsAndVariants verdicts/comparing.sh)
+napkin_add_cli_test(CommandLine.ChecksEachRowOfATable verdicts/cases.sh)
 add_test(NAME Checker.FindsWrongAnswers
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/checked_answers.py $<TARGET_FILE:napkin>)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judge_command.py $<TARGET_FILE:napkin>)
-set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judge_command.py $<TARGET_FILE:napkin>)
+set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Judge.KnowsGoodAndWrongDesigns/some COMMAND ${designs} quick)
 file(GLOB questions CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/questions/*.yaml")
 foreach(question IN LISTS questions)
@@ -36,86 +36,86 @@ foreach(question IN LISTS questions)
   napkin_set_tier(long Judge.DoesNotDependOnTheSeed/${question})
 endforeach()
 add_test(NAME CommandLine.ReportsAMistakeWhereItWasWritten
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/mistake_places.py $<TARGET_FILE:napkin>)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/mistake_places.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning.sh)
-napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided honest_plans.sh)
-napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning_ranges.sh)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
+napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
+napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
 add_test(NAME CommandLine.PlansGrowthAndBills
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
           check_the_plan check_pandas check_the_bill)
 add_test(NAME CommandLine.PlansWithConditionsAndDeadEnds
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
           check_impossible_plans check_combined_questions)
 add_test(NAME Availability.SumIsThatOfARun
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/monthly_faults.py $<TARGET_FILE:napkin> balanced)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin> balanced)
 add_test(NAME Availability.SumIsThatOfARunInFiveSystems
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/monthly_faults.py $<TARGET_FILE:napkin>)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
   CommandLine.PlansWithUncertainInputs)
-napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill sweeping.sh)
+napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill verdicts/sweeping.sh)
 if(TARGET napkin-mpi)
-  napkin_add_cli_test(CommandLine.SweepIsTheSameOnSeveralRanks mpi.sh $<TARGET_FILE:napkin-mpi>)
+  napkin_add_cli_test(CommandLine.SweepIsTheSameOnSeveralRanks verdicts/mpi.sh $<TARGET_FILE:napkin-mpi>)
 endif()
-napkin_add_cli_test(CommandLine.DrawsASystemAndItsWeakPoints graph.sh)
-napkin_add_cli_test(CommandLine.TeachesInTwelveLessons lessons.sh)
-napkin_add_cli_test(CommandLine.ProtectsTheTasksOfLessons lesson_tasks.sh)
-napkin_add_cli_test(CommandLine.EstimatesWithFormulas estimate.sh)
-napkin_add_cli_test(CommandLine.ShowsHostileTextAsText hostile_text.sh)
-napkin_add_cli_test(CommandLine.SurvivesHostileScenarios hostile_runs.sh)
-napkin_add_cli_test(CommandLine.TutorialOfTheReadmeRuns tutorial.sh)
-napkin_add_cli_test(CommandLine.ReadmeShowsWhatItsScenarioPrints readme_sample.sh)
-napkin_add_cli_test(Trust.RowsAreMetAndDocumented trust.sh)
+napkin_add_cli_test(CommandLine.DrawsASystemAndItsWeakPoints planning/graph.sh)
+napkin_add_cli_test(CommandLine.TeachesInTwelveLessons teaching/lessons.sh)
+napkin_add_cli_test(CommandLine.ProtectsTheTasksOfLessons teaching/lesson_tasks.sh)
+napkin_add_cli_test(CommandLine.EstimatesWithFormulas planning/estimate.sh)
+napkin_add_cli_test(CommandLine.ShowsHostileTextAsText commands/hostile_text.sh)
+napkin_add_cli_test(CommandLine.SurvivesHostileScenarios commands/hostile_runs.sh)
+napkin_add_cli_test(CommandLine.TutorialOfTheReadmeRuns manual/tutorial.sh)
+napkin_add_cli_test(CommandLine.ReadmeShowsWhatItsScenarioPrints manual/readme_sample.sh)
+napkin_add_cli_test(Trust.RowsAreMetAndDocumented scenarios/trust.sh)
 napkin_set_tier(gate Trust.RowsAreMetAndDocumented)
 
 # Debian's Python, whatever else is first in the path: it has the packages of scripts/packages.txt.
 add_test(NAME CommandLine.SchemaKnowsWhatTheParserKnows
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Instances.StartStopAndMeetTheirLimits
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/instances.py $<TARGET_FILE:napkin>)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/instances.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.HistoryIsReadableForCheckers
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/history.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/history.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.JobOfTheReadmeJudgesAScenario
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/ci_job.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/ci_job.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ManualIsCurrentAndItsLinksWork
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.CommandsOfTheManualRun
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.SlowCommandsOfTheManualRunToTheEnd
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 add_test(NAME CommandLine.TranscriptsAreCurrent
   COMMAND ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}/scripts/transcripts --check)
 napkin_set_tier(long CommandLine.SlowCommandsOfTheManualRunToTheEnd CommandLine.TranscriptsAreCurrent)
 add_test(NAME CommandLine.EveryFieldOfAResultHasAValue
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Cache.HasTheExactHitsOfItsPolicyOnATrace
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/eviction.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/eviction.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Reports.ShowTheSameNumbers/some
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
     first/three_tier.yaml first/failover.yaml regions/two_regions.yaml resilience/retry.yaml)
 add_test(NAME Reports.ShowTheSameNumbers/all
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Keys.ActOrAreReported/some
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
 add_test(NAME Keys.ActOrAreReported/all
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_set_tier(gate Keys.ActOrAreReported/all)
 napkin_set_tier(long Reports.ShowTheSameNumbers/all)
 add_test(NAME CommandLine.MakesAScenarioFromTraces
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario
   CommandLine.EveryFieldOfAResultHasAValue PROPERTIES TIMEOUT 300)
-napkin_add_cli_test(Scenario.TableOfTheLadderIsTrue ladder.sh)
+napkin_add_cli_test(Scenario.TableOfTheLadderIsTrue scenarios/ladder.sh)
 napkin_set_tier(gate Scenario.TableOfTheLadderIsTrue)
-napkin_add_cli_test(CommandLine.BudgetLeavesPartialResults budgets.sh)
+napkin_add_cli_test(CommandLine.BudgetLeavesPartialResults commands/budgets.sh)
 
 # napkin_add_generator(NAME script TIER EVENTS [TIER EVENTS]...): the script with a budget for each tier.
 function(napkin_add_generator name script)
@@ -130,21 +130,21 @@ function(napkin_add_generator name script)
 endfunction()
 
 # scripts/generated tries all combinations, and more ordinary scenarios.
-napkin_add_generator(Generated.FeaturesWorkTogether combinations.py usual 2500k gate 6M)
-napkin_add_generator(Generated.EveryCommandAnswers ordinary_scenarios.py usual 10k gate 75k)
-napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps gate_campaign.py usual 30k gate 800k long 6500k)
-napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm_everywhere.sh help 20)
-napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm_everywhere.sh applications 4)
+napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py usual 2500k gate 6M)
+napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
+napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k gate 800k long 6500k)
+napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm/swarm_everywhere.sh help 20)
+napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm/swarm_everywhere.sh applications 4)
 napkin_set_tier(long Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/applications)
 
 # Random faults: 100 seeds for each store. scripts/faults tries more.
-napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm.sh)
+napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm/swarm.sh)
 foreach(store sql tables accounts resharding splitting key_value key_value_regions queue payments structures
     balancer)
-  napkin_add_cli_test(Swarm.KeepsPromises/${store} keeps_promises.sh ${store}.yaml 100)
+  napkin_add_cli_test(Swarm.KeepsPromises/${store} swarm/keeps_promises.sh ${store}.yaml 100)
 endforeach()
 
-set(variations /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/variations.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+set(variations /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/variations.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Scenario.VariationsAreValid COMMAND ${variations} valid)
 add_test(NAME Scenario.FailsWithoutItsMechanisms/some COMMAND ${variations} fails help/questions.yaml)
 add_test(NAME Scenario.AnswersItsQuestions/some COMMAND ${variations} answers help/questions.yaml)
@@ -159,7 +159,7 @@ list(FILTER scenarios EXCLUDE REGEX "^questions/")  # the tests Judge.* have the
 foreach(scenario IN LISTS scenarios)
   # The tables in `field` also have values that napkin misses, see `napkin trust`. The learner solves the lessons.
   if(NOT scenario MATCHES "^(field|theory/tables|lessons)/")
-    napkin_add_cli_test(Scenario.RunsAsPromised/${scenario} runs_as_promised.sh ${scenario})
+    napkin_add_cli_test(Scenario.RunsAsPromised/${scenario} scenarios/runs_as_promised.sh ${scenario})
   endif()
   if(scenario MATCHES "^(applications|data|edge|incidents)/")
     add_test(NAME Scenario.AnswersItsQuestions/${scenario} COMMAND ${variations} answers ${scenario})
@@ -168,7 +168,7 @@ foreach(scenario IN LISTS scenarios)
     napkin_set_tier(long Scenario.AnswersItsQuestions/${scenario})
   endif()
   if(NOT scenario MATCHES "^(theory|lessons)/")  # they are made of few parts
-    napkin_add_cli_test(Scenario.IsExplained/${scenario} explained.sh ${scenario})
+    napkin_add_cli_test(Scenario.IsExplained/${scenario} language/explained.sh ${scenario})
   endif()
 endforeach()
 # Each of these takes 4 s or more.
@@ -180,6 +180,6 @@ foreach(scenario
     data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration)
   napkin_set_tier(gate Scenario.RunsAsPromised/${scenario}.yaml)
 endforeach()
-napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml runs_as_promised.sh chat/peak.yaml whole)
+napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml whole)
 napkin_set_tier(gate Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml Verdicts.DoNotDependOnLuck
   CommandLine.SurvivesHostileScenarios)

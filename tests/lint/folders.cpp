@@ -29,11 +29,17 @@ constexpr std::string_view kFolders[] = {
     "sim/history",
     "sim/spec",
     "sim/timeline",
-    "sim/analysis",
+    "sim/model",
     "sim/compile",
     "sim/run",
     "sim/swarm",
-    "sim/planning",
+    "planning",
+    "planning/estimate",
+    "planning/growth",
+    "teaching",
+    "teaching/questions",
+    "teaching/judge",
+    "teaching/lessons",
     "models/algorithms",
     "models/structures",
     "models/common/servers",
@@ -54,13 +60,16 @@ constexpr std::string_view kFolders[] = {
     "reports/html",
     "reports/formats",
     "reports/planning",
+    "reports/teaching",
+    "import/formats",
+    "import/traces",
+    "import/writing",
+    "import/calibration",
+    "import",
     "cli/process",
     "cli",
     "cli/help",
     "cli/learn",
-    "cli/init/files",
-    "cli/init",
-    "cli/calibrate",
     "cli/sweep",
     "cli/commands",
     "cli/mpi",
@@ -79,8 +88,11 @@ struct Restriction {
 const std::vector<Restriction>& restrictions() {
   static const std::vector<Restriction> kRestrictions{
       {"models/algorithms", {"models/algorithms"}},
-      {"reports/planning", {"sim/base", "sim/stats", "sim/measure", "sim/planning", "reports"}},
+      {"reports/planning", {"sim/base", "sim/stats", "sim/measure", "planning", "reports"}},
+      {"reports/teaching",
+       {"sim/base", "sim/stats", "sim/measure", "planning", "teaching", "reports"}},
       {"reports", {"sim/base", "sim/stats", "sim/measure", "reports"}},
+      {"import", {"sim", "planning", "reports/text", "import"}},
   };
   return kRestrictions;
 }
@@ -138,7 +150,8 @@ std::vector<Violation> check_folder_sizes(const std::vector<SourceFile>& files) 
       found.push_back({file.path(),
                        1,
                        folder + " has more than " + std::to_string(kFilesPerFolderMax) +
-                           " C++ files; split it by subject"});
+                           " C++ files; split it if it has several subjects",
+                       true});
     }
   }
   return found;

@@ -22,14 +22,15 @@ TEST(Folders, IncludeEachOtherInOneDirection) {
   EXPECT_TRUE(judge_direction("reports/text/a.cpp", "reports/b.h"));
 }
 
-TEST(Folders, HaveAtMost35Files) {
+TEST(Folders, GetAWarningForMoreThan35Files) {
   std::vector<SourceFile> files{{"sim/a/below/file.h", ""}};
   for (int number = 0; number < 35; ++number) {
     files.emplace_back("sim/a/" + std::to_string(number) + ".h", "");
   }
   EXPECT_THAT(check_folder_sizes(files), IsEmpty());
   files.emplace_back("sim/a/more.cpp", "");
-  EXPECT_THAT(check_folder_sizes(files), SizeIs(1));
+  EXPECT_THAT(check_folder_sizes(files),
+              testing::ElementsAre(testing::Field(&Violation::is_warning, true)));
 }
 
 TEST(KindNames, AreNotComparedOutsideOfTheKinds) {

@@ -21,13 +21,13 @@ struct Package {
 const std::vector<Package>& packages() {
   static const std::vector<Package> kPackages{
       {"yaml-cpp/", {"sim/yaml"}},
-      {"Eigen/", {"sim/analysis"}},
+      {"Eigen/", {"sim/model"}},
       {"CLI/", {"cli/options.cpp"}},
-      {"boost/graph/", {"sim/analysis", "models/algorithms"}},
-      {"boost/math/", {"sim/stats", "sim/analysis", "sim/run"}},
+      {"boost/graph/", {"sim/model", "models/algorithms"}},
+      {"boost/math/", {"sim/stats", "sim/model", "sim/run"}},
       {"mpi.h", {"cli/mpi"}},
-      {"fmt/", {"sim", "models", "reports", "cli"}},
-      {"nlohmann/", {"sim/table", "reports", "cli"}},
+      {"fmt/", {"sim", "planning", "teaching", "models", "reports", "import", "cli"}},
+      {"nlohmann/", {"sim/table", "reports", "import/formats", "cli"}},
       {"zlib.h", {"sim/table", "reports"}},
       {"openssl/", {"models/algorithms", "reports", "cli"}},
       {"gtest/", {}},
@@ -72,7 +72,8 @@ std::string joined(const std::vector<std::string_view>& folders) {
 }
 
 std::optional<std::string> judge_ours(const SourceFile& file, std::string_view name) {
-  static const std::vector<std::string_view> kRoots{"sim", "models", "reports", "cli", "tests"};
+  static const std::vector<std::string_view> kRoots{
+      "sim", "planning", "teaching", "models", "reports", "import", "cli", "tests"};
   if (!is_below_any(name, kRoots)) {
     return "\"" + std::string(name) +
            "\" does not start at the top of the tree; write the full path";

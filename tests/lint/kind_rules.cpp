@@ -34,7 +34,8 @@ std::vector<Violation> check_kind_names(const std::vector<SourceFile>& files) {
   const std::set<std::string> kinds = kinds_among(files);
   std::vector<Violation> found;
   for (const SourceFile& file : files) {
-    if (!file.below("sim") && !file.below("reports")) {
+    if (!file.below("sim") && !file.below("planning") && !file.below("teaching") &&
+        !file.below("reports")) {
       continue;
     }
     for (std::size_t index = 0; index < file.lines().size(); ++index) {

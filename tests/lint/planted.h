@@ -13,7 +13,8 @@ template <typename Rule>
 [[nodiscard]] std::vector<std::string> planted(Rule rule, std::string path, std::string text) {
   std::vector<std::string> found;
   for (const Violation& violation : rule(SourceFile(std::move(path), std::move(text)))) {
-    found.push_back(std::to_string(violation.line) + ": " + violation.message);
+    found.push_back(std::to_string(violation.line) + (violation.is_warning ? ": warning: " : ": ") +
+                    violation.message);
   }
   return found;
 }

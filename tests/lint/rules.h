@@ -6,7 +6,7 @@
 
 namespace napkin::lint {
 
-/// Files of at most 400 lines, lines of at most 100 columns, functions of at most 70 lines.
+/// Lines of at most 100 columns, functions of at most 70 lines. Warns of files above 400 lines.
 [[nodiscard]] std::vector<Violation> check_sizes(const SourceFile& file);
 
 /// Include paths start at the top of the tree and follow the allowed directions. Only its owner
@@ -35,7 +35,7 @@ namespace napkin::lint {
 /// together with its header, its folder, and parts with its name such as `sql_shard`.
 [[nodiscard]] std::vector<Violation> check_components(const std::vector<SourceFile>& files);
 
-/// A folder has at most 35 C++ files.
+/// Warns of a folder with more than 35 C++ files.
 [[nodiscard]] std::vector<Violation> check_folder_sizes(const std::vector<SourceFile>& files);
 
 /// The engine and the reports compare no kind with a literal name.

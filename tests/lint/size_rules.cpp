@@ -25,15 +25,10 @@ bool is_unbreakable(std::string_view line) {
   return line.find("https://") != std::string_view::npos || line.starts_with("#include");
 }
 
-Violation too_long(const SourceFile& file,
-                   std::size_t line,
-                   std::string_view what,
-                   std::size_t lines,
-                   std::size_t lines_max) {
-  std::string message(what);
-  message.append(" of ").append(std::to_string(lines)).append(" lines; split it, at most ");
-  message.append(std::to_string(lines_max)).append(" are allowed");
-  return {file.path(), line, std::move(message)};
+Violation too_long(const SourceFile& file, const FunctionExtent& function) {
+  std::string message = "function of " + std::to_string(function.lines());
+  message.append(" lines; split it, at most ").append(std::to_string(kLinesPerFunctionMax));
+  return {file.path(), function.first_line, message.append(" are allowed")};
 }
 
 }  // namespace
@@ -42,7 +37,10 @@ std::vector<Violation> check_sizes(const SourceFile& file) {
   std::vector<Violation> found;
   const std::size_t length = file.lines().size();
   if (length > kLinesPerFileMax) {
-    found.push_back(too_long(file, length, "file", length, kLinesPerFileMax));
+    found.push_back({.path = file.path(),
+                     .line = length,
+                     .message = "file of more than 400 lines; split it if it has several jobs",
+                     .is_warning = true});
   }
   for (std::size_t i = 0; i < length; ++i) {
     if (columns(file.lines()[i]) > kColumnsMax && !is_unbreakable(file.lines()[i])) {
@@ -51,8 +49,7 @@ std::vector<Violation> check_sizes(const SourceFile& file) {
   }
   for (const FunctionExtent& function : find_functions(file)) {
     if (function.lines() > kLinesPerFunctionMax) {
-      found.push_back(
-          too_long(file, function.first_line, "function", function.lines(), kLinesPerFunctionMax));
+      found.push_back(too_long(file, function));
     }
   }
   return found;

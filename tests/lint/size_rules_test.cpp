@@ -23,10 +23,11 @@ std::string repeated(int times, const std::string& text) {
   return all;
 }
 
-TEST(SizeRules, AFileHasAtMost400Lines) {
+TEST(SizeRules, AFileOfMoreThan400LinesGetsAWarning) {
   EXPECT_THAT(sizes_of(repeated(400, "\n")), IsEmpty());
-  EXPECT_THAT(sizes_of(repeated(401, "\n")),
-              ElementsAre("401: file of 401 lines; split it, at most 400 are allowed"));
+  EXPECT_THAT(
+      sizes_of(repeated(401, "\n")),
+      ElementsAre("401: warning: file of more than 400 lines; split it if it has several jobs"));
 }
 
 TEST(SizeRules, ALineHasAtMost100Columns) {

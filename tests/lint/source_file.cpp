@@ -101,7 +101,8 @@ class Blanker final {
 }  // namespace
 
 std::string to_string(const Violation& violation) {
-  return violation.path + ":" + std::to_string(violation.line) + ": " + violation.message;
+  return violation.path + ":" + std::to_string(violation.line) +
+         (violation.is_warning ? ": warning: " : ": ") + violation.message;
 }
 
 SourceFile::SourceFile(std::string path, std::string text)

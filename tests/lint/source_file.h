@@ -12,6 +12,7 @@ struct Violation {
   std::string path;  ///< relative to the top of the tree
   std::size_t line;  ///< 1-based
   std::string message;
+  bool is_warning = false;  ///< it is printed, and fails no test
 };
 
 /// `path:line: message`, as compilers print it.

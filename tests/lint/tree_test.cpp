@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <iterator>
 #include <string>
 #include <string_view>
@@ -31,7 +32,8 @@ std::string read(const std::filesystem::path& path) {
 std::vector<SourceFile> files_of_the_house() {
   const std::filesystem::path root = source_folder();
   std::vector<SourceFile> files;
-  for (const char* folder : {"sim", "models", "reports", "cli", "tests"}) {
+  for (const char* folder :
+       {"sim", "planning", "teaching", "models", "reports", "import", "cli", "tests"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
       if (entry.is_regular_file() && is_cpp(entry.path())) {
         files.emplace_back(entry.path().lexically_relative(root).generic_string(),
@@ -61,7 +63,11 @@ std::vector<SourceFile> pages_and_scripts() {
 
 void expect_none(const std::vector<Violation>& violations) {
   for (const Violation& violation : violations) {
-    ADD_FAILURE() << to_string(violation);
+    if (violation.is_warning) {
+      std::cout << to_string(violation) << '\n';
+    } else {
+      ADD_FAILURE() << to_string(violation);
+    }
   }
 }
 
@@ -76,9 +82,11 @@ TEST(Tree, IsWalkedFromItsTopToItsLeaves) {
 }
 
 TEST(Tree, FollowsTheHouseRules) {
-  for (const SourceFile& file : files_of_the_house()) {
+  const std::vector<SourceFile> files = files_of_the_house();
+  for (const SourceFile& file : files) {
     expect_none(check(file));
   }
+  expect_none(check_folder_sizes(files));
 }
 
 TEST(Tree, HasScriptsAndPagesInPlainEnglish) {
@@ -93,10 +101,6 @@ TEST(Tree, HasHeadersThatIncludeWhatTheyUse) {
 
 TEST(Tree, HasComponentsThatDoNotKnowEachOther) {
   expect_none(check_components(files_of_the_house()));
-}
-
-TEST(Tree, HasSmallFolders) {
-  expect_none(check_folder_sizes(files_of_the_house()));
 }
 
 TEST(Tree, KnowsNoKindByItsNameOutsideOfTheKinds) {

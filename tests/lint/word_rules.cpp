@@ -28,13 +28,17 @@ constexpr std::string_view kSubrangeAdvice =
 constexpr std::string_view kOutputAdvice = "only cli may write to standard output; return the text";
 
 const std::vector<BannedWord>& banned_words() {
-  static const std::vector<std::string_view> kModelled{"sim", "models"};
-  static const std::vector<std::string_view> kTimeless{"sim", "models", "reports"};
-  static const std::vector<std::string_view> kProgram{"sim", "models", "reports", "cli"};
+  static const std::vector<std::string_view> kModelled{"sim", "planning", "teaching", "models"};
+  static const std::vector<std::string_view> kTimeless{
+      "sim", "planning", "teaching", "models", "reports", "import"};
+  static const std::vector<std::string_view> kProgram{
+      "sim", "planning", "teaching", "models", "reports", "import", "cli"};
   static const std::vector<BannedWord> kWords{
       {"rand(", kTimeless, kRandomAdvice},
       {"srand(", kTimeless, kRandomAdvice},
-      {"random_device", {"sim", "models", "reports", "cli", "tests"}, kRandomAdvice},
+      {"random_device",
+       {"sim", "planning", "teaching", "models", "reports", "import", "cli", "tests"},
+       kRandomAdvice},
       {"std::*_distribution", kModelled, kRandomAdvice},
       {"std::shuffle",
        kModelled,

@@ -7,7 +7,7 @@
 #include <vector>      // vector
 
 #include "models/common/steps/step_scope.h"
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 #include "sim/random/random.h"
 #include "sim/schema/number_key.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 
 namespace napkin::components {
 

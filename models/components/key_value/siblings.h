@@ -5,7 +5,7 @@
 
 #include "models/algorithms/replication/dotted_version_vector.h"
 #include "models/components/key_value/versions.h"
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 #include "sim/net/content.h"
 #include "sim/net/request.h"
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/analysis/forecast.h"
-#include "sim/analysis/resource_forecast.h"
-#include "sim/analysis/traffic.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/forecast.h"
+#include "sim/model/resource_forecast.h"
+#include "sim/model/traffic.h"
 
 namespace napkin {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/component/component.h"
-#include "sim/net/traffic/traffic_book.h"
+#include "sim/net/traffic_book.h"
 #include "sim/stats/replay.h"
 #include "sim/timeline/timeline.h"
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 #include "models/structures/structure_kind.h"
 #include "sim/yaml/loader.h"
 

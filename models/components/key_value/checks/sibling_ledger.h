@@ -8,7 +8,7 @@
 
 #include "models/algorithms/base/id_slots.h"
 #include "models/components/key_value/checks/write_ledger.h"
-#include "models/structures/kinds/list.h"
+#include "models/structures/list.h"
 
 namespace napkin::components {
 

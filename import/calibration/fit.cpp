@@ -1,0 +1,143 @@
+#include "import/calibration/fit.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <utility>
+
+#include "sim/random/math.h"
+
+namespace napkin::traced {
+
+namespace {
+
+using StepNumbers = std::vector<std::size_t>;
+
+class GridSearch {
+ public:
+  GridSearch(const std::vector<LoadStep>& steps, const Predictor& predict)
+      : steps_(steps), predict_(predict) {}
+
+  const std::vector<double>& latencies(const GridPoint& point, std::size_t step) {
+    const auto [found, is_new] = known_.try_emplace({point, step});
+    if (is_new) {
+      found->second = predict_(point, steps_[step]);
+    }
+    return found->second;
+  }
+
+  /// The mean distance of the logarithms, so that one disturbed step does not decide.
+  double error(const GridPoint& point, const StepNumbers& fitted) {
+    double sum = 0;
+    double weights = 0;
+    for (const std::size_t number : fitted) {
+      const LoadStep& step = steps_[number];
+      const std::vector<double>& simulated = latencies(point, number);
+      const double weight = step.load * step.load / static_cast<double>(simulated.size());
+      for (std::size_t index = 0; index < simulated.size(); ++index) {
+        sum += weight * std::abs(math::log(simulated[index] / step.latencies[index].nanoseconds));
+        weights += weight;
+      }
+    }
+    return sum / weights;
+  }
+
+  /// Moves while that helps, and then halves the distance. Two ranges also move together, because
+  /// one value can make up for another.
+  GridPoint best(GridPoint point, const StepNumbers& fitted) {
+    for (int distance = kGridSteps / 4; distance > 0;) {
+      const GridPoint before = point;
+      for (const bool in_pairs : {false, true}) {
+        for (const GridPoint& other :
+             point == before ? neighbours(before, distance, in_pairs) : std::vector<GridPoint>()) {
+          point = error(other, fitted) < error(point, fitted) - 1e-4 ? other : point;
+        }
+      }
+      distance /= point == before ? 2 : 1;
+    }
+    return point;
+  }
+
+  /// The last position in one direction whose error is near that of `point`.
+  int edge(const GridPoint& point, std::size_t range, int direction, const StepNumbers& fitted) {
+    constexpr double kAsGood = 0.05;
+    GridPoint edge = point;
+    for (int distance = kGridSteps; distance > 0; distance /= 2) {
+      GridPoint next = edge;
+      next[range] = std::clamp(edge[range] + direction * distance, 0, kGridSteps);
+      edge = error(next, fitted) <= error(point, fitted) + kAsGood ? next : edge;
+    }
+    return edge[range];
+  }
+
+ private:
+  static std::vector<GridPoint> neighbours(const GridPoint& point, int distance, bool in_pairs) {
+    std::vector<GridPoint> found;
+    for (std::size_t one = 0; one < point.size(); ++one) {
+      for (const int move : {-distance, distance}) {
+        GridPoint moved = point;
+        moved[one] = std::clamp(point[one] + move, 0, kGridSteps);
+        if (!in_pairs) {
+          found.push_back(moved);
+        }
+        for (std::size_t other = one + 1; in_pairs && other < point.size(); ++other) {
+          for (const int second : {-distance, distance}) {
+            found.push_back(moved);
+            found.back()[other] = std::clamp(point[other] + second, 0, kGridSteps);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  const std::vector<LoadStep>& steps_;
+  const Predictor& predict_;
+  std::map<std::pair<GridPoint, std::size_t>, std::vector<double>> known_;
+};
+
+}  // namespace
+
+double Prediction::error() const {
+  double sum = 0;
+  for (std::size_t index = 0; index < latencies.size(); ++index) {
+    sum += std::abs(latencies[index] / step.latencies[index].nanoseconds - 1);
+  }
+  return sum / static_cast<double>(latencies.size());
+}
+
+Fit fit_ranges(const std::vector<LoadStep>& steps,
+               double fitted_max,
+               const GridPoint& start,
+               const Predictor& predict) {
+  constexpr double kSameLoad = 0.05;
+  GridSearch search(steps, predict);
+  StepNumbers fitted;
+  for (std::size_t number = 0; number < steps.size(); ++number) {
+    if (steps[number].load <= fitted_max) {
+      fitted.push_back(number);
+    }
+  }
+  Fit fit{.best = search.best(start, fitted)};
+  fit.error = search.error(fit.best, fitted);
+  for (std::size_t range = 0; range < start.size(); ++range) {
+    fit.lowest.push_back(search.edge(fit.best, range, -1, fitted));
+    fit.highest.push_back(search.edge(fit.best, range, 1, fitted));
+  }
+  for (std::size_t number = 0; number < steps.size(); ++number) {
+    const LoadStep& step = steps[number];
+    if (step.load > fitted_max) {
+      fit.predictions.push_back({step, search.latencies(fit.best, number)});
+    } else if (fitted.size() == steps.size()) {
+      StepNumbers others = fitted;
+      std::erase_if(others, [&](std::size_t other) {
+        return std::abs(steps[other].load / step.load - 1) < kSameLoad;
+      });
+      const GridPoint point = others.empty() ? fit.best : search.best(start, others);
+      fit.predictions.push_back({step, search.latencies(point, number), !others.empty()});
+    }
+  }
+  return fit;
+}
+
+}  // namespace napkin::traced

@@ -1,0 +1,61 @@
+#include "import/formats/input_file.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "sim/base/ranges.h"
+#include "sim/base/units.h"
+#include "sim/yaml/diagnostic.h"
+
+namespace napkin::traced {
+
+Node whole_file(const std::filesystem::path& file) {
+  return Node::scalar("",
+                      {std::make_shared<const Source>(
+                          Source{.name = file.string(), .text = "", .origin = Origin::kData})});
+}
+
+void refuse_at(const FilePlace& place, std::string message, std::string hint) {
+  const std::shared_ptr<const Source> source = whole_file(place.file).mark().source;
+  Diagnostics diagnostics;
+  diagnostics.error(Mark{source, place.line, place.column}, std::move(message), std::move(hint));
+  throw ScenarioError(diagnostics);
+}
+
+std::ifstream open_input(const std::filesystem::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  if (!stream || std::filesystem::is_directory(file)) {
+    refuse_at({file}, "the file does not exist, or cannot be read");
+  }
+  return stream;
+}
+
+std::vector<std::filesystem::path> files_of(const std::vector<std::string>& paths,
+                                            const std::string& extensions) {
+  std::vector<std::filesystem::path> files;
+  for (const std::string& path : paths) {
+    if (!std::filesystem::is_directory(path)) {
+      files.emplace_back(path);
+      continue;
+    }
+    std::vector<std::filesystem::path> below;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(path)) {
+      const std::filesystem::path name = lower_case(entry.path().filename().string());
+      const std::string extension =
+          (name.extension() == ".gz" ? name.stem() : name).extension().string();
+      if (entry.is_regular_file() && !name.string().starts_with('.') && !extension.empty() &&
+          is_among(extension, extensions)) {
+        below.push_back(entry.path());
+      }
+    }
+    if (below.empty()) {
+      refuse_at({path}, "the folder has no file that ends with one of " + extensions);
+    }
+    std::ranges::sort(below);
+    files = joined(std::move(files), below);
+  }
+  return files;
+}
+
+}  // namespace napkin::traced

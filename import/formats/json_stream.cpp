@@ -1,0 +1,254 @@
+#include "import/formats/json_stream.h"
+
+#include <algorithm>
+#include <cmath>
+#include <istream>
+#include <streambuf>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "import/formats/input_file.h"
+#include "sim/base/parse_number.h"
+#include "sim/table/table_mistake.h"
+#include "sim/table/text_lines.h"
+
+namespace napkin::traced {
+
+namespace {
+
+constexpr std::size_t kJsonDepthMax = 64;
+constexpr std::size_t kJsonValuesMax = 5'000'000;
+
+/// Lets TextLines read a pipe: a seek to the start does nothing.
+class UnseekingBuffer final : public std::streambuf {
+ public:
+  explicit UnseekingBuffer(std::streambuf& source) : source_(source) {}
+
+ protected:
+  std::streamsize xsgetn(char* bytes, std::streamsize count) override {
+    return source_.sgetn(bytes, count);
+  }
+
+  pos_type seekpos(pos_type position, std::ios_base::openmode) override { return position; }
+
+ private:
+  std::streambuf& source_;
+};
+
+/// The decoded text of a file, with the place of its next character.
+class CountingBuffer final : public std::streambuf {
+ public:
+  explicit CountingBuffer(TextLines& text) : text_(text) {}
+
+  [[nodiscard]] bool has_ended() const { return has_ended_; }
+
+  /// The characters that are decoded and not read yet.
+  [[nodiscard]] std::string_view ahead() const { return {gptr(), egptr()}; }
+
+  [[nodiscard]] FilePlace place(const std::filesystem::path& file) const {
+    const auto [line, column] = after({eback(), gptr()});
+    return {file, line, std::max(column, 1U)};
+  }
+
+ protected:
+  int_type underflow() override {
+    before_ = after(block_);
+    block_.clear();
+    while (block_.empty() && !has_ended_) {
+      has_ended_ = !text_.next_block(block_);
+    }
+    setg(block_.data(), block_.data(), block_.data() + block_.size());
+    return block_.empty() ? traits_type::eof() : traits_type::to_int_type(block_.front());
+  }
+
+ private:
+  using LineAndColumn = std::pair<std::uint32_t, std::uint32_t>;
+
+  [[nodiscard]] LineAndColumn after(std::string_view text) const {
+    const auto lines = static_cast<std::uint32_t>(std::ranges::count(text, '\n'));
+    const auto rest = static_cast<std::uint32_t>(text.size() - (text.rfind('\n') + 1));
+    return {before_.first + lines, (lines == 0 ? before_.second : 0) + rest};
+  }
+
+  TextLines& text_;
+  std::string block_;
+  LineAndColumn before_{1, 0};  // of the start of the block
+  bool has_ended_ = false;
+};
+
+/// Builds the tree from the events of the parser.
+class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
+ public:
+  explicit JsonEvents(const JsonTaker& take) : take_(take) {}
+
+  [[nodiscard]] const std::string& mistake() const { return mistake_; }
+
+  bool null() override { return add({}); }
+
+  bool boolean(bool value) override { return add(value ? "true" : "false"); }
+
+  bool number_integer(number_integer_t value) override { return add(std::to_string(value)); }
+
+  bool number_unsigned(number_unsigned_t value) override { return add(std::to_string(value)); }
+
+  bool number_float(number_float_t, const string_t& text) override { return add(text); }
+
+  bool string(string_t& text) override { return add(text); }
+
+  bool binary(binary_t&) override { return add({}); }
+
+  bool key(string_t& name) override {
+    key_ = name;
+    return true;
+  }
+
+  bool start_object(std::size_t) override { return open(false); }
+
+  bool start_array(std::size_t) override { return open(true); }
+
+  bool end_object() override { return close(); }
+
+  bool end_array() override { return close(); }
+
+  bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) override {
+    mistake_ = "invalid JSON";
+    return false;
+  }
+
+ private:
+  struct Open {
+    JsonValue value;
+    std::size_t values_before = 0;
+  };
+
+  bool count() {
+    if (++values_ > kJsonValuesMax) {
+      mistake_ = "more than 5M values of another kind";
+    }
+    return values_ <= kJsonValuesMax;
+  }
+
+  bool add(std::string text) {
+    open_.back().value.members.push_back({std::exchange(key_, {}), std::move(text)});
+    return count();
+  }
+
+  bool open(bool is_list) {
+    if (open_.size() == kJsonDepthMax) {
+      mistake_ = "more than 64 levels of brackets";
+      return false;
+    }
+    open_.push_back({{.key = std::exchange(key_, {}), .is_list = is_list}, values_});
+    return count();
+  }
+
+  bool close() {
+    Open closed = std::move(open_.back());
+    open_.pop_back();
+    const bool is_offered = !closed.value.is_list && (open_.empty() || open_.back().value.is_list);
+    const std::string_view list = open_.empty() ? std::string_view() : open_.back().value.key;
+    if ((is_offered && take_(closed.value, list)) || open_.empty()) {
+      values_ = closed.values_before;
+    } else {
+      open_.back().value.members.push_back(std::move(closed.value));
+    }
+    return true;
+  }
+
+  const JsonTaker& take_;
+  std::vector<Open> open_;
+  std::string key_;
+  std::size_t values_ = 0;  // in the tree
+  std::string mistake_;
+};
+
+/// Names the kind of a file that does not start like JSON.
+[[noreturn]] void refuse_other_text(const FilePlace& place,
+                                    std::string_view expected,
+                                    std::string_view start) {
+  const auto has = [start](std::string_view part) { return start.find(part) != start.npos; };
+  const bool is_binary =
+      std::ranges::any_of(start, [](char byte) { return static_cast<unsigned char>(byte) < 9; });
+  const std::string_view found = is_binary            ? "binary data"
+                                 : has("apiVersion:") ? "Kubernetes manifests"
+                                 : has("services:")   ? "a Compose file"
+                                                      : "text that is not JSON";
+  const bool is_manifest = !is_binary && (has("apiVersion:") || has("services:"));
+  refuse_at(place,
+            fmt::format("expected {}, found {}", expected, found),
+            is_binary     ? "export as JSON, not as protobuf"
+            : is_manifest ? "pass this file with --facts"
+                          : "");
+}
+
+std::optional<std::uint32_t> read_documents(const std::filesystem::path& file,
+                                            std::string_view expected,
+                                            const JsonTaker& take,
+                                            CountingBuffer& buffer) {
+  constexpr std::string_view kBetween = " \t\r\n\xEF\xBB\xBF";  // with a byte order mark
+  std::istream stream(&buffer);
+  for (bool is_first = true;; is_first = false) {
+    while (buffer.sgetc() != EOF && kBetween.find(buffer.ahead().front()) != kBetween.npos) {
+      buffer.sbumpc();
+    }
+    if (buffer.sgetc() == EOF) {
+      return std::nullopt;
+    }
+    if (buffer.sgetc() != '{' && buffer.sgetc() != '[') {
+      refuse_other_text(buffer.place(file), expected, buffer.ahead());
+    }
+    JsonEvents events(take);
+    if (nlohmann::json::sax_parse(stream, &events, nlohmann::json::input_format_t::json, false)) {
+      continue;
+    }
+    if (buffer.has_ended() && !is_first) {
+      return buffer.place(file).line;
+    }
+    refuse_at(buffer.place(file),
+              fmt::format("expected {}, found {}",
+                          expected,
+                          buffer.has_ended() ? "the end of the file" : events.mistake()),
+              buffer.has_ended() ? "the file is incomplete; copy it again" : "");
+  }
+}
+
+}  // namespace
+
+const JsonValue* JsonValue::find(std::string_view name) const {
+  for (const JsonValue& member : members) {
+    if (member.key == name) {
+      return &member;
+    }
+  }
+  return nullptr;
+}
+
+const JsonValue& JsonValue::operator[](std::string_view name) const {
+  static const JsonValue kAbsent;
+  const JsonValue* const found = find(name);
+  return found == nullptr ? kAbsent : *found;
+}
+
+std::optional<double> JsonValue::number() const {
+  const std::optional<double> read = parse_number<double>(text);
+  return read && std::isfinite(*read) ? read : std::nullopt;
+}
+
+std::optional<std::uint32_t> read_json(const std::filesystem::path& file,
+                                       std::string_view expected,
+                                       const JsonTaker& take) {
+  std::ifstream opened = open_input(file);
+  UnseekingBuffer bytes(*opened.rdbuf());
+  std::istream input(&bytes);
+  try {
+    TextLines text(input);
+    CountingBuffer buffer(text);
+    return read_documents(file, expected, take, buffer);
+  } catch (const TableMistake& mistake) {
+    refuse_at({file}, mistake.message, fmt::format("expected {}", expected));
+  }
+}
+
+}  // namespace napkin::traced

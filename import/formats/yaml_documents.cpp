@@ -1,0 +1,127 @@
+#include "import/formats/yaml_documents.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <fstream>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "import/formats/input_file.h"
+#include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/table/table_mistake.h"
+#include "sim/table/text_lines.h"
+#include "sim/yaml/diagnostic.h"
+#include "sim/yaml/loader.h"
+
+namespace napkin::traced {
+
+namespace {
+
+constexpr std::size_t kManifestBytesMax = std::size_t{16} << 20U;
+constexpr std::size_t kDocumentsMax = 2000;
+
+/// A part of a file between two separators.
+struct DocumentText {
+  std::string text{};
+  std::uint32_t lines_before = 0;
+};
+
+/// Turns the positions in a document into those in its file.
+class DocumentInFile {
+ public:
+  DocumentInFile(std::shared_ptr<const Source> file, std::uint32_t lines_before)
+      : file_(std::move(file)), lines_before_(lines_before) {}
+
+  [[nodiscard]] Mark of(const Mark& mark) const {
+    return {file_, mark.line == 0 ? 0 : mark.line + lines_before_, mark.column};
+  }
+
+  [[nodiscard]] Node of(const Node& node) const {
+    if (node.is_list()) {
+      return Node::list(collected(node.items(), [this](const Node& item) { return of(item); }),
+                        of(node.mark()));
+    }
+    if (node.is_map()) {
+      const auto moved = [this](const NodeEntry& entry) {
+        return NodeEntry{entry.key, of(entry.mark), of(entry.value)};
+      };
+      return Node::map(collected(node.entries(), moved), of(node.mark()));
+    }
+    const ScalarLook look{.quoted = node.quoted(),
+                          .length = static_cast<std::uint32_t>(node.length())};
+    return node ? Node::scalar(node.text(), of(node.mark()), look) : node;
+  }
+
+ private:
+  std::shared_ptr<const Source> file_;
+  std::uint32_t lines_before_;
+};
+
+Node parse_document(const std::string& name, std::string text, Diagnostics& diagnostics) {
+  return load_text(std::make_shared<const Source>(Source{.name = name, .text = std::move(text)}),
+                   diagnostics,
+                   {.file_bytes_max = kManifestBytesMax,
+                    .depth_max = 64,
+                    .nodes_max = 1'000'000,
+                    .scalar_bytes_max = std::size_t{1} << 20U,
+                    .key_bytes_max = 1024});
+}
+
+Node load_document(const std::shared_ptr<const Source>& file, const DocumentText& document) {
+  Diagnostics diagnostics;
+  const Node root = parse_document(file->name, document.text, diagnostics);
+  if (!diagnostics.empty()) {
+    // Messages also name lines in their text, so empty lines stand for the earlier documents.
+    Diagnostics in_file;
+    parse_document(file->name, std::string(document.lines_before, '\n') + document.text, in_file);
+    throw ScenarioError(in_file);
+  }
+  return DocumentInFile(file, document.lines_before).of(root);
+}
+
+}  // namespace
+
+std::vector<Node> read_yaml_documents(const std::filesystem::path& file) {
+  std::ifstream input = open_input(file);
+  const auto source = std::make_shared<Source>(Source{.name = file.string(), .text = ""});
+  std::vector<DocumentText> documents;
+  try {
+    TextLines lines(input);
+    DocumentText next;
+    bool has_content = false;
+    std::string line;
+    for (bool has_line = true; has_line;) {
+      has_line = lines.next(line);
+      source->text.append(has_line ? line : "").append("\n");
+      if (source->text.size() > kManifestBytesMax || documents.size() > kDocumentsMax) {
+        refuse_at({file}, "the file is too large", "at most 16MiB and 2000 documents");
+      }
+      if (!has_line || line.starts_with("---") || line == "...") {
+        if (std::exchange(has_content, false)) {
+          documents.push_back(std::move(next));
+        }
+        next = {.lines_before = static_cast<std::uint32_t>(lines.number()) - 1};
+        // A document in braces may begin on the line of its separator.
+        line = has_line && trimmed(std::string_view(line).substr(3)).starts_with('{')
+                   ? "   " + line.substr(3)
+                   : "";
+      }
+      next.text.append(line).append("\n");
+      has_content |= !trimmed(line).empty() && !trimmed(line).starts_with('#');
+    }
+  } catch (const TableMistake& mistake) {
+    refuse_at({file, mistake.line}, mistake.message, "expected YAML or JSON");
+  }
+  return collected(documents,
+                   [&source](const DocumentText& one) { return load_document(source, one); });
+}
+
+std::string origin_of(const Mark& mark) {
+  return fmt::format("{}:{}", std::filesystem::path(mark.file()).filename().string(), mark.line);
+}
+
+}  // namespace napkin::traced

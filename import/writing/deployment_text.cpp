@@ -1,0 +1,72 @@
+#include "import/writing/deployment_text.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/printable.h"
+#include "sim/base/terminal_text.h"
+#include "sim/base/text.h"
+#include "sim/scenario/product.h"
+#include "sim/yaml/yaml_text.h"
+
+namespace napkin::traced {
+
+std::string head_text(const std::string& name,
+                      const std::vector<std::string>& remarks,
+                      const std::vector<std::string>& unknown) {
+  std::string text = "# yaml-language-server: $schema=./napkin.schema.json\n";
+  for (const std::string& remark : remarks) {
+    const std::string wrapped = wrap(printable(remark), 98);
+    for (std::string_view rest = wrapped; !rest.empty();) {
+      text += fmt::format("# {}\n", take_until(rest, "\n"));
+    }
+  }
+  text += fmt::format("napkin: 1\nname: {}\n\n", yaml_scalar(name, true));
+  if (!unknown.empty()) {
+    text += "unknown:  # plan names no capacity until this list is empty\n";
+    for (const std::string& fact : unknown) {
+      text += fmt::format("  - {}\n", yaml_scalar(fact, true));
+    }
+  }
+  return text;
+}
+
+std::string key_line(std::string_view key, const std::string& value, const std::string& origin) {
+  return fmt::format("    {}: {}  # {}\n", key, value, printable(origin));
+}
+
+std::string like_line(std::string_view product, const std::string& origin) {
+  return find_product(product) == nullptr ? "" : key_line("like", std::string(product), origin);
+}
+
+std::string balancer_text(const Deployed& deployed, const std::vector<std::string>& operations) {
+  const Probe& probe = *deployed.probe;
+  return fmt::format("    kind: balancer\n    to: [{}]\n", fmt::join(operations, ", ")) +
+         key_line("cost", "0s", "stands for the Service of Kubernetes") +
+         key_line("check",
+                  fmt::format("{{every: {}s, timeout: {}s, failures: {:.0f}}}",
+                              probe.every,
+                              probe.timeout,
+                              probe.failures),
+                  "readiness probe in " + deployed.named_at.origin);
+}
+
+std::string autoscaler_text(const Deployed& deployed, const std::string& component, double cores) {
+  const Autoscaler& scaler = *deployed.autoscaler;
+  const std::string like = like_line("kubernetes_hpa", "HorizontalPodAutoscaler");
+  return "    kind: controller\n" +
+         (like.empty() ? key_line("cool_down", "5min", "the default of Kubernetes") : like) +
+         fmt::format(
+             "    watch: utilisation({0})\n    change: {0}.replicas\n    from: {1:.0f}\n    to: "
+             "{2:.0f}\n",
+             component,
+             scaler.from,
+             scaler.to) +
+         key_line("keep",
+                  fmt::format("{:.3g}%", 100 * std::clamp(scaler.cores / cores, 0.001, 1.0)),
+                  fmt::format("the autoscaler aims at {:.3g} busy cores", scaler.cores));
+}
+
+}  // namespace napkin::traced

@@ -1,0 +1,34 @@
+// The parts that scenarios from traces and from manifests have in common.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "import/formats/manifests.h"
+
+namespace napkin::traced {
+
+/// The comments at the top of a scenario, its name, and the list of its unknown facts.
+[[nodiscard]] std::string head_text(const std::string& name,
+                                    const std::vector<std::string>& remarks,
+                                    const std::vector<std::string>& unknown);
+
+/// A line `key: value` of a component, with its origin.
+[[nodiscard]] std::string key_line(std::string_view key,
+                                   const std::string& value,
+                                   const std::string& origin);
+
+/// The line `like: PRODUCT` of a component; empty if napkin does not know the product.
+[[nodiscard]] std::string like_line(std::string_view product, const std::string& origin);
+
+/// The keys of a balancer that applies the readiness probe to these operations.
+[[nodiscard]] std::string balancer_text(const Deployed& deployed,
+                                        const std::vector<std::string>& operations);
+
+/// The keys of the controller of an autoscaler. A replica of `component` has `cores`.
+[[nodiscard]] std::string autoscaler_text(const Deployed& deployed,
+                                          const std::string& component,
+                                          double cores);
+
+}  // namespace napkin::traced

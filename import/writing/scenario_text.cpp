@@ -1,0 +1,360 @@
+#include "import/writing/scenario_text.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "import/traces/facts_file.h"
+#include "import/traces/names.h"
+#include "import/writing/deployment_text.h"
+#include "import/writing/steps_text.h"
+#include "sim/base/numbers.h"
+#include "sim/base/printable.h"
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/scenario/input_basis.h"
+
+namespace napkin::traced {
+
+namespace {
+
+constexpr const char* kOrigins =
+    "Times, shares and the order of calls are those of the spans. \"work\" is the part of a time "
+    "that "
+    "the CPU seconds explain, and \"wait\" is the rest. A timeout without a comment is ten times "
+    "the "
+    "longest traced call, and at least 1s.";
+
+std::string_view role_text(const Component& component) {
+  return component.role == Role::kService    ? "server spans"
+         : component.role == Role::kExternal ? "client spans; assumed to have no limit"
+         : component.role == Role::kQueue
+             ? "producer and consumer spans; the broker has the defaults"
+             : "client spans";
+}
+
+class ScenarioWriter {
+ public:
+  explicit ScenarioWriter(Written written)
+      : written_(std::move(written)),
+        requests_(written_.requests),
+        facts_(written_.facts),
+        model_(written_.model) {
+    Names parameters("value", {"load", "cpu_saving"});
+    for (const Component& component : requests_.components) {
+      static_cast<void>(names_.add(component.name));
+    }
+    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
+      const std::string& name = requests_.components[index].name;
+      if (model_.processors[index].is_known) {
+        written_.cpu_names[index] = parameters.add(name + "_cpu");
+      }
+      if (facts_.components[index].has_balancer()) {
+        written_.balancer_names[index] = names_.add(name + "_service");
+      }
+      for (const auto& [callee, size] : facts_.components[index].pools) {
+        if (size.limits()) {
+          written_.pool_names[{index, callee}] = parameters.add(name + "_pool");
+        }
+      }
+    }
+  }
+
+  WrittenScenario write(const ScenarioOptions& options) {
+    std::string text = head_text(
+        options.name, joined(options.remarks, {kOrigins}), open_questions(facts_, requests_));
+    text += parameters_text() + places_text() + "\ncomponents:\n" + users_text();
+    for (std::size_t index = 0; index < requests_.components.size(); ++index) {
+      const Component& component = requests_.components[index];
+      const std::string traced =
+          component.traced_name == component.name ? "" : quote(component.traced_name) + ", ";
+      text += fmt::format("\n  {}:  # {}{}from {}\n",
+                          component.name,
+                          traced,
+                          component.system.empty() ? "" : printable(component.system) + ", ",
+                          role_text(component));
+      text += component.role == Role::kQueue ? queue_text(index)
+                                             : service_text(index) + controls_text(index);
+      add_places(index);
+    }
+    if (written_.has_probe) {
+      text += fmt::format("  {}: {{kind: service, on: {{mark: [{{return: ok}}]}}}}\n", kProbe);
+    }
+    text += fmt::format("\nrun: {{seed: 1, {}}}\n",
+                        run_length(model_, rate_of(requests_, facts_), 20'000));
+    places_["components.users.arrivals"] =
+        facts_.load.value ? facts_.load.place : facts_.sampling.place;
+    for (const auto& [name, cores] : facts_.machines) {
+      places_["machines." + name] = cores.place;
+    }
+    places_["expect"] = facts_.latency_limit.place;
+    return {text + objectives_text(), places_};
+  }
+
+ private:
+  void add_places(std::size_t index) {
+    const ComponentFacts& known = facts_.components[index];
+    const std::string path = "components." + requests_.components[index].name;
+    const bool has_threads =
+        facts_.usable_cores(index, requests_.components[index].role) == known.threads.value;
+    places_[path + ".replicas"] = known.replicas.place;
+    places_[path + ".cores"] = has_threads ? known.threads.place : known.cores.place;
+    std::size_t consumers = 0;
+    for (const Operation& operation : model_.operations) {
+      if (operation.queues.contains(index)) {
+        places_[fmt::format("{}.consumers[{}]", path, consumers++)] =
+            facts_.components[operation.component].workers.place;
+      }
+    }
+  }
+
+  [[nodiscard]] std::string load_origin() const {
+    if (facts_.load.value) {
+      return facts_.load.origin;
+    }
+    const std::string traced = fmt::format("{} traces in {}",
+                                           reports::grouped(requests_.entries),
+                                           reports::duration(requests_.seconds * 1e9));
+    return facts_.rate(requests_)  ? fmt::format("{}, sampling {} ({})",
+                                                traced,
+                                                reports::percent(*facts_.sampling.value),
+                                                facts_.sampling.origin)
+           : requests_.seconds > 0 ? traced + "; too low if the traces are sampled"
+                                   : "placeholder";
+  }
+
+  [[nodiscard]] std::string parameters_text() const {
+    std::vector<std::string> measured;
+    std::string lines;
+    bool may_save = false;
+    for (const auto& [index, parameter] : written_.cpu_names) {
+      const double utilisation = model_.processors[index].utilisation;
+      const double part = round_to_digits(part_of_cpu_saving(utilisation), 2);
+      const Fact& cpu = facts_.components[index].cpu_seconds;
+      may_save |= part > 0;
+      measured.push_back(
+          fmt::format("{}: {:.1f}%", requests_.components[index].name, 100 * utilisation));
+      lines += fmt::format("  {}: {}  # factor of its CPU time: {:.4g} CPU seconds ({})\n",
+                           parameter,
+                           part == 0   ? "1"
+                           : part == 1 ? "\"{1 - cpu_saving}\""
+                                       : fmt::format("\"{{1 - {} * cpu_saving}}\"", part),
+                           *cpu.value,
+                           printable(cpu.origin));
+    }
+    for (const auto& [ends, parameter] : written_.pool_names) {
+      const Fact& size = facts_.components[ends.first].pools.at(ends.second);
+      lines += fmt::format("  {}: {}  # connections to {} ({})\n",
+                           parameter,
+                           *size.value,
+                           requests_.components[ends.second].name,
+                           printable(size.origin));
+    }
+    return (measured.empty() ? ""
+                             : fmt::format("cpu_measured_at: {{{}}}  # utilisation\n",
+                                           fmt::join(measured, ", "))) +
+           fmt::format(
+               "\nparams:\n  load: {}  # {}\n",
+               format_quantity(QuantityKind::kRate, round_to_digits(rate_of(requests_, facts_), 3)),
+               printable(load_origin())) +
+           (may_save ? fmt::format("  cpu_saving: 0% (0% to {}%)  # assumed: near its limit, a "
+                                   "service needs less CPU time\n",
+                                   100 * kCpuSavingMax)
+                     : "") +
+           lines;
+  }
+
+  [[nodiscard]] std::string places_text() const {
+    std::string text = fmt::format(
+        "\nregions:  # {1}\n  here: {{same_machine: {{latency: {0}}}, same_zone: {{latency: "
+        "{0}}}}}\n",
+        time_text(model_.network),
+        model_.network > 1000
+            ? "half of the shortest time between a client span and its server span"
+            : "the times of the spans contain the network");
+    text += facts_.machines.empty() ? "" : "machines:  # from the facts\n";
+    for (const auto& [name, cores] : facts_.machines) {
+      text += fmt::format("  {}: {{vcpus: {}, vcpu_is: core}}\n", name, *cores.value);
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string users_text() const {
+    std::vector<const Operation*> entries;
+    for (const Operation& operation : model_.operations) {
+      if (operation.entries > 0) {
+        entries.push_back(&operation);
+      }
+    }
+    const Lines shares = shares_text(
+        collected(entries, [](const Operation* one) { return static_cast<double>(one->entries); }));
+    std::string text = fmt::format(
+        "  users:\n    kind: clients\n    arrivals: {{poisson: \"{{load}}\"}}\n    timeout: {}\n   "
+        " requests:\n",
+        time_text(written_.longest_timeout()));
+    for (std::size_t index = 0; index < entries.size(); ++index) {
+      const std::string& row = model_.rows[entries[index]->row].name;
+      text += fmt::format("      - {{call: {}, share: {}{}}}\n",
+                          written_.address_of(*entries[index]),
+                          shares[index],
+                          row == entries[index]->name ? "" : ", as: " + row);
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string queue_text(std::size_t queue) const {
+    std::string text = "    kind: queue\n    consumers:\n";
+    for (const Operation& operation : model_.operations) {
+      const ComponentFacts& known = facts_.components[operation.component];
+      if (operation.queues.contains(queue)) {
+        text += fmt::format(
+            "      - {{call: {}, workers: {}, in_order: false, attempts: 1{}}}  # workers: {}\n",
+            written_.address_of(operation),
+            known.workers.value ? *known.workers.value * known.replicas.value.value_or(1) : 10'000,
+            timeout_text(written_.timeout_of(operation)),
+            known.workers.value ? printable(known.workers.origin) + ", times the replicas"
+                                : "placeholder");
+      }
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string service_text(std::size_t index) const {
+    const ComponentFacts& known = facts_.components[index];
+    const Processor& processor = model_.processors[index];
+    std::string text = "    kind: service\n";
+    if (known.replicas.value > 1 ||
+        (known.replicas.value && requests_.components[index].role == Role::kService)) {
+      text +=
+          key_line("replicas", fmt::format("{:.0f}", *known.replicas.value), known.replicas.origin);
+    }
+    if (const std::optional<double> cores =
+            facts_.usable_cores(index, requests_.components[index].role)) {
+      const std::string& origin =
+          cores == known.threads.value ? known.threads.origin : known.cores.origin;
+      text += key_line("cores",
+                       fmt::format("{}", std::ceil(*cores)),
+                       (origin.empty() ? "those of the machine" : origin) +
+                           (*cores < processor.cores
+                                ? fmt::format("; the limit of {} makes the work longer", *cores)
+                                : ""));
+    }
+    text += known.machine.empty() ? "" : fmt::format("    machine: {}\n", known.machine);
+    text += "    on:\n";
+    std::set<std::string> pools;
+    for (const Operation& operation : model_.operations) {
+      if (operation.component != index) {
+        continue;
+      }
+      text += fmt::format(
+          "      {}:  # {}: {} traced{}\n",
+          operation.name,
+          printable(operation.traced_name),
+          reports::grouped(operation.visits),
+          operation.timeout > 0 ? "; failed calls end after " + time_text(operation.timeout) : "");
+      text +=
+          fmt::format("{}\n", fmt::join(indented(steps_of(written_, operation, pools), 8), "\n"));
+    }
+    return text;
+  }
+
+  std::string controls_text(std::size_t index) {
+    const ComponentFacts& known = facts_.components[index];
+    const std::string& name = requests_.components[index].name;
+    std::string text;
+    if (known.has_balancer()) {
+      Lines operations;
+      for (const Operation& operation : model_.operations) {
+        if (operation.component == index) {
+          operations.push_back(name + "." + operation.name);
+        }
+      }
+      text += fmt::format("  {}:\n{}    timeout: {}\n",
+                          written_.balancer_names.at(index),
+                          balancer_text(*known.deployed, operations),
+                          time_text(written_.longest_timeout()));
+      places_["components." + written_.balancer_names.at(index)] = known.deployed->probe->place;
+    }
+    if (known.deployed && known.deployed->autoscaler && model_.processors[index].is_known) {
+      const std::string controller = names_.add(name + "_autoscaler");
+      places_["components." + controller] = known.deployed->autoscaler->place;
+      const double cores = facts_.usable_cores(index, requests_.components[index].role).value();
+      text += fmt::format("  {}:\n{}", controller, autoscaler_text(*known.deployed, name, cores));
+    }
+    return text;
+  }
+
+  /// The traced failures do not count against the limit of the latency.
+  [[nodiscard]] std::string objectives_text() const {
+    std::map<std::size_t, std::pair<double, double>> failures;  // and requests, by entry component
+    for (const Request& request : requests_.all) {
+      if (request.is_entry() && requests_.components[request.component].role == Role::kService) {
+        failures[request.component];
+      }
+    }
+    for (const Request& request : requests_.all) {
+      if (const auto found = failures.find(request.component); found != failures.end()) {
+        found->second.first += request.failed ? 1 : 0;
+        ++found->second.second;
+      }
+    }
+    std::string text;
+    for (const auto& [index, counts] : failures) {
+      const std::string& name = requests_.components[index].name;
+      const double share = counts.first / counts.second;
+      if (facts_.latency_limit.limits()) {
+        text += fmt::format("  - p99({}{}) < {}  # {}\n",
+                            name,
+                            share > 0 ? ", ok" : "",
+                            time_text(*facts_.latency_limit.value),
+                            printable(facts_.latency_limit.origin));
+      }
+      if ((facts_.latency_limit.limits() || share > 0) && share < 0.85) {
+        text += fmt::format("  - error_rate({}) < {:.2g}%  # assumed; traced: {}\n",
+                            name,
+                            1 + 115 * share,
+                            reports::percent(share));
+      }
+    }
+    return text.empty() ? text : "expect:\n" + text;
+  }
+
+  Written written_;
+  const Requests& requests_;
+  const Facts& facts_;
+  const Model& model_;
+  Names names_{"service"};  // of components
+  std::map<std::string, Node> places_;
+};
+
+}  // namespace
+
+WrittenScenario scenario_text(const Requests& requests,
+                              const Facts& facts,
+                              const Model& model,
+                              const ScenarioOptions& options) {
+  return ScenarioWriter({requests, facts, model, options.has_probe}).write(options);
+}
+
+double rate_of(const Requests& requests, const Facts& facts) {
+  return facts.rate(requests).value_or(
+      requests.seconds > 0 ? static_cast<double>(requests.entries) / requests.seconds : 1);
+}
+
+std::string run_length(const Model& model, double rate, double requests) {
+  double slow = 0;
+  for (const EntryRow& row : model.rows) {
+    slow = std::max(slow, quantile_of(row.latencies, 0.99) / 1e9);
+  }
+  const double measured = std::clamp(requests / rate, 10 * slow, 1e7);
+  const double warm_up = round_to_digits(std::max(3 * slow, measured / 50), 1);
+  return fmt::format("warm_up: {}, duration: {}",
+                     time_text(1e9 * warm_up),
+                     time_text(1e9 * round_to_digits(warm_up + measured, 2)));
+}
+
+}  // namespace napkin::traced

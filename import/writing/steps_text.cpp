@@ -1,0 +1,229 @@
+#include "import/writing/steps_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/numbers.h"
+#include "sim/base/printable.h"
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::traced {
+
+namespace {
+
+constexpr double kUsualTimeout = 1e9;
+
+class StepWriter {
+ public:
+  StepWriter(const Written& written, const Operation& operation, std::set<std::string>& pools)
+      : written_(written),
+        operation_(operation),
+        known_(written.facts.components[operation.component]),
+        pools_(pools) {}
+
+  [[nodiscard]] Lines write() const {
+    Lines lines;
+    if (operation_.first_work > 0) {
+      lines.push_back("- work: " + cpu_text(operation_.first_work));
+      if (written_.has_probe && operation_.entries > 0) {
+        lines.push_back(fmt::format("- call: {}.mark", kProbe));
+      }
+    }
+    lines = joined(
+        std::move(lines),
+        operation_.shapes.size() == 1 ? shape_lines(operation_.shapes.front()) : branch_lines());
+    const bool is_service =
+        written_.requests.components[operation_.component].role == Role::kService;
+    if (is_service && known_.threads.limits() &&
+        known_.is_blocking.value_or(known_.threads.value > 1) && !lines.empty()) {
+      lines =
+          joined({fmt::format("- {}  # {}",
+                              connections_text("threads", fmt::format("{}", *known_.threads.value)),
+                              printable(known_.threads.origin)),
+                  "  steps:"},
+                 indented(std::move(lines), 4));
+    }
+    const double after_reply = written_.model.processors[operation_.component].after_reply;
+    if (after_reply >= 1000) {
+      lines.emplace_back("- respond: ok");
+      lines.push_back(
+          fmt::format("- work: {}  # CPU time outside of the spans", cpu_text(after_reply)));
+    }
+    return lines.empty() ? Lines{"- return: ok"} : lines;
+  }
+
+ private:
+  [[nodiscard]] std::string cpu_text(double time) const {
+    return fmt::format(
+        "\"{{{} * {}}}\"", time_text(time), written_.cpu_names.at(operation_.component));
+  }
+
+  /// A small part of the time needs only its mean and its spread.
+  [[nodiscard]] Lines work_lines(const Shape& shape) const {
+    const double mean = mean_of(shape.work);
+    if (mean < 1) {
+      return {};
+    }
+    const double spread = std::sqrt(variance_of(shape.work)) / mean;
+    if (spread < 0.01) {
+      return {"- work: " + cpu_text(mean)};
+    }
+    if (mean < mean_of(shape.wait) / 3) {
+      return {fmt::format("- work: {{mean: {}, cv: {:.2f}}}", cpu_text(mean), spread)};
+    }
+    return {"- work:",
+            "    scaled:",
+            fmt::format("      times: \"{{{}}}\"", written_.cpu_names.at(operation_.component)),
+            "      law: " + times_text(shape.work, true)};
+  }
+
+  [[nodiscard]] std::string connections_text(const std::string& name,
+                                             const std::string& size) const {
+    return pools_.insert(name).second ? fmt::format("connections: {{name: {}, max: {}{}}}",
+                                                    name,
+                                                    size,
+                                                    timeout_text(written_.longest_timeout()))
+                                      : fmt::format("connections: {{name: {}}}", name);
+  }
+
+  [[nodiscard]] std::string pool_text(std::size_t callee) const {
+    return connections_text(
+        written_.requests.components[callee].name + "_pool",
+        fmt::format("\"{{{}}}\"", written_.pool_names.at({operation_.component, callee})));
+  }
+
+  [[nodiscard]] std::size_t callee_of(const Item& item) const {
+    return written_.model.operations[item.operation].component;
+  }
+
+  [[nodiscard]] std::string item_text(const Item& item, const Shape& shape) const {
+    const Operation& callee = written_.model.operations[item.operation];
+    const bool is_pooled = written_.pool_names.contains({operation_.component, callee.component}) &&
+                           shape.held != callee.component;
+    std::string call =
+        !item.is_awaited
+            ? fmt::format("{{publish: {}}}", written_.address_of(callee))
+            : fmt::format(
+                  "{{call: {}{}{}{}}}",
+                  written_.address_of(callee),
+                  timeout_text(written_.timeout_of(callee)),
+                  operation_.tolerated.contains(item.operation) ? ", ignore_failure: true" : "",
+                  is_pooled ? ", " + pool_text(callee.component) : "");
+    const std::string count = counts_text(item.counts);
+    const auto most = static_cast<std::size_t>(std::ranges::max(item.counts));
+    if (count == "1") {
+      return call;
+    }
+    return item.at_once == 1 || most <= 1
+               ? fmt::format("{{repeat: {}, steps: [{}]}}", count, call)
+               : fmt::format("{{for_each: {}, at_once: {}, steps: [{}]}}",
+                             count,
+                             std::min(item.at_once, most),
+                             call);
+  }
+
+  [[nodiscard]] Lines stage_lines(const Stage& stage, const Shape& shape) const {
+    Lines lanes;
+    for (const Lane& lane : stage) {
+      const Lines items = collected(lane, [&](const Item& item) { return item_text(item, shape); });
+      lanes.push_back(items.size() == 1 ? "- " + items.front()
+                                        : fmt::format("- steps: [{}]", fmt::join(items, ", ")));
+    }
+    return lanes.size() == 1 ? lanes : joined({"- parallel:"}, indented(lanes, 4));
+  }
+
+  [[nodiscard]] Lines shape_lines(const Shape& shape) const {
+    std::vector<Lines> parts;
+    std::vector<std::size_t> holding;  // the parts that call the held callee
+    for (const Stage& stage : shape.stages) {
+      for (const Lane& lane : stage) {
+        if (std::ranges::any_of(lane,
+                                [&](const Item& item) { return callee_of(item) == shape.held; })) {
+          holding.push_back(parts.size());
+        }
+      }
+      parts.push_back(stage_lines(stage, shape));
+    }
+    parts.push_back(
+        joined(work_lines(shape),
+               shape.wait.empty() ? Lines() : Lines{"- wait: " + times_text(shape.wait, false)}));
+    Lines lines;
+    for (std::size_t index = 0; index < parts.size(); ++index) {
+      const bool is_held = !holding.empty() && index >= holding.front() &&
+                           (index <= holding.back() || shape.holds_own_time);
+      if (is_held && index == holding.front()) {
+        lines.push_back("- " + pool_text(shape.held) + "  # one connection for these steps");
+        lines.emplace_back("  steps:");
+      }
+      lines = joined(std::move(lines), indented(parts[index], is_held ? 4 : 0));
+    }
+    return joined(std::move(lines), shape.fails ? Lines{"- fail: unavailable"} : Lines());
+  }
+
+  [[nodiscard]] Lines branch_lines() const {
+    const Lines shares = shares_text(collected(operation_.shapes, [](const Shape& shape) {
+      return static_cast<double>(shape.own.size());
+    }));
+    Lines lines{"- branch:"};
+    for (std::size_t index = 0; index < shares.size(); ++index) {
+      const Shape& shape = operation_.shapes[index];
+      const Lines steps = shape_lines(shape);
+      lines.push_back(fmt::format("    - share: {}  # {} traced{}",
+                                  shares[index],
+                                  reports::grouped(shape.own.size()),
+                                  shape.is_rest ? "; rare shapes, without their order" : ""));
+      lines.emplace_back(steps.empty() ? "      steps: []" : "      steps:");
+      lines = joined(std::move(lines), indented(steps, 8));
+    }
+    return lines;
+  }
+
+  const Written& written_;
+  const Operation& operation_;
+  const ComponentFacts& known_;
+  std::set<std::string>& pools_;
+};
+
+}  // namespace
+
+std::string Written::address_of(const Operation& operation) const {
+  const auto balancer = balancer_names.find(operation.component);
+  return (balancer == balancer_names.end() ? requests.components[operation.component].name
+                                           : balancer->second) +
+         "." + operation.name;
+}
+
+double Written::timeout_of(const Operation& operation) const {
+  const double limit = facts.latency_limit.limits() ? *facts.latency_limit.value : 0;
+  return operation.timeout > 0
+             ? operation.timeout
+             : std::max(kUsualTimeout,
+                        round_to_digits(std::max(10 * operation.longest, 3 * limit), 1));
+}
+
+double Written::longest_timeout() const {
+  return std::max(kUsualTimeout,
+                  std::ranges::max(collected(
+                      model.operations, [this](const Operation& one) { return timeout_of(one); })));
+}
+
+std::string timeout_text(double timeout) {
+  return timeout == kUsualTimeout ? "" : ", timeout: " + time_text(timeout);
+}
+
+Lines indented(Lines lines, std::size_t spaces) {
+  for (std::string& line : lines) {
+    line.insert(0, spaces, ' ');
+  }
+  return lines;
+}
+
+Lines steps_of(const Written& written, const Operation& operation, std::set<std::string>& pools) {
+  return StepWriter(written, operation, pools).write();
+}
+
+}  // namespace napkin::traced

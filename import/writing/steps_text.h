@@ -1,0 +1,52 @@
+// The steps of an operation, as lines of a scenario.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "import/traces/model.h"
+
+namespace napkin::traced {
+
+using Lines = std::vector<std::string>;
+
+/// The component that shows in the traces of the self-check when a request first has a core.
+inline constexpr const char* kProbe = "napkin-probe";
+
+/// The inputs of a scenario, and the names of its parameters and balancers.
+struct Written {
+  const Requests& requests;
+  const Facts& facts;
+  const Model& model;
+  bool has_probe = false;
+  std::map<std::size_t, std::string> cpu_names{};  ///< by component, like the next map
+  std::map<std::size_t, std::string> balancer_names{};
+  std::map<std::pair<std::size_t, std::size_t>, std::string>
+      pool_names{};  ///< by caller and callee
+
+  /// "api.GET_items"; the name of the balancer if the component has one.
+  [[nodiscard]] std::string address_of(const Operation& operation) const;
+
+  /// The measured timeout of the calls of an operation, or else one that traced calls do not reach.
+  [[nodiscard]] double timeout_of(const Operation& operation) const;
+
+  /// The longest of these timeouts.
+  [[nodiscard]] double longest_timeout() const;
+};
+
+/// ", timeout: 5s"; empty for the default.
+[[nodiscard]] std::string timeout_text(double timeout);
+
+[[nodiscard]] Lines indented(Lines lines, std::size_t spaces);
+
+/// The items of a list of steps, without indentation. Only the first use of a pool has its
+/// settings, so `pools` collects the names of the pools of the component.
+[[nodiscard]] Lines steps_of(const Written& written,
+                             const Operation& operation,
+                             std::set<std::string>& pools);
+
+}  // namespace napkin::traced

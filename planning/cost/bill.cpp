@@ -1,0 +1,266 @@
+#include "planning/cost/bill.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "planning/cost/fleet_bill.h"
+#include "planning/cost/transfer_rates.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::planning {
+
+namespace {
+
+constexpr double kGibibyte = 1024.0 * 1024 * 1024;
+constexpr double kSecondsPerMonth = kSecondsPerDay * kDaysPerMonth;
+
+class BillWriter {
+ public:
+  BillWriter(const CompiledScenario& scenario, const PriceBook& prices, const BilledMonth& month)
+      : plan_(scenario.plan),
+        workload_(*scenario.tree.workload),
+        prices_(prices),
+        month_(month),
+        average_(planning_keys(plan_).average),
+        rates_(month.run == nullptr ? forecast_transfers(plan_) : measured_transfers(*month.run)),
+        bill_{.currency = prices.currency(), .is_measured = month.run != nullptr} {}
+
+  Bill write() && {
+    add_machines();
+    add_storage();
+    add_replies();
+    add_borders("between zones", "transfer.zone", &TransferRate::to_zones);
+    add_borders("between regions", "transfer.region", &TransferRate::to_regions);
+    add_balancer_units();
+    if (!bill_.lines.empty()) {
+      const std::string list =
+          prices_.name().empty() ? "list prices" : "the prices of " + prices_.name();
+      bill_.lines.push_back({"total",
+                             "",
+                             bill_.dollars * bill_.currency.per_dollar,
+                             bill_.currency.unit(),
+                             fmt::format("a month at {}, without tax", list)});
+      add_omissions();
+    }
+    return std::move(bill_);
+  }
+
+ private:
+  double add(std::string subject, std::string name, double dollars, std::string formula) {
+    bill_.lines.push_back({std::move(subject),
+                           std::move(name),
+                           dollars * bill_.currency.per_dollar,
+                           bill_.currency.unit(),
+                           std::move(formula)});
+    bill_.dollars += dollars;
+    return dollars;
+  }
+
+  /// "$0.0816": the price of a unit, with up to five digits.
+  [[nodiscard]] std::string price_text(double dollars, int digits = 5) const {
+    return bill_.currency.with_unit(
+        reports::shortest(round_to_digits(dollars * bill_.currency.per_dollar, digits)));
+  }
+
+  [[nodiscard]] double in_a_month(double per_second) const {
+    return per_second * kSecondsPerMonth * average_ * month_.traffic;
+  }
+
+  void add_machines() {
+    const FleetBill fleet = fleet_bill(plan_, month_.run, prices_);
+    bill_.machine_dollars = fleet.dollars;
+    bill_.without_price = fleet.without_price;
+    for (const auto& [machine, paid] : fleet.entries) {
+      const double count = month_.run == nullptr ? static_cast<double>(machine.count) : paid;
+      add(machine.name,
+          "machines",
+          count * machine.dollars_per_hour * kHoursPerMonth,
+          fmt::format("{} {} × {} an hour × {}h",
+                      reports::shortest(std::round(100 * count) / 100),
+                      machine.type.empty() ? "machines" : machine.type,
+                      price_text(machine.dollars_per_hour),
+                      kHoursPerMonth));
+    }
+  }
+
+  void add_stored(std::string subject, double bytes, std::int64_t times, std::string_view item) {
+    const double each = prices_.dollars(item);
+    bill_.storage_dollars += add(std::move(subject),
+                                 "storage",
+                                 bytes * static_cast<double>(times) / kGibibyte * each,
+                                 fmt::format("{}{} × {} a GiB ({})",
+                                             times > 1 ? fmt::format("{} × ", times) : "",
+                                             amount(bytes, "B"),
+                                             price_text(each),
+                                             item));
+  }
+
+  static std::string_view disks_of(const ScenarioPlan::Part& part) {
+    const ManagedProduct* const managed = managed_product(part);
+    return (managed == nullptr ? ManagedProduct{} : *managed).storage;
+  }
+
+  /// A disk with a size is paid whole. Small records of the workload lie in the database, unless
+  /// `planning.data` describes that. Files are in an object storage.
+  void add_storage() {
+    bool has_disks = false;
+    for (const StoredData& data : stored_data(plan_, month_.data)) {
+      if (!data.keys.is_in_memory) {
+        has_disks = true;
+        add_stored(data.part->name,
+                   data.room.value_or(data.bytes),
+                   data.room ? instances_in(*data.part) : copies_in(*data.part),
+                   disks_of(*data.part));
+      }
+    }
+    const auto store = std::ranges::find_if(plan_.parts, has_storage_engine);
+    const bool has_one_store = std::ranges::count_if(plan_.parts, has_storage_engine) == 1;
+    for (const auto& [name, operation] : workload_.operations()) {
+      const double stored = workload_.kept_bytes(operation) * month_.workload;
+      if (stored > 0 && operation.stored_bytes >= kFileBytes) {
+        add_stored(name, stored, 1, "object.storage");
+      } else if (stored > 0 && !has_disks) {
+        add_stored(name,
+                   stored,
+                   has_one_store && operation.copies == 1 ? copies_in(*store) : 1,
+                   has_one_store ? disks_of(*store) : ManagedProduct{}.storage);
+      }
+    }
+    const double of_users = static_cast<double>(workload_.registered_users()) *
+                            static_cast<double>(workload_.bytes_per_user()) * month_.workload;
+    if (of_users > 0) {
+      add_stored("all users", of_users, 1, "object.storage");
+    }
+    if (bill_.storage_dollars == 0 && store != plan_.parts.end()) {
+      bill_.left_out.emplace_back("disks (planning.data gives their sizes)");
+    }
+  }
+
+  /// The price of data to the internet falls with the volume of a month.
+  [[nodiscard]] double internet_dollars(double gibibytes) const {
+    static constexpr std::pair<std::string_view, double> kTiers[] = {
+        {"transfer.internet.first_10tb", 10},
+        {"transfer.internet.next_40tb", 40},
+        {"transfer.internet.next_100tb", 100}};
+    double dollars = 0;
+    for (const auto& [item, tebibytes] : kTiers) {
+      const double part = std::min(gibibytes, 1024 * tebibytes);
+      dollars += part * prices_.dollars(item);
+      gibibytes -= part;
+    }
+    return dollars + gibibytes * prices_.dollars("transfer.internet.over_150tb");
+  }
+
+  void add_sent(std::string subject, double bytes, double dollars, bool is_decimal = false) {
+    if (bytes > 0) {
+      bill_.transfer_dollars +=
+          add(std::move(subject),
+              "data sent",
+              dollars,
+              fmt::format("{} a month × {} a {}",
+                          amount(bytes, "B"),
+                          price_text(dollars / bytes * (is_decimal ? 1e9 : kGibibyte), 3),
+                          is_decimal ? "GB" : "GiB"));
+    }
+  }
+
+  /// The workload describes all users, also if the components stand for a part of the system. So
+  /// its replies count if it has their sizes. Data with a price of its own gets its own line.
+  void add_replies() {
+    double others = 0;
+    for (const auto& [name, operation] : workload_.operations()) {
+      const double bytes = workload_.average_rate(operation) * kSecondsPerMonth *
+                           static_cast<double>(operation.reply_bytes) * month_.workload;
+      workload_replies_ += bytes;
+      if (operation.transfer_price) {
+        add_sent(name, bytes, bytes / 1e9 * *operation.transfer_price, true);
+      } else {
+        others += bytes;
+      }
+    }
+    for (const auto& [name, rate] : workload_replies_ > 0 ? TransferRates() : rates_) {
+      const double bytes = in_a_month(rate.to_users);
+      if (const auto own = parse_quantity(plan_.find_part(name)->node.at("transfer_price").text(),
+                                          QuantityKind::kMoney)) {
+        add_sent(name, bytes, bytes / 1e9 * own->value, true);
+      } else {
+        others += bytes;
+      }
+    }
+    add_sent("replies", others, internet_dollars(others / kGibibyte));
+  }
+
+  void add_borders(std::string subject, std::string_view item, double TransferRate::* border) {
+    double bytes = 0;
+    for (const auto& [name, rate] : rates_) {
+      bytes += in_a_month(rate.*border);
+    }
+    add_sent(std::move(subject), bytes, bytes / kGibibyte * prices_.dollars(item));
+  }
+
+  void add_balancer_units() {
+    double to_users = 0;
+    for (const auto& [name, rate] : rates_) {
+      to_users += rate.to_users;
+    }
+    for (const auto& [name, rate] : rates_) {
+      const ManagedProduct* const managed = managed_product(*plan_.find_part(name));
+      if (managed == nullptr || managed->unit.empty() || rate.to_users <= 0) {
+        continue;
+      }
+      const double bytes = workload_replies_ > 0 ? workload_replies_ * rate.to_users / to_users
+                                                 : in_a_month(rate.to_users);
+      const double each = prices_.dollars(managed->unit);
+      bill_.transfer_dollars +=
+          add(name,
+              "units",
+              bytes / kGibibyte * each,
+              fmt::format("{} a month × {} a GiB", amount(bytes, "B"), price_text(each)));
+      add_once(bill_.left_out, "units of a balancer for its connections and rules");
+    }
+  }
+
+  void add_omissions() {
+    if (month_.run == nullptr && !plan_.parts.empty()) {
+      bill_.left_out.emplace_back("replication and other messages that only a run counts");
+    }
+    bill_.left_out = joined(std::move(bill_.left_out),
+                            {"backups", "logs", "NAT gateways", "test systems", "support"});
+  }
+
+  const ScenarioPlan& plan_;
+  const Workload& workload_;
+  const PriceBook& prices_;
+  const BilledMonth& month_;
+  double average_;
+  TransferRates rates_;
+  double workload_replies_ = 0;  // bytes in a month
+  Bill bill_;
+};
+
+}  // namespace
+
+Bill monthly_bill(const CompiledScenario& scenario,
+                  const PriceBook& prices,
+                  const BilledMonth& month) {
+  return BillWriter(scenario, prices, month).write();
+}
+
+std::vector<std::string> notes_of(const Bill& bill) {
+  std::vector<std::string> notes;
+  if (!bill.without_price.empty()) {
+    notes.push_back(fmt::format("Without a price: {}.", fmt::join(bill.without_price, ", ")));
+  }
+  if (!bill.left_out.empty()) {
+    notes.push_back(fmt::format("Not in the bill: {}.", fmt::join(bill.left_out, ", ")));
+  }
+  return notes;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,159 @@
+#include "planning/cost/fleet_bill.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "planning/cost/fleet_cost.h"
+#include "sim/base/ranges.h"
+#include "sim/component/machines.h"
+#include "sim/measure/result_queries.h"
+#include "sim/model/traffic.h"
+
+namespace napkin {
+
+namespace {
+
+double memory_below(const Node& node) {
+  double bytes = 0;
+  for (const NodeEntry& entry : node.entries()) {
+    const bool is_memory = entry.key == "memory" || entry.key == "pool" || entry.key == "memtable";
+    const Node written =
+        entry.key == "memory" && entry.value.is_map() ? entry.value.at("limit") : entry.value;
+    if (is_memory && written && written.is_scalar()) {
+      const Parsed<Quantity> size = parse_quantity(written.text(), QuantityKind::kBytes);
+      bytes += size ? size->value : 0;
+    } else {
+      bytes += memory_below(entry.value);
+    }
+  }
+  return bytes;
+}
+
+const MachineKeys& keys_of_machines(const ScenarioPlan& plan, const ScenarioPlan::Part& part) {
+  return std::ranges::find_if(plan.keys.machines,
+                              [&part](const auto& machine) {
+                                return part.name == machine.first ||
+                                       part.name.starts_with(machine.first + ".");
+                              })
+      ->second;
+}
+
+/// The mean number of instances after the warm-up. An instance is paid while it starts.
+double mean_instances(const RunResult& result,
+                      const std::string& name,
+                      const Control& control,
+                      double first) {
+  double size = first;
+  double sum = 0;
+  Time since = result.warm_up;
+  for (const ComponentDecision& decision : result.decisions) {
+    if (decision.type == DecisionType::kScaled && decision.component == name) {
+      const Time until = std::max(decision.time, since);
+      const auto next = static_cast<double>(decision.value);
+      sum += size * to_seconds(until - since);
+      sum += until > result.warm_up ? std::max(next - size, 0.0) * to_seconds(control.takes) : 0;
+      size = next;
+      since = until;
+    }
+  }
+  if (result.decisions_left_out > 0) {  // the sizes after the last known decision may be any
+    const Time until = std::max(result.decisions.back().time, since);
+    sum += size * to_seconds(until - since);
+    size = control.to;
+    since = until;
+  }
+  return (sum + size * to_seconds(result.duration - since)) / to_seconds(result.measured());
+}
+
+/// The least monthly price of a machine that is too large for the price list: that of the largest
+/// general-purpose machine with fewer cores.
+double least_price(std::int64_t cores, const PriceBook& prices) {
+  double dollars = 0;
+  for (const PriceItem& item : price_list()) {
+    if (item.item.starts_with("m7g.") && item.machine->vcpus <= cores) {
+      dollars = std::max(dollars, prices.dollars(item.item));
+    }
+  }
+  return dollars * kHoursPerMonth;
+}
+
+double hosts_of(const ScenarioPlan::Part& part) {
+  double hosts = part.plan.profile.starts_on_demand ? 0 : 1;  // that always run
+  for (const InstanceStep& step : part.plan.profile.instance_steps) {
+    hosts *= static_cast<double>(step.count);
+  }
+  return hosts;
+}
+
+}  // namespace
+
+double memory_of_instance(const ScenarioPlan::Part& part) {
+  return memory_below(part.node);
+}
+
+FleetBill fleet_bill(const ScenarioPlan& plan, const RunResult* result, const PriceBook& prices) {
+  const FleetCost fleet = fleet_cost(plan, prices);
+  FleetBill bill;
+  for (const MachineCost& machine : fleet.machines) {
+    auto count = static_cast<double>(machine.count);
+    for (const Control& control : plan.controls) {
+      if (control.is_size && matches(control.component, machine.name)) {
+        count = result == nullptr ? std::min(count, control.from)
+                                  : mean_instances(*result, machine.name, control, count);
+      }
+    }
+    bill.entries.push_back({machine, count});
+    bill.dollars += count * machine.dollars_per_hour * kHoursPerMonth;
+  }
+  for (const std::string& name : fleet.without_price) {
+    const ScenarioPlan::Part& part = *plan.find_part(name);
+    const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
+    if (!servers.empty()) {  // the others, such as controllers, need no machine
+      bill.without_price.push_back(name);
+      bill.dollars += part.kind == Machines::kKind
+                          ? 0
+                          : hosts_of(part) * least_price(servers.front().each, prices);
+    }
+  }
+  return bill;
+}
+
+std::optional<MachineMisfit> lack_of_memory(const ScenarioPlan& plan) {
+  std::vector<double> needed(plan.parts.size());  // by the first machine of each entry
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const std::size_t index : part.machines) {
+      const ScenarioPlan::Part& machines = plan.parts[index];
+      const double hosts = hosts_of(part) * share_in(part, machines.region);
+      const MachineKeys& keys = keys_of_machines(plan, machines);
+      needed[index] +=
+          std::ceil(hosts / static_cast<double>(keys.count) - 1e-9) * memory_of_instance(part);
+    }
+  }
+  for (std::size_t index = 0; index < needed.size(); ++index) {
+    const double available =
+        needed[index] > 0 ? keys_of_machines(plan, plan.parts[index]).hardware().memory_bytes : 0;
+    if (available > 0 && needed[index] > available) {
+      return MachineMisfit{plan.parts[index].name, true, needed[index], available};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<MachineMisfit> lack_of_processor(const ScenarioPlan& plan, const RunResult& result) {
+  for (const ComponentResult& component : result.components) {
+    const ScenarioPlan::Part* const part = plan.find_part(component.name);
+    const double share = part != nullptr && part->kind == Machines::kKind
+                             ? keys_of_machines(plan, *part).hardware().sustained_share
+                             : 1;
+    for (const InstanceResult& instance : component.instances) {
+      const ResourceResult* const vcpus =
+          find_in(instance.resources, "vcpus", &ResourceResult::name);
+      if (share < 1 && vcpus != nullptr && vcpus->utilisation > share) {
+        return MachineMisfit{component.name, false, vcpus->utilisation, share};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace napkin

@@ -1,0 +1,49 @@
+// The machine hours of a fleet, and the limits of machines that a run does not enforce.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/cost/fleet_cost.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// The bytes that the scenario gives to the caches and buffers of one instance.
+[[nodiscard]] double memory_of_instance(const ScenarioPlan::Part& part);
+
+/// The monthly cost of the machines.
+struct FleetBill {
+  struct Entry {
+    MachineCost written;
+    double count = 0;  ///< the mean number of machines that are paid
+  };
+
+  std::vector<Entry> entries{};
+  double dollars = 0;                        ///< a lower bound if a part has no price
+  std::vector<std::string> without_price{};  ///< parts that need machines
+};
+
+/// With a result, a fleet that a controller resizes pays for its machine hours in the run. Without
+/// a result, it pays for its smallest size.
+[[nodiscard]] FleetBill fleet_bill(const ScenarioPlan& plan,
+                                   const RunResult* result,
+                                   const PriceBook& prices = {});
+
+/// A machine that cannot carry its components, although a run does not notice that.
+struct MachineMisfit {
+  std::string machine;
+  bool is_memory = false;  ///< else the share of its vCPUs that may be used for long
+  double needed = 0;
+  double available = 0;
+};
+
+[[nodiscard]] std::optional<MachineMisfit> lack_of_memory(const ScenarioPlan& plan);
+
+/// A burstable machine that is busier in the run than it may be for long.
+[[nodiscard]] std::optional<MachineMisfit> lack_of_processor(const ScenarioPlan& plan,
+                                                             const RunResult& result);
+
+}  // namespace napkin

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>  // int64_t
+#include <string>   // string
+#include <string_view>
+#include <vector>  // vector
+
+#include "planning/cost/price_book.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+/// The hours of a month, as cloud providers count them.
+inline constexpr double kHoursPerMonth = 730;
+
+/// Computers of a scenario that are paid by the hour.
+struct MachineCost {
+  std::string name;             ///< the component, or the entry of `machines`
+  std::int64_t count = 0;       ///< number of machines
+  std::string type;             ///< "m7g.large"; empty if the scenario gives the price
+  double dollars_per_hour = 0;  ///< for each of them
+  std::string date{};           ///< of the list price: "2026-07-20"
+
+  [[nodiscard]] double dollars_per_month() const {
+    return static_cast<double>(count) * dollars_per_hour * kHoursPerMonth;
+  }
+};
+
+/// The cost of the servers of a scenario at list prices. A component without a machine is placed on
+/// the smallest general-purpose machines with as many physical cores as the component has, or
+/// on those of the managed product that its `like` names.
+struct FleetCost {
+  std::vector<MachineCost> machines{};
+  std::vector<std::string> without_price{};  ///< components and machines
+
+  [[nodiscard]] double dollars_per_month() const;
+};
+
+[[nodiscard]] FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices = {});
+
+/// The items of the price list for a component that a provider runs.
+struct ManagedProduct {
+  std::string_view like;
+  std::string_view machines{};  ///< the start of their names
+  std::string_view storage = "block.storage";
+  std::string_view hour{};  ///< instead of machines: the price of the whole service
+  std::string_view unit{};  ///< for each GiB that it sends in an hour
+};
+
+/// Null if the component has no `like`, or the price list has no such managed product.
+[[nodiscard]] const ManagedProduct* managed_product(const ScenarioPlan::Part& part);
+
+}  // namespace napkin

@@ -1,0 +1,114 @@
+#include "planning/cost/transfer_rates.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "planning/cost/stored_data.h"
+#include "sim/model/traffic.h"
+#include "sim/spec/part_owner.h"
+#include "sim/stats/transfers.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// The size of a reply, also if the operation passes on the reply of its call.
+double reply_size(const Traffic& traffic, const Traffic::Operation& operation, int depth = 0) {
+  constexpr int kDepthMax = 8;
+  if (!operation.profile->forwards_reply || operation.callees.empty() || depth == kDepthMax) {
+    return operation.profile->reply_bytes;
+  }
+  double sum = 0;
+  for (const Traffic::Callee& callee : operation.callees) {
+    sum += reply_size(traffic, traffic.operations()[callee.operation], depth + 1);
+  }
+  return std::max(operation.profile->reply_bytes,
+                  sum / static_cast<double>(operation.callees.size()));
+}
+
+/// The share of calls between different zones, if instances take the zones in turn, and a caller
+/// chooses evenly.
+double share_across_zones(std::int64_t callers, std::int64_t callees, std::int64_t zones) {
+  const auto share = [zones](std::int64_t instances, std::int64_t zone) {
+    const std::int64_t in_zone = (instances + zones - 1 - zone) / zones;
+    return static_cast<double>(in_zone) / static_cast<double>(instances);
+  };
+  double same = 0;
+  for (std::int64_t zone = 0; zone < zones; ++zone) {
+    same += share(callers, zone) * share(callees, zone);
+  }
+  return std::max(1 - same, 0.0);
+}
+
+bool is_in_data_centre(const ScenarioPlan::Part& part) {
+  return !part.plan.profile.instance_steps.empty() && is_in_system(part);
+}
+
+void add_call_transfers(const Traffic& traffic,
+                        const Traffic::Operation& caller,
+                        const Traffic::Callee& callee,
+                        TransferRates& rates) {
+  const Profile::Call& call = caller.profile->calls[callee.call];
+  const Traffic::Operation& called = traffic.operations()[callee.operation];
+  const double calls = caller.requests * call.times * callee.share;
+  const bool is_far = called.part->spread.empty() && called.part->region != callee.region;
+  const double elsewhere = is_far ? 1 : 1 - share_in(*called.part, callee.region);
+  const double across =
+      (1 - elsewhere) * share_across_zones(instances_in(*caller.part),
+                                           instances_in(*called.part),
+                                           traffic.plan().regions[callee.region].keys.zones);
+  const auto add = [&](const ScenarioPlan::Part& from, const ScenarioPlan::Part& to, double bytes) {
+    if (!is_in_data_centre(from) || owner_of(to) == PartOwner::kTest) {
+      return;
+    }
+    TransferRate& rate = rates[from.name];
+    if (is_in_data_centre(to)) {
+      rate.to_zones += calls * across * bytes;
+      rate.to_regions += calls * elsewhere * bytes;
+    } else {
+      rate.to_users += calls * bytes;
+    }
+  };
+  add(*caller.part, *called.part, call.bytes);
+  add(*called.part, *caller.part, reply_size(traffic, called));
+}
+
+}  // namespace
+
+TransferRates measured_transfers(const RunResult& result) {
+  TransferRates rates;
+  const auto rate = [&result](std::uint64_t bytes) {
+    return result.per_second(static_cast<std::int64_t>(bytes));
+  };
+  for (const ComponentResult& component : result.components) {
+    const Transfers& sent = component.transfers;
+    // A result also has an entry for the links between regions, which is no part and sends nothing.
+    if (sent.to_zones + sent.to_regions + sent.to_users > 0) {
+      rates[component.name] = {rate(sent.to_zones), rate(sent.to_regions), rate(sent.to_users)};
+    }
+  }
+  return rates;
+}
+
+TransferRates forecast_transfers(const ScenarioPlan& plan) {
+  TransferRates rates;
+  const Traffic traffic(plan);
+  if (!traffic.is_finite()) {
+    return rates;
+  }
+  for (const Traffic::Source& source : traffic.sources()) {
+    const Traffic::Operation& called = traffic.operations()[source.callee];
+    if (is_in_data_centre(*called.part) && !is_in_data_centre(*source.part) &&
+        owner_of(*source.part) != PartOwner::kTest) {
+      rates[called.part->name].to_users += source.per_second * reply_size(traffic, called);
+    }
+  }
+  for (const Traffic::Operation& caller : traffic.operations()) {
+    for (const Traffic::Callee& callee : caller.callees) {
+      add_call_transfers(traffic, caller, callee, rates);
+    }
+  }
+  return rates;
+}
+
+}  // namespace napkin::planning

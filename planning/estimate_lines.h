@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/model/forecast.h"
+#include "sim/model/resource_forecast.h"
+#include "sim/scenario/workload.h"
+#include "sim/scenario/workload_figures.h"
+
+namespace napkin::planning {
+
+/// A value of an estimate, and the arithmetic that leads to it.
+struct EstimateLine {
+  std::string subject;  ///< the operation or component
+  std::string name;     ///< "at peak"
+  double value = 0;
+  std::string unit;     ///< as in results: "1/s", "B", "ratio"; also "bps" and "$"
+  std::string formula;  ///< "23.1k/s × 5"
+};
+
+/// Data of at least this size counts as a file. Files are kept in object storage, not in a cache.
+inline constexpr std::int64_t kFileBytes = 128'000;
+
+/// Three digits with the unit, bytes in decimal units: "23.1k/s", "54.8PB", "27.8Mbps", "$4.5M".
+[[nodiscard]] std::string amount(double value, const std::string& unit);
+
+/// The days of a month, for volumes of data.
+using napkin::kDaysPerMonth;
+
+inline constexpr double kSecondsPerDay = 86'400;
+
+/// Rates, bandwidth, storage and hot data of each operation of the workload, in its order.
+[[nodiscard]] std::vector<EstimateLine> workload_lines(const Workload& workload);
+
+/// The utilisation of each component under the load of the scenario, and the number of cores that
+/// keeps it at 70%.
+[[nodiscard]] std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads);
+
+/// "rows: full at 920/s, 2 times this load", and the component after it. Empty if no component has
+/// a load. The rates are those of all users.
+[[nodiscard]] std::string first_limit(const Traffic& traffic,
+                                      const std::vector<ForecastLoad>& cores,
+                                      const std::vector<ResourceForecast>& others);
+
+/// The utilisation of the other resources, if it is 1% or more.
+[[nodiscard]] std::vector<EstimateLine> resource_lines(
+    const std::vector<ResourceForecast>& resources);
+
+/// Notes on traffic that the loads omit: closed loops, and requests that are known only after a
+/// run.
+[[nodiscard]] std::string missing_load(const Traffic& traffic);
+
+}  // namespace napkin::planning

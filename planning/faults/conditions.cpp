@@ -1,0 +1,103 @@
+#include "planning/faults/conditions.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "planning/cost/stored_data.h"
+#include "planning/faults/failure_cases.h"
+#include "planning/faults/fault_trials.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// The most instances of a part that one of the cases certainly kills.
+std::int64_t most_killed(const ScenarioPlan& plan,
+                         const ScenarioPlan::Part& part,
+                         const std::vector<FailureCase>& cases) {
+  const std::int64_t zones = plan.regions[part.region].keys.zones;
+  std::int64_t most = 0;
+  for (const FailureCase& failure : cases) {
+    const auto killed = std::ranges::count_if(failure.addresses, [&part](const std::string& one) {
+      return one.starts_with(part.name + "[");
+    });
+    // The question `zone` has a case for each zone, so one of them kills the fullest zone.
+    const bool is_zone = failure.group == "zone" && zones > 1 && part.spread.empty();
+    most =
+        std::max<std::int64_t>(most, is_zone ? (instances_in(part) + zones - 1) / zones : killed);
+  }
+  return most;
+}
+
+}  // namespace
+
+Sustained sustained_in(const RunResult& result) {
+  return {judge_trial(result).verdict,
+          shortfall_of(result),
+          result.bottleneck ? result.bottleneck->level : 0};
+}
+
+SurvivalTest::SurvivalTest(Trials& trials, std::string question)
+    : trials_(trials), question_(std::move(question)) {
+  if (!question_.empty()) {
+    Diagnostics diagnostics;
+    static_cast<void>(
+        read_failure_cases(trials.load({}).plan, {}, question_, diagnostics, Sampling::kBusiest));
+    diagnostics.throw_if_any();
+  }
+}
+
+Sustained SurvivalTest::after_failures(Sustained healthy,
+                                       const std::vector<std::string>& settings) {
+  if (question_.empty() || healthy.verdict != Verdict::kMet) {
+    return healthy;
+  }
+  FaultTrials faults(trials_, settings, FaultTrials::Depth::kObjectives);
+  faults.run_healthy();
+  Diagnostics diagnostics;
+  std::vector<FailureCase> cases =
+      read_failure_cases(
+          trials_.load(settings).plan, faults.healthy(), question_, diagnostics, Sampling::kBusiest)
+          .cases;
+  diagnostics.throw_if_any();
+  std::rotate(
+      cases.begin(), std::ranges::find(cases, last_fatal_, &FailureCase::group), cases.end());
+  for (const FailureCase& failure : cases) {
+    const FaultTrial trial = faults.kill(failure);
+    Sustained after = sustained_in(trial.result);
+    if (trial.sustained != Verdict::kMet) {
+      last_fatal_ = failure.group;
+      after.verdict = trial.sustained;
+      after.shortfall.failure = failure.text();
+      after.shortfall.stays_out = trial.outage.is_lasting;
+      return after;
+    }
+    healthy.level = std::max(healthy.level, after.level);
+  }
+  return healthy;
+}
+
+std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& plan) const {
+  Diagnostics reported_by_the_run;
+  const std::vector<FailureCase> cases =
+      question_.empty() || !plan.controls.empty()
+          ? std::vector<FailureCase>()
+          : read_failure_cases(plan, {}, question_, reported_by_the_run, Sampling::kBusiest).cases;
+  const Traffic traffic(plan);
+  std::optional<ForecastLoad> busiest;
+  for (ForecastLoad load : joined(forecast_loads(traffic), forecast_logs(traffic))) {
+    const auto all = static_cast<double>(instances_in(*load.part));
+    const double left = all - static_cast<double>(most_killed(plan, *load.part, cases));
+    if (load.part->plan.profile.are_instances_interchangeable && left > 0) {
+      load.load *= all / left;
+    }
+    if (load.load > (busiest ? busiest->load : 0)) {
+      busiest = load;
+    }
+  }
+  return busiest;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,51 @@
+// The conditions besides a sustained load. `--max`, `--min` and the whole plan share them.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/judgement.h"
+#include "planning/trials.h"
+#include "sim/model/forecast.h"
+
+namespace napkin::planning {
+
+struct Conditions {
+  std::string survive{};  ///< "any 1 of web, zone"; empty: nothing fails
+  double reserve = 0;     ///< the system must sustain this share of further load
+};
+
+/// Whether a variant sustains its load, and why not.
+struct Sustained {
+  Verdict verdict = Verdict::kMet;
+  Shortfall shortfall{};
+  double level = 0;  ///< of the busiest resource in any of the runs
+};
+
+[[nodiscard]] Sustained sustained_in(const RunResult& result);
+
+/// Tests variants against the failures of a question. Of each component it kills the busiest
+/// instance and the copies of its data; each zone and each region is a case of its own.
+class SurvivalTest {
+ public:
+  /// `trials` must outlive this object. Throws ScenarioError for a question with a mistake.
+  SurvivalTest(Trials& trials, std::string question);
+
+  /// Adds the failures to the verdict of a run without them. Stops at the first failure that the
+  /// variant does not certainly survive.
+  [[nodiscard]] Sustained after_failures(Sustained healthy,
+                                         const std::vector<std::string>& settings);
+
+  /// A lower bound of the load of the busiest cores, after the worst of the failures. Empty for a
+  /// system without load.
+  [[nodiscard]] std::optional<ForecastLoad> busiest_forecast(const ScenarioPlan& plan) const;
+
+ private:
+  Trials& trials_;
+  std::string question_;
+  std::string last_fatal_;  // the group that is tried first, because it will probably fail again
+};
+
+}  // namespace napkin::planning

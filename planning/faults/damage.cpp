@@ -1,0 +1,207 @@
+#include "planning/faults/damage.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <cstddef>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "planning/faults/fault_trials.h"
+#include "planning/judgement.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/written_component.h"
+#include "sim/stats/operation_windows.h"
+
+namespace napkin::planning {
+
+namespace {
+
+constexpr Duration kFirstHold = 15s;
+constexpr Duration kFirstRecovery = 8s;
+
+/// A larger share of failing requests may still fall, so the fault gets a longer run.
+constexpr double kSettledShare = 0.002;
+
+/// The longest setting that may delay the end of an outage, such as the period of a health check.
+Duration longest_delay_in(const Node& node) {
+  const Parsed<Quantity> time = parse_quantity(node.text(), QuantityKind::kDuration);
+  Duration longest{time && time->whole <= Duration{5min}.count() ? time->whole : 0};
+  for (const Node& item : node.items()) {
+    longest = std::max(longest, longest_delay_in(item));
+  }
+  for (const NodeEntry& entry : node.entries()) {
+    longest = std::max(longest, entry.key == "ttl" ? 0s : longest_delay_in(entry.value));
+  }
+  return longest;
+}
+
+/// Requests that still fail in the last third of this time fail until the fault ends.
+Duration patience_of(const ScenarioPlan& plan) {
+  Duration patience = 45s;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    patience = std::max(patience, 5 * longest_delay_in(part.node));
+  }
+  return patience;
+}
+
+/// The time from the start of the last fault to the end of the first one.
+std::pair<Duration, Duration> overlap_of(const std::vector<Downtime>& faults) {
+  std::pair<Duration, Duration> overlap{Duration{0}, Duration::max()};
+  for (const Downtime& fault : faults) {
+    overlap = {std::max(overlap.first, fault.since),
+               std::min(overlap.second, fault.since + fault.length)};
+  }
+  return overlap;
+}
+
+/// The seconds in which most requests of an operation fail.
+double outage_seconds(const RunResult& result, Time since) {
+  double longest = 0;
+  for (const OperationResult& operation : result.operations) {
+    double seconds = 0;
+    for (const OperationWindow& window :
+         operation_windows(operation, result.duration, result.replications)) {
+      seconds += window.until > since && window.failed > window.completed ? window.seconds() : 0;
+    }
+    longest = std::max(longest, seconds);
+  }
+  return longest;
+}
+
+/// The last part of the time until `until`, in whole windows of the operation's series.
+SpanRequests late_requests(const OperationResult& operation, Time until, Duration length) {
+  const Duration width = operation.arrivals.windows().width();
+  const Time end = until / width * width;
+  return requests_between(operation, end - std::max(length / width, std::int64_t{1}) * width, end);
+}
+
+}  // namespace
+
+LostSeconds Damage::lasting(Duration length) const {
+  LostSeconds longer = lost;
+  for (std::size_t index = 0; index < longer.size(); ++index) {
+    longer[index] = std::max(lost[index] + per_second[index] * to_seconds(length - held), 0.0);
+  }
+  return longer;
+}
+
+DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
+    : trials_(trials),
+      settings_(std::move(settings)),
+      plan_(trials.load(settings_).plan),
+      first_fault_(time_of_failure(plan_)) {
+  for (const WrittenComponent& component : written_components(plan_)) {
+    if (component.node.at("arrivals").at("spikes")) {
+      settings_.push_back(component.path + ".arrivals.spikes=[]");
+    }
+  }
+  constexpr double kRequestsWanted = 20'000;
+  for (Duration length = kFirstHold;; length *= 8) {
+    CompiledScenario scenario = trials_.load_for(
+        joined(settings_, {timeline_setting(plan_, {})}), first_fault_, first_fault_ + length);
+    scenario.plan.expectations.clear();
+    healthy_ = trials_.run(scenario);
+    double requests = 0;
+    for (const OperationResult& operation : healthy_.operations) {
+      requests += static_cast<double>(operation.tally.arrived);
+    }
+    if (requests >= kRequestsWanted || length > 1min || 8 * length > affordable()) {
+      break;
+    }
+  }
+}
+
+/// Some seconds of real time.
+Duration DamageTrials::affordable() const {
+  constexpr double kEventsMax = 8e6;
+  const double seconds = kEventsMax / std::max(size_of(healthy_).events_per_second, 1.0);
+  return std::chrono::ceil<std::chrono::seconds>(Law::to_duration(1e9 * seconds));
+}
+
+Damage DamageTrials::measure(const std::vector<Downtime>& faults) {
+  constexpr double kEventsWanted = 400'000;
+  constexpr double kRepetitionsMax = 8;
+  const auto [since, until] = overlap_of(faults);
+  const Duration patience = std::min(patience_of(plan_), 4 * affordable());
+  const bool is_total = plan_.regions.size() == 1 && faults[0].address == plan_.regions[0].name;
+  Schedule schedule{faults, std::min(until - since, kFirstHold), kFirstRecovery};
+  Damage damage = observe(schedule);
+  const Duration longer = std::min(until - since, patience);
+  if (std::ranges::max(damage.per_second) > kSettledShare && !is_total && longer > schedule.held) {
+    schedule.held = longer;
+    damage = observe(schedule);
+  }
+  while (!damage.recovers && schedule.afterwards < patience) {
+    schedule.afterwards = std::min(5 * schedule.afterwards, patience);
+    damage = observe(schedule);
+  }
+  // The damage depends on the moment, such as the time until the next health check.
+  const double events = 2 * size_of(healthy_).events_per_second *
+                        to_seconds(first_fault_ + schedule.held + schedule.afterwards);
+  const double repetitions = std::clamp(std::floor(kEventsWanted / events), 1.0, kRepetitionsMax);
+  for (schedule.repetition = 1; static_cast<double>(schedule.repetition) < repetitions;
+       ++schedule.repetition) {
+    const Damage next = observe(schedule);
+    const double share = 1 / static_cast<double>(schedule.repetition + 1);
+    for (std::size_t index = 0; index < damage.lost.size(); ++index) {
+      damage.lost[index] += share * (next.lost[index] - damage.lost[index]);
+      damage.per_second[index] += share * (next.per_second[index] - damage.per_second[index]);
+    }
+    damage.recovers = damage.recovers && next.recovers;
+  }
+  return damage;
+}
+
+Damage DamageTrials::observe(const Schedule& schedule) {
+  // Multiples of the golden ratio spread evenly over any period of up to ten seconds.
+  const auto offset = std::chrono::milliseconds{(3090 + 6180 * schedule.repetition) % 10'000};
+  const Time start = first_fault_ + (schedule.repetition == 0 ? Duration{offset} / 10 : offset);
+  const auto [since, until] = overlap_of(schedule.faults);
+  const Duration cut = until - since - schedule.held;
+  Time last = start;
+  const std::vector<std::string> entries = collected(schedule.faults, [&](const Downtime& fault) {
+    last = std::max(last, start + fault.since + fault.length - cut);
+    return fmt::format("{{at: {}ns, kill: \"{}\", for: {}ns}}",
+                       (start + fault.since).count(),
+                       fault.address,
+                       (fault.length - cut).count());
+  });
+  CompiledScenario scenario =
+      trials_.load_for(joined(settings_, {timeline_setting(plan_, entries)}),
+                       first_fault_,
+                       last + schedule.afterwards);
+  scenario.plan.expectations.clear();
+  scenario.plan.keys.run.seed += schedule.repetition;
+  const RunResult result = trials_.run(scenario);
+
+  Damage damage{.held = schedule.held};
+  for (const OperationResult& before : operations()) {
+    const OperationResult* const operation =
+        find_in(result.operations, before.name, &OperationResult::name);
+    const double rate = operation == nullptr ? 0 : result.per_second(operation->tally.arrived);
+    if (rate <= 0) {
+      damage.lost.push_back(0);
+      damage.per_second.push_back(0);
+      continue;
+    }
+    const double usual = before.tally.error_ratio();
+    const double failed = operation->tally.error_ratio() - usual;
+    damage.lost.push_back(std::max(failed, 0.0) * to_seconds(result.measured()));
+    const SpanRequests late = late_requests(*operation, start + until - cut, schedule.held / 3);
+    // Without a failed request, unanswered ones are only on their way, unless they are many.
+    const bool is_failing =
+        operation->failures.total(start + since + schedule.held / 2, start + until - cut) > 0;
+    damage.per_second.push_back(
+        is_failing || excess_of(late, usual) > 0 ? std::max(late.share() - usual, 0.0) : 0);
+    const SpanRequests end = late_requests(*operation, result.duration, schedule.afterwards / 2);
+    damage.recovers = damage.recovers && excess_of(end, usual) <= 0.02 * end.arrived;
+  }
+  damage.lost.push_back(outage_seconds(result, start));
+  damage.per_second.push_back(
+      std::ranges::any_of(damage.per_second, [](double share) { return share > 0.5; }) ? 1 : 0);
+  return damage;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,69 @@
+// The damage of a fault that ends. A run is much shorter than most faults, so it measures the
+// beginning and the end, and the share of requests that fail in between.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "planning/trials.h"
+
+namespace napkin::planning {
+
+/// For each operation of the users, the failed requests in seconds of its traffic. The last element
+/// is the outage: the seconds in which most requests of some operation fail.
+using LostSeconds = std::vector<double>;
+
+/// An instance, zone or region that is down for some time.
+struct Downtime {
+  std::string address;
+  Duration since{0};  ///< from the first fault
+  Duration length{0};
+};
+
+struct Damage {
+  LostSeconds lost{};
+  LostSeconds per_second{};  ///< the further loss if all faults last one second longer
+  Duration held{0};          ///< the time in which all of them were down in the run
+  bool recovers = true;      ///< service is as before after the faults
+
+  /// The loss if they are all down for `length`.
+  [[nodiscard]] LostSeconds lasting(Duration length) const;
+};
+
+class DamageTrials {
+ public:
+  /// Runs the scenario without faults and spikes. `trials` must outlive this object.
+  DamageTrials(Trials& trials, std::vector<std::string> settings);
+
+  [[nodiscard]] const ScenarioPlan& plan() const { return plan_; }
+
+  [[nodiscard]] const RunResult& healthy() const { return healthy_; }
+
+  /// The operations of `LostSeconds`, in the run without faults.
+  [[nodiscard]] const std::vector<OperationResult>& operations() const {
+    return healthy_.operations;
+  }
+
+  /// The faults overlap. Runs shorten the time in which all of them last.
+  [[nodiscard]] Damage measure(const std::vector<Downtime>& faults);
+
+ private:
+  struct Schedule {
+    std::vector<Downtime> faults;
+    Duration held{0};
+    Duration afterwards{0};
+    std::uint64_t repetition = 0;
+  };
+
+  [[nodiscard]] Damage observe(const Schedule& schedule);
+  [[nodiscard]] Duration affordable() const;
+
+  Trials& trials_;
+  std::vector<std::string> settings_;
+  ScenarioPlan plan_;
+  Time first_fault_;
+  RunResult healthy_;
+};
+
+}  // namespace napkin::planning

@@ -1,0 +1,166 @@
+#include "planning/faults/fault_kinds.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// Assumptions, which the help of `planning.faults` states.
+constexpr Duration kYearOfFaults = std::chrono::days{365};
+constexpr FaultKeys kInstanceFaults{kYearOfFaults, std::chrono::minutes{15}};
+constexpr FaultKeys kZoneFaults{2 * kYearOfFaults, std::chrono::hours{1}};
+
+using WrittenFaults = std::vector<std::pair<std::string, FaultKeys>>;
+
+/// The index of the busiest instance or shard, and the mean load as a share of its load.
+std::pair<std::int64_t, double> busiest_of(const ScenarioPlan::Part& part,
+                                           const RunResult& healthy) {
+  const InstanceStep& first = part.plan.profile.instance_steps.front();
+  const ComponentResult* const result =
+      find_in(healthy.components, part.name, &ComponentResult::name);
+  if (result == nullptr || part.plan.profile.are_instances_interchangeable) {
+    return {0, 1};
+  }
+  std::pair<std::int64_t, double> busiest{0, 0};
+  double sum = 0;
+  for (std::int64_t index = 0; index < first.count; ++index) {
+    const std::string stem =
+        fmt::format("{}{}{}[{}]", part.name, first.name.empty() ? "" : ".", first.name, index);
+    double arrived = 0;
+    for (const InstanceResult& instance : result->instances) {
+      arrived +=
+          instance.address.starts_with(stem) ? static_cast<double>(instance.tally().arrived) : 0;
+    }
+    sum += arrived;
+    busiest = arrived > busiest.second ? std::pair(index, arrived) : busiest;
+  }
+  return {busiest.first, sum > 0 ? sum / static_cast<double>(first.count) / busiest.second : 1};
+}
+
+void add_instance_faults(const ScenarioPlan::Part& part,
+                         const RunResult& healthy,
+                         FaultKind kind,
+                         std::vector<FaultKind>& kinds) {
+  const std::vector<InstanceStep>& steps = part.plan.profile.instance_steps;
+  const InstanceStep& first = steps.front();
+  const auto address = [&](std::int64_t index) {
+    return fmt::format("{}{}{}[{}]", part.name, first.name.empty() ? "" : ".", first.name, index);
+  };
+  const auto [busiest, weight] = busiest_of(part, healthy);
+  kind.count = static_cast<double>(first.count);
+  kind.weight = weight;
+  if (steps.size() == 1) {
+    kind.addresses = {address(busiest)};
+    if (first.count > 1 && first.name.empty()) {
+      kind.addresses.push_back(address((busiest + 1) % first.count));
+    } else {
+      kind.shards = kind.count;
+    }
+    kinds.push_back(std::move(kind));
+    return;
+  }
+  const InstanceStep& copies = steps.back();
+  const auto copy = [&, shard = address(busiest)](int index) {
+    return fmt::format("{}.{}[{}]", shard, copies.name, index);
+  };
+  kind.shards = kind.count;
+  kind.name = fmt::format("{} ({})", part.name, copies.roles.empty() ? "first" : copies.roles[0]);
+  kind.addresses = {copy(0)};
+  kinds.push_back(kind);
+  if (copies.count > 1) {
+    kind.name = part.name + " (replica)";
+    kind.count *= static_cast<double>(copies.count - 1);
+    kind.addresses = {copy(1), copy(2)};
+    kind.addresses.resize(copies.count > 2 ? 2 : 1);
+    kinds.push_back(std::move(kind));
+  }
+}
+
+void add_place_faults(const ScenarioPlan& plan,
+                      const WrittenFaults& written,
+                      std::vector<FaultKind>& kinds) {
+  const auto* const zones = find_in(written, "zone", &WrittenFaults::value_type::first);
+  const auto* const regions = find_in(written, "region", &WrittenFaults::value_type::first);
+  for (const ScenarioPlan::Region& region : plan.regions) {
+    for (std::int64_t zone = 0; zone < region.keys.zones; ++zone) {
+      // A region with one zone is that zone.
+      const std::string name =
+          region.keys.zones == 1 ? region.name : fmt::format("{}.zone[{}]", region.name, zone);
+      kinds.push_back({.name = region.keys.zones == 1 ? "the only zone of " + name : name,
+                       .component = {},
+                       .addresses = {name},
+                       .keys = zones == nullptr ? kZoneFaults : zones->second,
+                       .is_default = zones == nullptr});
+    }
+    if (regions != nullptr) {
+      kinds.push_back({.name = "all of " + region.name,
+                       .component = {},
+                       .addresses = {region.name},
+                       .keys = regions->second});
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan, const RunResult& healthy) {
+  const WrittenFaults written = planning_keys(plan).faults;
+  std::vector<FaultKind> kinds;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const auto own = std::ranges::find_if(
+        written, [&part](const auto& one) { return names_part(one.first, part); });
+    const bool has_result =
+        find_in(healthy.components, part.name, &ComponentResult::name) != nullptr;
+    if (has_result && !part.plan.profile.instance_steps.empty()) {
+      add_instance_faults(part,
+                          healthy,
+                          {.name = part.name,
+                           .component = part.name,
+                           .addresses = {},
+                           .keys = own == written.end() ? kInstanceFaults : own->second,
+                           .is_default = own == written.end()},
+                          kinds);
+    }
+  }
+  add_place_faults(plan, written, kinds);
+  std::erase_if(kinds, [](const FaultKind& kind) { return kind.keys.mtbf == Duration{0}; });
+  return kinds;
+}
+
+std::vector<FaultPair> fault_pairs(const std::vector<FaultKind>& kinds) {
+  const auto is_within = [&kinds](const FaultPair& pair) {
+    return kinds[pair.one].component == kinds[pair.other].component;
+  };
+  std::vector<FaultPair> pairs;
+  for (std::size_t one = 0; one < kinds.size(); ++one) {
+    for (std::size_t other = one; other < kinds.size(); ++other) {
+      const FaultKind& first = kinds[one];
+      const FaultKind& second = kinds[other];
+      FaultPair pair{one, other, first.count * second.count};
+      if (one == other) {
+        pair.count = first.count * (first.count / first.shards - 1) / 2;
+      } else if (is_within(pair)) {
+        pair.count /= first.shards;
+      }
+      pair.share_down = pair.count * first.share_down() * second.share_down();
+      if (pair.count > 0) {
+        pairs.push_back(pair);
+      }
+    }
+  }
+  std::ranges::sort(pairs, {}, [&](const FaultPair& pair) {
+    return std::tuple(!is_within(pair), -pair.share_down, pair.one, pair.other);
+  });
+  return pairs;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,386 @@
+#include "planning/faults/fault_trials.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "planning/judgement.h"
+#include "planning/load_parameter.h"
+#include "sim/base/ranges.h"
+#include "sim/stats/operation_windows.h"
+#include "sim/yaml/yaml_text.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// About two seconds of real time.
+constexpr std::int64_t kHealthyEventsMax = 2'000'000;
+/// An instance that dies can cause many more events: its users connect to others.
+constexpr std::int64_t kFaultyEventsMax = 5 * kHealthyEventsMax;
+constexpr Duration kSettlingFirst = 4s;
+constexpr Duration kTimeToReturn = 180s;
+constexpr Duration kFirstLook = 10s;
+/// If others take over, some requests still fail while callers find out which instance is dead.
+constexpr double kStrayShare = 0.02;
+/// With a greater loss, the other instances do not take over.
+constexpr double kTakeOverShare = 0.25;
+constexpr double kLeastShare = 1e-6;
+
+Duration in_whole_seconds(Duration time) {
+  return std::chrono::ceil<std::chrono::seconds>(time);
+}
+
+/// Long enough for the percentiles of a system with this load.
+Duration measured_time(const RunResult& healthy) {
+  constexpr double kRequestsWanted = 5000;
+  constexpr double kRequestsLeast = 100;
+  double rate = 0;
+  for (const OperationResult& operation : healthy.operations) {
+    rate += healthy.per_second(operation.tally.arrived);
+  }
+  rate = std::max(rate, kRequestsLeast / 3600);
+  const double seconds =
+      std::max(std::clamp(kRequestsWanted / rate, 6.0, 120.0), kRequestsLeast / rate);
+  return in_whole_seconds(Law::to_duration(1e9 * seconds));
+}
+
+/// True for a count that a component keeps, such as lost writes. It includes the outage.
+bool covers_outage(const Expectation& objective) {
+  const MeasureInfo& measure = objective.measure.info;
+  return measure.source != MeasureSource::kRequests && measure.source != MeasureSource::kResource &&
+         measure.kind == QuantityKind::kCount && measure.direction == Direction::kLowerIsBetter;
+}
+
+/// True for an objective that describes a phase of the timeline, and no quality of the service: it
+/// has a window, and it demands a bad value or an amount.
+bool describes_phase(const Expectation& objective) {
+  const Measure& measure = objective.measure;
+  const bool is_upper =
+      objective.comparison == Comparison::kLess || objective.comparison == Comparison::kLessOrEqual;
+  const bool is_quality =
+      measure.info.direction == Direction::kHigherIsBetter
+          ? !is_upper && measure.kind == QuantityKind::kRatio
+          : is_upper || (objective.comparison == Comparison::kEqual && objective.limit.value == 0);
+  return !measure.window.is_whole() && !is_quality;
+}
+
+/// Keeps the objectives about the outage, or those about the time after it, without their windows.
+void select_objectives(ScenarioPlan& plan, bool of_outage) {
+  std::erase_if(plan.expectations, [of_outage](const Expectation& objective) {
+    return describes_phase(objective) || covers_outage(objective) != of_outage;
+  });
+  for (Expectation& objective : plan.expectations) {
+    objective.measure.window = {};
+  }
+}
+
+Duration longest_time_in(const Node& node) {
+  const Parsed<Quantity> time =
+      node.is_scalar() ? parse_quantity(node.text(), QuantityKind::kDuration) : Parsed<Quantity>();
+  Duration longest{time ? time->whole : 0};
+  for_each_child(
+      node, [&longest](const Node& child) { longest = std::max(longest, longest_time_in(child)); });
+  return longest;
+}
+
+bool belongs_to(const std::string& address, const std::string& name) {
+  return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
+}
+
+/// A shard without a copy never returns, also if so few requests need it that they look like
+/// chance. Requires: nothing can replace the instance.
+bool loses_shard(const FailureCase& failure, const Outage& outage) {
+  return outage.length > 1s && std::ranges::any_of(failure.addresses, [](const std::string& one) {
+           return one.find(".shard[") != std::string::npos;
+         });
+}
+
+/// Adds the length of the outage of one operation, and its failed requests.
+void add_failures(const RunResult& result,
+                  const OperationResult& operation,
+                  Time failure,
+                  double usual,
+                  double allowed,
+                  Outage& outage) {
+  Duration down{0};
+  double failed = 0;
+  double until_last = 0;
+  for (const OperationWindow& window :
+       operation_windows(operation, result.duration, result.replications)) {
+    if (window.until <= failure) {
+      continue;
+    }
+    const auto finished = static_cast<double>(window.completed + window.failed);
+    const double expected = usual * finished;
+    const double more = static_cast<double>(window.failed) - expected;
+    // One request in each second may test whether the dead instance is back.
+    const double probes = allowed > 0 ? 2 * window.seconds() * result.replications : 0;
+    const bool is_first = window.since <= failure;
+    failed += more;
+    if (more > 4 * std::sqrt(expected) + (is_first ? 0 : std::max(allowed * finished, probes))) {
+      outage.length = std::max(outage.length, window.until - failure);
+      until_last = failed;
+    }
+    down += window.failed > window.completed ? window.until - window.since : Duration{0};
+  }
+  outage.down = std::max(outage.down, down);
+  outage.failed += std::max(until_last, 0.0) / result.replications;
+}
+
+}  // namespace
+
+Time time_of_failure(const ScenarioPlan& plan) {
+  Time last = plan.keys.run.warm_up.length;
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    if (entry.kind->traits.is_planned && entry.when.at && !entry.when.lasting) {
+      last = std::max(last, *entry.when.at);
+    }
+  }
+  return in_whole_seconds(last) + 2s;
+}
+
+Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure) {
+  Duration longest = kTimeToReturn;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (std::ranges::any_of(failure.addresses,
+                            [&part](const auto& one) { return belongs_to(one, part.name); })) {
+      longest = std::max(longest, 2 * std::min<Duration>(longest_time_in(part.node), 15min));
+    }
+  }
+  return longest;
+}
+
+std::string timeline_setting(const ScenarioPlan& plan, const std::vector<std::string>& faults) {
+  std::vector<std::string> entries;
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    if (entry.kind->traits.is_planned) {
+      entries.push_back(yaml_text(entry.node));
+    }
+  }
+  return fmt::format("timeline=[{}]", fmt::join(joined(std::move(entries), faults), ", "));
+}
+
+FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth)
+    : trials_(trials),
+      settings_(std::move(settings)),
+      depth_(depth),
+      plan_(trials.load(settings_).plan),
+      topology_(topology_of(Traffic(plan_))),
+      warm_up_(in_whole_seconds(plan_.keys.run.warm_up.length)),
+      failure_time_(time_of_failure(plan_)) {}
+
+void FaultTrials::run_healthy() {
+  const std::vector<std::string> no_faults{timeline_with({})};
+  const Time until = failure_time_ + kFirstLook;
+  const bool is_brief = depth_ == Depth::kServiceOnly;
+  try {
+    healthy_ = run_briefly(no_faults,
+                           is_brief ? Time{0} : warm_up_,
+                           until,
+                           is_brief ? kHealthyEventsMax : std::numeric_limits<std::int64_t>::max(),
+                           true);
+  } catch (const SearchStopped& stopped) {
+    healthy_ = stopped.partial();
+    throw;
+  }
+  compared_ = healthy_;
+  if (healthy_.duration < until && healthy_.duration.count() > 0) {
+    reduce_load(to_seconds(healthy_.duration) / to_seconds(until));
+    compared_ = run_briefly(no_faults, Time{0}, until, kHealthyEventsMax);
+  }
+  measured_ = measured_time(compared_);
+  failure_time_ =
+      compared_.duration < until ? std::min(failure_time_, compared_.duration / 3) : failure_time_;
+}
+
+/// Events are roughly proportional to the load.
+void FaultTrials::reduce_load(double share) {
+  constexpr double kReserve = 0.8;  // for events that do not depend on the load
+  Diagnostics diagnostics;
+  if (const auto load = LoadParameter::find(plan_, "load", diagnostics)) {
+    load_share_ = kReserve * share;
+    settings_ =
+        joined(std::move(settings_), load->settings(load->round(load->value() * load_share_)));
+  }
+}
+
+/// The longest run that a trial may take.
+Duration FaultTrials::affordable() const {
+  const double seconds =
+      static_cast<double>(kFaultyEventsMax) / std::max(size_of(compared_).events_per_second, 1.0);
+  return in_whole_seconds(Law::to_duration(1e9 * seconds));
+}
+
+FaultTrial FaultTrials::kill(const FailureCase& failure, const std::vector<std::string>& further) {
+  constexpr double kBusy = 0.8;
+  constexpr int kLooksMax = 4;
+  const std::vector<std::string> own = joined(further, std::vector{timeline_with(failure)});
+  const double allowed = allowed_share(failure);
+  const Duration patience = time_to_return(plan_, failure);
+  const Duration longest = std::min(patience, affordable() - failure_time_ - measured_);
+  Duration settling = kSettlingFirst;
+  FaultTrial trial = observe(own, settling, measured_, allowed);
+  if (allowed == 0 && loses_shard(failure, trial.outage)) {
+    trial.outage.is_lasting = true;
+    trial.outage.unanswered = std::max(trial.outage.unanswered, kLeastShare);
+    trial.sustained = Verdict::kMissed;
+  }
+  for (int look = 2; look <= kLooksMax && settling < longest; ++look) {
+    const Outage& outage = trial.outage;
+    const bool has_settled = outage.length < settling && !outage.is_lasting;
+    const bool is_final = allowed == 0 && outage.is_lasting;  // nothing can replace the instance
+    // More time does not decide what noise hides, but it lets a backlog drain or a cache fill.
+    const bool is_well = trial.sustained != Verdict::kMissed;
+    if ((has_settled && is_well) || is_final) {
+      break;
+    }
+    const bool has_ended = !has_settled && outage.length + kSettlingFirst < outage.observed;
+    const Duration next = has_ended && look == 2 ? outage.length + kSettlingFirst : 7 * settling;
+    settling = look == kLooksMax ? longest : std::min(next, longest);
+    trial = observe(own, settling, measured_, allowed);
+  }
+  // The queue of a busy resource needs time to build up.
+  const Duration longer = std::min(8 * measured_, affordable() / 8);
+  const std::optional<Bottleneck>& busiest = trial.result.bottleneck;
+  if (trial.sustained == Verdict::kMet && busiest && busiest->level > kBusy &&
+      longer > 2 * measured_) {
+    trial = observe(own, settling, longer, allowed);
+  }
+  if (trial.outage.is_lasting && allowed > 0 && settling < patience &&
+      trial.result.overloads.empty()) {
+    trial.outage.is_known = false;  // a longer run would cost too much
+    trial.sustained = Verdict::kInconclusive;
+  }
+  judge_totals(own, trial);
+  return trial;
+}
+
+FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
+                                Duration settling,
+                                Duration measured,
+                                double allowed) {
+  const Time since = failure_time_ + settling;
+  FaultTrial trial;
+  if (depth_ == Depth::kObjectives) {
+    CompiledScenario scenario =
+        trials_.load_for(joined(settings_, settings), since, since + measured);
+    select_objectives(scenario.plan, false);
+    trial.result = trials_.run(scenario);
+  } else {
+    trial.result = run_briefly(settings, since, since + measured, 2 * kFaultyEventsMax);
+  }
+  trial.outage = outage_in(trial.result, allowed);
+  trial.sustained = trial.outage.is_lasting ? Verdict::kMissed : judge_trial(trial.result).verdict;
+  if (trial.sustained == Verdict::kMet && !trial.outage.is_known &&
+      !trial.result.operations.empty()) {
+    trial.sustained = Verdict::kInconclusive;
+  }
+  return trial;
+}
+
+/// Adds the objectives that include the outage. They need a run that measures it.
+void FaultTrials::judge_totals(const std::vector<std::string>& settings, FaultTrial& trial) {
+  if (depth_ != Depth::kObjectives || trial.sustained == Verdict::kMissed ||
+      std::ranges::none_of(plan_.expectations, covers_outage)) {
+    return;
+  }
+  CompiledScenario scenario = trials_.load_for(
+      joined(settings_, settings), warm_up_, trial.result.warm_up + kSettlingFirst);
+  select_objectives(scenario.plan, true);
+  const RunResult whole = trials_.run(scenario);
+  trial.result.expectations = joined(std::move(trial.result.expectations), whole.expectations);
+  for (const ExpectationResult& objective : whole.expectations) {
+    if (objective.verdict != Verdict::kMet && trial.sustained != Verdict::kMissed) {
+      trial.sustained = objective.verdict;
+    }
+  }
+}
+
+RunResult FaultTrials::run_briefly(const std::vector<std::string>& settings,
+                                   Time since,
+                                   Time until,
+                                   std::int64_t events_max,
+                                   bool traces) {
+  CompiledScenario scenario = trials_.load_for(joined(settings_, settings), since, until);
+  scenario.plan.expectations.clear();
+  scenario.plan.keys.run.trace = traces;
+  return trials_.run_once(std::move(scenario), events_max);
+}
+
+std::string FaultTrials::timeline_with(const FailureCase& failure) const {
+  return timeline_setting(plan_, collected(failure.addresses, [this](const std::string& address) {
+                            return fmt::format(
+                                "{{at: {}ns, kill: \"{}\"}}", failure_time_.count(), address);
+                          }));
+}
+
+/// The share of requests that may stay without an answer: none if nothing can replace a killed
+/// instance, and less than half of the share of one instance otherwise.
+double FaultTrials::allowed_share(const FailureCase& failure) const {
+  double allowed = depth_ == Depth::kObjectives ? kStrayShare : kTakeOverShare;
+  for (const Expectation& objective : plan_.expectations) {
+    if (objective.measure.function == "error_rate" && !describes_phase(objective)) {
+      allowed = std::max(allowed, std::min(objective.limit.value, kTakeOverShare));
+    }
+  }
+  for (const std::string& address : failure.addresses) {
+    for (std::size_t part = 0; part < topology_.instances.size(); ++part) {
+      const auto& [all, lone] = topology_.instances[part];
+      if (belongs_to(address, plan_.parts[part].name) && !all.empty()) {
+        const bool is_lone = lone.size() == all.size() || std::ranges::count(lone, address) > 0;
+        allowed = std::min(allowed, is_lone ? 0 : 0.5 / static_cast<double>(all.size()));
+      }
+    }
+  }
+  return allowed;
+}
+
+Outage FaultTrials::outage_in(const RunResult& result, double allowed) const {
+  constexpr double kRequestsMin = 20;
+  Outage worst{.observed = std::max(result.duration - failure_time_, Duration{0})};
+  if (worst.observed == Duration{0}) {
+    return worst;
+  }
+  for (const OperationResult& operation : result.operations) {
+    const OperationResult* const healthy =
+        find_in(compared_.operations, operation.name, &OperationResult::name);
+    const SpanRequests before =
+        healthy == nullptr
+            ? SpanRequests()
+            : requests_between(
+                  *healthy, std::min(failure_time_, compared_.duration / 3), compared_.duration);
+    // The later half of the measured time shows whether service has returned.
+    const Time since =
+        result.duration - (result.duration - std::max(result.warm_up, failure_time_)) / 2;
+    SpanRequests after = requests_between(operation, since, result.duration);
+    if (after.arrived == 0 && operation.closed_loop) {
+      after = {before.arrived, before.arrived};  // users send nothing while they wait
+    }
+    const double all = std::max(after.arrived, 1.0);
+    const double share = std::clamp(after.share() - before.share(), 0.0, 1.0);
+    const bool is_lasting = share > allowed && excess_of(after, before.share()) > 0;
+    add_failures(result,
+                 operation,
+                 failure_time_,
+                 healthy == nullptr ? 0 : healthy->tally.error_ratio(),
+                 allowed,
+                 worst);
+    worst.is_known = worst.is_known || all >= kRequestsMin;
+    if (worst.operation.empty() ||
+        std::pair(is_lasting, share) > std::pair(worst.is_lasting, worst.unanswered)) {
+      worst.is_lasting = is_lasting;
+      worst.operation = operation.name;
+      worst.unanswered = share;
+    }
+  }
+  return worst;
+}
+
+}  // namespace napkin::planning

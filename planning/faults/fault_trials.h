@@ -1,0 +1,103 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "planning/faults/failure_cases.h"
+#include "planning/trials.h"
+#include "sim/model/topology.h"
+
+namespace napkin::planning {
+
+/// The requests that get no answer because of a fault.
+struct Outage {
+  bool is_known = false;    ///< enough requests arrive afterwards
+  bool is_lasting = false;  ///< service does not return
+  std::string operation{};  ///< the one that suffers most; empty if there are no requests
+  double unanswered = 0;    ///< share of its requests that still have no answer at the end
+  Duration observed{0};     ///< the time from the fault to the end of the run
+  Duration length{0};       ///< from the fault to the last second with failed requests
+  Duration down{0};         ///< the time in which most requests of an operation fail
+  double failed = 0;        ///< requests that fail during `length`, beyond the usual ones
+};
+
+/// The effect of one failure.
+struct FaultTrial {
+  RunResult result;  ///< measures the time after the outage
+  Outage outage;
+  Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
+};
+
+/// A failure comes after the warm-up, and after the planned changes that stay.
+[[nodiscard]] Time time_of_failure(const ScenarioPlan& plan);
+
+/// At least three minutes. A component may be set to wait longer before it replaces an instance.
+[[nodiscard]] Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure);
+
+/// The override that puts these entries in place of the faults of the timeline.
+[[nodiscard]] std::string timeline_setting(const ScenarioPlan& plan,
+                                           const std::vector<std::string>& faults);
+
+/// Kills parts of a system for good, each failure in runs of its own, and compares with a run
+/// without faults. `plan --survive` and `graph` both use these trials.
+///
+/// The failure replaces the faults of the scenario; planned changes stay. The lengths of the runs
+/// follow from the load and from the outage, not from `run.duration`. A run measures after a time
+/// to settle. If the system is not well then, longer runs give it at least three minutes.
+class FaultTrials {
+ public:
+  enum class Depth : std::uint8_t {
+    kObjectives,   ///< also judges the objectives
+    kServiceOnly,  ///< short runs without objectives; a large system gets less load
+  };
+
+  /// `trials` must outlive this object. `settings` apply to all runs.
+  FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth);
+
+  /// Runs the scenario without faults. Call it before `kill`.
+  void run_healthy();
+
+  /// `further` are settings of this trial alone.
+  [[nodiscard]] FaultTrial kill(const FailureCase& failure,
+                                const std::vector<std::string>& further = {});
+
+  [[nodiscard]] Time failure_time() const { return failure_time_; }
+
+  /// The run without faults, with the load of the scenario.
+  [[nodiscard]] const RunResult& healthy() const { return healthy_; }
+
+  /// The load of the trials as a share of the load of the scenario.
+  [[nodiscard]] double load_share() const { return load_share_; }
+
+ private:
+  [[nodiscard]] RunResult run_briefly(const std::vector<std::string>& settings,
+                                      Time since,
+                                      Time until,
+                                      std::int64_t events_max,
+                                      bool traces = false);
+  [[nodiscard]] FaultTrial observe(const std::vector<std::string>& settings,
+                                   Duration settling,
+                                   Duration measured,
+                                   double allowed);
+  void judge_totals(const std::vector<std::string>& settings, FaultTrial& trial);
+  void reduce_load(double share);
+  [[nodiscard]] Duration affordable() const;
+  [[nodiscard]] std::string timeline_with(const FailureCase& failure) const;
+  [[nodiscard]] double allowed_share(const FailureCase& failure) const;
+  [[nodiscard]] Outage outage_in(const RunResult& result, double allowed) const;
+
+  Trials& trials_;
+  std::vector<std::string> settings_;
+  Depth depth_;
+  ScenarioPlan plan_;
+  Topology topology_;
+  Time warm_up_;
+  Time failure_time_;
+  Duration measured_{0};  // of each run
+  double load_share_ = 1;
+  RunResult healthy_;
+  RunResult compared_;  // without faults, and with the load of the trials
+};
+
+}  // namespace napkin::planning

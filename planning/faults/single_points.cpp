@@ -1,0 +1,66 @@
+#include "planning/faults/single_points.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "planning/judgement.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::planning {
+
+namespace {
+
+ComponentTrial try_component(const std::string& name,
+                             std::size_t part,
+                             const Topology::Instances& instances,
+                             FaultTrials& faults) {
+  constexpr std::size_t kPerComponent = 16;
+  const auto& [all, lone] = instances;
+  ComponentTrial trial{.part = part, .peers = lone.empty() ? all.size() - 1 : 0};
+  const std::vector<std::string>& candidates = lone.empty() ? all : lone;
+  for (const std::string& address : busiest_addresses(faults.healthy(), name)) {
+    if (trial.addresses.empty() && std::ranges::count(candidates, address) > 0) {
+      trial.addresses.push_back(address);
+    }
+  }
+  for (const std::string& address : lone.empty() ? std::vector{all.front()} : lone) {
+    if (trial.addresses.size() < kPerComponent) {
+      add_once(trial.addresses, address);
+    }
+  }
+  trial.untried = lone.empty() ? 0 : lone.size() - trial.addresses.size();
+  std::ranges::sort(trial.addresses);
+  const bool is_stable = judge_trial(faults.healthy()).verdict == Verdict::kMet;
+  for (const std::string& address : trial.addresses) {
+    const FaultTrial killed = faults.kill({address, {address}});
+    const Outage& outage = killed.outage;
+    trial.overloads = trial.overloads || (is_stable && trial.peers > 0 &&
+                                          judge_trial(killed.result).verdict == Verdict::kMissed);
+    if (std::pair(outage.is_lasting, outage.unanswered) >=
+        std::pair(trial.worst.is_lasting, trial.worst.unanswered)) {
+      trial.worst = outage;
+    }
+  }
+  return trial;
+}
+
+}  // namespace
+
+std::vector<ComponentTrial> find_single_points(const ScenarioPlan& plan,
+                                               const Topology& topology,
+                                               FaultTrials& faults,
+                                               Trials& trials) {
+  std::vector<ComponentTrial> found;
+  trials.until_stopped([&] {
+    faults.run_healthy();
+    for (std::size_t part = 0; part < topology.instances.size(); ++part) {
+      if (!topology.instances[part].all.empty()) {
+        found.push_back(
+            try_component(plan.parts[part].name, part, topology.instances[part], faults));
+      }
+    }
+  });
+  return found;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,89 @@
+#include "planning/faults/survival.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "planning/load_parameter.h"
+#include "planning/range_effects.h"
+
+namespace napkin::planning {
+
+namespace {
+
+Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
+  const RunResult& result = trial.result;
+  double failed = 0;
+  double completed = 0;
+  for (const OperationResult& operation : result.operations) {
+    failed += static_cast<double>(operation.failures.total(Time{0}, result.duration));
+    completed += static_cast<double>(operation.completions.total(Time{0}, result.duration));
+  }
+  return {.failure = failure,
+          .verdict = trial.sustained,
+          .failed = failed / std::max(failed + completed, 1.0),
+          .outage = trial.outage,
+          .shortfall = shortfall_of(result)};
+}
+
+/// Simulates a failure. An uncertain input makes the verdict inconclusive if one of its ends
+/// changes it.
+Survival judge(FaultTrials& faults,
+               const std::vector<ValueRange>& ranges,
+               const FailureCase& failure) {
+  Survival survival = survival_of(failure, faults.kill(failure));
+  for (const ValueRange& range : ranges) {
+    const auto [lowest, highest] = ends_of(range);
+    for (const std::string& end : {lowest, highest}) {
+      const Verdict other = faults.kill(failure, {end}).sustained;
+      if (other != survival.verdict) {
+        survival.verdict = Verdict::kInconclusive;
+        survival.decisive = end;
+        return survival;
+      }
+    }
+  }
+  return survival;
+}
+
+}  // namespace
+
+Verdict SurvivalReport::verdict() const {
+  const auto any = [this](Verdict verdict) {
+    return std::ranges::count(cases, verdict, &Survival::verdict) > 0;
+  };
+  if (!slice.empty()) {
+    return Verdict::kInconclusive;  // an instance is a larger share of a slice
+  }
+  return any(Verdict::kMissed)                                 ? Verdict::kMissed
+         : any(Verdict::kInconclusive) || !stop_reason.empty() ? Verdict::kInconclusive
+                                                               : Verdict::kMet;
+}
+
+SurvivalReport find_survival(Trials& trials,
+                             const std::string& question,
+                             const std::string& target) {
+  const CompiledScenario scenario = trials.load({});
+  Diagnostics diagnostics;
+  const std::vector<std::string> load = load_settings(trials.whole_plan(), target, diagnostics);
+  static_cast<void>(read_failure_cases(
+      scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics));
+  diagnostics.throw_if_any();  // before the first run
+  FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
+  SurvivalReport report{
+      .question = question, .failure_time = faults.failure_time(), .slice = trials.slice()};
+  trials.until_stopped([&] {
+    faults.run_healthy();
+    const FailureCases failures =
+        read_failure_cases(scenario.plan, faults.healthy(), question, diagnostics);
+    diagnostics.throw_if_any();
+    report.samples = failures.samples;
+    for (const FailureCase& failure : failures.cases) {
+      report.cases.push_back(judge(faults, trials.ranges(), failure));
+    }
+  });
+  report.stop_reason = trials.stop_reason();
+  report.effort = trials.effort();
+  return report;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "planning/faults/failure_cases.h"
+#include "planning/faults/fault_trials.h"
+#include "planning/judgement.h"
+#include "planning/trials.h"
+
+namespace napkin::planning {
+
+/// The effect of a failure on users.
+struct Survival {
+  FailureCase failure;
+  /// Service returns, and the remaining system sustains the load.
+  Verdict verdict = Verdict::kInconclusive;
+  double failed = 0;  ///< share of all requests in the run of the trial
+  Outage outage{};
+  Shortfall shortfall{};
+  std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
+};
+
+/// The answer to "what may fail?".
+struct SurvivalReport {
+  std::string question;  ///< "any 1 of web, rows"
+  Time failure_time{0};
+  std::vector<Survival> cases{};
+  SearchEffort effort{};
+  std::vector<InstanceSample> samples{};
+  std::string slice{};        ///< empty: the cases ran on the whole system
+  std::string stop_reason{};  ///< empty if all cases were judged
+
+  /// The least favourable verdict of all cases.
+  [[nodiscard]] Verdict verdict() const;
+};
+
+/// Simulates each failure of the question, see read_failure_cases. `target` is the load, such as
+/// "load=5k/s"; empty: that of the scenario. Throws ScenarioError.
+[[nodiscard]] SurvivalReport find_survival(Trials& trials,
+                                           const std::string& question,
+                                           const std::string& target = {});
+
+}  // namespace napkin::planning

@@ -1,0 +1,229 @@
+#include "planning/growth/whole_plan.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "planning/growth/plan_steps.h"
+#include "planning/growth/section_check.h"
+#include "sim/base/ranges.h"
+#include "sim/scenario/places.h"
+
+namespace napkin::planning {
+
+namespace {
+
+double workload_rate(const CompiledScenario& scenario) {
+  double rate = 0;
+  for (const auto& [name, operation] : scenario.tree.workload->operations()) {
+    rate += scenario.tree.workload->average_rate(operation);
+  }
+  return rate;
+}
+
+/// The busiest instance of each resource, by names such as "web (cores)".
+std::map<std::string, double> resource_levels(const RunResult& result) {
+  std::map<std::string, double> levels;
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        double& level = levels[fmt::format("{} ({})", component.name, resource.name)];
+        level = std::max(level, resource.utilisation);
+      }
+    }
+  }
+  return levels;
+}
+
+/// The parts of the plan that describe its fleets.
+class PlanDetails {
+ public:
+  PlanDetails(Trials& trials, const PriceBook& prices, WholePlan& plan)
+      : trials_(trials), prices_(prices), plan_(plan) {}
+
+  void add_outlook() {
+    constexpr double kWorthARow = 0.01;
+    const CompiledScenario today = trials_.load({});
+    for (const auto& [name, level] : resource_levels(trials_.run(today))) {
+      if (level >= kWorthARow) {
+        add_resource({name, level}, [&, busy = level](const MonthDemand& month) {
+          return busy >= 0.99 ? 1 : busy * month.peak / plan_.parameter.value();
+        });
+      }
+    }
+    const std::vector<StoredData> all = stored_data(today.plan);
+    for (std::size_t index = 0; index < all.size(); ++index) {
+      if (all[index].room) {
+        add_resource({all[index].name(), all[index].level(), {}, true},
+                     [&](const MonthDemand& month) {
+                       return stored_data(today.plan, month.data)[index].level();
+                     });
+      }
+    }
+    std::ranges::sort(plan_.resources, {}, [this](const ResourceOutlook& one) {
+      return std::tuple(one.full_in.value_or(plan_.keys.months + 1), -one.level, one.name);
+    });
+  }
+
+  /// One run gives the bytes of all months of a step. A controller needs a run for each month.
+  void add_bills(const PlanStep& step) {
+    const double first_workload = workload_rate(trials_.load(step.settings));
+    std::optional<RunResult> run;
+    double run_load = 0;
+    for (std::int64_t month = step.first_month; month <= step.last_month; ++month) {
+      const MonthDemand& demand = plan_.demand[static_cast<std::size_t>(month)];
+      const double load = month == 0 ? demand.load : plan_.parameter.at_least(demand.load);
+      const CompiledScenario scenario = trials_.load(at_load(step, load));
+      if (!run || (!scenario.plan.controls.empty() && load != run_load)) {
+        run = trials_.run(scenario);
+        run_load = load;
+      }
+      const bool has_grown = workload_rate(scenario) != first_workload;
+      plan_.bills.push_back(
+          monthly_bill(scenario,
+                       prices_,
+                       {.run = &*run,
+                        .traffic = demand.load / run_load,
+                        .workload = demand.load / (has_grown ? load : plan_.parameter.value()),
+                        .data = demand.data}));
+    }
+  }
+
+  void add_curve(const PlanStep& step) {
+    for (const double share : {0.25, 0.5, 0.8, 1.0, 1.1, 1.25}) {
+      const double load = plan_.parameter.at_least(share * step.confirmed_load);
+      if (find_in(plan_.curve, load, &LoadPoint::load) == nullptr) {
+        plan_.curve.push_back(load_point(load, trials_.run(trials_.load(at_load(step, load)))));
+      }
+    }
+  }
+
+  void add_availability(const PlanStep& step) {
+    const double load = plan_.demand[static_cast<std::size_t>(step.last_month)].load;
+    plan_.availability.push_back(
+        sum_faults(trials_, at_load(step, plan_.parameter.at_least(load))));
+  }
+
+  void add_effects(const PlanStep& step) {
+    const CompiledScenario scenario = trials_.load({});
+    for (const ValueRange& range : scenario.tree.ranges) {
+      const auto [lowest, highest] = ends_of(range);
+      plan_.effects.push_back({range.path,
+                               format_quantity(range.middle()),
+                               format_quantity(range.lowest),
+                               format_quantity(range.highest),
+                               last_level(step, lowest),
+                               last_level(step, highest)});
+    }
+    std::ranges::sort(plan_.effects, {}, [](const AssumptionEffect& one) {
+      return std::pair(-std::abs(one.at_highest - one.at_lowest), one.path);
+    });
+  }
+
+ private:
+  [[nodiscard]] std::vector<std::string> at_load(const PlanStep& step, double load) const {
+    return joined(plan_.parameter.settings(load), step.settings);
+  }
+
+  void add_resource(ResourceOutlook resource,
+                    const std::function<double(const MonthDemand&)>& level_in) {
+    const auto full = std::ranges::find_if(
+        plan_.demand, [&](const MonthDemand& month) { return level_in(month) >= 1; });
+    if (full != plan_.demand.end()) {
+      resource.full_in = full - plan_.demand.begin();
+    }
+    plan_.resources.push_back(std::move(resource));
+  }
+
+  /// The level of the busiest resource at the highest peak. A run at half of the load gives it, so
+  /// that a level above 100% shows.
+  [[nodiscard]] double last_level(const PlanStep& step, const std::string& end) {
+    const ScenarioPlan written = trials_.load(joined(step.settings, {end})).plan;
+    Diagnostics diagnostics;
+    const std::optional<LoadParameter> parameter =
+        LoadParameter::find(written, plan_.keys.growth.of, diagnostics);
+    diagnostics.throw_if_any();
+    PlanningKeys keys = planning_keys(written);
+    keys.months = std::min(keys.months, step.last_month);
+    const std::vector<MonthDemand> demand = demand_by_month(keys, *parameter);
+    const double peak = std::ranges::max(demand, {}, &MonthDemand::peak).peak;
+    const double half = plan_.parameter.at_least(step.confirmed_load / 2);
+    double level = 0;
+    for (const auto& [name, busy] : resource_levels(trials_.run(
+             trials_.load(joined(joined(step.settings, {end}), parameter->settings(half)))))) {
+      level = std::max(level, busy * peak / half);
+    }
+    for (const StoredData& data : stored_data(written, demand.back().data)) {
+      level = std::max(level, data.level());
+    }
+    return level;
+  }
+
+  Trials& trials_;
+  const PriceBook& prices_;
+  WholePlan& plan_;
+};
+
+}  // namespace
+
+double WholePlan::total_dollars() const {
+  double sum = 0;
+  for (std::size_t month = 1; month < bills.size(); ++month) {
+    sum += bills[month].dollars;
+  }
+  return sum;
+}
+
+Verdict WholePlan::verdict() const {
+  std::vector<Verdict> verdicts = collected(availability, &AvailabilityReport::verdict);
+  verdicts.push_back(dead_end ? dead_end->limit.verdict : Verdict::kMet);
+  const bool is_open = !stop_reason.empty() || std::ranges::any_of(steps, &PlanStep::stays_down) ||
+                       find_in(verdicts, Verdict::kInconclusive) != nullptr;
+  return find_in(verdicts, Verdict::kMissed) != nullptr ? Verdict::kMissed
+         : is_open                                      ? Verdict::kInconclusive
+                                                        : Verdict::kMet;
+}
+
+WholePlan make_whole_plan(Trials& trials,
+                          const PriceBook& prices,
+                          const std::function<void(const std::string&)>& tell) {
+  const ScenarioPlan written = trials.whole_plan();
+  const PlanningKeys keys = planning_keys(written);
+  const LoadParameter parameter = find_parameter(trials, keys.growth.of);
+  WholePlan plan{.keys = keys,
+                 .parameter = parameter,
+                 .currency = prices.currency(),
+                 .demand = demand_by_month(keys, parameter),
+                 .has_own_objectives = trials.has_own_objectives()};
+  trials.until_stopped([&] {
+    PlanDetails details(trials, prices, plan);
+    // A fleet may have too few or too many parts for the failures.
+    blame(place_in_section(written, "survive"), [&] { find_steps(trials, prices, tell, plan); });
+    tell("measuring the resources and the bills");
+    details.add_outlook();
+    if (plan.steps.empty()) {
+      return;
+    }
+    for (const PlanStep& step : plan.steps) {
+      details.add_bills(step);
+    }
+    tell("measuring the latency over the load");
+    details.add_curve(plan.steps.back());
+    tell("measuring the damage of each fault");
+    details.add_availability(plan.steps.front());
+    if (plan.steps.size() > 1) {
+      details.add_availability(plan.steps.back());
+    }
+    blame(place_in_section(written, "growth"), [&] { details.add_effects(plan.steps.back()); });
+  });
+  plan.stop_reason = trials.stop_reason();
+  plan.effort = trials.effort();
+  return plan;
+}
+
+}  // namespace napkin::planning

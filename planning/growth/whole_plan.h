@@ -1,0 +1,124 @@
+// The whole plan: what to buy and when, so that the system carries its growing load.
+//
+// The plan begins with the fleet of the scenario. It searches for the first month in which the
+// fleet does not meet the conditions, and then for the cheapest larger fleet that meets them for
+// some months. Runs test each fleet at the load of its last month; lower loads are taken to hold.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/capacity/capacity.h"
+#include "planning/cost/cost_search.h"
+#include "planning/faults/availability.h"
+#include "planning/growth/demand.h"
+
+namespace napkin::planning {
+
+/// Why a fleet is not enough.
+struct Limit {
+  Verdict verdict = Verdict::kMissed;  ///< inconclusive: it may be enough
+  std::string arithmetic{};            ///< the reason if no run was needed
+  Shortfall shortfall{};
+  std::optional<MachineMisfit> misfit{};
+  std::vector<std::string> without_price{};
+};
+
+struct KeyChange {
+  std::string path;
+  std::string from;  ///< empty if it is unknown
+  std::string to;
+};
+
+/// Data that moves to other shards. Arithmetic gives the numbers; no run confirms them.
+struct Resharding {
+  std::string component;
+  std::int64_t from = 0;  ///< shards or nodes
+  std::int64_t to = 0;
+  double moved_share = 0;
+  std::optional<double> moved_bytes{};  ///< nothing: the scenario does not give the size
+  double bytes_per_second = 0;
+
+  [[nodiscard]] std::optional<double> seconds() const {
+    return moved_bytes ? std::optional(*moved_bytes / bytes_per_second) : std::nullopt;
+  }
+};
+
+/// A fleet, and the months for which it is enough.
+struct PlanStep {
+  std::int64_t first_month = 0;
+  std::int64_t last_month = 0;
+  double confirmed_load = 0;            ///< runs have met all conditions at this load
+  std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
+  std::vector<KeyChange> changes{};
+  std::optional<Limit> reason{};  ///< why the fleet before it is not enough in the first month
+  std::vector<Resharding> reshardings{};
+  double extra_dollars = 0;  ///< a month, for machines and storage
+  bool stays_down = false;   ///< it does not recover from a burst
+};
+
+/// No allowed fleet is enough from this month on.
+struct DeadEnd {
+  std::int64_t month = 0;
+  Limit limit;
+  std::vector<std::string> settings{};  ///< of the largest fleet that was judged
+};
+
+/// A resource of the scenario's fleet, if nothing is bought. No run confirms the month.
+struct ResourceOutlook {
+  std::string name;
+  double level = 0;  ///< today
+  std::optional<std::int64_t> full_in{};
+  bool is_data = false;
+};
+
+/// The busiest resource in the last month, with an uncertain input at its ends.
+struct AssumptionEffect {
+  std::string path;
+  std::string value;
+  std::string lowest;
+  std::string highest;
+  double at_lowest = 0;
+  double at_highest = 0;
+};
+
+/// A test of a fleet at a load.
+struct PlanTrial {
+  double load = 0;
+  std::vector<std::string> settings;
+  Verdict verdict = Verdict::kInconclusive;
+};
+
+struct WholePlan {
+  PlanningKeys keys;
+  LoadParameter parameter;
+  Currency currency;
+  std::vector<MonthDemand> demand;
+  std::vector<PlanStep> steps{};  ///< without the fleet of the scenario if that is too small today
+  std::optional<DeadEnd> dead_end{};
+  std::vector<Bill> bills{};  ///< for each month of the steps
+  std::vector<ResourceOutlook> resources{};
+  std::vector<LoadPoint> curve{};  ///< of the last fleet
+  /// Of the first and the last fleet, each at the load of its last month.
+  std::vector<AvailabilityReport> availability{};
+  std::vector<AssumptionEffect> effects{};  ///< the strongest first
+  std::vector<PlanTrial> tried{};
+  bool has_own_objectives = true;
+  SearchEffort effort{};
+  std::string stop_reason{};
+
+  /// The bills from month 1 on.
+  [[nodiscard]] double total_dollars() const;
+  [[nodiscard]] Verdict verdict() const;
+};
+
+/// `tell` gets a sentence whenever a part of the work begins. Throws ScenarioError.
+/// Requires: check_section has found no mistake.
+[[nodiscard]] WholePlan make_whole_plan(Trials& trials,
+                                        const PriceBook& prices,
+                                        const std::function<void(const std::string&)>& tell);
+
+}  // namespace napkin::planning

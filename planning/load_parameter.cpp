@@ -1,0 +1,181 @@
+#include "planning/load_parameter.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/written_component.h"
+#include "sim/measure/measure_table.h"
+
+namespace napkin {
+
+namespace {
+
+constexpr std::string_view kUsualName = "load";
+
+Quantity scaled(const Quantity& quantity, double factor) {
+  const double value = round_to_digits(quantity.value * factor, 6);
+  return make_quantity(quantity.kind, is_whole(quantity.kind) ? std::max(1.0, value) : value);
+}
+
+std::vector<std::string> names_of_parameters(const ScenarioPlan& plan) {
+  std::vector<std::string> names = collected(plan.root.at("params").entries(), &NodeEntry::key);
+  for (const NodeEntry& entry : plan.root.at("workload").entries()) {
+    if (entry.value.is_scalar()) {
+      names.push_back(entry.key);
+    }
+  }
+  return names;
+}
+
+/// The value of `daily_users` or of `post.average`; absent if the workload has none.
+Node in_workload(const ScenarioPlan& plan, std::string_view name) {
+  const std::size_t dot = name.find('.');
+  const Node first = plan.root.at("workload").at(name.substr(0, dot));
+  return dot == std::string_view::npos ? first : first.at(name.substr(dot + 1));
+}
+
+double requests_of_users(const ScenarioPlan& plan) {
+  double rate = 0;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Profile::Source& source : part.plan.profile.sources) {
+      rate += source.per_second;
+    }
+  }
+  return rate;
+}
+
+}  // namespace
+
+std::optional<LoadParameter> LoadParameter::find(const ScenarioPlan& plan,
+                                                 const std::string& name,
+                                                 Diagnostics& diagnostics) {
+  const Node parameter = plan.root.at("params").at(name);
+  const Node node = parameter ? parameter : in_workload(plan, name);
+  if (!node && name == kUsualName) {
+    return of_all_users(plan, diagnostics);
+  }
+  if (!node) {
+    const std::vector<std::string> names = names_of_parameters(plan);
+    diagnostics.error(
+        Mark{},
+        fmt::format("the scenario has no parameter {}", quote(name)),
+        names.empty() ? "write load: it scales all arrivals" : suggestion(name, names));
+    return std::nullopt;
+  }
+  const Parsed<Quantity> read =
+      node.is_scalar() ? parse_any_quantity(node.text()) : Parsed<Quantity>{};
+  if (!read || read->value <= 0) {
+    diagnostics.error(node,
+                      fmt::format("{} cannot be scaled", quote(name)),
+                      "expected a positive number or rate, such as 800/s");
+    return std::nullopt;
+  }
+  return LoadParameter((parameter ? "params." : "workload.") + name, *read);
+}
+
+/// The load is the rate of all requests; or a share of the written load if that rate is not a
+/// number, as in a closed loop.
+std::optional<LoadParameter> LoadParameter::of_all_users(const ScenarioPlan& plan,
+                                                         Diagnostics& diagnostics) {
+  const double rate = requests_of_users(plan);
+  LoadParameter load(
+      {}, rate > 0 ? Quantity{QuantityKind::kRate, rate} : Quantity{QuantityKind::kRatio, 1});
+  for (const WrittenComponent& component : written_components(plan)) {
+    const Node arrivals = component.node.at("arrivals");
+    if (arrivals && !arrivals.at("trace")) {
+      const std::optional<Quantity> factor = number_at(arrivals, "times", QuantityKind::kNumber);
+      load.scaled_.emplace_back(component.path + ".arrivals.times",
+                                factor.value_or(Quantity{QuantityKind::kNumber, 1}));
+    }
+    if (const auto users = number_at(component.node, "population", QuantityKind::kCount)) {
+      load.scaled_.emplace_back(component.path + ".population", *users);
+    }
+  }
+  if (load.scaled_.empty()) {
+    diagnostics.error(Mark{},
+                      "the scenario has no load that can be scaled",
+                      "add clients with arrivals, or a parameter load");
+    return std::nullopt;
+  }
+  return load;
+}
+
+bool LoadParameter::may_be_count() const {
+  return written_.kind == QuantityKind::kNumber && written_.value == std::floor(written_.value);
+}
+
+std::string LoadParameter::unit() const {
+  return unit_of(written_.kind);
+}
+
+double LoadParameter::round(double load) const {
+  const double rounded = round_to_digits(load, 3);
+  return is_whole(written_.kind) ? std::max(1.0, std::round(rounded)) : rounded;
+}
+
+double LoadParameter::at_least(double load) const {
+  constexpr double kSlack = 1e-9;  // 3000 x 1.2 is 3600
+  double larger = load;
+  while (round(larger) < load * (1 - kSlack)) {
+    larger *= 1.0005;
+  }
+  const double rounded = round(larger);
+  return may_be_count() && rounded != std::floor(rounded) ? std::ceil(rounded) : rounded;
+}
+
+std::string LoadParameter::text(double load) const {
+  return format_quantity(written_.kind, load);
+}
+
+std::vector<std::string> LoadParameter::settings(double load) const {
+  if (!path_.empty()) {
+    return {path_ + "=" + text(load)};
+  }
+  std::vector<std::string> settings;
+  for (const auto& [path, written] : scaled_) {
+    const Quantity quantity = scaled(written, load / written_.value);
+    settings.push_back(path + "=" + format_quantity(quantity));
+  }
+  return settings;
+}
+
+std::optional<double> LoadParameter::read(const std::string& text, Diagnostics& diagnostics) const {
+  const Parsed<Quantity> read = parse_quantity(text, written_.kind);
+  if (!read || read->value <= 0) {
+    diagnostics.error(Mark{},
+                      read ? "expected a load above 0" : read.mistake.message,
+                      "write such as " + format_quantity(written_));
+    return std::nullopt;
+  }
+  return read->value;
+}
+
+std::vector<std::string> load_settings(const ScenarioPlan& plan,
+                                       const std::string& target,
+                                       Diagnostics& diagnostics,
+                                       double reserve) {
+  if (target.empty() && reserve == 0) {
+    return {};
+  }
+  const Setting setting =
+      target.empty() ? Setting{std::string(kUsualName), ""} : read_setting(target, diagnostics);
+  const std::optional<LoadParameter> parameter =
+      setting.path.empty() ? std::nullopt : LoadParameter::find(plan, setting.path, diagnostics);
+  if (!parameter) {
+    return {};
+  }
+  const std::optional<double> load =
+      target.empty() ? parameter->value() : parameter->read(setting.value, diagnostics);
+  if (!load) {
+    return {};
+  }
+  return parameter->settings(reserve == 0 ? *load : parameter->at_least(*load * (1 + reserve)));
+}
+
+}  // namespace napkin

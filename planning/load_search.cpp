@@ -1,0 +1,161 @@
+#include "planning/load_search.h"
+
+#include <algorithm>
+#include <cmath>
+#include <ranges>
+#include <utility>
+
+#include "sim/base/assert.h"
+#include "sim/base/quantity.h"
+
+namespace napkin {
+
+namespace {
+
+/// The search gives up if the load is this many times smaller or larger than the first one.
+constexpr double kFarthest = 1000;
+
+bool is_met(const LoadTrial& trial) {
+  return trial.verdict == Verdict::kMet;
+}
+
+bool is_possible(const LoadTrial& trial) {
+  return trial.verdict != Verdict::kMissed;
+}
+
+bool holds(const LoadTrial& trial) {
+  return trial.holds;
+}
+
+}  // namespace
+
+LoadSearch::LoadSearch(Run run, Options options)
+    : run_(std::move(run)), options_(std::move(options)) {
+  NAPKIN_ASSERT(options_.start > 0);
+  if (!options_.round) {
+    options_.round = [](double load) { return round_to_digits(load, 3); };
+  }
+}
+
+Capacity LoadSearch::find() {
+  std::optional<double> load = options_.start;
+  while (load && std::cmp_less(trials_.size(), options_.trials_max)) {
+    const LoadTrial trial = run_(*load);
+    if (trial.is_valid) {
+      trials_.emplace(*load, trial);
+    } else if (invalid_ || trials_.empty()) {
+      break;
+    } else {
+      invalid_ = load;
+    }
+    load = next_load();
+  }
+  return found();
+}
+
+Capacity LoadSearch::found() const {
+  return {bracket(holds).below, bracket(is_met).below, bracket(is_possible).above};
+}
+
+/// Leaves out the idle trials below the first load that is met.
+LoadSearch::Bracket LoadSearch::bracket(
+    const std::function<bool(const LoadTrial&)>& is_good) const {
+  auto first = std::ranges::find_if(
+      trials_, [](const auto& one) { return is_met(one.second) || !one.second.is_idle; });
+  first = first != trials_.end() && is_met(first->second) ? first : trials_.begin();
+  Bracket bracket;
+  for (auto one = first; one != trials_.end(); ++one) {
+    const auto& [load, trial] = *one;
+    if (!is_good(trial)) {
+      bracket.above = load;
+      break;
+    }
+    bracket.below = load;
+  }
+  return bracket;
+}
+
+/// First a load that is met and one that is missed, then the widest bracket.
+std::optional<double> LoadSearch::next_load() const {
+  constexpr double kIdleFarthest = 50;
+  const auto& [highest, last] = *trials_.rbegin();
+  if (!bracket(is_met).below) {
+    const double higher =
+        std::min(4 * highest, last.full_at > 0 ? 0.6 * last.full_at : 4 * highest);
+    const bool may_help = last.is_idle && highest < kIdleFarthest * options_.start;
+    const std::optional<double> next = may_help ? untried(higher) : std::nullopt;
+    return next ? next : load_below();
+  }
+  if (const std::optional<double> higher = is_possible(last) ? load_above() : std::nullopt) {
+    return higher;
+  }
+  std::optional<double> next;
+  double widest = 0;
+  for (const auto& is_good : {is_met, holds, is_possible}) {
+    const Bracket found = bracket(is_good);
+    if (!found.below || !found.above) {
+      continue;
+    }
+    const double width = *found.above / *found.below;
+    const double precision = is_good == is_met ? options_.precision : options_.precision_above;
+    const std::optional<double> middle = load_between(found);
+    if (width > std::max(widest, 1 + precision) && middle) {
+      next = middle;
+      widest = width;
+    }
+  }
+  return next;
+}
+
+/// The steps grow, because the estimate of the trials may be wrong.
+std::optional<double> LoadSearch::load_above() const {
+  const auto& [highest, last] = *trials_.rbegin();
+  const double expected = last.full_at > 0 ? options_.aim * last.full_at : 2 * highest;
+  const double next = std::clamp(expected, 1.1 * highest, 4 * highest);
+  return untried(options_.round(next) > highest ? next : highest + 1);  // a small count
+}
+
+std::optional<double> LoadSearch::load_below() const {
+  const auto& [lowest, first] = *trials_.begin();
+  const double expected = first.full_at > 0 ? 0.85 * first.full_at : 0;
+  const bool is_useful =
+      expected > lowest / 4 && expected < 0.9 * lowest && options_.round(expected) < lowest;
+  return untried(is_useful ? expected : lowest / 2);
+}
+
+std::optional<double> LoadSearch::untried(double load) const {
+  const double next = options_.round(load);
+  const bool is_near = next > options_.start / kFarthest && next < options_.start * kFarthest;
+  const bool is_beyond =
+      invalid_ && (*invalid_ > options_.start ? next >= *invalid_ : next <= *invalid_);
+  return is_near && !is_beyond && !trials_.contains(next) ? std::optional(next) : std::nullopt;
+}
+
+std::optional<double> Descent::find(const std::function<bool(double load)>& passes) const {
+  constexpr double kStepMax = 0.6;
+  std::optional<double> passed;
+  std::optional<double> failed;
+  double load = start;
+  double down = step;
+  for (int count = 0; count < tries; ++count) {
+    (passes(load) ? passed : failed) = load;
+    if (!failed || (passed && *failed <= *passed * (1 + precision))) {
+      break;
+    }
+    load = round(passed ? std::sqrt(*passed * *failed) : *failed * (1 - down));
+    load = !passed && load >= *failed ? round(*failed - 1) : load;  // a small count
+    down = std::min(2 * down, kStepMax);
+    if (load >= *failed || load <= passed.value_or(0)) {
+      break;
+    }
+  }
+  return passed;
+}
+
+/// Nothing if there is no further load between the ends.
+std::optional<double> LoadSearch::load_between(const Bracket& bracket) const {
+  const double middle = options_.round(std::sqrt(*bracket.below * *bracket.above));
+  return middle > *bracket.below && middle < *bracket.above ? std::optional(middle) : std::nullopt;
+}
+
+}  // namespace napkin

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/cost/price_book.h"
+#include "planning/judgement.h"
+#include "planning/trials.h"
+
+namespace napkin::planning {
+
+/// Changes after which a longer run with other random numbers has met all objectives.
+struct Fix {
+  std::vector<std::string> settings;  ///< "web.cores=6"
+  std::vector<std::string> relieves;  ///< for each setting: "web.cores", "retries"
+  std::optional<double> extra_cost;   ///< dollars a month; nothing if a part has no price
+};
+
+/// The answer to "what should I change?".
+struct FixReport {
+  Verdict before = Verdict::kInconclusive;  ///< of the scenario as it is
+  Shortfall shortfall{};
+  std::vector<std::string> load{};     ///< the overrides for the load to plan for
+  std::vector<Fix> fixes{};            ///< the cheapest first
+  std::vector<std::string> useless{};  ///< paths of remedies that were not enough alone
+  bool has_undecided = false;          ///< noise hides whether a remedy is enough
+  std::string stop_reason{};           ///< empty if the search has ended by itself
+  SearchEffort effort{};
+  PriceBook prices{};
+
+  /// Met if the scenario needs no fix, or has one.
+  [[nodiscard]] Verdict verdict() const;
+};
+
+/// Tries each remedy with growing values. If none is enough alone, adds the remedies for the next
+/// bottleneck. `target` is the load, such as "load=5k/s"; empty: that of the scenario. Throws
+/// ScenarioError.
+[[nodiscard]] FixReport find_fixes(Trials& trials,
+                                   const std::string& target = {},
+                                   const PriceBook& prices = {});
+
+}  // namespace napkin::planning

@@ -1,0 +1,57 @@
+#include "planning/sweep_row.h"
+
+#include <string_view>
+#include <utility>
+
+#include "planning/judgement.h"
+#include "sim/measure/measure.h"
+#include "sim/measure/result_queries.h"
+
+namespace napkin::planning {
+
+namespace {
+
+void add_operation(const OperationResult& operation, std::vector<SweepValue>& measures) {
+  constexpr std::pair<std::string_view, std::string_view> kEstimates[] = {
+      {"rate", "rate"}, {"error_rate", "error_ratio"}, {"p50", "p50"}, {"p99", "p99"}};
+  for (const auto& [measure, name] : kEstimates) {
+    for (const NamedEstimate& one : operation.estimates) {
+      if (one.name == name) {
+        measures.push_back({std::string(measure) + "(" + operation.name + ")",
+                            one.unit,
+                            one.estimate.value,
+                            one.estimate.lowest,
+                            one.estimate.highest});
+      }
+    }
+  }
+}
+
+}  // namespace
+
+SweepRow sweep_row(std::size_t point, std::vector<std::string> values, const RunResult& result) {
+  SweepRow row{.point = point, .values = std::move(values)};
+  row.trouble = result.complete ? "" : result.incomplete_reason;
+  if (!result.expectations.empty()) {
+    row.verdict = to_string(judge_trial(result).verdict);
+  }
+  for (const OperationResult& operation : result.operations) {
+    add_operation(operation, row.measures);
+  }
+  for (const ComponentResult& component : result.components) {
+    if (const auto busiest = busiest_hardware(component)) {
+      row.measures.push_back(
+          {"utilisation(" + component.name + ")", "ratio", busiest->resource->utilisation});
+    }
+  }
+  for (SweepValue& value : row.measures) {
+    value.name = read_stored_name(value.measure);
+  }
+  for (const ExpectationResult& objective : result.expectations) {
+    row.measures.push_back(
+        {objective.text, objective.unit, objective.value, objective.lowest, objective.highest});
+  }
+  return row;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,209 @@
+#include "planning/trials.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+#include "sim/compile/slice.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// Enough to use two cores. A fixed number, so that the answer is the same on every machine.
+constexpr std::uint32_t kReplicationsFirst = 2;
+
+/// "expect=[error_rate(view) < 1%, ...]", for all operations that users call.
+std::string usual_objectives(const ScenarioPlan& plan) {
+  std::string list;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Profile::Source& source : part.plan.profile.sources) {
+      const std::string& name = source.to.operation;
+      const std::vector<std::string>& measured = part.plan.profile.measured;
+      const std::string objective = "error_rate(" + name + ") < 1%";
+      if (std::ranges::find(measured, name) != measured.end() &&
+          list.find(objective) == std::string::npos) {
+        list += (list.empty() ? "" : ", ") + objective;
+      }
+    }
+  }
+  return "expect=[" + list + "]";
+}
+
+/// Makes the run of a variant up to ten times as long. A run with faults or changes gets
+/// replications instead, because more time would thin them out.
+void lengthen(ScenarioPlan& plan, const RunSize& size) {
+  constexpr double kEventsWanted = 2e6;
+  constexpr double kTimesMax = 10;
+  RunKeys& run = plan.keys.run;
+  const double events = size.events_per_second * to_seconds(run.duration) * run.replications;
+  const auto times =
+      static_cast<std::uint32_t>(std::clamp(kEventsWanted / std::max(events, 1.0), 1.0, kTimesMax));
+  if (!size.is_steady || !plan.controls.empty()) {
+    run.replications *= times;
+    return;
+  }
+  for (Expectation& objective : plan.expectations) {
+    Measure& measure = objective.measure;
+    // The limit of a count or of a maximum is about a run of the written length.
+    if (!measure.quantile && measure.info.pooling != Pooling::kRatio) {
+      measure.window.end = measure.window.end.value_or(run.duration);
+    }
+  }
+  run.duration *= times;
+}
+
+}  // namespace
+
+RunSize size_of(const RunResult& result) {
+  const double seconds = to_seconds(result.duration) * result.replications;
+  return {result.steady, seconds > 0 ? static_cast<double>(result.events) / seconds : 0};
+}
+
+Trials::Trials(Options options) : options_(std::move(options)) {
+  options_.scenario.evaluates_ranges = true;
+  const CompiledScenario scenario = options_.runner.load(options_.scenario);
+  if (!options_.scenario.slice.empty()) {
+    Diagnostics diagnostics;
+    for (Diagnostic& popular : popular_keys(whole_plan())) {
+      diagnostics.add(std::move(popular));
+    }
+    diagnostics.throw_if_any();
+  }
+  ranges_ = scenario.tree.ranges;
+  // The growth and the faults of a month change no run.
+  std::erase_if(ranges_, [](const ValueRange& one) { return one.path.starts_with("planning."); });
+  written_duration_ = scenario.plan.keys.run.duration;
+  if (scenario.plan.expectations.empty()) {
+    own_objectives_ = false;
+    default_objectives_ = usual_objectives(scenario.plan);
+  }
+  if (options_.may_reduce) {
+    reduction_ = reduction_for(scenario.plan, options_.scenario.slice.empty());
+  }
+  moves_peaks_ = !peak_settings(scenario.plan, {.until = scenario.plan.keys.run.duration}).empty();
+}
+
+std::string Trials::slice() const {
+  return reduction_ && !reduction_->slice.empty() ? reduction_->slice : options_.scenario.slice;
+}
+
+CompiledScenario Trials::load_as_written(const std::vector<std::string>& settings,
+                                         const std::string& slice) const {
+  LoadRequest arguments = options_.scenario;
+  arguments.settings = joined(std::move(arguments.settings), settings);
+  if (!default_objectives_.empty()) {
+    arguments.settings.push_back(default_objectives_);
+  }
+  arguments.slice = slice;
+  CompiledScenario scenario = options_.runner.load(arguments);
+  RunKeys& run = scenario.plan.keys.run;
+  run.trace = false;
+  run.replications = std::max(run.replications, kReplicationsFirst);
+  return scenario;
+}
+
+/// Without a window, the peaks must be in the run as it is written.
+CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& settings,
+                                         const std::string& slice,
+                                         const std::optional<PeakWindow>& window) const {
+  CompiledScenario scenario = load_as_written(settings, slice);
+  const PeakWindow wanted = window.value_or(PeakWindow{.until = scenario.plan.keys.run.duration});
+  std::vector<std::string> peaks = peak_settings(scenario.plan, wanted);
+  if (peaks.empty()) {
+    return scenario;
+  }
+  if (!slice.empty()) {  // settings are those of the whole system
+    peaks = peak_settings(load_as_written(settings, "").plan, wanted);
+  }
+  return load_as_written(joined(settings, peaks), slice);
+}
+
+CompiledScenario Trials::load(const std::vector<std::string>& settings) const {
+  if (!reduction_) {
+    return load_with_peaks(settings, slice(), std::nullopt);
+  }
+  CompiledScenario scenario =
+      load_with_peaks(settings, slice(), PeakWindow{.until = reduction_->duration});
+  reduction_->shorten(scenario.plan);
+  return scenario;
+}
+
+CompiledScenario Trials::load_for(std::vector<std::string> settings, Time since, Time until) const {
+  // The windows of objectives and the events of the timeline must be within the run that is read.
+  const Time readable = std::max(until, written_duration_);
+  settings.push_back(fmt::format("run.duration={}ns", readable.count()));
+  CompiledScenario scenario = load_with_peaks(
+      settings, slice(), PeakWindow{.since = since, .until = until, .holds_curves = true});
+  ScenarioPlan& plan = scenario.plan;
+  plan.keys.run.warm_up = {.length = since};
+  plan.keys.run.duration = until;
+  plan.keys.run.replications = kReplicationsFirst;
+  plan.claims.clear();
+  plan.until.reset();
+  return scenario;
+}
+
+std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
+                                         const RunSize& size) {
+  CompiledScenario scenario = load_with_peaks(settings, "", std::nullopt);
+  ScenarioPlan& plan = scenario.plan;
+  plan.claims.clear();
+  ++plan.keys.run.seed;
+  if (!reduction_ && slice().empty()) {
+    lengthen(plan, size);
+  } else if (!fit_whole_run(plan)) {
+    return std::nullopt;
+  }
+  return run(scenario);
+}
+
+ScenarioPlan Trials::whole_plan(const std::vector<std::string>& settings) const {
+  LoadRequest arguments = options_.scenario;
+  arguments.slice.clear();
+  arguments.settings = joined(std::move(arguments.settings), settings);
+  return options_.runner.load(arguments).plan;
+}
+
+RunResult Trials::run(const CompiledScenario& scenario) {
+  RunResult result = run(scenario, options_.effort);
+  if (!result.complete) {
+    throw SearchStopped(result);
+  }
+  return result;
+}
+
+RunResult Trials::run_once(CompiledScenario scenario, std::int64_t events_max) {
+  RunKeys& keys = scenario.plan.keys.run;
+  keys.replications = 1;
+  keys.budget.events = std::min(keys.budget.events.value_or(events_max), events_max);
+  RunResult result = run(scenario, 0);
+  if (!result.complete && std::cmp_less(result.events, events_max)) {
+    throw SearchStopped(result);
+  }
+  return result;
+}
+
+RunResult Trials::run(const CompiledScenario& scenario, std::uint64_t effort) {
+  if (!go_on()) {
+    throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
+  }
+  RunResult result = options_.runner.run(scenario, effort);
+  ++effort_.variants;
+  effort_.runs += result.replications;
+  effort_.events += result.events;
+  return result;
+}
+
+void Trials::until_stopped(const std::function<void()>& search) {
+  try {
+    search();
+  } catch (const SearchStopped& stopped) {
+    stop_reason_ = stopped.what();
+  }
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,114 @@
+#pragma once
+
+#include <cstdint>  // uint64_t
+#include <functional>
+#include <optional>  // optional
+#include <string>    // string
+#include <vector>    // vector
+
+#include "planning/reduction.h"
+#include "planning/runner.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin::planning {
+
+/// Further events for a variant whose verdict is hidden by noise: some seconds of work on one core.
+inline constexpr int kVariantEffort = 3'000'000;
+
+/// The facts of a run from which a longer run is planned.
+struct RunSize {
+  bool is_steady = true;
+  double events_per_second = 0;  ///< of simulated time, in one replication
+};
+
+[[nodiscard]] RunSize size_of(const RunResult& result);
+
+/// Runs variants of one scenario and judges them. All variants draw the same random numbers, so
+/// they differ only by their settings.
+///
+/// Every variant runs twice, on two cores. Only if noise hides the answer, it gets more
+/// replications. Each function that runs a variant throws SearchStopped if the run is incomplete.
+class Trials {
+ public:
+  struct Options {
+    LoadRequest scenario;
+    Runner runner;
+    std::uint64_t effort = 0;  ///< limits the further replications of each variant
+    bool may_reduce = false;   ///< run a smaller version of a large system
+  };
+
+  /// Throws ScenarioError, also for a slice that does not stand for the whole system.
+  explicit Trials(Options options);
+
+  /// The scenario with further settings. Without objectives, it gets one for each operation: less
+  /// than 1% of the requests fail. Peaks of the load beyond its end are moved into it. Throws
+  /// ScenarioError.
+  [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
+
+  /// The same for a run that measures from `since` to `until`, whatever the scenario says. Curves
+  /// of the load stay at their peaks. The objectives keep their windows.
+  [[nodiscard]] CompiledScenario load_for(std::vector<std::string> settings,
+                                          Time since,
+                                          Time until) const;
+
+  /// How the variants are smaller than the scenario; nothing if they are not.
+  [[nodiscard]] const std::optional<Reduction>& reduction() const { return reduction_; }
+
+  /// "1/4" if the variants are slices; else empty.
+  [[nodiscard]] std::string slice() const;
+
+  /// True if the run of the scenario ends before a peak of its load.
+  [[nodiscard]] bool moves_peaks() const { return moves_peaks_; }
+
+  /// The uncertain values of the scenario. The variants use their middles.
+  [[nodiscard]] const std::vector<ValueRange>& ranges() const { return ranges_; }
+
+  /// The whole system if the variants are slices of it. Loads are those of the whole system.
+  [[nodiscard]] ScenarioPlan whole_plan(const std::vector<std::string>& settings = {}) const;
+
+  /// Runs it and adds the cost to the totals.
+  [[nodiscard]] RunResult run(const CompiledScenario& scenario);
+
+  /// The same without further replications. The result may be incomplete after `events_max`.
+  [[nodiscard]] RunResult run_once(CompiledScenario scenario, std::int64_t events_max);
+
+  /// Tests an answer on the whole system with its faults, other random numbers, and up to ten times
+  /// the length. `size` is that of the variant. Nothing if the run would take too long.
+  [[nodiscard]] std::optional<RunResult> confirm(const std::vector<std::string>& settings,
+                                                 const RunSize& size);
+
+  /// Calls `search`. If it is stopped, `stop_reason` has the reason afterwards.
+  void until_stopped(const std::function<void()>& search);
+
+  /// True if the objectives are those of the scenario.
+  [[nodiscard]] bool has_own_objectives() const { return own_objectives_; }
+
+  /// The cost of all runs so far.
+  [[nodiscard]] const SearchEffort& effort() const { return effort_; }
+
+  /// False if the caller wants the search to end.
+  [[nodiscard]] bool go_on() const { return options_.runner.go_on(); }
+
+  /// Why the search was stopped; empty if it was not.
+  [[nodiscard]] const std::string& stop_reason() const { return stop_reason_; }
+
+ private:
+  [[nodiscard]] CompiledScenario load_as_written(const std::vector<std::string>& settings,
+                                                 const std::string& slice) const;
+  [[nodiscard]] CompiledScenario load_with_peaks(const std::vector<std::string>& settings,
+                                                 const std::string& slice,
+                                                 const std::optional<PeakWindow>& window) const;
+  [[nodiscard]] RunResult run(const CompiledScenario& scenario, std::uint64_t effort);
+
+  Options options_;
+  std::optional<Reduction> reduction_;
+  std::vector<ValueRange> ranges_;
+  std::string default_objectives_;  ///< a setting; empty if the scenario has its own
+  Duration written_duration_{0};
+  bool own_objectives_ = true;
+  bool moves_peaks_ = false;
+  SearchEffort effort_;
+  std::string stop_reason_;
+};
+
+}  // namespace napkin::planning

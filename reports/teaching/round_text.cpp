@@ -1,0 +1,165 @@
+#include "reports/teaching/round_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "planning/judgement.h"
+#include "reports/answer.h"
+#include "reports/fault_story.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
+
+namespace napkin::reports {
+
+namespace {
+
+using planning::DesignVerdict;
+using planning::JudgedRound;
+using planning::RoundFlaw;
+
+std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) {
+  const auto& cost = verdict.cost;
+  if (!cost.without_price.empty()) {
+    return fmt::format("The price list has no machine for {}. Use more servers with fewer cores.",
+                       fmt::join(cost.without_price, " and "));
+  }
+  std::string text = fmt::format("The machines cost {} a month; the budget is {}.",
+                                 price_text(verdict, cost.dollars_per_month()),
+                                 price_text(verdict, verdict.question->budget));
+  if (round.verdict == Verdict::kMet) {
+    return text;
+  }
+  const MachineCost& most =
+      *std::ranges::max_element(cost.machines, {}, &MachineCost::dollars_per_month);
+  return fmt::format("{} The largest item is {}: {} × {} for {}.",
+                     text,
+                     most.name,
+                     most.count,
+                     most.type,
+                     price_text(verdict, most.dollars_per_month()));
+}
+
+/// A checker describes its first wrong answer in a warning, which begins with its name.
+std::string wrong_answer_text(const RunResult& result, const ExpectationResult& objective) {
+  for (const std::string& warning : result.warnings) {
+    if (warning.starts_with(objective.measure.target + " ")) {
+      return "The check " + warning + ".";
+    }
+  }
+  return value_and_limit_text(objective);
+}
+
+std::string loss_text(const RunResult& result) {
+  for (const ComponentResult& component : result.components) {
+    const NamedValue* const lost =
+        find_in(result.values, "lost(" + component.name + ")", &NamedValue::name);
+    if (lost != nullptr && lost->value > 0) {
+      return fmt::format("{} acknowledged {} and then lost them.",
+                         component.name,
+                         with_unit(std::ceil(lost->value), lost->unit));
+    }
+  }
+  return "";
+}
+
+std::string overload_of(const RunResult& result) {
+  if (!result.overloads.empty()) {
+    return short_cause_text(result);
+  }
+  const auto full = planning::full_part(result);
+  if (!full) {
+    return "";
+  }
+  const ComponentResult& part = *find_in(result.components, full->name, &ComponentResult::name);
+  return fmt::format("{}.{} is {} busy; the limit is {}.",
+                     full->name,
+                     busiest_instance(part).value().resource->name,
+                     whole_percent(full->busy),
+                     whole_percent(planning::kBusyMost));
+}
+
+std::string two_sentences(const std::string& first, const std::string& second) {
+  return second.empty() ? first : first + " " + second;
+}
+
+std::string cause_of(const JudgedRound& round) {
+  if (round.flaw == RoundFlaw::kStopped) {
+    return "Not judged: " + (round.result ? round.result->incomplete_reason : "stopped") + ".";
+  }
+  const RunResult& result = *round.result;
+  const ExpectationResult& objective = result.expectations.at(round.objective);
+  switch (round.flaw) {
+    case RoundFlaw::kWrongAnswers:
+      return two_sentences(wrong_answer_text(result, objective),
+                           loss_text(result).empty() ? overload_of(result) : loss_text(result));
+    case RoundFlaw::kUnmeasured:
+      return two_sentences(
+          fmt::format("The design gave no answer that {} could measure.", objective.measure.text),
+          short_cause_text(result));
+    case RoundFlaw::kOverload:
+      return two_sentences(overload_of(result), "A round allows no full part.");
+    default:
+      break;
+  }
+  if (round.verdict == Verdict::kInconclusive) {
+    return fmt::format("{} is too close to its limit to decide. Give the design more reserve.",
+                       objective.measure.text);
+  }
+  return two_sentences(value_and_limit_text(objective), short_cause_text(result));
+}
+
+}  // namespace
+
+std::string price_text(const DesignVerdict& verdict, double dollars) {
+  const double amount = std::ceil(dollars * verdict.currency.per_dollar - 1e-6);
+  return verdict.currency.with_unit(grouped(static_cast<std::uint64_t>(std::max(amount, 0.0))));
+}
+
+std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
+  if (round.name == questions::kBudgetRound) {
+    return budget_text(verdict, round);
+  }
+  if (round.verdict != Verdict::kMet) {
+    const bool has_fault = !round.fault.target.empty() && round.flaw != RoundFlaw::kStopped;
+    return has_fault ? fmt::format("Loss of {} at {}: {}",
+                                   round.fault.target,
+                                   moment_text(round.fault_at),
+                                   cause_of(round))
+                     : cause_of(round);
+  }
+  const ExpectationResult& closest = round.result->expectations.at(round.objective);
+  const std::string runs = round.runs > 1 ? fmt::format("{} losses; ", round.runs) : "";
+  const NamedValue* const checked = find_in(
+      round.result->values, "checked_answers(" + closest.measure.target + ")", &NamedValue::name);
+  if (checked != nullptr && closest.value == 0.0) {
+    return fmt::format("{}none of {} answers is wrong", runs, with_prefix(checked->value));
+  }
+  return fmt::format("{}{} is {}",
+                     runs,
+                     closest.measure.text,
+                     closest.value ? with_unit(*closest.value, closest.unit) : "within its limit");
+}
+
+std::string replay_place(const JudgedRound& round) {
+  return fmt::format(
+      "#t={:.2f}{}{}", to_seconds(round.moment), round.view.empty() ? "" : "&view=", round.view);
+}
+
+std::vector<std::string> hints_of(const DesignVerdict& verdict, const JudgedRound& round) {
+  if (round.name != questions::kBudgetRound) {
+    return round.hints;
+  }
+  const auto item = [&verdict](const MachineCost& machine) {
+    return fmt::format("{} {}", machine.name, price_text(verdict, machine.dollars_per_month()));
+  };
+  return {fmt::format("The bill has these items: {}.",
+                      fmt::join(collected(verdict.cost.machines, item), ", ")),
+          "A component without cores has 4 in each server. Machines have 1, 2, 4, 8 or more cores.",
+          "The report of each round shows how busy the parts are. Shrink the idle ones."};
+}
+
+}  // namespace napkin::reports

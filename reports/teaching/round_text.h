@@ -1,0 +1,24 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "teaching/judge/judge.h"
+
+namespace napkin::reports {
+
+/// "$412": the monthly price of dollars in the currency of the verdict.
+[[nodiscard]] std::string price_text(const planning::DesignVerdict& verdict, double dollars);
+
+/// The cause of a lost round in one or two sentences, or the closest objective of a passed one.
+[[nodiscard]] std::string round_text(const planning::DesignVerdict& verdict,
+                                     const planning::JudgedRound& round);
+
+/// "#t=3&view=links": the part of the address of a report that shows the cause.
+[[nodiscard]] std::string replay_place(const planning::JudgedRound& round);
+
+/// The hints of a round. Those for the budget follow from the design.
+[[nodiscard]] std::vector<std::string> hints_of(const planning::DesignVerdict& verdict,
+                                                const planning::JudgedRound& round);
+
+}  // namespace napkin::reports

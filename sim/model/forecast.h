@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>  // int64_t
+#include <string>   // string
+#include <vector>   // vector
+
+#include "sim/model/traffic.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+/// The load of the servers of a component before the run, from the mean rates and costs of the
+/// scenario: a lower bound.
+struct ForecastLoad {
+  const ScenarioPlan::Part* part = nullptr;
+  const Profile::Servers* servers = nullptr;
+  bool in_order = false;  ///< only work that each instance does one piece after the other
+  double load = 0;
+  double requests_per_second = 0;      ///< to the component
+  double work_seconds_per_second = 0;  ///< servers that the work would keep busy
+
+  /// The most pieces of work at one time.
+  [[nodiscard]] std::int64_t cores() const;
+
+  /// "db", or "the replicas of db" where these do other work; "the log of db" for work in order.
+  [[nodiscard]] std::string name() const;
+
+  /// "load 1.3 at api: 130 requests a second need 5.2 cores, it has 4". If a loop of calls
+  /// multiplies the requests, the text reports that instead.
+  [[nodiscard]] std::string in_words() const;
+};
+
+/// The load of all servers with a limit, in the order of the scenario. The plan must outlive it.
+[[nodiscard]] std::vector<ForecastLoad> forecast_loads(const Traffic& traffic);
+
+/// The load of work that each instance does in order, such as applying the writes of its primary.
+/// More cores do not help it. Only for instances with several cores.
+[[nodiscard]] std::vector<ForecastLoad> forecast_logs(const Traffic& traffic);
+
+/// All of them with a load of 1 or more.
+[[nodiscard]] std::vector<ForecastLoad> forecast_overloads(const ScenarioPlan& plan);
+
+/// Reports operations that always cause themselves: a request for one of them would never end.
+void check_circles(const ScenarioPlan& plan, Diagnostics& diagnostics);
+
+}  // namespace napkin

@@ -1,0 +1,77 @@
+// Judges a design in the rounds of a question.
+//
+// A round is passed only if each of its runs meets all objectives and leaves no part overloaded.
+// The last round compares the price of the machines with the budget.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/cost/fleet_cost.h"
+#include "planning/runner.h"
+#include "teaching/judge/round_faults.h"
+#include "teaching/questions/question.h"
+
+namespace napkin::planning {
+
+/// The cause of a lost or undecided round.
+enum class RoundFlaw : std::uint8_t {
+  kNone,
+  kWrongAnswers,
+  kObjective,
+  kUnmeasured,  ///< an objective has no value, because the design gave no answer to measure
+  kOverload,    ///< the objectives hold only because the run is short
+  kStopped,     ///< a budget or a signal ended a run
+  kPrice,
+};
+
+struct JudgedRound {
+  std::string name{};
+  std::string title{};
+  std::vector<std::string> hints{};
+  Verdict verdict = Verdict::kInconclusive;
+  RoundFlaw flaw = RoundFlaw::kStopped;
+  std::size_t runs = 0;
+  std::size_t runs_lost = 0;
+  /// The run that shows the verdict: the first lost one, else the closest. Null for the budget, and
+  /// if no run began.
+  std::shared_ptr<const RunResult> result{};
+  std::size_t objective = 0;  ///< the index of the decisive objective in `result`
+  RoundFault fault{};         ///< of this run; empty without one
+  Time fault_at{0};
+  Time moment{0};      ///< at which a replay shows the cause
+  std::string view{};  ///< the component to look at; may be empty
+};
+
+struct DesignVerdict {
+  std::shared_ptr<const questions::Question> question{};
+  std::vector<JudgedRound> rounds{};
+  FleetCost cost{};  ///< of the design, without the components of the question
+  Currency currency{};
+  std::uint64_t seed = 0;
+  BudgetKeys budget{};                 ///< of each run
+  std::vector<Diagnostic> warnings{};  ///< about the answer
+
+  [[nodiscard]] std::size_t passed() const;
+
+  /// The least favourable verdict of all rounds.
+  [[nodiscard]] Verdict verdict() const;
+};
+
+struct JudgeRequest {
+  LoadRequest answer;
+  std::shared_ptr<const questions::Question> question;
+  Runner runner;  ///< `run` is called on several threads at once
+  PriceBook prices{};
+  int threads = 1;
+  std::string round{};  ///< the only one to judge; empty: all. Requires: the question has it
+};
+
+/// The verdict does not depend on the number of threads. Throws ScenarioError before the first run
+/// if the answer or a round has a mistake.
+[[nodiscard]] DesignVerdict judge_design(const JudgeRequest& request);
+
+}  // namespace napkin::planning

@@ -1,0 +1,31 @@
+// Turns the role of a fault into the servers of one design.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+#include "teaching/questions/question.h"
+
+namespace napkin::planning {
+
+/// The fault of one run of a round.
+struct RoundFault {
+  std::string target{};    ///< "links.shard[0].primary", "zone 2", "all servers"
+  std::string part{};      ///< the component of the target; empty if there are several
+  std::string timeline{};  ///< entries in YAML, separated by commas
+};
+
+/// One fault for each part that fits the role; none if the design has no such part. `healthy` is a
+/// run without faults, and shows which servers are busy.
+///
+/// During the lag, a server reaches neither the other servers of its component nor the components
+/// behind it, but it still answers its callers. So a design that acknowledges a write before a
+/// second server has it loses some writes in each run, and not only by chance.
+[[nodiscard]] std::vector<RoundFault> faults_of(const questions::LossKeys& loss,
+                                                const questions::Question& question,
+                                                const ScenarioPlan& plan,
+                                                const RunResult& healthy);
+
+}  // namespace napkin::planning

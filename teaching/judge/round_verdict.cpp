@@ -1,0 +1,136 @@
+#include "teaching/judge/round_verdict.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "planning/judgement.h"
+#include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// The verdict about one run.
+struct RunVerdict {
+  Verdict verdict = Verdict::kInconclusive;
+  RoundFlaw flaw = RoundFlaw::kStopped;
+  const ExpectationResult* objective = nullptr;
+
+  /// Larger for the run that says more about the round. Lost runs keep their order.
+  [[nodiscard]] std::tuple<int, double> weight() const {
+    if (verdict == Verdict::kMet) {
+      return {0, used_of_limit(*objective).value_or(0)};
+    }
+    return {verdict == Verdict::kMissed ? 3 : flaw == RoundFlaw::kStopped ? 2 : 1, 0};
+  }
+};
+
+bool is_about_answers(const ExpectationResult& objective) {
+  const std::string& function = objective.measure.function;
+  return function == "wrong_share" ||
+         (function.ends_with("_answers") && function != "checked_answers");
+}
+
+RunVerdict verdict_of(const RunResult& result) {
+  if (!result.complete) {
+    return {};
+  }
+  // The question lists the objectives that say most first.
+  const auto objectives =
+      collected(result.expectations, [](const ExpectationResult& one) { return &one; });
+  const auto first = [&objectives](const auto& fits) {
+    const auto found = std::ranges::find_if(objectives, fits);
+    return found == objectives.end() ? nullptr : *found;
+  };
+  const auto is_missed = [](const ExpectationResult* one) {
+    return one->verdict == Verdict::kMissed;
+  };
+  // Failed requests and overloads also delay answers, so they are the better explanation.
+  const ExpectationResult* const of_service = first(
+      [&](const ExpectationResult* one) { return is_missed(one) && !is_about_answers(*one); });
+  if (of_service != nullptr) {
+    return {Verdict::kMissed, RoundFlaw::kObjective, of_service};
+  }
+  if (const ExpectationResult* const missed = first(is_missed)) {
+    return {Verdict::kMissed, RoundFlaw::kWrongAnswers, missed};
+  }
+  const ExpectationResult* const unmeasured = first([](const ExpectationResult* one) {
+    return one->verdict != Verdict::kMet && !one->value && !one->failed;
+  });
+  if (unmeasured != nullptr) {
+    return {Verdict::kMissed, RoundFlaw::kUnmeasured, unmeasured};
+  }
+  const ExpectationResult* const urgent = by_urgency(result).front();
+  if (!result.overloads.empty() || full_part(result)) {
+    return {Verdict::kMissed, RoundFlaw::kOverload, urgent};
+  }
+  return {urgent->verdict,
+          urgent->verdict == Verdict::kMet ? RoundFlaw::kNone : RoundFlaw::kObjective,
+          urgent};
+}
+
+/// The middle of the time in which an objective suffers most.
+Time worst_moment(const RunResult& result, const ExpectationResult& objective) {
+  const Time since = objective.measure.since.value_or(result.warm_up);
+  const Time until = objective.measure.until.value_or(result.duration);
+  Time moment = (since + until) / 2;
+  const OperationResult* const operation =
+      find_in(result.operations, objective.measure.target, &OperationResult::name);
+  const std::size_t count = operation == nullptr ? 0 : operation->failures.size();
+  std::int64_t most = 0;
+  for (std::size_t index = 0; index < count; ++index) {
+    const Windows& windows = operation->failures.windows();
+    const Time middle = windows.begin_of(index) + windows.width() / 2;
+    if (middle >= since && middle < until && operation->failures.at(index) > most) {
+      most = operation->failures.at(index);
+      moment = middle;
+    }
+  }
+  return moment;
+}
+
+void choose_scene(const RunVerdict& verdict, JudgedRound& round) {
+  const RunResult& result = *round.result;
+  round.view = !result.overloads.empty()     ? result.overloads.front().component
+               : !round.fault.target.empty() ? round.fault.part
+               : result.bottleneck           ? result.bottleneck->component
+                                             : "";
+  const std::string first_wrong = "first_wrong_at(" + verdict.objective->measure.target + ")";
+  const NamedValue* const wrong = find_in(result.values, first_wrong, &NamedValue::name);
+  if (!round.fault.target.empty()) {
+    round.moment = round.fault_at;
+  } else if (wrong != nullptr) {
+    round.moment = Time(static_cast<std::int64_t>(wrong->value));
+  } else if (!result.timeline.empty()) {
+    round.moment = result.timeline.front().since;
+  } else if (!result.overloads.empty()) {
+    round.moment = result.overloads.front().since;
+  } else {
+    round.moment = worst_moment(result, *verdict.objective);
+  }
+}
+
+}  // namespace
+
+void judge_round(const std::vector<RoundRun>& runs, JudgedRound& round) {
+  const std::vector<RunVerdict> verdicts = collected(runs, [](const RoundRun& run) {
+    return run.result ? verdict_of(*run.result) : RunVerdict();
+  });
+  const auto decisive = std::ranges::max_element(verdicts, {}, &RunVerdict::weight);
+  const RoundRun& run = runs.at(static_cast<std::size_t>(decisive - verdicts.begin()));
+  round.verdict = decisive->verdict;
+  round.flaw = decisive->flaw;
+  round.runs = runs.size();
+  round.runs_lost = static_cast<std::size_t>(
+      std::ranges::count(verdicts, Verdict::kMissed, &RunVerdict::verdict));
+  round.result = run.result;
+  round.fault = run.fault;
+  if (decisive->objective != nullptr) {
+    round.objective =
+        static_cast<std::size_t>(decisive->objective - run.result->expectations.data());
+    choose_scene(*decisive, round);
+  }
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,36 @@
+// An answer to a question: a file with `answers`, `entry` and the components of a design.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "sim/scenario/scenario_tree.h"
+#include "teaching/questions/question.h"
+
+namespace napkin::questions {
+
+/// The round that an answer is judged in.
+struct RoundRequest {
+  std::shared_ptr<const Question> question;  ///< instead of the one that the answer names
+  std::size_t round = 0;                     ///< an index of its rounds
+  std::string faults{};                      ///< further entries of the timeline, as a YAML list
+};
+
+/// Reads the question that an answer names. Null if the tree is no answer, or after a mistake.
+[[nodiscard]] std::shared_ptr<const Question> question_of(const Node& root,
+                                                          Diagnostics& diagnostics);
+
+/// How much of a question the settings of the command line may change.
+enum class Overrides : std::uint8_t {
+  kAll,
+  kOnlySeedAndBudgets,
+};
+
+/// Joins an answer and a round into a scenario. Reports each key of the answer that belongs to the
+/// question, and then returns an absent node. `answer` has its parameters and products replaced.
+[[nodiscard]] Node scenario_of(const Node& answer,
+                               const RoundRequest& request,
+                               Overrides overrides,
+                               Diagnostics& diagnostics);
+
+}  // namespace napkin::questions

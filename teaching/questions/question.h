@@ -1,0 +1,124 @@
+// A question of an interview, as a file that judges other files.
+//
+// The question owns everything that decides a verdict: the clients, the checkers, the rounds with
+// their faults and objectives, the CPU times and the budget. An answer has only the components of a
+// design. answer.h joins the two into the scenario of one round. See docs/guides/questions.md.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/schema/declaration.h"
+#include "teaching/questions/fault_role.h"
+
+namespace napkin::questions {
+
+template <class Value>
+using Named = std::vector<std::pair<std::string, Value>>;
+
+/// An operation that the design must serve.
+struct OperationKeys {
+  std::string about;
+  Node work;  ///< the CPU time of the first service on its way
+};
+
+void declare(Declaration<OperationKeys>& keys);
+
+/// A kind of component that the design may use.
+struct KindRules {
+  std::string role;  ///< "store"; may be empty
+  Node sets;         ///< keys that an answer cannot write
+  Node defaults;     ///< keys that an answer may replace
+};
+
+void declare(Declaration<KindRules>& keys);
+
+/// A number that the candidate estimates.
+struct EstimateKeys {
+  std::string ask;
+  Quantity value;
+  std::string because;
+  bool is_exact = false;  ///< otherwise an estimate within a factor of two is right
+};
+
+void declare(Declaration<EstimateKeys>& keys);
+
+/// The fault of a round. Each part that fits the role fails in a run of its own.
+struct LossKeys {
+  FaultRole role;
+  Duration at{0};
+  Duration lag{0};
+  std::optional<Duration> length;  ///< nothing: the servers and their disks are lost for good
+};
+
+void declare(Declaration<LossKeys>& keys);
+
+struct Round {
+  std::string title;
+  std::string about;
+  Node params;
+  Node run;
+  Node timeline;
+  Node expect;
+  std::optional<LossKeys> lose;
+  std::vector<std::string> hints;
+  /// The question's share of the scenario, with the parameters of this round.
+  Node scenario;
+};
+
+void declare(Declaration<Round>& keys);
+
+struct Question {
+  std::int64_t version = 1;
+  std::string name;
+  std::string about;
+  std::string story;
+  std::string scale;  ///< how the rounds are smaller than the story; may be empty
+  std::vector<EstimateKeys> estimates;
+  Named<OperationKeys> operations;
+  Named<std::string> offers;  ///< operations of the question that a design may call
+  Named<KindRules> kinds;
+  std::vector<std::string> reserved;
+  Named<Duration> at_least;
+  Node other_work;
+  Named<Round> rounds;  ///< at least one; the first has no `lose`
+  double budget = 0;    ///< dollars in a month
+  std::vector<std::string> wrap_up;
+  /// Files beside the question; empty if the question names none.
+  std::filesystem::path prices;
+  std::filesystem::path start;
+  std::filesystem::path reference;
+  Node unused;  ///< the keys that only the scenario of a round reads
+
+  [[nodiscard]] const KindRules* find_kind(std::string_view kind) const;
+};
+
+void declare(Declaration<Question>& keys);
+
+/// The last round of each question.
+inline constexpr std::string_view kBudgetRound = "budget";
+
+/// True if the file is a question, and not an answer or a scenario.
+[[nodiscard]] bool is_question(const Node& root);
+
+/// A name with an ending is a file, relative to the source of `name`. Any other name is that of a
+/// shipped question. Reports a name that refers to nothing, and then returns an empty path.
+[[nodiscard]] std::filesystem::path locate_question(const Node& name, Diagnostics& diagnostics);
+
+/// The same for a name from the command line. Throws ScenarioError.
+[[nodiscard]] std::filesystem::path locate_question(const std::string& name);
+
+/// Reads a question over the shipped rules. Reports all mistakes; the question is valid only
+/// without them. The mistakes in its components appear together with an answer.
+[[nodiscard]] Question read_question(const std::filesystem::path& file, Diagnostics& diagnostics);
+
+/// Like the function above, but throws ScenarioError.
+[[nodiscard]] Question read_question(const std::filesystem::path& file);
+
+/// The names of the shipped questions, from the simple to the difficult ones.
+[[nodiscard]] const std::vector<std::string>& shipped_questions();
+
+}  // namespace napkin::questions

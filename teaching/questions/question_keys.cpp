@@ -1,0 +1,194 @@
+// The keys of a question.
+#include <algorithm>
+
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/yaml/files.h"
+#include "teaching/questions/question.h"
+
+namespace napkin::questions {
+
+namespace {
+
+Value<Quantity> positive_quantity() {
+  return {{.type = ValueType::kText},
+          [](const Node& node, const ValueInfo&, const ReadContext& context) {
+            Parsed<Quantity> quantity = parse_any_quantity(node.text());
+            if (!quantity || quantity->value <= 0) {
+              context.diagnostics.error(
+                  node, "expected a quantity above 0", "write such as 1200/s, 36TB or 7");
+            }
+            return quantity;
+          }};
+}
+
+Value<std::filesystem::path> file_beside() {
+  return {{.type = ValueType::kText},
+          [](const Node& node, const ValueInfo&, const ReadContext& context) {
+            const std::optional<std::string> name = read_text(node, context);
+            Parsed<std::filesystem::path> file;
+            if (name) {
+              file = locate(*node.mark().source, *name);
+            }
+            if (name && !file) {
+              context.diagnostics.error(node, file.mistake);
+            }
+            return file;
+          }};
+}
+
+/// A map of any keys.
+Value<Node> any_map() {
+  return {values::map_of(values::node()).info,
+          [](const Node& node, const ValueInfo& info, const ReadContext& context) {
+            return check_map(node, info, context) ? std::optional(node) : std::nullopt;
+          }};
+}
+
+void check_rounds(const Question& question, const KeyPlaces& places) {
+  std::vector<std::string> parts{std::string(kAnyPart)};
+  for (const auto& [kind, rules] : question.kinds) {
+    add_once(parts, rules.role.empty() ? kind : rules.role);
+    add_once(parts, kind);
+  }
+  for (const auto& [name, round] : question.rounds) {
+    if (name == kBudgetRound) {
+      places.error("rounds", "the last round has the name budget", "choose another name");
+    }
+    if (!round.lose) {
+      continue;
+    }
+    const FaultRole& role = round.lose->role;
+    if (&round == &question.rounds.front().second) {
+      places.error_at(role.node,
+                      "the first round shows which parts are busy, so it cannot lose one",
+                      "begin with an ordinary day");
+    } else if (!role.parts.empty() && find_in(parts, role.parts) == nullptr) {
+      places.error_at(role.node,
+                      "there is no role or kind " + quote(role.parts),
+                      suggestion(role.parts, parts));
+    }
+  }
+}
+
+void declare_rules(Declaration<Question>& keys) {
+  keys.map_of("kinds", &Question::kinds, values::object<KindRules>())
+      .help("the kinds of component that a design may use");
+  keys.list_of("reserved", &Question::reserved, values::text())
+      .help("keys that no component of a design may have");
+  keys.map_of("at_least", &Question::at_least, values::duration())
+      .help("the shortest times that a design may give to these keys");
+  keys.node("other_work", &Question::other_work)
+      .help("the least CPU time of each further operation of a service");
+  keys.money("budget", &Question::budget)
+      .required()
+      .at_least("$0")
+      .help("the price of the machines in a month");
+  keys.key("prices", &Question::prices, file_beside()).optional().help("a table of prices (CSV)");
+}
+
+}  // namespace
+
+void declare(Declaration<OperationKeys>& keys) {
+  keys.about("An operation that the design must serve");
+  keys.text("about", &OperationKeys::about).required().help("its request and its reply");
+  keys.node("work", &OperationKeys::work).help("CPU time at the first service on its way");
+}
+
+void declare(Declaration<KindRules>& keys) {
+  keys.about("A kind of component that the design may use");
+  keys.text("role", &KindRules::role).optional().help("a word for faults, such as store");
+  keys.key("sets", &KindRules::sets, any_map()).optional().help("keys that the question owns");
+  keys.key("defaults", &KindRules::defaults, any_map())
+      .optional()
+      .help("keys that a design may replace");
+}
+
+void declare(Declaration<EstimateKeys>& keys) {
+  keys.about("A number that the candidate estimates");
+  keys.text("ask", &EstimateKeys::ask).required().help("the question");
+  keys.key("value", &EstimateKeys::value, positive_quantity()).required().help("the answer");
+  keys.text("because", &EstimateKeys::because).required().help("the calculation");
+  keys.boolean("exact", &EstimateKeys::is_exact)
+      .otherwise("false")
+      .help("only this value is right; otherwise any within a factor of two");
+}
+
+void declare(Declaration<LossKeys>& keys) {
+  keys.about("The fault of a round");
+  keys.key("of", &LossKeys::role, fault_role_value()).required().help("the servers, by their role");
+  keys.duration("at", &LossKeys::at).required().help("time of the fault");
+  keys.duration("lag", &LossKeys::lag)
+      .otherwise("0s")
+      .help("time before the fault in which the servers reach only their callers");
+  keys.duration("for", &LossKeys::length)
+      .more_than("0s")
+      .help("the network or the servers return after this time; default: never");
+  keys.check([](const LossKeys& loss, const KeyPlaces& places) {
+    if (loss.role.target == FaultRole::Target::kZoneNetwork && places.given("lag")) {
+      places.error("lag", "a lost network has no lag", "remove lag");
+    } else if (loss.lag > loss.at) {
+      places.error("lag", "the lag would begin before the run", "write a later time for at");
+    }
+  });
+}
+
+void declare(Declaration<Round>& keys) {
+  keys.about("A round of a question");
+  keys.text("title", &Round::title).required().help("a few words");
+  keys.text("about", &Round::about).optional().help("the events of the round in a sentence");
+  keys.key("params", &Round::params, any_map()).optional().help("parameters that differ");
+  keys.key("run", &Round::run, any_map()).optional().help("keys of run that differ");
+  keys.node("timeline", &Round::timeline).help("events at the components of the question");
+  keys.object("lose", &Round::lose).help("a fault of the design");
+  keys.node("expect", &Round::expect).help("objectives; an item may be a list of them");
+  keys.list_of("hints", &Round::hints, values::text()).help("from the vague to the plain ones");
+  keys.check([](const Round& round, const KeyPlaces& places) {
+    const auto is_empty = [](const Node& item) { return item.is_list() && item.items().empty(); };
+    if (std::ranges::all_of(round.expect.items(), is_empty)) {
+      places.error("expect", "a round needs a list of objectives", "write expect: [...]");
+    }
+  });
+}
+
+void declare(Declaration<Question>& keys) {
+  keys.about("A question that judges designs");
+  keys.count("napkin", &Question::version)
+      .required()
+      .at_least(1)
+      .at_most(1)
+      .help("version of the scenario language");
+  keys.text("name", &Question::name).required().help("short title");
+  keys.text("about", &Question::about).optional().help("the task in one sentence");
+  keys.text("story", &Question::story).required().help("the task with its numbers");
+  keys.text("scale", &Question::scale).optional().help("how the rounds are smaller than the story");
+  keys.list_of("estimates", &Question::estimates, values::object<EstimateKeys>())
+      .help("numbers that the candidate estimates in an interview");
+  keys.map_of("operations", &Question::operations, values::object<OperationKeys>())
+      .required()
+      .at_least(1)
+      .help("operations that the clients call as design.NAME");
+  keys.map_of("offers", &Question::offers, values::text())
+      .help("operations of the question that a design may call, with their descriptions");
+  declare_rules(keys);
+  for (const char* const key : {"params", "regions", "run"}) {
+    keys.key(key, &Question::unused, any_map()).optional().help("as in a scenario");
+  }
+  keys.key("components", &Question::unused, any_map()).required().help("clients and checkers");
+  keys.node("links", &Question::unused).help("as in a scenario");
+  keys.map_of("rounds", &Question::rounds, values::object<Round>())
+      .required()
+      .at_least(1)
+      .at_most(20)
+      .help("the rounds, by their names");
+  keys.list_of("wrap_up", &Question::wrap_up, values::text())
+      .help("last questions of an interview");
+  keys.key("start", &Question::start, file_beside()).optional().help("an answer to start from");
+  keys.key("reference", &Question::reference, file_beside())
+      .optional()
+      .help("an answer that passes");
+  keys.check(&check_rounds);
+}
+
+}  // namespace napkin::questions

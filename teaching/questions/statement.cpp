@@ -1,0 +1,150 @@
+#include "teaching/questions/statement.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
+#include "sim/base/text.h"
+#include "sim/yaml/loader.h"
+#include "sim/yaml/yaml_text.h"
+
+namespace napkin::cli {
+
+namespace {
+
+constexpr std::size_t kStatementWidth = 76;
+
+std::string paragraphs_of(std::string_view text) {
+  std::string lines;
+  while (!text.empty()) {
+    const std::string_view paragraph = trimmed(take_until(text, "\n"));
+    lines += paragraph.empty() ? "" : wrap(printable(paragraph), kStatementWidth) + "\n\n";
+  }
+  return lines;
+}
+
+std::string row_of(const std::string& name, const std::string& text) {
+  constexpr std::size_t kColumn = 20;
+  const std::string head = "  " + shorten_to_width(printable(name), kStatementWidth - 2);
+  if (text.empty()) {
+    return head + "\n";
+  }
+  return (columns_of(head) < kColumn - 1 ? pad_right(head, kColumn)
+                                         : head + "\n" + std::string(kColumn, ' ')) +
+         wrap(printable(text), kStatementWidth, kColumn, kColumn) + "\n";
+}
+
+/// A distribution with one parameter is shown by that parameter.
+std::string value_text_of(const Node& node) {
+  return node.entries().size() == 1 ? unquoted(node.entries().front().value) : unquoted(node);
+}
+
+/// Kinds with the same settings share a row.
+questions::Named<std::string> kind_rows(const questions::Question& question) {
+  questions::Named<std::vector<std::string>> rows;
+  for (const auto& [kind, rules] : question.kinds) {
+    const auto setting = [](const NodeEntry& one) {
+      return one.key + " " + value_text_of(one.value);
+    };
+    const std::string text =
+        fmt::format("{}", fmt::join(collected(rules.sets.entries(), setting), ", "));
+    auto* row = find_in(rows, text, &decltype(rows)::value_type::first);
+    row = row == nullptr ? &rows.emplace_back(text, std::vector<std::string>()) : row;
+    row->second.push_back(kind);
+  }
+  return collected(rows, [](const auto& row) {
+    return std::pair(fmt::format("{}", fmt::join(row.second, ", ")), row.first);
+  });
+}
+
+/// One server that does nothing, for a question without an answer to start from.
+std::string empty_design(const questions::Question& question) {
+  std::string text = "entry: web\ncomponents:\n  web:\n    kind: service\n    cores: 1\n    on:\n";
+  for (const auto& [name, keys] : question.operations) {
+    text += fmt::format("      {}: [{{return: ok}}]\n", yaml_scalar(name, false));
+  }
+  return text;
+}
+
+/// The lines of an answer without the keys that name it.
+std::string design_in(std::string_view answer) {
+  std::string text;
+  while (!answer.empty()) {
+    const std::string_view line = take_until(answer, "\n");
+    if (!line.starts_with("napkin:") && !line.starts_with("answers:") &&
+        !line.starts_with("name:")) {
+      text.append(line).append("\n");
+    }
+  }
+  return std::string(trimmed(text)) + "\n";
+}
+
+}  // namespace
+
+std::vector<StatementList> statement_lists(const questions::Question& question) {
+  StatementList operations{"Your design serves these operations:", {}};
+  for (const auto& [name, keys] : question.operations) {
+    operations.rows.emplace_back(
+        name, keys.about + (keys.work ? " It needs " + value_text_of(keys.work) + " of CPU." : ""));
+  }
+  StatementList rounds{"The rounds:", {}};
+  for (const auto& [name, round] : question.rounds) {
+    rounds.rows.emplace_back(name, round.about.empty() ? round.title : round.about);
+  }
+  rounds.rows.emplace_back(questions::kBudgetRound,
+                           fmt::format("The machines cost at most {} a month.",
+                                       format_quantity(QuantityKind::kMoney, question.budget)));
+  std::vector<StatementList> lists{
+      operations,
+      {"It may call these, which cost nothing:", question.offers},
+      {"It may use these kinds (napkin help KIND). The question sets their speed:",
+       kind_rows(question)},
+      rounds};
+  std::erase_if(lists, [](const StatementList& list) { return list.rows.empty(); });
+  return lists;
+}
+
+std::string statement_of(const questions::Question& question) {
+  std::string text = paragraphs_of(question.story) + paragraphs_of(question.scale);
+  for (const StatementList& list : statement_lists(question)) {
+    text += (text.empty() || text.ends_with("\n\n") ? "" : "\n") + list.heading + "\n";
+    for (const auto& [name, about] : list.rows) {
+      text += name.find(", ") == std::string::npos
+                  ? row_of(name, about)
+                  : "  " + wrap(printable(name), kStatementWidth, 2, 2) + "\n" +
+                        (about.empty() ? "" : row_of("", about));
+    }
+  }
+  return text;
+}
+
+std::string text_of_answer(const std::filesystem::path& file) {
+  Diagnostics diagnostics;
+  const Node root = load_file(file, diagnostics);
+  diagnostics.throw_if_any();
+  std::string_view text = root.mark().source->text;
+  if (text.starts_with("# yaml-language-server:")) {
+    take_until(text, "\n");
+  }
+  return std::string(text);
+}
+
+std::string starting_answer(const questions::Question& question,
+                            const std::string& answers,
+                            const std::string& name) {
+  const std::string statement = statement_of(question);
+  std::string text = "# " + shorten_to_width(printable(question.name), kStatementWidth) + "\n#\n";
+  for (std::string_view rest = statement; !rest.empty();) {
+    const std::string_view line = take_until(rest, "\n");
+    text += line.empty() ? "#\n" : fmt::format("# {}\n", line);
+  }
+  return text + fmt::format("napkin: 1\nanswers: {}\nname: {}\n\n{}",
+                            yaml_scalar(answers, false),
+                            yaml_scalar(name, true),
+                            question.start.empty() ? empty_design(question)
+                                                   : design_in(text_of_answer(question.start)));
+}
+
+}  // namespace napkin::cli

@@ -1,0 +1,131 @@
+# shellcheck shell=bash
+# honest_plans.sh NAPKIN SOURCE: no shortcut of plan and graph changes an answer without saying so.
+napkin=$1
+# shellcheck source=tests/cli/lib.sh
+. "${0%/*}/../lib.sh"
+cd "$scratch" || fail "there is no folder"
+
+# answers STATUS WORDS ARGUMENT...: the words may be on several lines.
+answers() {
+  local status=$1 words=$2
+  shift 2
+  ends "$status" "$@"
+  cat out err | tr '\n' ' ' | grep -qE -e "$words" || fail "napkin $* does not say '$words': $(cat out err)"
+}
+
+# scenario NAME OBJECTIVE: the components come from the standard input.
+scenario() {
+  printf 'napkin: 1\nname: %s\nrun: {duration: 20s, warm_up: 2s}\nexpect: ["%s"]\n' "$1" "$2" >"$1.yaml"
+  cat >>"$1.yaml"
+}
+
+# One core serves 50/s. With two retries, an overload triples the load, so it ends only below 50/3.
+scenario storm 'error_rate(get) < 2%' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, calls: api.get, timeout: 500ms, retry: {retries: 2, backoff: immediate}}
+  api: {kind: service, cores: 1, queue: 100, on: {get: [{work: {exponential: 20ms}}]}}
+YAML
+answers 1 '^Handles 1[3-9][.0-9]*/s .*A steady load of [34][0-9.]*/s holds' plan storm.yaml --max load --effort 0
+spike='users.arrivals.spikes=[{at: 3s, for: 2s, times: 4}]'
+answers 0 '^The cheapest fix is users.retry.budget=10%: .0 a month.* api.cores=' plan storm.yaml --fix --effort 0 \
+  --set "$spike" --set run.duration=40s --set 'expect=["error_rate(get, after 20s) < 2%"]'
+answers 0 '^Nothing to fix' plan storm.yaml --fix --for load=15/s
+# Fewer retries are better here, so a miss with more of them rules nothing out.
+answers 0 'a month: api.cores=1, users.retry.retries=0' plan storm.yaml --min cost --effort 0 --vary api.cores=1 \
+  --vary users.retry.retries=0..4 --set "$spike" --set 'expect=["error_rate(get, after 14s) < 2%"]'
+
+# The run ends long before the peak of the day, at which one core is full with 50/s.
+scenario day 'p90(get) < 200ms' <<'YAML'
+params: {load: 20/s}
+components:
+  users: {kind: clients, arrivals: {daily: {peak: "{load}"}}, calls: api.get}
+  api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
+YAML
+answers 0 '^Handles [23][0-9.]*/s .*before the peak' plan day.yaml --max load --effort 0
+
+# By mean value analysis, 48 users wait less than 200ms.
+scenario closed 'mean(get) < 200ms' <<'YAML'
+params: {n: 20}
+components:
+  users: {kind: clients, population: "{n}", think_time: {exponential: 800ms}, calls: api.get}
+  api: {kind: service, cores: 1, on: {get: [{work: {exponential: 20ms}}]}}
+YAML
+answers 0 '^Handles 4[3-8] ' plan closed.yaml --max n --effort 50000
+
+scenario cold 'p90(get) < 50ms' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 5/s}, calls: cache.get, key: {uniform: {low: 1, high: 10}}}
+  cache: {kind: cache, cores: 1, get: 5ms, ttl: 5s, behind: {call: origin.get}}
+  origin: {kind: service, on: {get: [{wait: 100ms}]}}
+YAML
+answers 1 '^Handles 1[0-9][0-9]/s .*, but not the 5/s' plan cold.yaml --max load --effort 0
+
+# 16 cores cost $0.6528 an hour; the price list has no machine with 64.
+scenario large 'p90(read) < 2s' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, timeout: 5s, calls: db.read}
+  db: {kind: sql, read: {exponential: 200ms}}
+YAML
+answers 0 'costs .477 a month: db.cores=16.*too large to have a price' plan large.yaml --min cost --vary db.cores=8,16,64
+answers 3 '^Cannot tell: with db.cores=64, there is no price for db' plan large.yaml --min cost --vary db.cores=8,64
+
+# The web servers are 60% busy, and t4g.small allows 20%. Only the xlarge type holds 20GB.
+scenario types 'error_rate(page) < 1%' <<'YAML'
+machines: {app: {type: m7g.large}, mem: {type: cache.r7g.xlarge}}
+components:
+  users: {kind: clients, arrivals: {poisson: 60/s}, calls: web.page}
+  web: {kind: service, machine: app, on: {page: [{work: 20ms}]}}
+  cache: {kind: cache, machine: mem, memory: 20GB}
+YAML
+answers 0 'month: machines.app.type=c7g.large, machines.mem.type=cache.r7g.xlarge' plan types.yaml --min cost \
+  --vary machines.app.type=t4g.small,c7g.large --vary machines.mem.type=cache.t4g.micro,cache.r7g.xlarge
+
+# Four cores of work at 50% need about eight machines of $29.78, not the first five.
+scenario scaled 'error_rate(get) < 5%' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {constant: 40/s}, calls: web.get}
+  web: {kind: service, replicas: 5, cores: 1, on: {get: [{work: 100ms}]}}
+  scaler: {kind: controller, every: 1s, watch: utilisation(web), keep: 50%, change: web.replicas, from: 2, to: 40, takes: 0s}
+YAML
+answers 0 'costs .2[2-7][0-9] a month' plan scaled.yaml --min cost --vary scaler.keep=50%
+
+scenario hot 'mean(read) < 50ms' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: db.read, key: {zipf: {n: 1000, s: 2}}}
+  db: {kind: sql, shards: 40, read: 1ms}
+YAML
+answers 2 'one key gets 60.8%' plan hot.yaml --max load --slice 1/4
+# The shard of the most popular key gets 61% of the reads.
+answers 1 ' 0 of 16 sampled cases.* NO +no end +- +[56][0-9]% of read unanswered.*A sample of 16' plan hot.yaml --survive db \
+  --effort 0
+
+# The line carries 25 replies per second, also if a slice has a quarter of the servers.
+scenario line 'error_rate(get) < 1%' <<'YAML'
+regions: {a: {}, b: {}}
+links: [{between: [a, b], latency: 10ms, bandwidth: 10Mbps}]
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, timeout: 10s, calls: far.get}
+  far: {kind: service, region: b, replicas: 4, on: {get: [{respond: ok, bytes: 50kB}]}}
+YAML
+answers 0 '^Handles 2[0-4][.0-9]*/s' plan line.yaml --max load --slice 1/4 --effort 20000
+
+# Three servers get 122/s and serve 120/s. The verdict does not depend on the length of the run.
+scenario tight 'error_rate(get) < 2%' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 122/s}, timeout: 5s, calls: web.get}
+  web: {kind: service, replicas: 4, cores: 1, on: {get: [{work: 25ms}]}}
+YAML
+answers 1 '^Does not survive' plan tight.yaml --survive 'web[0]' --effort 0
+mv out short
+ends 1 plan tight.yaml --survive 'web[0]' --effort 0 --set run.duration=10min
+cmp out short || fail "the answer depends on run.duration"
+answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.yaml --out graph
+
+# A search that a budget stops still writes its report.
+answers 4 '^No answer: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
+  --page page.html
+grep -q 'No answer' page.html || fail "the page is missing"
+answers 4 '^No answer: the search was stopped' plan tight.yaml --survive web --max-events 1k
+answers 4 '^No answer: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
+  --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
+[ -s cut/graph.svg ] || fail "the picture is missing"

@@ -1,0 +1,8 @@
+# keeps_promises.sh NAPKIN SOURCE SCENARIO SEEDS: a store keeps its promises under random faults.
+napkin=$1 source=$2 scenario=$3 seeds=$4
+. "${0%/*}/../lib.sh"
+cd "$scratch" || fail "there is no folder"
+
+ends 0 swarm "$source/scenarios/swarm/$scenario" --seeds "$seeds" --quiet
+cat out
+! grep -q "without faults" out || fail "a promise is missed even without faults"

@@ -1,0 +1,45 @@
+# swarm.sh NAPKIN SOURCE: random faults find a broken promise, and leave a small scenario that shows it.
+napkin=$1 source=$2
+. "${0%/*}/../lib.sh"
+cd "$scratch" || fail "there is no folder"
+
+says() { grep -qF -e "$1" "${2-out}" || fail "it does not say '$1': $(cat out err)"; }
+
+# An asynchronous primary loses writes in a fail-over. The store does not promise more, but this file does.
+cat >shop.yaml <<'YAML'
+napkin: 1
+name: Shop
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: db.write, timeout: 300ms}
+  db: {kind: sql, replicas: 3, replication: async, fail_over_after: 100ms, read: 1ms, write: 1ms}
+run: {seed: 1, duration: 10s}
+timeline: [{at: 9s, kill: db}]
+expect: [lost(db) == 0, p99(write) < 1ms]
+YAML
+ends 1 swarm shop.yaml --seeds 500 --quiet
+says 'lost(db) == 0' && says 'napkin check results/swarm/shop-'
+found=$(find results/swarm -name 'shop-*.yaml')
+ends 1 check "$found" --quiet && says 'MISSED' && says 'lost(db) == 0'
+[ "$(grep -c '^  - .*at: ' "$found")" -le 2 ] || fail "the scenario is not small: $(cat "$found")"
+
+# Without that objective, the same faults break nothing. The number of threads changes nothing.
+sed -i '/^expect/d' shop.yaml
+ends 0 swarm shop.yaml --seeds 50 --quiet -j 1 && says 'with 50 seeds' && says 'power failure'
+cp out one
+ends 0 swarm shop.yaml --seeds 50 --quiet -j 4 && cmp one out || fail "the number of threads changes the output"
+# An effort ends the swarm after the same seed on every machine. Twice the events allow about twice the seeds.
+seeds() { sed -n 's/^KEPT .* with \([0-9]*\) seeds\.$/\1/p' out; }
+ends 0 swarm shop.yaml --effort 500k --quiet -j 1 && cp out one && few=$(seeds)
+ends 0 swarm shop.yaml --effort 500k --quiet -j 4 && cmp one out || fail "the number of threads changes the effort"
+ends 0 swarm shop.yaml --effort 1M --quiet
+[ "$few" -gt 2 ] && [ "$(seeds)" -gt "$few" ] && [ "$(seeds)" -le $((3 * few)) ] || fail "$few seeds, then $(seeds)"
+ends 2 swarm missing.yaml
+ends 4 swarm shop.yaml --seeds 100000 --max-wall 100ms --quiet
+
+# The swarm raises no alarm for an objective that is also missed in the run without random faults.
+sed -i -e '/^timeline/d' -e 's/replicas: 3, replication: async/rows: 100, backup: {every: 1s}/' shop.yaml
+ends 0 swarm shop.yaml --seeds 10 --set 'timeline=[{at: 2500ms, do: db.restore}]' && says 'Missed even without faults'
+for example in limits registry counters record groups; do
+  ends 0 swarm "$source/scenarios/help/$example.yaml" --seeds 1 --seed 900000 --quiet
+done
+ends 0 swarm "$source/scenarios/help/group.yaml" --seeds 20 --seed 900000 --quiet

@@ -1,0 +1,97 @@
+#!/usr/bin/env bash
+# lesson_tasks.sh NAPKIN SOURCE: no trick solves a lesson, and each solution that a lesson suggests is allowed.
+napkin=$1 source=$2
+# shellcheck source=tests/cli/lib.sh
+. "${0%/*}/../lib.sh"
+cd "$scratch" || fail "there is no folder"
+cp "$source"/scenarios/lessons/*.yaml .
+
+# checks STATUS LESSON SETTING...
+checks() {
+  local status=$1 lesson=$2
+  shift 2
+  ends "$status" check "$lesson.yaml" "${@/#/--set=}"
+}
+
+# refused WORDS LESSON SETTING...
+refused() {
+  checks 2 "${@:2}"
+  grep -qF -- "$1" err || fail "$2 is not refused with '$1': $(cat err)"
+  grep -q 'the task allows: .*napkin run' err || fail "$2 is refused without a hint: $(cat err)"
+}
+
+solves() {
+  checks 0 "$@"
+  grep -q '^Lesson [0-9]* is solved' out || fail "$* does not solve its lesson: $(cat out)"
+}
+
+for file in *.yaml; do
+  lesson=${file%.yaml}
+  refused 'change expect' "$lesson" 'expect=[]'
+  refused 'run.duration' "$lesson" run.duration=2000s
+  refused 'add spare' "$lesson" 'components.spare={kind: cache}'
+  ! grep -q '^timeline:' "$file" || refused 'change timeline' "$lesson" 'timeline=[]'
+done
+
+refused 'sets users.arrivals.poisson to "90/s", found "45/s"' queue load=45/s
+refused '(at least 5ms)' queue 'server.on.get[0].work.exponential=4.6ms'
+refused 'change server.on.get[0].work' queue 'server.on.get[0].work=6ms'
+refused 'add server.queue' queue server.queue=3
+refused 'add timeline' queue 'timeline=[{at: 0s, slow: server, speed: 50%}]'
+refused '(at least 4)' percentiles servers=2 'web.on.page[0].steps[0].hedge_after=0s'
+refused 'weights[1]' percentiles 'part.on.get[0].wait.discrete.weights=[98, 0]'
+refused 'rows.read' pools query=10ms
+refused 'timeline[0].speed' balancing slow_server=100%
+refused 'web.replicas' balancing web.replicas=30
+refused 'cache.capacity' caches capacity=20k
+refused 'zipf.s' caches users.key.zipf.s=2
+refused '(at least 1)' retries retries=0
+refused '(at least 1%)' retries 'web.on.page[0].retry.budget=0.01%'
+refused '(at most 1s)' retries 'web.on.page[0].retry.base=20s'
+refused 'ignore_failure' retries 'web.on.page[0].ignore_failure=true'
+refused 'rows.cores' retries rows.cores=50
+refused 'api.on.get[0]' deadlines 'api.on.get[0].work.exponential=1ms'
+refused 'timeline[0].for' replication broken_for=1ms
+refused 'rows.fail_over_after' replication rows.fail_over_after=1h
+refused '(together with replication)' replication rows.replicas=3
+refused '(not ring)' resharding shard_by=ring
+refused 'buyers.users' resharding buyers.users=100
+refused 'timeline[0].for' between outage=1ms
+refused 'add boss' between 'components.boss={kind: controller, watch: length(orders), keep: 10, change: orders.nodes, to: 2}'
+refused '(equal)' region 'web.regions={east: 8, west: 3}'
+refused 'change web.on.open' interview 'web.on.open=[{work: 1us}]' 'web.on.create=[{work: 1us}]'
+refused 'web.on.create[1]' interview 'web.on.create[1]={call: cache.put}'
+
+# An edit of the file is refused at its line, also in a file that extends the lesson. A default is no way around a condition.
+sed 's/p99(get) < 150ms/p99(get) < 5s/' queue.yaml >loose.yaml
+refused "loose.yaml:$(grep -n '< 5s' loose.yaml | cut -d: -f1):5: error: the lesson sets expect[0]" loose
+printf 'napkin: 1\nextends: queue.yaml\nparams: {load: 45/s}\n' >child.yaml
+refused 'users.arrivals.poisson' child
+sed 's/, shard_by: "{shard_by}"//' resharding.yaml >usual.yaml
+refused '(not ring), found nothing' usual
+ends 2 check queue.yaml --set lesson=quee
+grep -q 'did you mean "queue"' err || fail "no hint for an unknown lesson: $(cat err)"
+ends 2 check queue.yaml --set lesson= --set load=45/s
+
+solves percentiles 'web.on.page[0].steps[0].hedge_after=15ms' part.replicas=2
+solves queue 'server.on.get[0].work.exponential=6ms' name=Mine run.seed=7 load=5400/min
+solves pools web.replicas=3
+solves balancing front.balance=power_of_two_choices
+solves caches cache.policy=s3_fifo
+solves retries rows.queue=50
+solves replication rows.replication=raft rows.replicas=3
+solves resharding shard_by=rendezvous
+solves between workers.cores=1 workers.replicas=10 'components.more={kind: controller, every: 5s, watch: length(orders),
+  keep: 100, change: workers.replicas, from: 10, to: 13}'
+solves region web.cores=2
+solves interview rows.replicas=3 rows.replication=raft
+
+# Other commands try any change. A copy without the key is an ordinary scenario, which solves no lesson.
+ends 0 run queue.yaml --set load=45/s --set run.duration=100s
+grep -v '^lesson:' queue.yaml >released.yaml
+ends 0 init own --from lessons/queue
+"$napkin" explain queue.yaml --set load=45/s >explained.yaml
+for copy in released own explained; do
+  checks 0 $copy load=45/s
+  ! grep solved out || fail "$copy.yaml solves a lesson"
+done
