@@ -18,6 +18,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/measure/measure_table.h"
 #include "sim/scenario/product.h"
+#include "sim/spec/timeline_verb.h"
 #include "sim/yaml/files.h"
 #include "teaching/lessons/interview.h"
 #include "teaching/lessons/lesson.h"
@@ -49,8 +50,10 @@ Json files() {
 
 Json interview_json(const Interview& interview) {
   const auto step_json = [](const InterviewStep& step) -> Json {
-    return Json::Object{
-        {"heading", step.heading}, {"question", step.question}, {"answer", step.answer}};
+    return Json::Object{{"heading", step.heading},
+                        {"question", step.question},
+                        {"answer", step.answer},
+                        {"runs", collected(step.runs, [](const auto& one) { return Json(one); })}};
   };
   return Json::Object{{"name", interview.name},
                       {"title", interview.title},
@@ -101,6 +104,19 @@ Json estimate_json(const questions::EstimateKeys& estimate, std::string_view typ
                  : Json::Object{{"mistake", checked.mistake.message}};
 }
 
+/// The keys of the timeline whose values name components.
+std::vector<std::string> address_keys() {
+  std::vector<std::string> names;
+  for (const VerbKind& verb : timeline_verbs()) {
+    for (const KeyInfo& key : verb.keys().keys) {
+      if ((key.value.element ? *key.value.element : key.value).type == ValueType::kAddress) {
+        add_once(names, key.name);
+      }
+    }
+  }
+  return names;
+}
+
 Json contents() {
   const auto lesson_json = [](const Lesson& lesson) -> Json {
     return Json::Object{{"name", lesson.name}, {"number", lesson.number}, {"title", lesson.title}};
@@ -115,6 +131,7 @@ Json contents() {
                       {"questions", collected(questions::shipped_questions(), question_entry)},
                       {"interviews", collected(shipped_interviews(), interview_json)},
                       {"help", collected(help_topics(), topic_json)},
+                      {"address_keys", address_keys()},
                       {"measures", collected(all_measures(), measure_json)},
                       {"products", collected(products(), product_json)}};
 }
@@ -194,7 +211,7 @@ int main(int argc, char** argv) {
     try {
       return napkin::cli::answer_page({argv + 2, argv + argc});
     } catch (const napkin::ScenarioError& error) {
-      std::fputs(error.what(), stderr);
+      napkin::cli::print_mistakes(error);
       return napkin::cli::kBadInput;
     }
   }

@@ -91,7 +91,7 @@ int run_program(int argc, char** argv) {
     std::fputs(error.what(), stderr);
     return kBadInput;
   } catch (const ScenarioError& error) {
-    std::fputs(error.what(), stderr);
+    print_mistakes(error);
     return kBadInput;
   } catch (const reports::FileError& error) {
     std::fprintf(stderr, "napkin: %s\n", error.what());

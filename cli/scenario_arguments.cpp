@@ -176,7 +176,9 @@ void move_to_origins(Diagnostics& diagnostics,
 }  // namespace
 
 void add_varied_places(ScenarioArguments& arguments, const std::vector<std::string>& axes) {
-  const auto written = [](const std::string& axis) { return option_value("--vary", axis); };
+  const auto written = [](const std::string& axis) -> Place {
+    return option_value("--vary", axis);
+  };
   arguments.places = joined(std::move(arguments.places), places_of_axes(collected(axes, written)));
 }
 

@@ -16,6 +16,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/scenario/workload_figures.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::planning {
 
@@ -134,9 +135,6 @@ class OperationLines {
   std::vector<EstimateLine> lines_;
 };
 
-/// Recommended utilisation, at which queues stay short.
-constexpr double kGoodUse = 0.7;
-
 /// Smaller loads of other resources are left out, because every host has a network card.
 constexpr double kWorthALine = 0.01;
 
@@ -195,9 +193,9 @@ std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads) {
     if (!load.in_order) {  // else more cores do not help
       lines.push_back({load.name(),
                        "cores needed",
-                       std::ceil(load.work_seconds_per_second / kGoodUse - 1e-9),
+                       std::ceil(load.work_seconds_per_second / kAdvisedUse - 1e-9),
                        "",
-                       fmt::format("{} / {}", work, reports::percent(kGoodUse))});
+                       fmt::format("{} / {}", work, reports::percent(kAdvisedUse))});
     }
   }
   return lines;
@@ -248,7 +246,8 @@ std::string missing_load(const Traffic& traffic) {
   std::vector<std::string> changing;
   for (const Traffic::Source& source : traffic.sources()) {
     if (source.per_second <= 0) {
-      add_once(source.part->node.at("arrivals") ? changing : closed, source.part->name);
+      const std::optional<LoadShape>& load = source.part->plan.profile.load;
+      add_once(load && !load->is_closed ? changing : closed, source.part->name);
     }
   }
   std::string text;

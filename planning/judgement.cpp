@@ -53,7 +53,6 @@ LoadTrial judge_load_test(const RunResult& result) {
 }
 
 LoadTrial judge_trial(const RunResult& result) {
-  constexpr double kAlwaysBusy = 0.99;
   LoadTrial trial = judge_load_test(result);
   if (const std::optional<FullPart> full = full_part(result)) {
     const bool is_missed = trial.verdict == Verdict::kMissed || full->busy >= kAlwaysBusy;

@@ -5,6 +5,7 @@
 
 #include "planning/load_search.h"
 #include "sim/kernel/time.h"
+#include "sim/stats/fullness.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
@@ -19,9 +20,6 @@ namespace napkin::planning {
 /// The test of stability for all questions: the load is sustained if the objectives hold, no
 /// backlog grows, and no resource is full. A resource that is nearly full leaves it undecided.
 [[nodiscard]] LoadTrial judge_trial(const RunResult& result);
-
-/// Above this utilisation, a queue needs longer than a run to build up.
-inline constexpr double kBusyMost = 0.95;
 
 /// A component whose servers are nearly always busy.
 struct FullPart {
@@ -43,6 +41,7 @@ struct Shortfall {
   std::optional<Overload> overload{};
   std::optional<FullPart> full{};
   std::string failure{};   ///< the parts that were dead in the run: "eu.zone[0]"
+  bool is_silent = false;  ///< these parts did not refuse connections
   bool stays_out = false;  ///< service did not return after that failure
 };
 

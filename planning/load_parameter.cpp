@@ -9,7 +9,6 @@
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
 #include "sim/measure/measure_table.h"
 
 namespace napkin {
@@ -21,23 +20,6 @@ constexpr std::string_view kUsualName = "load";
 Quantity scaled(const Quantity& quantity, double factor) {
   const double value = round_to_digits(quantity.value * factor, 6);
   return make_quantity(quantity.kind, is_whole(quantity.kind) ? std::max(1.0, value) : value);
-}
-
-std::vector<std::string> names_of_parameters(const ScenarioPlan& plan) {
-  std::vector<std::string> names = collected(plan.root.at("params").entries(), &NodeEntry::key);
-  for (const NodeEntry& entry : plan.root.at("workload").entries()) {
-    if (entry.value.is_scalar()) {
-      names.push_back(entry.key);
-    }
-  }
-  return names;
-}
-
-/// The value of `daily_users` or of `post.average`; absent if the workload has none.
-Node in_workload(const ScenarioPlan& plan, std::string_view name) {
-  const std::size_t dot = name.find('.');
-  const Node first = plan.root.at("workload").at(name.substr(0, dot));
-  return dot == std::string_view::npos ? first : first.at(name.substr(dot + 1));
 }
 
 double requests_of_users(const ScenarioPlan& plan) {
@@ -55,46 +37,38 @@ double requests_of_users(const ScenarioPlan& plan) {
 std::optional<LoadParameter> LoadParameter::find(const ScenarioPlan& plan,
                                                  const std::string& name,
                                                  Diagnostics& diagnostics) {
-  const Node parameter = plan.root.at("params").at(name);
-  const Node node = parameter ? parameter : in_workload(plan, name);
-  if (!node && name == kUsualName) {
-    return of_all_users(plan, diagnostics);
+  const SystemModel model(plan);
+  const std::optional<SystemModel::Parameter> parameter = model.find_parameter(name);
+  if (!parameter && name == kUsualName) {
+    return of_all_users(model, diagnostics);
   }
-  if (!node) {
-    const std::vector<std::string> names = names_of_parameters(plan);
+  if (!parameter) {
+    const std::vector<std::string> names = model.parameter_names(true);
     diagnostics.error(
         Mark{},
         fmt::format("the scenario has no parameter {}", quote(name)),
         names.empty() ? "write load: it scales all arrivals" : suggestion(name, names));
     return std::nullopt;
   }
-  const Parsed<Quantity> read =
-      node.is_scalar() ? parse_any_quantity(node.text()) : Parsed<Quantity>{};
+  const Parsed<Quantity> read = parse_any_quantity(parameter->value.text());
   if (!read || read->value <= 0) {
-    diagnostics.error(node,
-                      fmt::format("{} cannot be scaled", quote(name)),
-                      "expected a positive number or rate, such as 800/s");
+    diagnostics.add(parameter->value.mistake(fmt::format("{} cannot be scaled", quote(name)),
+                                             "expected a positive number or rate, such as 800/s"));
     return std::nullopt;
   }
-  return LoadParameter((parameter ? "params." : "workload.") + name, *read);
+  return LoadParameter(parameter->key, *read);
 }
 
 /// The load is the rate of all requests; or a share of the written load if that rate is not a
 /// number, as in a closed loop.
-std::optional<LoadParameter> LoadParameter::of_all_users(const ScenarioPlan& plan,
+std::optional<LoadParameter> LoadParameter::of_all_users(const SystemModel& model,
                                                          Diagnostics& diagnostics) {
-  const double rate = requests_of_users(plan);
+  const double rate = requests_of_users(model.plan());
   LoadParameter load(
       {}, rate > 0 ? Quantity{QuantityKind::kRate, rate} : Quantity{QuantityKind::kRatio, 1});
-  for (const WrittenComponent& component : written_components(plan)) {
-    const Node arrivals = component.node.at("arrivals");
-    if (arrivals && !arrivals.at("trace")) {
-      const std::optional<Quantity> factor = number_at(arrivals, "times", QuantityKind::kNumber);
-      load.scaled_.emplace_back(component.path + ".arrivals.times",
-                                factor.value_or(Quantity{QuantityKind::kNumber, 1}));
-    }
-    if (const auto users = number_at(component.node, "population", QuantityKind::kCount)) {
-      load.scaled_.emplace_back(component.path + ".population", *users);
+  for (const LoadShape* const shape : model.loads()) {
+    if (!shape->scale_key.empty()) {
+      load.scaled_.emplace_back(shape->scale_key, shape->scale);
     }
   }
   if (load.scaled_.empty()) {

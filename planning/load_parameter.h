@@ -6,7 +6,7 @@
 #include <vector>    // vector
 
 #include "sim/base/quantity.h"
-#include "sim/spec/scenario_plan.h"
+#include "sim/model/system_model.h"
 
 namespace napkin {
 
@@ -52,7 +52,7 @@ class LoadParameter {
  private:
   LoadParameter(std::string path, Quantity written) : path_(std::move(path)), written_(written) {}
 
-  [[nodiscard]] static std::optional<LoadParameter> of_all_users(const ScenarioPlan& plan,
+  [[nodiscard]] static std::optional<LoadParameter> of_all_users(const SystemModel& model,
                                                                  Diagnostics& diagnostics);
 
   std::string path_;  ///< of the parameter; empty: the paths of all users are scaled

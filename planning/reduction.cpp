@@ -11,9 +11,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/slice.h"
-#include "sim/compile/written_component.h"
+#include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
-#include "sim/spec/usual_day.h"
 
 namespace napkin::planning {
 
@@ -54,108 +53,39 @@ std::int64_t parts_for(const ScenarioPlan& plan, double requests) {
   return parts;
 }
 
-Duration time_at(const Node& map, std::string_view key, Duration otherwise = {}) {
-  const std::optional<Quantity> time = number_at(map, key, QuantityKind::kDuration);
-  return time ? Duration{time->whole} : otherwise;
-}
-
-double value_at(const Node& map, std::string_view key, QuantityKind kind, double otherwise) {
-  return number_at(map, key, kind).value_or(Quantity{.value = otherwise}).value;
-}
-
-/// The highest rate of a curve, a ramp or a day.
-struct CurvePeak {
-  Time at{0};
-  std::vector<std::string> hold{};  ///< overrides below `arrivals` that keep this rate
-};
-
-CurvePeak peak_of_day(const Node& arrivals, Time warm_up) {
-  const Node daily = arrivals.at("daily");
-  std::vector<double> shape = collected(daily.at("shape").items(), [](const Node& hour) {
-    const Parsed<Quantity> read = parse_quantity(hour.text(), QuantityKind::kNumber);
-    return read ? read->value : 0;
-  });
-  if (shape.empty()) {
-    shape.assign(kUsualDay.begin(), kUsualDay.end());
-  }
-  const auto highest = std::ranges::max_element(shape);
-  const double sum = std::accumulate(shape.begin(), shape.end(), 0.0);
-  if (*highest == std::ranges::min(shape)) {
-    return {};
-  }
-  const Duration day = time_at(daily, "day", 24h);
-  const Duration in_day = day / 24 * (highest - shape.begin());
-  const Duration before = (time_at(daily, "start") + warm_up) % day;
-  CurvePeak peak{warm_up + (in_day + day - before) % day,
-                 {fmt::format("daily.shape=[{}]", fmt::join(std::vector(shape.size(), 1), ", "))}};
-  if (daily.at("average")) {
-    const double times = value_at(arrivals, "times", QuantityKind::kNumber, 1);
-    peak.hold.push_back(fmt::format("times={:.9f}", times * *highest * 24 / sum));
-  }
-  return peak;
-}
-
-CurvePeak peak_of_curve(const Node& arrivals, Time warm_up) {
-  const auto rate = [](const Node& map, std::string_view key) {
-    return value_at(map, key, QuantityKind::kRate, 0);
-  };
-  if (const Node ramp = arrivals.at("ramp")) {
-    return rate(ramp, "to") > rate(ramp, "from")
-               ? CurvePeak{time_at(ramp, "at") + time_at(ramp, "over"),
-                           {"ramp.from=" + ramp.at("to").text()}}
-               : CurvePeak{Time{0}, {"ramp.to=" + ramp.at("from").text()}};
-  }
-  const Node curve = arrivals.at("curve");
-  if (!curve.items().empty()) {
-    const Node& top = *std::ranges::max_element(
-        curve.items(), {}, [&](const Node& point) { return rate(point, "rate"); });
-    return {time_at(top, "at"),
-            {fmt::format("curve=[{{at: 0s, rate: {}}}]", top.at("rate").text())}};
-  }
-  return arrivals.at("daily") ? peak_of_day(arrivals, warm_up) : CurvePeak{};
-}
-
-/// The list of spikes with their times compressed into the window; empty if they are in it. A spike
-/// keeps at least ten seconds of its length, in which queues can fill.
-std::string moved_spikes(const Node& spikes, const ScenarioPlan& plan, const PeakWindow& window) {
+/// The spikes with their times compressed into the window; nothing if they are in it. A spike keeps
+/// at least ten seconds of its length, in which queues can fill.
+std::optional<KeyChange> moved_spikes(const LoadShape& load,
+                                      const ScenarioPlan& plan,
+                                      const PeakWindow& window) {
   const Time since = window.since.value_or(plan.keys.run.warm_up.length);
   const Duration measured = window.until - since;
   const Duration enough = std::min(kMeasuredMax, measured / 2);
   Time last = window.since ? Time{0} : plan.keys.run.duration;
   bool is_outside = false;
-  for (const Node& spike : spikes.items()) {
-    const Time at = time_at(spike, "at");
-    const Duration length = time_at(spike, "for");
+  for (const auto& [at, length, times] : load.spikes) {
     last = std::max(last, at + length);
-    const bool is_peak = value_at(spike, "times", QuantityKind::kNumber, 1) > 1;
     const Duration inside =
         std::min(at + length, window.until) - std::max(at, window.since.value_or(Time{0}));
-    is_outside = is_outside || (is_peak && inside < std::min(length, enough));
+    is_outside = is_outside || (times > 1 && inside < std::min(length, enough));
   }
   if (!is_outside) {
-    return "";
+    return std::nullopt;
   }
   const double scale = std::min(to_seconds(measured) / to_seconds(last), 1.0);
   const auto scaled = [scale](Duration time) {
     return Law::to_duration(1e9 * to_seconds(time) * scale);
   };
-  const std::vector<std::string> moved = collected(spikes.items(), [&](const Node& spike) {
-    const Duration written = time_at(spike, "for");
-    const Duration length = std::min(written, std::max(scaled(written), enough));
+  return load.with_spikes(collected(load.spikes, [&](const LoadShape::Spike& spike) {
+    const Duration length = std::min(spike.lasting, std::max(scaled(spike.lasting), enough));
     const Time latest = window.until - length - (measured - length) / 5;  // queues can drain
-    const Time at = std::min(since + scaled(time_at(spike, "at")), latest);
-    return fmt::format(
-        "{{at: {}ns, for: {}ns, times: {}}}", at.count(), length.count(), spike.at("times").text());
-  });
-  return fmt::format("spikes=[{}]", fmt::join(moved, ", "));
+    return LoadShape::Spike{std::min(since + scaled(spike.at), latest), length, spike.times};
+  }));
 }
 
 /// True if a file gives the load over time, so that only the whole run is known to have its peak.
 bool has_recorded_load(const ScenarioPlan& plan) {
-  return std::ranges::any_of(written_components(plan), [](const WrittenComponent& component) {
-    const Node arrivals = component.node.at("arrivals");
-    return arrivals.at("trace") || (arrivals.at("curve") && !arrivals.at("curve").is_list());
-  });
+  return std::ranges::any_of(SystemModel(plan).loads(), &LoadShape::is_recorded);
 }
 
 /// The time at which the faults and the peaks are over, and the objectives are measured.
@@ -171,12 +101,11 @@ Time end_of_events(const ScenarioPlan& plan) {
     const TimeWindow& window = objective.measure.window;
     last = std::max(last, window.end.value_or(window.start ? run.duration : last));
   }
-  for (const WrittenComponent& component : written_components(plan)) {
-    const Node arrivals = component.node.at("arrivals");
-    const Node spikes = arrivals.at("spikes");
-    last = std::max(last, peak_of_curve(arrivals, run.warm_up.length).at);
-    for (const Node& spike : spikes.items()) {
-      last = std::max(last, time_at(spike, "at") + time_at(spike, "for"));
+  const SystemModel model(plan);
+  for (const LoadShape* const load : model.loads()) {
+    last = std::max(last, load->peak_after(run.warm_up.length));
+    for (const LoadShape::Spike& spike : load->spikes) {
+      last = std::max(last, spike.at + spike.lasting);
     }
   }
   return last;
@@ -234,21 +163,17 @@ bool fit_whole_run(ScenarioPlan& plan) {
 }
 
 std::vector<std::string> peak_settings(const ScenarioPlan& plan, const PeakWindow& window) {
-  std::vector<std::string> settings;
-  for (const WrittenComponent& component : written_components(plan)) {
-    const Node arrivals = component.node.at("arrivals");
-    CurvePeak peak = peak_of_curve(arrivals, plan.keys.run.warm_up.length);
-    if (peak.at <= window.until && !window.holds_curves) {
-      peak.hold.clear();
+  const SystemModel model(plan);
+  std::vector<KeyChange> changes;
+  for (const LoadShape* const load : model.loads()) {
+    if (window.holds_curves || load->peak_after(plan.keys.run.warm_up.length) > window.until) {
+      changes = joined(std::move(changes), load->hold_peak);
     }
-    peak.hold.push_back(moved_spikes(arrivals.at("spikes"), plan, window));
-    for (const std::string& setting : peak.hold) {
-      if (!setting.empty()) {
-        settings.push_back(component.path + ".arrivals." + setting);
-      }
+    if (const std::optional<KeyChange> spikes = moved_spikes(*load, plan, window)) {
+      changes.push_back(*spikes);
     }
   }
-  return settings;
+  return settings_of(changes);
 }
 
 }  // namespace napkin::planning

@@ -92,13 +92,15 @@ std::string Trials::slice() const {
 }
 
 CompiledScenario Trials::load_as_written(const std::vector<std::string>& settings,
-                                         const std::string& slice) const {
+                                         const std::string& slice,
+                                         const std::optional<Experiment>& experiment) const {
   LoadRequest arguments = options_.scenario;
   arguments.settings = joined(std::move(arguments.settings), settings);
   if (!default_objectives_.empty()) {
     arguments.settings.push_back(default_objectives_);
   }
   arguments.slice = slice;
+  arguments.experiment = experiment;
   CompiledScenario scenario = options_.runner.load(arguments);
   RunKeys& run = scenario.plan.keys.run;
   run.trace = false;
@@ -109,17 +111,18 @@ CompiledScenario Trials::load_as_written(const std::vector<std::string>& setting
 /// Without a window, the peaks must be in the run as it is written.
 CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& settings,
                                          const std::string& slice,
-                                         const std::optional<PeakWindow>& window) const {
-  CompiledScenario scenario = load_as_written(settings, slice);
+                                         const std::optional<PeakWindow>& window,
+                                         const std::optional<Experiment>& experiment) const {
+  CompiledScenario scenario = load_as_written(settings, slice, experiment);
   const PeakWindow wanted = window.value_or(PeakWindow{.until = scenario.plan.keys.run.duration});
   std::vector<std::string> peaks = peak_settings(scenario.plan, wanted);
   if (peaks.empty()) {
     return scenario;
   }
   if (!slice.empty()) {  // settings are those of the whole system
-    peaks = peak_settings(load_as_written(settings, "").plan, wanted);
+    peaks = peak_settings(load_as_written(settings, "", experiment).plan, wanted);
   }
-  return load_as_written(joined(settings, peaks), slice);
+  return load_as_written(joined(settings, peaks), slice, experiment);
 }
 
 CompiledScenario Trials::load(const std::vector<std::string>& settings) const {
@@ -132,12 +135,18 @@ CompiledScenario Trials::load(const std::vector<std::string>& settings) const {
   return scenario;
 }
 
-CompiledScenario Trials::load_for(std::vector<std::string> settings, Time since, Time until) const {
+CompiledScenario Trials::load_for(std::vector<std::string> settings,
+                                  const Experiment& experiment,
+                                  Time since,
+                                  Time until) const {
   // The windows of objectives and the events of the timeline must be within the run that is read.
   const Time readable = std::max(until, written_duration_);
   settings.push_back(fmt::format("run.duration={}ns", readable.count()));
-  CompiledScenario scenario = load_with_peaks(
-      settings, slice(), PeakWindow{.since = since, .until = until, .holds_curves = true});
+  CompiledScenario scenario =
+      load_with_peaks(settings,
+                      slice(),
+                      PeakWindow{.since = since, .until = until, .holds_curves = true},
+                      experiment);
   ScenarioPlan& plan = scenario.plan;
   plan.keys.run.warm_up = {.length = since};
   plan.keys.run.duration = until;

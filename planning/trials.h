@@ -45,9 +45,10 @@ class Trials {
   /// ScenarioError.
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
 
-  /// The same for a run that measures from `since` to `until`, whatever the scenario says. Curves
-  /// of the load stay at their peaks. The objectives keep their windows.
+  /// The same for an experiment that measures from `since` to `until`, whatever the scenario says.
+  /// Curves of the load stay at their peaks. The objectives keep their windows.
   [[nodiscard]] CompiledScenario load_for(std::vector<std::string> settings,
+                                          const Experiment& experiment,
                                           Time since,
                                           Time until) const;
 
@@ -93,11 +94,15 @@ class Trials {
   [[nodiscard]] const std::string& stop_reason() const { return stop_reason_; }
 
  private:
-  [[nodiscard]] CompiledScenario load_as_written(const std::vector<std::string>& settings,
-                                                 const std::string& slice) const;
-  [[nodiscard]] CompiledScenario load_with_peaks(const std::vector<std::string>& settings,
-                                                 const std::string& slice,
-                                                 const std::optional<PeakWindow>& window) const;
+  [[nodiscard]] CompiledScenario load_as_written(
+      const std::vector<std::string>& settings,
+      const std::string& slice,
+      const std::optional<Experiment>& experiment = {}) const;
+  [[nodiscard]] CompiledScenario load_with_peaks(
+      const std::vector<std::string>& settings,
+      const std::string& slice,
+      const std::optional<PeakWindow>& window,
+      const std::optional<Experiment>& experiment = {}) const;
   [[nodiscard]] RunResult run(const CompiledScenario& scenario, std::uint64_t effort);
 
   Options options_;

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <iterator>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -50,29 +51,39 @@ constexpr DecisionReason kDecisionReasons[] = {
     {DecisionType::kOutOfMemory, "because it needed more memory than it has", "was killed"}};
 
 /// By the value of the decision.
-constexpr std::string_view kPhaseReasons[] = {
-    "{} dropped the spare copies of its rows, because the move was over",
-    "{} began to copy rows, because the timeline had ordered another number of shards",
-    "{} sent more reads to the next shards, because they had caught up with the present ones",
-    "{} stopped the writes of the moving keys, so that the next shards get all changes",
-    "{} switched the writes to the next shards, because they had all changes"};
+constexpr std::pair<std::string_view, std::string_view> kPhaseReasons[] = {
+    {"dropped the spare copies of its rows", "because the move was over"},
+    {"began to copy rows", "because the timeline had ordered another number of shards"},
+    {"sent more reads to the next shards", "because they had caught up with the present ones"},
+    {"stopped the writes of the moving keys", "so that the next shards get all changes"},
+    {"switched the writes to the next shards", "because they had all changes"}};
 
-}  // namespace
-
-std::string decision_with_reason(const ComponentDecision& decision) {
+/// The event, and the clause with its reason, which may be empty.
+std::pair<std::string, std::string_view> clauses_of(const ComponentDecision& decision) {
   const auto phase = static_cast<std::size_t>(decision.value);
   if (decision.type == DecisionType::kPhaseBegun && phase < std::size(kPhaseReasons)) {
-    return fmt::format(fmt::runtime(kPhaseReasons[phase]), decision.component);
+    const auto& [happened, clause] = kPhaseReasons[phase];
+    return {fmt::format("{} {}", decision.component, happened), clause};
   }
   for (const DecisionReason& reason : kDecisionReasons) {
     if (reason.type == decision.type) {
-      const std::string what = reason.happened.empty()
-                                   ? decision_text(decision)
-                                   : fmt::format("{} {}", decision.instance, reason.happened);
-      return fmt::format("{}, {}", what, reason.clause);
+      return {reason.happened.empty() ? decision_text(decision)
+                                      : fmt::format("{} {}", decision.instance, reason.happened),
+              reason.clause};
     }
   }
-  return decision_text(decision);
+  return {decision_text(decision), ""};
+}
+
+}  // namespace
+
+std::string decision_headline(const ComponentDecision& decision) {
+  return clauses_of(decision).first;
+}
+
+std::string decision_with_reason(const ComponentDecision& decision) {
+  const auto [happened, clause] = clauses_of(decision);
+  return clause.empty() ? happened : fmt::format("{}, {}", happened, clause);
 }
 
 }  // namespace napkin::reports

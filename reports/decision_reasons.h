@@ -10,4 +10,7 @@ namespace napkin::reports {
 /// promoted, because ...". A type of decision that has no reason here is only named.
 [[nodiscard]] std::string decision_with_reason(const ComponentDecision& decision);
 
+/// The same without the reason.
+[[nodiscard]] std::string decision_headline(const ComponentDecision& decision);
+
 }  // namespace napkin::reports

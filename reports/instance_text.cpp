@@ -11,6 +11,7 @@
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -188,11 +189,10 @@ void add_standstills(const RunResult& result, std::vector<std::string>& sentence
 }  // namespace
 
 std::string credits_text(const RunResult& result) {
-  constexpr double kNearlyFull = 0.9;
   const PlacedResource first = highest_resource(result, 0, [](const ResourceResult& one) {
     // A balance that is empty from the start matters only if the load needs it.
-    const bool is_told = one.credits_end && (*one.credits_end >= std::chrono::seconds{1} ||
-                                             one.utilisation >= kNearlyFull);
+    const bool is_told = one.credits_end &&
+                         (*one.credits_end >= std::chrono::seconds{1} || is_full(one.utilisation));
     return is_told ? 1 / (1 + static_cast<double>(one.credits_end->count())) : 0;
   });
   if (first.resource == nullptr) {

@@ -111,6 +111,8 @@ if(TARGET components_tests)
 endif()
 napkin_add_tests(reports_tests reports ${napkin_parts}
   yaml-cpp::yaml-cpp nlohmann_json::nlohmann_json ZLIB::ZLIB OpenSSL::Crypto)
+napkin_add_tests(import_tests import ${napkin_parts}
+  yaml-cpp::yaml-cpp ZLIB::ZLIB OpenSSL::Crypto)
 
 add_subdirectory(coverage)
 napkin_add_tests(coverage_tests coverage napkin_coverage_experiment napkin_sim yaml-cpp::yaml-cpp)

@@ -124,14 +124,14 @@ export class Box {
       out += Number(isOut(condition));
       setAttribute(element, 'class', `cell is-${condition.replace(' ', '-')}`);
       const [left, length, arm] = [x.toFixed(1), Math.max(1.5, busy * width).toFixed(1), Math.round(height * 0.6)];
-      if (busy > 0) drawn[heatOf(busy)] += `M${left} ${y}h${length}v${height}h-${length}z`;
+      if (busy > 0) drawn[heatOf(busy, moment.data)] += `M${left} ${y}h${length}v${height}h-${length}z`;
       if (condition === 'down') {
         drawn.cross += `M${(x + (width - arm) / 2).toFixed(1)} ${y + (height - arm) / 2}l${arm} ${arm}m0-${arm}` +
           `l-${arm} ${arm}`;
       }
     }
     Object.values(drawn).forEach((path, index) => setAttribute(this.paths[index], 'd', path));
-    const heat = heatOf(busiest?.busy ?? 0);
+    const heat = heatOf(busiest?.busy ?? 0, moment.data);
     const {text, isBad} = this.statusOf(moment, busiest);
     setText(this.load, busiest ? loadText(busiest.busy) : '');
     setAttribute(this.load, 'class', `share ${heat}`);

@@ -90,12 +90,17 @@ export interface Mark {
   type: string;
   component: string;
   text: string;
+  /** The text without its reason. */
+  headline: string;
   detail: string;
 }
 
 export interface ReplayData {
   duration: number;
   warmUp: number;
+  /** The utilisations from which a resource is warm, and full. */
+  warm: number;
+  full: number;
   times: number[];
   bands: Band[];
   marks: Mark[];

@@ -15,7 +15,8 @@ export function lastUpTo<Item>(items: Item[], value: number, keyOf: (item: Item)
 
 export const isOut = (condition: Condition) => ['cut off', 'paused', 'down'].includes(condition);
 
-export const heatOf = (busy: number) => (busy >= 0.9 ? 'full' : busy >= 0.7 ? 'warm' : 'calm');
+export const heatOf = (busy: number, {warm, full}: ReplayData) =>
+  (busy >= full ? 'full' : busy >= warm ? 'warm' : 'calm');
 
 /** "rows.shard[3].node[1]" is "shard 3 node 1" within rows, and "node 1" if rows has one shard. */
 export function nameWithin(component: Component, address: string): string {

@@ -47,7 +47,7 @@ export class Servers {
       const condition = moment.condition(instance);
       const place = [isSpread && instance.region, instance.zone != null && `zone ${instance.zone}`].filter(Boolean);
       const loads = moment.loads(instance).map(({name, busy, waiting}) => html('div', {class: 'usage'},
-        html('span', {}, name), bar(busy, heatOf(busy)), html('b', {}, loadText(busy)),
+        html('span', {}, name), bar(busy, heatOf(busy, moment.data)), html('b', {}, loadText(busy)),
         waiting > 0 && html('small', {}, `${withPrefix(waiting)} waiting`)));
       setAttribute(element, 'class', `server is-${condition.replace(' ', '-')}`);
       element.replaceChildren(

@@ -88,7 +88,7 @@ export class Strip {
       const letters = isFirst ? Math.floor((this.x(next?.time ?? Infinity) - x - 20) / LETTER) : 0;
       return svg('g', {class: `mark ${classOf(mark)}`, transform: `translate(${x} ${y})`, 'data-time': mark.time},
         svg('title', {}, `${moment(mark.time)}: ${mark.text}`), svg('path', {d: 'M0-7L7 0L0 7L-7 0Z'}),
-        letters >= 12 && svg('text', {x: 13, y: 4.5}, shortened(mark.text.split(/, (?=because|so that)/)[0], letters)));
+        letters >= 12 && svg('text', {x: 13, y: 4.5}, shortened(mark.headline, letters)));
     });
     // Faults lie on top of the decisions that follow them.
     return [false, true].flatMap(isFault => drawn.filter((_, index) => (shown[index].type === 'fault') === isFault));

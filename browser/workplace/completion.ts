@@ -68,8 +68,7 @@ function valueOptions(vocabulary: Vocabulary, {data, path}: Place, before: strin
   if (question && key === 'kind' && path.length === 3) return choices.filter(({name}) => question.kinds.includes(name));
   if (choices.length > 0) return choices;
   if (CALLING_KEYS.includes(key)) return [...addresses(data, path[0] !== 'timeline'), ...question?.offers ?? []];
-  const namesHosts = language.keys(data, path.slice(0, -1)).some(one => one.name === key && /hosts/.test(one.about));
-  return path[0] === 'timeline' && namesHosts ? addresses(data, false) : [];
+  return path[0] === 'timeline' && contents.address_keys.includes(key) ? addresses(data, false) : [];
 }
 
 export function complete(vocabulary: Vocabulary, context: CompletionContext): CompletionResult | null {

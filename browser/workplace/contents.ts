@@ -9,7 +9,8 @@ export interface Named {
 export interface Interview {
   name: string;
   title: string;
-  steps: {heading: string, question: string, answer: string}[];
+  /** `runs` has the settings of each command in the answer that runs the scenario. */
+  steps: {heading: string, question: string, answer: string, runs: string[][]}[];
 }
 
 export interface Contents {
@@ -20,6 +21,8 @@ export interface Contents {
   questions: (Named & {title: string, start: string})[];
   interviews: Interview[];
   help: Named[];
+  /** The keys of the timeline whose values name components. */
+  address_keys: string[];
   measures: Named[];
   products: (Named & {kind: string})[];
 }

@@ -1,6 +1,6 @@
 // Runs the commands that take time, one at a time, with their progress and a button to stop them.
 import {html} from '../report/dom.ts';
-import type {Command, Outcome, Program} from './program.ts';
+import type {Command, Outcome, Program, Progress} from './program.ts';
 import {byId} from './text.ts';
 
 export type Tone = 'met' | 'missed' | 'open' | 'faint';
@@ -45,19 +45,15 @@ export class Jobs {
     this.bar.removeAttribute('value');
     this.bar.hidden = byId('stop').hidden = false;
     byId('panels').setAttribute('aria-busy', 'true');
-    const outcome = await this.program.run(command, {signal: running.signal, onProgress: line => this.show(line)});
+    const outcome = await this.program.run(command, {signal: running.signal, onProgress: now => this.show(now)});
     if (!outcome) return null;
     this.end();
     return {...outcome, seconds: `${((performance.now() - start) / 1000).toFixed(1)} s`};
   }
 
-  /** `line` is "NAME [###...]  12%  5.0 s simulated, 40 s left", "FILE: 3 of 9 rows" or "3 of 9 rounds". */
-  private show(line: string): void {
-    const [, percent, rest] = line.match(/\] +(\d+)% +([^\]]*)$/) ?? [];
-    const [rows, done, all] = line.match(/(\d+) of (\d+) (?:rows|rounds)$/) ?? [];
-    if (percent === undefined && rows === undefined) return;
-    this.bar.value = rows ? Number(done) / Number(all) : Number(percent) / 100;
-    byId('details').textContent = rows ?? `${percent}%, ${rest}`;
+  private show({share, details}: Progress): void {
+    this.bar.value = share;
+    byId('details').textContent = details;
   }
 
   private end(): void {

@@ -12,7 +12,7 @@ import {childOf} from './schema.ts';
 import {byId, notify} from './text.ts';
 
 /** The fields of result.json that this page reads. */
-interface Result {
+export interface Result {
   fingerprint: string;
   duration_ns: number;
   expectations: unknown[];
@@ -69,10 +69,10 @@ export class Judge {
       result && `fingerprint ${result.fingerprint}`,
       outcome.seconds].filter(Boolean).join(' · '));
     this.seconds = (result?.duration_ns ?? Infinity) / 1e9;
-    this.replay.show({...outcome, errors: outcome.refusal ?? outcome.errors}, version, moment);
+    this.replay.show({...outcome, errors: outcome.refusal?.errors ?? outcome.errors}, version, moment);
     if (settings.length > 0 || (judgesNothing && !outcome.refusal)) return;
     desk.noteAttempt({text, status: outcome.status});
-    this.onVerdict(outcome.status, outcome.refusal);
+    this.onVerdict(outcome.status, outcome.refusal && (outcome.refusal.reason ?? outcome.refusal.errors));
   }
 
   /** Shows a moment in the replay of the present text. */
@@ -83,7 +83,7 @@ export class Judge {
   }
 
   /** `napkin check` refuses a change that the task of a lesson does not allow. `napkin run` then tries it. */
-  private async check(settings: string[]): Promise<(Outcome & {seconds: string, refusal?: string}) | null> {
+  private async check(settings: string[]): Promise<(Outcome & {seconds: string, refusal?: Outcome}) | null> {
     const {desk, jobs} = this.parts;
     const named = childOf(dataOf(desk.work.text), 'lesson');
     const lesson = desk.contents.lessons.find(({name}) => name === desk.work.lesson)?.name ?? named;
@@ -94,7 +94,7 @@ export class Judge {
     const checked = await jobs.run('Running', check);
     if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
     const tried = await jobs.run('Running', run);
-    return tried && {...tried, refusal: checked.errors};
+    return tried && {...tried, refusal: checked};
   }
 
   private addFault({id, more}: typeof FAULTS[number], address: string, clicked: number): void {

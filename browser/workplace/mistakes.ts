@@ -36,7 +36,7 @@ export class Mistakes {
     const outcome = await this.program.run(this.desk.command(['validate', this.desk.fileName, '--json']),
       {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
     if (outcome?.output.startsWith('[')) return JSON.parse(outcome.output) as Mistake[];
-    const message = outcome?.errors.trim().split('\n')[0].replace(/^napkin: /, '')
+    const message = outcome?.reason ?? outcome?.errors.trim()
       ?? `reading this scenario takes more than ${READING_SECONDS_MAX}s; write fewer copies, steps or parameters`;
     return [{file: '', line: 0, column: 0, length: 0, message, hint: ''}];
   }

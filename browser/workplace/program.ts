@@ -14,21 +14,32 @@ export interface Command {
   columns?: number;
 }
 
+export interface Progress {
+  /** Of the work that is done. */
+  share: number;
+  details: string;
+}
+
+/** A record on standard error, see cli/process/notices.h. */
+export type Notice = Progress | {refusal: string};
+
 export interface Outcome {
   status: number;
   output: string;
+  /** For the user to read. */
   errors: string;
+  /** Why the command has failed, in one sentence; not every failure has one. */
+  reason?: string;
   /** The pages, scenarios and results that the command wrote below `/out`. */
   files: Files;
 }
 
 export type Order = Required<Command> & {module: WebAssembly.Module};
-export type Reply = {progress: string} | {ended: Outcome};
+export type Reply = {progress: Progress} | {ended: Outcome};
 
 export interface Watcher {
   signal?: AbortSignal;
-  /** Gets the line that a terminal would show while the command works. */
-  onProgress?: (line: string) => void;
+  onProgress?: (progress: Progress) => void;
 }
 
 const IDLE_WORKERS_MAX = 2;

@@ -4,7 +4,7 @@ import type {Interview, Lesson} from './contents.ts';
 import {settingEdit} from './edits.ts';
 import type {Judge} from './judge.ts';
 import type {Parts} from './parts.ts';
-import {byId, notify, paragraphs, printed, wordsOf} from './text.ts';
+import {byId, notify, paragraphs} from './text.ts';
 import type {OnHelp} from './text.ts';
 
 /** A button that gives way to the elements that it reveals. They get the focus, so the keyboard keeps its place. */
@@ -15,13 +15,6 @@ function revealer(label: string, reveal: () => Node[]): HTMLElement {
     revealed.focus();
   });
   return made;
-}
-
-/** The values of `--set` of each command in a text that runs this file. */
-function settingsIn(text: string, fileName: string): string[][] {
-  return (text.match(/^ +napkin (?:check|run) (?:.*\\\n)*.*/gm) ?? []).map(wordsOf)
-    .filter(words => words[2] === fileName)
-    .map(words => words.filter((_, index) => words[index - 1] === '--set'));
 }
 
 export class Teaching {
@@ -119,8 +112,7 @@ export class Teaching {
     const index = lessons.findIndex(({name}) => name === desk.work.lesson);
     this.verdict.replaceChildren();
     if (index >= 0 && refusal) {
-      const reason = printed(refusal).textContent.match(/error: (.*)/)?.[1] ?? refusal;
-      this.verdict.append(html('p', {class: 'open'}, `This run does not count: ${reason}.`));
+      this.verdict.append(html('p', {class: 'open'}, `This run does not count: ${refusal}.`));
       this.revealVerdict();
     }
     if (index < 0 || refusal || status !== 0) return;
@@ -137,16 +129,16 @@ export class Teaching {
   }
 
   private hold({title, steps}: Interview): void {
-    const runButtons = (answer: string) => settingsIn(answer, this.parts.desk.fileName).map((settings, _, all) =>
+    const runButtons = (runs: string[][]) => runs.map((settings, _, all) =>
       button(all.length > 1 ? `Run with ${settings.join(', ') || 'no change'}` : 'Run it', () => {
         this.parts.tabs.reveal('report');
         void this.judge.run({settings});
       }));
     this.parts.jobs.say('Answer first', 'faint', 'Then compare with the design and its run.');
     this.column.replaceChildren(html('p', {class: 'eyebrow'}, 'An interview in four steps'), html('h2', {}, title),
-      ...steps.flatMap(({heading, question, answer}) => [
+      ...steps.flatMap(({heading, question, answer, runs}) => [
         ...heading ? [html('h3', {}, heading)] : [], ...paragraphs(question, this.onHelp),
-        revealer('Compare your answer', () => [...paragraphs(answer, this.onHelp), ...runButtons(answer)])]));
+        revealer('Compare your answer', () => [...paragraphs(answer, this.onHelp), ...runButtons(runs)])]));
     this.column.scrollTop = 0;
   }
 }

@@ -40,12 +40,6 @@ export function printed(text: string, onHelp?: OnHelp): HTMLElement {
   return block;
 }
 
-/** The words of a command as a shell reads them. */
-export function wordsOf(command: string): string[] {
-  return (command.replaceAll('\\\n', ' ').match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+/g) ?? [])
-    .map(word => word.replace(/'([^']*)'|"([^"]*)"|\\(.)/g, '$1$2$3'));
-}
-
 /** Tells the user something that needs no answer. */
 export function notify(text: string): void {
   const notice = html('div', {class: 'notice'}, html('p', {}, text));

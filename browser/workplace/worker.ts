@@ -2,10 +2,10 @@
 // program and its own files in memory, so a command leaves nothing behind.
 import {ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI, wasi} from '@bjorn3/browser_wasi_shim';
 import type {Inode} from '@bjorn3/browser_wasi_shim';
-import type {Files, Order, Reply} from './program.ts';
+import type {Files, Notice, Order, Reply} from './program.ts';
 
 const DEFECT = 5;
-const ERASE_LINE = '\r\x1b[K';  // napkin begins each line of progress with it
+const NOTICE_START = '\x1e';
 const encoder = new TextEncoder();
 
 /** The C library derives the rights of a file from those of its folder. */
@@ -49,16 +49,21 @@ function reply(message: Reply): void {
   postMessage(message);
 }
 
-function collector(onText: (all: string) => void = () => {}) {
+/** With `onNotice`, the notices leave the text as soon as they are complete. */
+function collector(onNotice?: (notice: Notice) => void) {
   const decoder = new TextDecoder();
   const collected = {
     text: '',
     write(bytes: Uint8Array) {
-      // The next line of progress replaces the last one.
-      const parts = (collected.text + decoder.decode(bytes, {stream: true})).split(ERASE_LINE);
-      collected.text = parts.map((part, index) =>
-        index + 1 < parts.length ? part.slice(0, part.lastIndexOf('\n') + 1) : part).join('');
-      onText(collected.text);
+      collected.text += decoder.decode(bytes, {stream: true});
+      while (onNotice) {
+        const start = collected.text.indexOf(NOTICE_START);
+        const end = start < 0 ? -1 : collected.text.indexOf('\n', start);
+        if (end < 0) return;
+        const record = collected.text.slice(start + 1, end);
+        collected.text = collected.text.slice(0, start) + collected.text.slice(end + 1);
+        onNotice(JSON.parse(record) as Notice);
+      }
     },
   };
   return collected;
@@ -66,10 +71,14 @@ function collector(onText: (all: string) => void = () => {}) {
 
 async function execute({module, words, folder, files, columns}: Order): Promise<void> {
   const output = collector();
-  const errors = collector(text => reply({progress: text.slice(text.lastIndexOf('\n') + 1)}));
+  let reason: string | undefined;
+  const errors = collector(notice => {
+    if ('refusal' in notice) reason ??= notice.refusal;
+    else reply({progress: notice});
+  });
   const written = new Directory([]);
   const root = new Root('/', new Map([['scenarios', new Directory(folderWith(files))], ['out', written]]));
-  const environment = [`PWD=${folder}`, `COLUMNS=${columns}`, 'LANG=C.UTF-8', 'FORCE_COLOR=1'];
+  const environment = [`PWD=${folder}`, `COLUMNS=${columns}`, 'LANG=C.UTF-8', 'FORCE_COLOR=1', 'NAPKIN_NOTICES=1'];
   const system = new WASI(['napkin', ...words], environment,
     [new OpenFile(new File([])), new Pipe(output.write), new ConsoleStdout(errors.write), root], {debug: false});
   // The library counts the letters of the arguments instead of their bytes.
@@ -88,7 +97,7 @@ async function execute({module, words, folder, files, columns}: Order): Promise<
       + 'has, or this is a defect of napkin. Try the native program.\n';
   }
   const wanted = Object.fromEntries(filesIn(written, /\.(html|yaml)$|^result\.json$/));
-  reply({ended: {status, output: output.text, errors: errors.text, files: wanted}});
+  reply({ended: {status, output: output.text, errors: errors.text, reason, files: wanted}});
 }
 
 onmessage = ({data}: MessageEvent<Order>) => void execute(data);

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "cli/case_check.h"
 #include "cli/command.h"
@@ -18,6 +17,7 @@
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/process/notices.h"
 #include "cli/process/watchdog.h"
 #include "cli/removed_mechanism.h"
 #include "cli/summary_options.h"
@@ -172,7 +172,7 @@ std::vector<Checked> check_table(const CheckArguments& arguments,
   SimulateArguments how = arguments.how;
   how.threads = std::max(1, threads / static_cast<int>(rows.size()));
   how.quiet = true;
-  const bool is_shown = !arguments.how.quiet && isatty(STDERR_FILENO) != 0;
+  const bool is_shown = !arguments.how.quiet && can_show_progress();
   std::vector<Checked> checked(rows.size());
   std::size_t begun = 0;
   run_in_parallel(
@@ -183,13 +183,15 @@ std::vector<Checked> check_table(const CheckArguments& arguments,
       },
       [&](std::size_t next) {
         if (is_shown) {
-          fmt::print(stderr, "\r\x1b[K{}: {} of {} rows", scenario.file, next, rows.size());
+          show_count(scenario.file, next, rows.size(), "rows");
         }
         const bool goes_on = command_goes_on();
         begun = goes_on ? next + 1 : next;
         return goes_on;
       });
-  std::fputs(is_shown ? "\r\x1b[K" : "", stderr);
+  if (is_shown) {
+    erase_progress();
+  }
   for (std::size_t row = begun; row < rows.size(); ++row) {
     checked[row] = not_begun(scenario.file, rows[row].name);
   }
@@ -229,7 +231,7 @@ std::vector<Checked> check_file(const CheckArguments& arguments, const std::stri
     }
     return checked;
   } catch (const ScenarioError& error) {
-    std::fputs(error.what(), stderr);
+    print_mistakes(error);
     return {{{.file = file, .result = {}, .error = error.what()}, kBadInput}};
   }
 }

@@ -67,9 +67,8 @@ SystemPicture picture_of(const ScenarioPlan& plan,
                          const RunResult& healthy,
                          const std::vector<ComponentTrial>& trials) {
   SystemPicture picture = reports::html::picture_of(reports::html::view_of(healthy));
-  for (std::size_t hop = 1; hop < topology.critical_path.size(); ++hop) {
-    picture.path.emplace(plan.parts[topology.critical_path[hop - 1].part].name,
-                         plan.parts[topology.critical_path[hop].part].name);
+  for (const auto& [caller, called] : topology.critical_calls) {
+    picture.path.emplace(plan.parts[caller].name, plan.parts[called].name);
   }
   for (const ComponentTrial& trial : trials) {
     const auto component = std::ranges::find(
@@ -143,17 +142,15 @@ Table trials_table(const std::vector<ComponentTrial>& trials) {
 }
 
 /// "users → front → web 4ms → rows 6ms"
-std::string path_text(const ScenarioPlan& plan, const std::vector<Topology::Hop>& path) {
+std::string path_text(const ScenarioPlan& plan, const Topology& topology) {
   std::string text;
-  double total_ns = 0;
-  for (const Topology::Hop& hop : path) {
+  for (const Topology::Hop& hop : topology.critical_path) {
     text += (text.empty() ? "" : " → ") + plan.parts[hop.part].name;
     text += hop.work_ns > 0 ? " " + reports::duration(reports::two_digits(hop.work_ns)) : "";
-    total_ns += hop.work_ns + hop.network_ns;
   }
   return fmt::format("{}; {} with the network, without queues",
                      text,
-                     reports::duration(reports::two_digits(total_ns)));
+                     reports::duration(reports::two_digits(topology.critical_ns)));
 }
 
 std::string cycles_text(const ScenarioPlan& plan, const Topology& topology) {
@@ -173,7 +170,7 @@ std::string summary(const ScenarioPlan& plan,
   const std::string table =
       trials_table(trials).render({.width = options.width, .indent = 2, .colour = options.colour});
   return answer(plan, trials, stop_reason, options) + "\n" + (trials.empty() ? "" : table + "\n") +
-         name_row("Critical path", path_text(plan, topology.critical_path), kColumn) +
+         name_row("Critical path", path_text(plan, topology), kColumn) +
          name_row("Cycles", cycles_text(plan, topology), kColumn);
 }
 

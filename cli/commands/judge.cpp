@@ -7,7 +7,6 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "cli/command.h"
 #include "cli/learn/judged_file.h"
@@ -15,6 +14,7 @@
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
+#include "cli/process/notices.h"
 #include "cli/summary_options.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
@@ -104,7 +104,7 @@ void print_next_steps(const JudgeArguments& arguments, const reports::JudgedAnsw
 
 int judge_one(const JudgeArguments& arguments, JudgeOptions options) {
   options.folder = result_folder_of(arguments.folder, options.answer.file, options.answer.settings);
-  options.shows_progress = !arguments.how.quiet && isatty(STDERR_FILENO) != 0;
+  options.shows_progress = !arguments.how.quiet && can_show_progress();
   JudgedFile judged = judge_file(options);
   judged.answer.hints = static_cast<std::size_t>(arguments.hints);
   for (const Diagnostic& warning : judged.answer.verdict.value().warnings) {
@@ -149,19 +149,21 @@ int judge_class(const JudgeArguments& arguments,
                 const std::vector<std::string>& files,
                 JudgeOptions options) {
   check_outputs({arguments.csv}, joined(files, {arguments.question}));
-  const bool is_shown = !arguments.how.quiet && isatty(STDERR_FILENO) != 0;
+  const bool is_shown = !arguments.how.quiet && can_show_progress();
   std::vector<reports::JudgedAnswer> answers;
   int status = kMet;
   for (const std::string& file : files) {
     if (is_shown) {
-      fmt::print(stderr, "\r\x1b[K{} of {} answers", answers.size(), files.size());
+      show_count("", answers.size(), files.size(), "answers");
     }
     options.answer.file = file;
     JudgedFile judged = judge_in_class(arguments, options);
     status = worse_of(status, judged.status);
     answers.push_back(std::move(judged.answer));
   }
-  std::fputs(is_shown ? "\r\x1b[K" : "", stderr);
+  if (is_shown) {
+    erase_progress();
+  }
   const std::string text =
       arguments.json ? reports::Json(collected(answers, reports::judge_json)).pretty() + "\n"
                      : reports::class_text(answers, summary_options(arguments.colour));

@@ -10,6 +10,7 @@
 #include "cli/help/help_topics.h"
 #include "sim/base/terminal_text.h"
 #include "sim/component/component_kind.h"
+#include "sim/scenario/product.h"
 #include "sim/schema/help.h"
 
 namespace napkin::cli {
@@ -23,11 +24,6 @@ struct Synonyms {
 
 constexpr std::array kSynonyms = {
     Synonyms{"controller", " autoscaling autoscale autoscaler scaling scale "},
-    Synonyms{"kubernetes_hpa", " kubernetes k8s hpa "},
-    Synonyms{"postgresql", " postgres pg "},
-    Synonyms{"mysql", " mariadb "},
-    Synonyms{"rds_multi_az", " rds "},
-    Synonyms{"aws_alb", " alb "},
     Synonyms{"timeline",
              " fault faults failure failures chaos "
              "failover outage partition crash kill "},
@@ -62,6 +58,9 @@ const KeyInfo* find_key(const DeclarationInfo& topic, std::string_view name) {
 }  // namespace
 
 std::string_view topic_for(std::string_view word) {
+  if (const Product* const product = product_for(word)) {
+    return product->name;
+  }
   const std::string wanted = " " + std::string(word) + " ";
   const bool is_word = !word.empty() && word.find(' ') == std::string_view::npos;
   const auto found = std::ranges::find_if(kSynonyms, [&](const Synonyms& one) {

@@ -12,11 +12,11 @@
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/component/component_kind.h"
+#include "sim/component/trials.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
 #include "sim/schema/help.h"
 #include "sim/spec/scenario_keys.h"
-#include "sim/swarm/trials.h"
 #include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {

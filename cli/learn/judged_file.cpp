@@ -10,6 +10,7 @@
 #include "cli/price_arguments.h"
 #include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
+#include "cli/process/notices.h"
 #include "reports/files/result_folder.h"
 #include "reports/teaching/round_text.h"
 #include "sim/base/nearest_name.h"
@@ -87,14 +88,18 @@ class RoundProgress {
   RoundProgress(const RoundProgress&) = delete;
   RoundProgress& operator=(const RoundProgress&) = delete;
 
-  ~RoundProgress() { std::fputs(is_shown_ ? "\r\x1b[K" : "", stderr); }
+  ~RoundProgress() {
+    if (is_shown_) {
+      erase_progress();
+    }
+  }
 
   /// All runs of a round have the same name. May be called on any thread.
   void begin_run(const std::string& name) {
     const std::lock_guard lock(mutex_);
     add_once(begun_, name);
     if (is_shown_) {
-      fmt::print(stderr, "\r\x1b[K{} of {} rounds", begun_.size() - 1, rounds_);
+      show_count("", begun_.size() - 1, rounds_, "rounds");
     }
   }
 

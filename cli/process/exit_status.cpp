@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/process/interrupt.h"
+#include "cli/process/notices.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 
@@ -52,7 +53,15 @@ int status_of(const RunResult& result, const std::vector<Verdict>& verdicts) {
 
 }  // namespace
 
+void print_mistakes(const ScenarioError& error) {
+  std::fputs(error.what(), stderr);
+  if (!error.diagnostics().empty()) {
+    note_refusal(printable(error.diagnostics().front().message));
+  }
+}
+
 int refuse(const std::string& message, const std::string& hint) {
+  note_refusal(message);
   std::fprintf(stderr, "napkin: %s%s%s\n", message.c_str(), hint.empty() ? "" : "; ", hint.c_str());
   return kBadInput;
 }

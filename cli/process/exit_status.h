@@ -3,6 +3,7 @@
 #include <string>
 
 #include "sim/stats/run_result.h"
+#include "sim/yaml/diagnostic.h"
 
 namespace napkin::cli {
 
@@ -38,5 +39,8 @@ int refuse(const std::string& message, const std::string& hint = "");
 /// The more severe of two statuses. From worst to best: interrupted, defect, bad input, missed,
 /// stopped, inconclusive, met.
 [[nodiscard]] int worse_of(int one, int other);
+
+/// Writes the mistakes of a scenario to standard error.
+void print_mistakes(const ScenarioError& error);
 
 }  // namespace napkin::cli

@@ -4,8 +4,8 @@
 #include <cstdio>
 
 #include <fmt/format.h>
-#include <unistd.h>
 
+#include "cli/process/notices.h"
 #include "sim/base/printable.h"
 
 namespace napkin::cli {
@@ -22,7 +22,7 @@ Progress::Progress(const std::string& what, Duration simulated_total, bool wante
     : what_(printable(what)),
       total_(simulated_total),
       is_wanted_(wanted),
-      is_terminal_(isatty(STDERR_FILENO) != 0),
+      is_terminal_(can_show_progress()),
       due_(started_ + (is_terminal_ ? Clock::duration(kFrame) : Clock::duration(kFirstLine))) {}
 
 void Progress::show(double simulated_seconds, std::int64_t runs) {
@@ -34,14 +34,17 @@ void Progress::show(double simulated_seconds, std::int64_t runs) {
       std::clamp(simulated_seconds / to_seconds(total_) / static_cast<double>(runs), 0.0, 1.0);
   const double elapsed_seconds = std::chrono::duration<double>(now - started_).count();
   const double left_seconds = share > 0 ? elapsed_seconds * (1 - share) / share : 0;
-  const std::string facts = fmt::format(
-      "{:3.0f}%  {:.1f} s simulated, {:.0f} s left", 100 * share, simulated_seconds, left_seconds);
+  const std::string times =
+      fmt::format("{:.1f} s simulated, {:.0f} s left", simulated_seconds, left_seconds);
+  const std::string facts = fmt::format("{:3.0f}%  {}", 100 * share, times);
   if (is_terminal_) {
     due_ = now + kFrame;
     on_screen_ = true;
     const int cells = static_cast<int>(share * kBarCells);
-    fmt::print(
-        stderr, "\r\x1b[K{} [{:#<{}}{:.<{}}] {}", what_, "", cells, "", kBarCells - cells, facts);
+    show_progress(
+        fmt::format("{} [{:#<{}}{:.<{}}] {}", what_, "", cells, "", kBarCells - cells, facts),
+        share,
+        fmt::format("{:.0f}%, {}", 100 * share, times));
   } else {
     due_ = now + (now - started_);  // after 30 s, 1 min, 2 min, ..., to keep logs short
     fmt::print(stderr, "{}: {}\n", what_, facts);
@@ -51,7 +54,7 @@ void Progress::show(double simulated_seconds, std::int64_t runs) {
 
 void Progress::finish() {
   if (on_screen_) {
-    std::fputs("\r\x1b[K", stderr);
+    erase_progress();
     on_screen_ = false;
   }
 }

@@ -10,12 +10,13 @@
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
-#include "import/formats/json_stream.h"
 #include "import/traces/samples.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
+#include "sim/table/json_stream.h"
 #include "sim/table/json_tables.h"
+#include "sim/table/load_tool_columns.h"
 #include "sim/table/time_column.h"
 
 namespace napkin::traced {
@@ -99,10 +100,8 @@ struct Second {
 };
 
 std::map<std::int64_t, Second> read_seconds(HeadedTable& table) {
-  const std::optional<std::size_t> metric = table.find("metricname");
-  const std::optional<std::size_t> value = table.find(metric ? "metricvalue" : "elapsed");
-  const std::optional<std::size_t> success = table.find(metric ? "expectedresponse" : "success");
-  const std::optional<std::size_t> message = table.find("responsemessage");
+  const LoadToolColumns tool(table);
+  const std::optional<std::size_t> value = tool.latency();
   const std::optional<std::size_t> time = TimeColumn::find(table, {});
   if (!value || !time) {
     throw table.header().mistake(0,
@@ -111,8 +110,7 @@ std::map<std::int64_t, Second> read_seconds(HeadedTable& table) {
   TimeColumn times(table, *time, {});
   std::map<std::int64_t, Second> seconds;
   for (TableRow row; table.next(row);) {
-    const bool is_sum = message && row.at(*message).starts_with("Number of samples in transaction");
-    if (is_sum || (metric && row.at(*metric) != "http_req_duration")) {
+    if (!tool.has_latency(row)) {
       continue;
     }
     const std::optional<double> milliseconds =
@@ -122,7 +120,7 @@ std::map<std::int64_t, Second> read_seconds(HeadedTable& table) {
     }
     Second& second = seconds[times.read(row) / 1'000'000'000];
     ++second.requests;
-    if (!success || lower_case(row.at(*success)) != "false") {
+    if (!tool.has_failed(row)) {
       second.latencies.push_back(1e6 * *milliseconds);
     }
   }
@@ -202,7 +200,7 @@ std::vector<LoadStep> steps_of(const std::map<std::int64_t, Second>& by_time) {
 /// The files of `--summary-export` and of `handleSummary`.
 std::vector<LoadStep> read_k6_summary(const std::string& file) {
   std::vector<LoadStep> steps;
-  read_json(file, "a summary of k6", [&](const JsonValue& object, std::string_view) {
+  read_json_file(file, "a summary of k6", [&](const JsonValue& object, std::string_view) {
     if (object["type"].text == "Point") {
       refuse_at(
           {file}, "expected a summary of k6, found its single values", "use k6 run --out csv=FILE");
@@ -242,8 +240,7 @@ std::vector<LoadStep> read_load_test(const std::string& file) {
       return read_k6_summary(file);
     }
     HeadedTable table(input, "", fmt::format("{} metricname elapsed p50 p99", kLoadNames));
-    const bool has_requests =
-        table.find("metricname") || (table.find("elapsed") && table.find("timestamp"));
+    const bool has_requests = LoadToolColumns(table).are_present();
     std::vector<LoadStep> steps = has_requests ? steps_of(read_seconds(table)) : read_ladder(table);
     if (steps.empty()) {
       refuse_at({file},

@@ -2,28 +2,25 @@
 
 #include <string>
 
+#include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/component/component_kind.h"
+#include "sim/scenario/product.h"
 
 namespace napkin::traced {
 
 namespace {
 
-constexpr ImageProduct kImageProducts[] = {
-    {"patroni spilo", "patroni", "sql"},
-    {"postgres postgis timescaledb pgvector", "postgresql", "sql"},
-    {"mysql mariadb percona-server", "mysql", "sql"},
-    {"redis valkey", "redis", "cache"},
-    {"memcached", "memcached", "cache"},
-    {"kafka cp-kafka", "kafka", "queue"},
-    {"rabbitmq", "rabbitmq", "queue"},
-    {"cassandra scylla", "cassandra", "key_value"},
-    {"etcd", "etcd", "sql"},
-    {"mongo", "mongodb", "sql"},
-    {"nginx", "nginx", "balancer"},
-    {"haproxy", "haproxy", "balancer"},
-    {"envoy", "envoy", "balancer"},
-};
+/// Those of the product files, and two stores that have only a kind.
+const std::vector<ImageProduct>& image_products() {
+  static const std::vector<ImageProduct> kAll = joined(
+      collected(products(),
+                [](const Product& one) { return ImageProduct{one.images, one.name, one.kind}; }),
+      {{{"rabbitmq"}, "rabbitmq", kind_for("rabbitmq")},
+       {{"mongo"}, "mongodb", kind_for("mongodb")}});
+  return kAll;
+}
 
 }  // namespace
 
@@ -31,9 +28,8 @@ const ImageProduct* product_of_image(std::string_view image) {
   image = image.substr(0, image.find('@'));
   image.remove_prefix(image.rfind('/') + 1);
   const std::string name = lower_case(take_until(image, ":"));
-  for (const ImageProduct& product : kImageProducts) {
-    for (std::string_view beginnings = product.images; !beginnings.empty();) {
-      const std::string_view beginning = take_until(beginnings, " ");
+  for (const ImageProduct& product : image_products()) {
+    for (const std::string& beginning : product.images) {
       // `redis-exporter`, `kafka-ui` and `postgrest` are other programs.
       if (name.starts_with(beginning) &&
           (name == beginning || is_among(name.substr(beginning.size()),

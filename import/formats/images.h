@@ -1,15 +1,17 @@
 // The products that container images run.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace napkin::traced {
 
 /// A product that an image runs.
 struct ImageProduct {
-  std::string_view images;   ///< beginnings of the names of images, separated by spaces
-  std::string_view product;  ///< as in `like`, and as the `db.system` of spans
-  std::string_view kind;     ///< of a component
+  std::vector<std::string> images;  ///< beginnings of the names of images
+  std::string_view product;         ///< as in `like`, and as the `db.system` of spans
+  std::string_view kind;            ///< of a component
 };
 
 /// Null for the image of an application.

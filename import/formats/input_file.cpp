@@ -1,7 +1,9 @@
 #include "import/formats/input_file.h"
 
 #include <algorithm>
+#include <istream>
 #include <memory>
+#include <streambuf>
 #include <utility>
 
 #include "sim/base/ranges.h"
@@ -9,6 +11,26 @@
 #include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
+
+namespace {
+
+/// Lets TextLines read a pipe: a seek to the start does nothing.
+class UnseekingBuffer final : public std::streambuf {
+ public:
+  explicit UnseekingBuffer(std::streambuf& source) : source_(source) {}
+
+ protected:
+  std::streamsize xsgetn(char* bytes, std::streamsize count) override {
+    return source_.sgetn(bytes, count);
+  }
+
+  pos_type seekpos(pos_type position, std::ios_base::openmode) override { return position; }
+
+ private:
+  std::streambuf& source_;
+};
+
+}  // namespace
 
 Node whole_file(const std::filesystem::path& file) {
   return Node::scalar("",
@@ -29,6 +51,21 @@ std::ifstream open_input(const std::filesystem::path& file) {
     refuse_at({file}, "the file does not exist, or cannot be read");
   }
   return stream;
+}
+
+std::optional<std::uint32_t> read_json_file(const std::filesystem::path& file,
+                                            std::string_view expected,
+                                            const JsonTaker& take) {
+  std::ifstream opened = open_input(file);
+  UnseekingBuffer bytes(*opened.rdbuf());
+  std::istream input(&bytes);
+  try {
+    return read_json(input, expected, take);
+  } catch (const JsonMistake& mistake) {
+    refuse_at({file, mistake.line, mistake.column}, mistake.message, mistake.hint);
+  } catch (const TableMistake& mistake) {
+    refuse_at({file}, mistake.message, "expected " + std::string(expected));
+  }
 }
 
 std::vector<std::filesystem::path> files_of(const std::vector<std::string>& paths,

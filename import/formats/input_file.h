@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "sim/table/json_stream.h"
 #include "sim/yaml/node.h"
 
 namespace napkin::traced {
@@ -26,6 +29,11 @@ struct FilePlace {
 
 /// Throws a ScenarioError if the file cannot be read.
 [[nodiscard]] std::ifstream open_input(const std::filesystem::path& file);
+
+/// Reads the JSON of a file or a pipe, see `read_json`. Throws ScenarioError.
+std::optional<std::uint32_t> read_json_file(const std::filesystem::path& file,
+                                            std::string_view expected,
+                                            const JsonTaker& take);
 
 /// The files that the user named. A folder stands for all files below it with one of the
 /// `extensions`, such as ".json .jsonl", before an optional ".gz". Throws ScenarioError.

@@ -1,13 +1,15 @@
 #include "import/formats/prometheus.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
-#include "import/formats/json_stream.h"
 #include "sim/base/text.h"
+#include "sim/table/json_stream.h"
+#include "sim/table/prometheus_series.h"
 #include "sim/table/table_mistake.h"
 #include "sim/table/text_lines.h"
 
@@ -24,13 +26,15 @@ struct Sample {
 };
 
 /// The samples within the window, and the nearest one on each side.
-std::vector<Sample> samples_near(const JsonValue& series, TimeWindow window) {
+std::vector<Sample> samples_near(const PrometheusSeries& series, TimeWindow window) {
   std::vector<Sample> samples;
-  const auto add = [&](const JsonValue& pair) {
-    if (pair.members.size() != 2 || !pair.members[0].number() || !pair.members[1].number()) {
-      return;
+  for (const PrometheusSeries::Sample& written : series.samples) {
+    const std::optional<double> time = written.time.number();
+    const std::optional<double> value = written.value.number();
+    if (!time || !value) {
+      continue;
     }
-    const Sample sample{*pair.members[0].number(), *pair.members[1].number()};
+    const Sample sample{*time, *value};
     if (sample.time <= window.from) {
       samples.clear();
     }
@@ -39,9 +43,7 @@ std::vector<Sample> samples_near(const JsonValue& series, TimeWindow window) {
         (samples.empty() || samples.back().time < window.to)) {
       samples.push_back(sample);
     }
-  };
-  add(series["value"]);
-  std::ranges::for_each(series["values"].members, add);
+  }
   return samples;
 }
 
@@ -55,11 +57,9 @@ double increase_of(const std::vector<Sample>& samples) {
   return increase;
 }
 
-Metric metric_of(const JsonValue& series, const std::vector<Sample>& samples) {
-  Metric metric{.name = series["metric"]["__name__"].text};
-  for (const JsonValue& label : series["metric"].members) {
-    metric.labels[label.key] = label.text;
-  }
+Metric metric_of(const PrometheusSeries& series, const std::vector<Sample>& samples) {
+  const auto name = series.labels.find("__name__");
+  Metric metric{.name = name == series.labels.end() ? "" : name->second, .labels = series.labels};
   for (const Sample& sample : samples) {
     metric.value += sample.value / static_cast<double>(samples.size());
   }
@@ -84,22 +84,24 @@ std::vector<Metric> read_metrics(const std::filesystem::path& file, TimeWindow w
   std::vector<Metric> metrics;
   std::size_t series = 0;
   TimeWindow counted{window.to + kLookBackSeconds, 0};  // by all counters
-  read_json(file, "an answer of Prometheus", [&](const JsonValue& object, std::string_view list) {
-    if (object["status"].text == "error") {
-      refuse_at({file}, "the query has failed: " + object["error"].text);
-    }
-    series += list == "result" ? 1U : 0U;
-    const std::vector<Sample> samples = samples_near(object, window);
-    if (!samples.empty()) {
-      metrics.push_back(metric_of(object, samples));
-    }
-    if (!samples.empty() && metrics.back().name.ends_with("_total")) {
-      metrics.back().value = increase_of(samples);
-      counted = {std::min(counted.from, samples.front().time),
-                 std::max(counted.to, samples.back().time)};
-    }
-    return true;
-  });
+  read_json_file(
+      file, "an answer of Prometheus", [&](const JsonValue& object, std::string_view list) {
+        if (const std::string error = prometheus_error(object); !error.empty()) {
+          refuse_at({file}, error);
+        }
+        series += list == "result" ? 1U : 0U;
+        const PrometheusSeries read = prometheus_series(object);
+        const std::vector<Sample> samples = samples_near(read, window);
+        if (!samples.empty()) {
+          metrics.push_back(metric_of(read, samples));
+        }
+        if (!samples.empty() && metrics.back().name.ends_with("_total")) {
+          metrics.back().value = increase_of(samples);
+          counted = {std::min(counted.from, samples.front().time),
+                     std::max(counted.to, samples.back().time)};
+        }
+        return true;
+      });
   const std::string query = fmt::format(
       "save a range query with start={:.0f} and end={:.0f}", window.from - 1, window.to + 1);
   if (metrics.empty()) {

@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
-#include "import/formats/json_stream.h"
 #include "import/formats/span_meaning.h"
 #include "sim/base/mix.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/units.h"
+#include "sim/table/json_stream.h"
 
 namespace napkin::traced {
 
@@ -86,7 +86,7 @@ class SpanReader {
     file_ = file;
     const std::size_t before = seen_;
     const std::optional<std::uint32_t> cut =
-        read_json(file, kTraceFormats, [this](const JsonValue& object, std::string_view list) {
+        read_json_file(file, kTraceFormats, [this](const JsonValue& object, std::string_view list) {
           return take(object, list);
         });
     if (cut) {

@@ -75,8 +75,10 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.duration("timeout", &Options::timeout)
       .more_than("0s")
       .otherwise("10s")
+      .role(KeyRole::kTimeout)
       .help("how long one attempt waits for its reply");
   keys.object("retry", &Options::retry)
+      .role(KeyRole::kRetry)
       .help("send a failed request again; default: the caller gets the failure");
   keys.object("eject", &Options::eject)
       .help("which failed requests eject an instance; default: one refused or reset connection");

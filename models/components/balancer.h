@@ -20,8 +20,7 @@ class Balancer final : public Component {
  public:
   static constexpr std::string_view kKind = "balancer";
   static constexpr std::string_view kSynonyms =
-      "nginx haproxy envoy elb alb nlb lb proxy gateway ingress load_balancer loadbalancer "
-      "load-balancer";
+      "elb nlb lb proxy gateway ingress load_balancer loadbalancer load-balancer";
 
   struct Options {
     std::vector<CallReference> to;

@@ -22,6 +22,7 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
   keys.count("retries", &Keys::retries)
       .at_most(10000)
       .otherwise("3")
+      .role(KeyRole::kRetries)
       .help("attempts after the first one");
   keys.choice<Keys::To>("to",
                         &Keys::to,

@@ -1,5 +1,5 @@
 #include "models/components/balancer.h"
-#include "sim/swarm/trials.h"
+#include "sim/component/trials.h"
 
 namespace napkin::components {
 

@@ -72,12 +72,13 @@ Profile ChannelService::profile(const Options& options) {
   constexpr double kMemberBytes = 24;
   const double members = std::max(options.members.mean(), 0.0);
   Profile profile = options.host.profile("replicas", options.replicas);
-  profile.operations = {{.name = "publish",
-                         .works = {{options.lookup}, {options.per_member, members}},
-                         .calls = {{options.push, members, false}},
-                         .precision = Profile::Precision::kLowerBound},
-                        {.name = "subscribe", .works = {{options.lookup}}},
-                        {.name = "unsubscribe", .works = {{options.lookup}}}};
+  profile.operations = {
+      {.name = "publish",
+       .works = {{options.lookup}, {options.per_member, members}},
+       .calls = {{.to = options.push, .times = members, .certain = false, .is_awaited = false}},
+       .precision = Profile::Precision::kLowerBound},
+      {.name = "subscribe", .works = {{options.lookup}}},
+      {.name = "unsubscribe", .works = {{options.lookup}}}};
   profile.memory_needs.push_back(
       {"channels",
        static_cast<double>(options.channels) * (kChannelBytes + kMemberBytes * members)});

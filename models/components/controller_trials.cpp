@@ -1,4 +1,4 @@
-#include "sim/swarm/trials.h"
+#include "sim/component/trials.h"
 
 namespace napkin::components {
 

@@ -65,6 +65,7 @@ void declare(Declaration<RateLimiter::Options>& keys) {
   keys.duration("timeout", &Options::timeout)
       .more_than("0s")
       .otherwise("10s")
+      .role(KeyRole::kTimeout)
       .help("how long to wait for a reply");
   keys.include(&Options::host);
   for (const char* const key : {"queue", "cores_max", "order", "overflow"}) {
@@ -85,7 +86,11 @@ void declare(Declaration<RateLimiter::Options>& keys) {
 /// The number of admitted requests depends on the arrivals. Each admitted request is passed on.
 Profile RateLimiter::profile(const Options& options) {
   Profile profile = options.host.profile();
-  profile.rate_max = static_cast<double>(options.limit) / to_seconds(options.per);
+  const double rate = static_cast<double>(options.limit) / to_seconds(options.per);
+  if (rate > 0) {
+    profile.limits.push_back(
+        {.name = "limit", .use = Profile::Use::kFixed, .each = 1e9 / rate, .key = "limit"});
+  }
   profile.settings.push_back({"limit", QuantityKind::kCount});
   for (const CallReference& call : options.to) {
     profile.operations.push_back({.name = call.operation,

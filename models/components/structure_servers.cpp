@@ -39,9 +39,11 @@ void declare(Declaration<ServerKeys>& keys) {
       .at_least(1)
       .at_most(1000)
       .otherwise("1")
+      .role(KeyRole::kShards)
       .help("primaries, each with a share of the keys");
   keys.key("shard_by", &ServerKeys::shard_by, shard_by_value())
       .otherwise("ring")
+      .role(KeyRole::kPlacement)
       .help("algorithm that chooses the shard of a key");
   keys.include(&ServerKeys::replication);
   keys.boolean("persist", &ServerKeys::persist)
@@ -209,6 +211,7 @@ Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const S
          .shard_key = operation.any_server ? ShardKey::kNone : ShardKey::kKey,
          .returns_list = operation.returns_list()});
   }
+  keys.disk.add_to(profile);
   profile.rows = plan.own_rows;
   if (plan.of) {
     profile.rows_of = {*plan.of};

@@ -2,6 +2,8 @@ title: AWS Application Load Balancer with instance or IP targets
 kind: balancer
 about: >-
   Only health checks eject a target, and no request is repeated. If all targets are unhealthy, all of them get requests.
+synonyms: [alb]
+priced_as: {hour: balancer.hour, unit: balancer.unit}
 values:
   - key: timeout
     value: 60s

@@ -4,6 +4,7 @@ about: >-
   One table with default options, and a driver that sends each request to an owner of its key. `n` is
   the replication factor. `r` and `w` are the consistency levels: 1 for ONE, 2 for QUORUM with three
   copies, and `local` for LOCAL_QUORUM.
+images: [cassandra, scylla]
 values:
   - key: r
     value: 1

@@ -3,6 +3,7 @@ kind: balancer
 about: >-
   An HTTP route to one cluster. Retries, outlier detection and health checks are off until they are configured. Write
   eject_for: 30s for outlier detection, and retry or check for the others.
+images: [envoy]
 values:
   - key: timeout
     value: 15s

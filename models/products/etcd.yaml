@@ -1,6 +1,7 @@
 title: etcd 3.4
 kind: sql
 about: A Raft group with linearizable reads.
+images: [etcd]
 values:
   - key: replication
     value: raft

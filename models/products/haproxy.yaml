@@ -3,6 +3,7 @@ kind: balancer
 about: >-
   HAProxy in HTTP mode, with check on each server. Only checks eject a server. A refused connection is tried again at the
   same server. For option redispatch, write retry: {to: other}.
+images: [haproxy]
 values:
   - key: balance
     value: weighted

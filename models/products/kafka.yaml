@@ -4,6 +4,8 @@ about: >-
   One topic with the default settings of broker, producer and consumer. The callers of the queue get
   the timeout and the retries of a producer. Write `group: {}` for a consumer that polls, and
   `replicas` for the replication factor, which is 1 by default.
+images: [kafka, cp-kafka]
+priced_as: {machines: kafka., storage: kafka.storage}
 values:
   - key: fail_over_after
     value: 9s

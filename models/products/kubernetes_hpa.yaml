@@ -3,6 +3,7 @@ kind: controller
 about: >-
   Scales the pods of a Deployment in proportion to a measure, and ignores deviations of up to 10%.
   The scenario gives watch, keep, change, from and to.
+synonyms: [kubernetes, k8s, hpa]
 values:
   - key: every
     value: 15s

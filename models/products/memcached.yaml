@@ -1,6 +1,8 @@
 title: memcached 1.6
 kind: cache
 about: Servers that do not know each other. The client library chooses the server of a key.
+images: [memcached]
+priced_as: {machines: cache.}
 values:
   - key: cores
     value: 4

@@ -1,6 +1,9 @@
 title: MySQL 8.4 or MariaDB 10.11
 kind: sql
 about: MySQL with replication of its binary log, and no tool that promotes a replica. The drills ran with MariaDB.
+images: [mysql, mariadb, percona-server]
+synonyms: [mariadb]
+priced_as: {machines: db., storage: db.storage}
 values:
   - key: replication
     value: async

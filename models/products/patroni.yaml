@@ -4,6 +4,7 @@ extends: postgresql
 about: >-
   Patroni holds a leader key in etcd, which is NAME.control here. The verb kill ends PostgreSQL and its Patroni. The
   verb crash ends only PostgreSQL, which Patroni restarts in place.
+images: [patroni, spilo]
 values:
   - key: replicas
     value: 2

@@ -3,6 +3,9 @@ kind: sql
 about: >-
   PostgreSQL with streaming replication, and no tool that promotes a standby. For a synchronous standby, write
   replicas: 2 and replication: semi_sync.
+images: [postgres, postgis, timescaledb, pgvector]
+synonyms: [postgres, pg]
+priced_as: {machines: db., storage: db.storage}
 values:
   - key: replication
     value: async

@@ -3,6 +3,8 @@ kind: sql
 about: >-
   A primary and a synchronous standby in another zone. A fail-over changes a DNS record, and typically takes 60 to 120
   s in all. Amazon publishes only this total, so its parts are assumed.
+synonyms: [rds]
+priced_as: {machines: db., storage: db.storage}
 values:
   - key: replicas
     value: 2

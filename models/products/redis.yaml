@@ -3,6 +3,8 @@ kind: cache
 about: >-
   One Redis server as a cache, without replicas and persistence. For Redis as a store, see the products redis_sentinel
   and redis_cluster.
+images: [redis, valkey]
+priced_as: {machines: cache.}
 values:
   - key: cores
     value: 1

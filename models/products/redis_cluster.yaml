@@ -1,6 +1,7 @@
 title: Redis Cluster 7.0
 kind: sql
 about: Redis with 16,384 slots on several primaries. The real primaries watch each other; here NAME.control does so.
+priced_as: {machines: cache.}
 values:
   - key: cores
     value: 1

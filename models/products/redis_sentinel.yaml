@@ -3,6 +3,7 @@ kind: sql
 about: >-
   A Redis primary with replicas. The Sentinels are NAME.control. A primary needs no Sentinel to accept writes, so a
   network fault can lose many of them.
+priced_as: {machines: cache.}
 values:
   - key: cores
     value: 1

@@ -6,8 +6,8 @@
 #include <vector>    // vector
 
 #include "sim/component/component_kind.h"
+#include "sim/component/trials.h"
 #include "sim/history/store_history.h"
-#include "sim/swarm/trials.h"
 
 namespace napkin::structures {
 

@@ -13,9 +13,9 @@
 #include "models/structures/structure.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"
+#include "sim/component/trials.h"
 #include "sim/history/store_history.h"
 #include "sim/schema/declaration.h"
-#include "sim/swarm/trials.h"
 
 namespace napkin::structures {
 

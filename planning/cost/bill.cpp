@@ -12,6 +12,7 @@
 #include "planning/cost/transfer_rates.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/spec/part_owner.h"
 
 namespace napkin::planning {
 
@@ -24,6 +25,7 @@ class BillWriter {
  public:
   BillWriter(const CompiledScenario& scenario, const PriceBook& prices, const BilledMonth& month)
       : plan_(scenario.plan),
+        model_(plan_),
         workload_(*scenario.tree.workload),
         prices_(prices),
         month_(month),
@@ -101,11 +103,6 @@ class BillWriter {
                                              item));
   }
 
-  static std::string_view disks_of(const ScenarioPlan::Part& part) {
-    const ManagedProduct* const managed = managed_product(part);
-    return (managed == nullptr ? ManagedProduct{} : *managed).storage;
-  }
-
   /// A disk with a size is paid whole. Small records of the workload lie in the database, unless
   /// `planning.data` describes that. Files are in an object storage.
   void add_storage() {
@@ -115,12 +112,15 @@ class BillWriter {
         has_disks = true;
         add_stored(data.part->name,
                    data.room.value_or(data.bytes),
-                   data.room ? instances_in(*data.part) : copies_in(*data.part),
-                   disks_of(*data.part));
+                   data.room ? data.instances : data.copies,
+                   price_of(model_.of(*data.part)).storage);
       }
     }
-    const auto store = std::ranges::find_if(plan_.parts, has_storage_engine);
-    const bool has_one_store = std::ranges::count_if(plan_.parts, has_storage_engine) == 1;
+    const auto is_store = [](const ComponentModel& one) {
+      return one.is_database && is_in_system(*one.part);
+    };
+    const auto store = std::ranges::find_if(model_.components(), is_store);
+    const bool has_one_store = std::ranges::count_if(model_.components(), is_store) == 1;
     for (const auto& [name, operation] : workload_.operations()) {
       const double stored = workload_.kept_bytes(operation) * month_.workload;
       if (stored > 0 && operation.stored_bytes >= kFileBytes) {
@@ -128,8 +128,8 @@ class BillWriter {
       } else if (stored > 0 && !has_disks) {
         add_stored(name,
                    stored,
-                   has_one_store && operation.copies == 1 ? copies_in(*store) : 1,
-                   has_one_store ? disks_of(*store) : ManagedProduct{}.storage);
+                   has_one_store && operation.copies == 1 ? store->copies.value : 1,
+                   (has_one_store ? price_of(*store) : ProductPrice{}).storage);
       }
     }
     const double of_users = static_cast<double>(workload_.registered_users()) *
@@ -137,7 +137,7 @@ class BillWriter {
     if (of_users > 0) {
       add_stored("all users", of_users, 1, "object.storage");
     }
-    if (bill_.storage_dollars == 0 && store != plan_.parts.end()) {
+    if (bill_.storage_dollars == 0 && store != model_.components().end()) {
       bill_.left_out.emplace_back("disks (planning.data gives their sizes)");
     }
   }
@@ -186,8 +186,7 @@ class BillWriter {
     }
     for (const auto& [name, rate] : workload_replies_ > 0 ? TransferRates() : rates_) {
       const double bytes = in_a_month(rate.to_users);
-      if (const auto own = parse_quantity(plan_.find_part(name)->node.at("transfer_price").text(),
-                                          QuantityKind::kMoney)) {
+      if (const std::optional<Fact<double>>& own = model_.find(name)->transfer_price) {
         add_sent(name, bytes, bytes / 1e9 * own->value, true);
       } else {
         others += bytes;
@@ -210,13 +209,13 @@ class BillWriter {
       to_users += rate.to_users;
     }
     for (const auto& [name, rate] : rates_) {
-      const ManagedProduct* const managed = managed_product(*plan_.find_part(name));
-      if (managed == nullptr || managed->unit.empty() || rate.to_users <= 0) {
+      const std::string unit = price_of(*model_.find(name)).unit;
+      if (unit.empty() || rate.to_users <= 0) {
         continue;
       }
       const double bytes = workload_replies_ > 0 ? workload_replies_ * rate.to_users / to_users
                                                  : in_a_month(rate.to_users);
-      const double each = prices_.dollars(managed->unit);
+      const double each = prices_.dollars(unit);
       bill_.transfer_dollars +=
           add(name,
               "units",
@@ -235,6 +234,7 @@ class BillWriter {
   }
 
   const ScenarioPlan& plan_;
+  SystemModel model_;
   const Workload& workload_;
   const PriceBook& prices_;
   const BilledMonth& month_;

@@ -13,7 +13,6 @@
 #include "planning/faults/recovery.h"
 #include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
 
 namespace napkin::planning {
 
@@ -24,6 +23,12 @@ constexpr std::size_t kWanted = 3;
 constexpr std::size_t kPointsMax = 2000;
 
 using State = Configuration::State;
+
+/// `web.cores` for `components.web.cores`.
+std::string without_section(const std::string& path) {
+  constexpr std::string_view kOptional = "components.";
+  return path.substr(path.starts_with(kOptional) ? kOptional.size() : 0);
+}
 
 /// The keys for which a larger value never hurts: those that raise the capacity of hardware, and
 /// the numbers of instances among which callers choose freely. Pools, timeouts and retries are not
@@ -37,21 +42,22 @@ std::set<std::string> monotone_keys(const ScenarioPlan& plan, const RunResult& r
       return keys;
     }
   }
+  const SystemModel model(plan);
   for (const ComponentResult& component : result.components) {
-    const ScenarioPlan::Part* const part = plan.find_part(component.name);
+    const ComponentModel* const part = model.find(component.name);
     if (part == nullptr || component.instances.empty()) {
       continue;
     }
-    const Profile& profile = part->plan.profile;
+    const Profile& profile = part->profile();
     const bool has_lock =
         std::ranges::any_of(profile.operations, [](const auto& one) { return one.serial_ns > 0; });
     for (const ResourceResult& resource : component.instances.front().resources) {
       if (resource.role == ResourceRole::kHardware && !has_lock) {
-        keys.insert(resource.key.path);
+        keys.insert(without_section(resource.key.path));
       }
     }
-    if (profile.are_instances_interchangeable) {
-      keys.insert(path_in_components(plan, part->node) + "." + profile.instances);
+    if (profile.are_instances_interchangeable && !part->sizes.empty()) {
+      keys.insert(without_section(part->sizes.front().key));
     }
   }
   return keys;
@@ -222,14 +228,11 @@ class Search {
 
   /// True if `one` cannot be better than `other`.
   [[nodiscard]] bool is_below(const Configuration& one, const Configuration& other) const {
-    constexpr std::string_view kOptional = "components.";
     bool is_smaller = is_at_most(one.values, other.values);
     for (std::size_t axis = 0; axis < one.values.size(); ++axis) {
       const std::string& path = grid_.axes()[axis].path;
-      is_smaller =
-          is_smaller &&
-          (one.values[axis] == other.values[axis] ||
-           monotone_.contains(path.substr(path.starts_with(kOptional) ? kOptional.size() : 0)));
+      is_smaller = is_smaller && (one.values[axis] == other.values[axis] ||
+                                  monotone_.contains(without_section(path)));
     }
     return is_smaller;
   }

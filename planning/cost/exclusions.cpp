@@ -9,6 +9,7 @@
 
 #include "planning/estimate_lines.h"
 #include "sim/base/numbers.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -44,11 +45,12 @@ std::string lack_of_room(const ScenarioPlan& plan, const DataGrowth& growth, dou
 }
 
 bool is_extension(const ScenarioPlan& plan, const ScenarioPlan& before) {
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    const ScenarioPlan::Part* const old = before.find_part(part.name);
-    if (old != nullptr &&
-        (instances_in(part) < instances_in(*old) ||
-         instances_in(part) / copies_in(part) < instances_in(*old) / copies_in(*old))) {
+  const SystemModel model(plan);
+  const SystemModel earlier(before);
+  for (const ComponentModel& now : model.components()) {
+    const ComponentModel* const old = earlier.find(now.name());
+    if (old != nullptr && (now.instances < old->instances ||
+                           now.instances / now.copies.value < old->instances / old->copies.value)) {
       return false;
     }
   }

@@ -7,27 +7,12 @@
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
 
 namespace napkin {
 
 namespace {
-
-double memory_below(const Node& node) {
-  double bytes = 0;
-  for (const NodeEntry& entry : node.entries()) {
-    const bool is_memory = entry.key == "memory" || entry.key == "pool" || entry.key == "memtable";
-    const Node written =
-        entry.key == "memory" && entry.value.is_map() ? entry.value.at("limit") : entry.value;
-    if (is_memory && written && written.is_scalar()) {
-      const Parsed<Quantity> size = parse_quantity(written.text(), QuantityKind::kBytes);
-      bytes += size ? size->value : 0;
-    } else {
-      bytes += memory_below(entry.value);
-    }
-  }
-  return bytes;
-}
 
 const MachineKeys& keys_of_machines(const ScenarioPlan& plan, const ScenarioPlan::Part& part) {
   return std::ranges::find_if(plan.keys.machines,
@@ -87,10 +72,6 @@ double hosts_of(const ScenarioPlan::Part& part) {
 
 }  // namespace
 
-double memory_of_instance(const ScenarioPlan::Part& part) {
-  return memory_below(part.node);
-}
-
 FleetBill fleet_bill(const ScenarioPlan& plan, const RunResult* result, const PriceBook& prices) {
   const FleetCost fleet = fleet_cost(plan, prices);
   FleetBill bill;
@@ -119,6 +100,7 @@ FleetBill fleet_bill(const ScenarioPlan& plan, const RunResult* result, const Pr
 }
 
 std::optional<MachineMisfit> lack_of_memory(const ScenarioPlan& plan) {
+  const SystemModel model(plan);
   std::vector<double> needed(plan.parts.size());  // by the first machine of each entry
   for (const ScenarioPlan::Part& part : plan.parts) {
     for (const std::size_t index : part.machines) {
@@ -126,7 +108,7 @@ std::optional<MachineMisfit> lack_of_memory(const ScenarioPlan& plan) {
       const double hosts = hosts_of(part) * share_in(part, machines.region);
       const MachineKeys& keys = keys_of_machines(plan, machines);
       needed[index] +=
-          std::ceil(hosts / static_cast<double>(keys.count) - 1e-9) * memory_of_instance(part);
+          std::ceil(hosts / static_cast<double>(keys.count) - 1e-9) * model.of(part).memory_bytes();
     }
   }
   for (std::size_t index = 0; index < needed.size(); ++index) {

@@ -11,9 +11,6 @@
 
 namespace napkin {
 
-/// The bytes that the scenario gives to the caches and buffers of one instance.
-[[nodiscard]] double memory_of_instance(const ScenarioPlan::Part& part);
-
 /// The monthly cost of the machines.
 struct FleetBill {
   struct Entry {

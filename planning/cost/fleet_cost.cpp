@@ -3,26 +3,13 @@
 #include <algorithm>
 #include <optional>
 
-#include "planning/cost/fleet_bill.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
-#include "sim/scenario/product.h"
 #include "sim/spec/part_owner.h"
 
 namespace napkin {
 
 namespace {
-
-constexpr ManagedProduct kManagedProducts[] = {
-    {.like = "aws_alb", .hour = "balancer.hour", .unit = "balancer.unit"},
-    {"kafka", "kafka.", "kafka.storage"},
-    {"memcached", "cache."},
-    {"mysql", "db.", "db.storage"},
-    {"postgresql", "db.", "db.storage"},
-    {"rds_multi_az", "db.", "db.storage"},
-    {"redis", "cache."},
-    {"redis_cluster", "cache."},
-    {"redis_sentinel", "cache."}};
 
 /// The cheapest machine with these cores and this memory; null if all are smaller. The vCPUs of
 /// both families are physical cores, as the cores of components are. `product` is the start of the
@@ -69,14 +56,13 @@ void add_machines(const ScenarioPlan& plan,
                            .date = type == nullptr ? "" : type->date});
 }
 
-void add_component(const ScenarioPlan::Part& part, const PriceBook& prices, FleetCost& cost) {
-  const ManagedProduct* const managed = managed_product(part);
-  if (managed != nullptr && !managed->hour.empty()) {
-    cost.machines.push_back(
-        {part.name, 1, std::string(managed->hour), prices.dollars(managed->hour)});
+void add_component(const ComponentModel& component, const PriceBook& prices, FleetCost& cost) {
+  const ScenarioPlan::Part& part = *component.part;
+  const ProductPrice managed = price_of(component);
+  if (!managed.hour.empty()) {
+    cost.machines.push_back({part.name, 1, managed.hour, prices.dollars(managed.hour)});
     return;
   }
-  const std::string product(managed == nullptr ? "" : managed->machines);
   const Profile& profile = part.plan.profile;
   std::int64_t count = 0;
   std::int64_t cores = 0;
@@ -85,7 +71,7 @@ void add_component(const ScenarioPlan::Part& part, const PriceBook& prices, Flee
     cores = profile.starts_on_demand ? 0 : std::max(cores, servers.each);  // 0: no price
   }
   const PriceItem* const type =
-      cores > 0 ? machine_with(cores, memory_of_instance(part), product, prices) : nullptr;
+      cores > 0 ? machine_with(cores, component.memory_bytes(), managed.machines, prices) : nullptr;
   if (type != nullptr) {
     cost.machines.push_back({part.name, count, type->item, prices.dollars(type->item), type->date});
   } else if (profile.sources.empty()) {
@@ -103,20 +89,19 @@ double FleetCost::dollars_per_month() const {
   return sum;
 }
 
-const ManagedProduct* managed_product(const ScenarioPlan::Part& part) {
-  const Product* const product = find_product(part.node.at("like").text());
-  return product == nullptr || !part.machines.empty()
-             ? nullptr
-             : find_in(kManagedProducts, product->name, &ManagedProduct::like);
+ProductPrice price_of(const ComponentModel& component) {
+  const Product* const product = find_product(component.product);
+  return product == nullptr || component.machines ? ProductPrice{} : product->priced_as;
 }
 
 FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices) {
+  const SystemModel model(plan);
   FleetCost cost;
   for (const ScenarioPlan::Part& part : plan.parts) {
     if (part.kind == Machines::kKind) {
       add_machines(plan, part, prices, cost);
     } else if (part.machines.empty() && is_in_system(part)) {
-      add_component(part, prices, cost);
+      add_component(model.of(part), prices, cost);
     }
   }
   return cost;

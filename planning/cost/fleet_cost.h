@@ -6,7 +6,8 @@
 #include <vector>  // vector
 
 #include "planning/cost/price_book.h"
-#include "sim/spec/scenario_plan.h"
+#include "sim/model/system_model.h"
+#include "sim/scenario/product.h"
 
 namespace napkin {
 
@@ -38,16 +39,7 @@ struct FleetCost {
 
 [[nodiscard]] FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices = {});
 
-/// The items of the price list for a component that a provider runs.
-struct ManagedProduct {
-  std::string_view like;
-  std::string_view machines{};  ///< the start of their names
-  std::string_view storage = "block.storage";
-  std::string_view hour{};  ///< instead of machines: the price of the whole service
-  std::string_view unit{};  ///< for each GiB that it sends in an hour
-};
-
-/// Null if the component has no `like`, or the price list has no such managed product.
-[[nodiscard]] const ManagedProduct* managed_product(const ScenarioPlan::Part& part);
+/// The items of the price list for a component. Only a product without a machine has own ones.
+[[nodiscard]] ProductPrice price_of(const ComponentModel& component);
 
 }  // namespace napkin

@@ -4,23 +4,11 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/spec/planning_keys.h"
 
 namespace napkin::planning {
-
-/// The written value of a key of a component, else its default; empty if it has neither.
-[[nodiscard]] std::string key_text(const ScenarioPlan::Part& part, std::string_view key);
-
-[[nodiscard]] std::int64_t instances_in(const ScenarioPlan::Part& part);
-
-/// The number of instances that hold each piece of the component's data.
-[[nodiscard]] std::int64_t copies_in(const ScenarioPlan::Part& part);
-
-/// True for a database.
-[[nodiscard]] bool has_storage_engine(const ScenarioPlan::Part& part);
 
 /// An entry of `planning.data`, at one component. The plan must outlive it.
 struct StoredData {
@@ -28,6 +16,8 @@ struct StoredData {
   DataKeys keys;
   double bytes = 0;            ///< of one copy
   std::optional<double> room;  ///< of each instance; nothing: no limit
+  std::int64_t instances = 1;
+  std::int64_t copies = 1;
 
   /// "rows (disk space)" or "cache (memory)".
   [[nodiscard]] std::string name() const;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "planning/cost/stored_data.h"
+#include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
 #include "sim/spec/part_owner.h"
 #include "sim/stats/transfers.h"
@@ -44,7 +44,8 @@ bool is_in_data_centre(const ScenarioPlan::Part& part) {
   return !part.plan.profile.instance_steps.empty() && is_in_system(part);
 }
 
-void add_call_transfers(const Traffic& traffic,
+void add_call_transfers(const SystemModel& model,
+                        const Traffic& traffic,
                         const Traffic::Operation& caller,
                         const Traffic::Callee& callee,
                         TransferRates& rates) {
@@ -54,8 +55,8 @@ void add_call_transfers(const Traffic& traffic,
   const bool is_far = called.part->spread.empty() && called.part->region != callee.region;
   const double elsewhere = is_far ? 1 : 1 - share_in(*called.part, callee.region);
   const double across =
-      (1 - elsewhere) * share_across_zones(instances_in(*caller.part),
-                                           instances_in(*called.part),
+      (1 - elsewhere) * share_across_zones(model.of(*caller.part).instances,
+                                           model.of(*called.part).instances,
                                            traffic.plan().regions[callee.region].keys.zones);
   const auto add = [&](const ScenarioPlan::Part& from, const ScenarioPlan::Part& to, double bytes) {
     if (!is_in_data_centre(from) || owner_of(to) == PartOwner::kTest) {
@@ -103,9 +104,10 @@ TransferRates forecast_transfers(const ScenarioPlan& plan) {
       rates[called.part->name].to_users += source.per_second * reply_size(traffic, called);
     }
   }
+  const SystemModel model(plan);
   for (const Traffic::Operation& caller : traffic.operations()) {
     for (const Traffic::Callee& callee : caller.callees) {
-      add_call_transfers(traffic, caller, callee, rates);
+      add_call_transfers(model, traffic, caller, callee, rates);
     }
   }
   return rates;

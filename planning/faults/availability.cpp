@@ -75,7 +75,7 @@ class FaultSum {
 
   void add_single(const FaultKind& kind) {
     const Damage& damage = singles_.emplace_back(
-        damages_.measure({{kind.addresses.front(), Duration{0}, kind.keys.mttr}}));
+        damages_.measure({{.target = kind.addresses.front(), .length = kind.keys.mttr}}));
     add(kind.name,
         kind.count * kind.faults_per_second(),
         weighted(damage.lasting(kind.keys.mttr), kind.weight),
@@ -134,8 +134,9 @@ class FaultSum {
     const Duration before = std::min(one.keys.mttr - overlap, singles_[pair.one].held);
     const Duration after = std::min(other.keys.mttr - overlap, singles_[pair.other].held);
     const std::string& second = pair.one == pair.other ? one.addresses.back() : other.addresses[0];
-    const Damage damage = damages_.measure({{one.addresses.front(), Duration{0}, before + overlap},
-                                            {second, before, overlap + after}});
+    const Damage damage =
+        damages_.measure({{.target = one.addresses.front(), .length = before + overlap},
+                          {.target = second, .at = before, .length = overlap + after}});
     LostSeconds lost = damage.lasting(overlap);
     const LostSeconds first_alone = singles_[pair.one].lasting(before + overlap);
     const LostSeconds second_alone = singles_[pair.other].lasting(overlap + after);

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <utility>
 
-#include "planning/cost/stored_data.h"
 #include "planning/faults/failure_cases.h"
 #include "planning/faults/fault_trials.h"
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -15,8 +15,9 @@ namespace {
 
 /// The most instances of a part that one of the cases certainly kills.
 std::int64_t most_killed(const ScenarioPlan& plan,
-                         const ScenarioPlan::Part& part,
+                         const ComponentModel& component,
                          const std::vector<FailureCase>& cases) {
+  const ScenarioPlan::Part& part = *component.part;
   const std::int64_t zones = plan.regions[part.region].keys.zones;
   std::int64_t most = 0;
   for (const FailureCase& failure : cases) {
@@ -26,7 +27,7 @@ std::int64_t most_killed(const ScenarioPlan& plan,
     // The question `zone` has a case for each zone, so one of them kills the fullest zone.
     const bool is_zone = failure.group == "zone" && zones > 1 && part.spread.empty();
     most =
-        std::max<std::int64_t>(most, is_zone ? (instances_in(part) + zones - 1) / zones : killed);
+        std::max<std::int64_t>(most, is_zone ? (component.instances + zones - 1) / zones : killed);
   }
   return most;
 }
@@ -65,12 +66,13 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
   std::rotate(
       cases.begin(), std::ranges::find(cases, last_fatal_, &FailureCase::group), cases.end());
   for (const FailureCase& failure : cases) {
-    const FaultTrial trial = faults.kill(failure);
+    const FaultTrial trial = faults.kill_both_ways(failure);
     Sustained after = sustained_in(trial.result);
     if (trial.sustained != Verdict::kMet) {
       last_fatal_ = failure.group;
       after.verdict = trial.sustained;
       after.shortfall.failure = failure.text();
+      after.shortfall.is_silent = is_silent(trial.experiment);
       after.shortfall.stays_out = trial.outage.is_lasting;
       return after;
     }
@@ -86,10 +88,11 @@ std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& p
           ? std::vector<FailureCase>()
           : read_failure_cases(plan, {}, question_, reported_by_the_run, Sampling::kBusiest).cases;
   const Traffic traffic(plan);
+  const SystemModel model(plan);
   std::optional<ForecastLoad> busiest;
   for (ForecastLoad load : joined(forecast_loads(traffic), forecast_logs(traffic))) {
-    const auto all = static_cast<double>(instances_in(*load.part));
-    const double left = all - static_cast<double>(most_killed(plan, *load.part, cases));
+    const auto all = static_cast<double>(model.of(*load.part).instances);
+    const double left = all - static_cast<double>(most_killed(plan, model.of(*load.part), cases));
     if (load.part->plan.profile.are_instances_interchangeable && left > 0) {
       load.load *= all / left;
     }

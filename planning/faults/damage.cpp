@@ -11,7 +11,7 @@
 #include "planning/faults/fault_trials.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
+#include "sim/model/system_model.h"
 #include "sim/stats/operation_windows.h"
 
 namespace napkin::planning {
@@ -24,34 +24,25 @@ constexpr Duration kFirstRecovery = 8s;
 /// A larger share of failing requests may still fall, so the fault gets a longer run.
 constexpr double kSettledShare = 0.002;
 
-/// The longest setting that may delay the end of an outage, such as the period of a health check.
-Duration longest_delay_in(const Node& node) {
-  const Parsed<Quantity> time = parse_quantity(node.text(), QuantityKind::kDuration);
-  Duration longest{time && time->whole <= Duration{5min}.count() ? time->whole : 0};
-  for (const Node& item : node.items()) {
-    longest = std::max(longest, longest_delay_in(item));
-  }
-  for (const NodeEntry& entry : node.entries()) {
-    longest = std::max(longest, entry.key == "ttl" ? 0s : longest_delay_in(entry.value));
-  }
-  return longest;
-}
-
-/// Requests that still fail in the last third of this time fail until the fault ends.
+/// Requests that still fail in the last third of this time fail until the fault ends. A time of the
+/// scenario may delay the end of an outage, such as the period of a health check.
 Duration patience_of(const ScenarioPlan& plan) {
+  const SystemModel model(plan);
   Duration patience = 45s;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    patience = std::max(patience, 5 * longest_delay_in(part.node));
+  for (const ComponentModel& component : model.components()) {
+    for (const Fact<Duration>& delay : component.delays) {
+      patience = std::max(patience, delay.value <= 5min ? 5 * delay.value : 0s);
+    }
   }
   return patience;
 }
 
 /// The time from the start of the last fault to the end of the first one.
-std::pair<Duration, Duration> overlap_of(const std::vector<Downtime>& faults) {
+std::pair<Duration, Duration> overlap_of(const std::vector<Fault>& faults) {
   std::pair<Duration, Duration> overlap{Duration{0}, Duration::max()};
-  for (const Downtime& fault : faults) {
-    overlap = {std::max(overlap.first, fault.since),
-               std::min(overlap.second, fault.since + fault.length)};
+  for (const Fault& fault : faults) {
+    overlap = {std::max(overlap.first, fault.at),
+               std::min(overlap.second, fault.at + *fault.length)};
   }
   return overlap;
 }
@@ -92,15 +83,11 @@ DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
       settings_(std::move(settings)),
       plan_(trials.load(settings_).plan),
       first_fault_(time_of_failure(plan_)) {
-  for (const WrittenComponent& component : written_components(plan_)) {
-    if (component.node.at("arrivals").at("spikes")) {
-      settings_.push_back(component.path + ".arrivals.spikes=[]");
-    }
-  }
+  settings_ = joined(std::move(settings_), settings_of(SystemModel(plan_).without_spikes()));
   constexpr double kRequestsWanted = 20'000;
   for (Duration length = kFirstHold;; length *= 8) {
-    CompiledScenario scenario = trials_.load_for(
-        joined(settings_, {timeline_setting(plan_, {})}), first_fault_, first_fault_ + length);
+    CompiledScenario scenario =
+        trials_.load_for(settings_, {}, first_fault_, first_fault_ + length);
     scenario.plan.expectations.clear();
     healthy_ = trials_.run(scenario);
     double requests = 0;
@@ -120,12 +107,12 @@ Duration DamageTrials::affordable() const {
   return std::chrono::ceil<std::chrono::seconds>(Law::to_duration(1e9 * seconds));
 }
 
-Damage DamageTrials::measure(const std::vector<Downtime>& faults) {
+Damage DamageTrials::measure(const std::vector<Fault>& faults) {
   constexpr double kEventsWanted = 400'000;
   constexpr double kRepetitionsMax = 8;
   const auto [since, until] = overlap_of(faults);
   const Duration patience = std::min(patience_of(plan_), 4 * affordable());
-  const bool is_total = plan_.regions.size() == 1 && faults[0].address == plan_.regions[0].name;
+  const bool is_total = plan_.regions.size() == 1 && faults[0].target == plan_.regions[0].name;
   Schedule schedule{faults, std::min(until - since, kFirstHold), kFirstRecovery};
   Damage damage = observe(schedule);
   const Duration longer = std::min(until - since, patience);
@@ -161,17 +148,14 @@ Damage DamageTrials::observe(const Schedule& schedule) {
   const auto [since, until] = overlap_of(schedule.faults);
   const Duration cut = until - since - schedule.held;
   Time last = start;
-  const std::vector<std::string> entries = collected(schedule.faults, [&](const Downtime& fault) {
-    last = std::max(last, start + fault.since + fault.length - cut);
-    return fmt::format("{{at: {}ns, kill: \"{}\", for: {}ns}}",
-                       (start + fault.since).count(),
-                       fault.address,
-                       (fault.length - cut).count());
-  });
+  const Experiment experiment{collected(schedule.faults, [&](Fault fault) {
+    fault.at += start;
+    fault.length = *fault.length - cut;
+    last = std::max(last, fault.at + *fault.length);
+    return fault;
+  })};
   CompiledScenario scenario =
-      trials_.load_for(joined(settings_, {timeline_setting(plan_, entries)}),
-                       first_fault_,
-                       last + schedule.afterwards);
+      trials_.load_for(settings_, experiment, first_fault_, last + schedule.afterwards);
   scenario.plan.expectations.clear();
   scenario.plan.keys.run.seed += schedule.repetition;
   const RunResult result = trials_.run(scenario);

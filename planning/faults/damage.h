@@ -14,13 +14,6 @@ namespace napkin::planning {
 /// is the outage: the seconds in which most requests of some operation fail.
 using LostSeconds = std::vector<double>;
 
-/// An instance, zone or region that is down for some time.
-struct Downtime {
-  std::string address;
-  Duration since{0};  ///< from the first fault
-  Duration length{0};
-};
-
 struct Damage {
   LostSeconds lost{};
   LostSeconds per_second{};  ///< the further loss if all faults last one second longer
@@ -45,12 +38,13 @@ class DamageTrials {
     return healthy_.operations;
   }
 
-  /// The faults overlap. Runs shorten the time in which all of them last.
-  [[nodiscard]] Damage measure(const std::vector<Downtime>& faults);
+  /// The faults overlap and end, and their times count from the first one. Runs shorten the time in
+  /// which all of them last.
+  [[nodiscard]] Damage measure(const std::vector<Fault>& faults);
 
  private:
   struct Schedule {
-    std::vector<Downtime> faults;
+    std::vector<Fault> faults;
     Duration held{0};
     Duration afterwards{0};
     std::uint64_t repetition = 0;

@@ -14,6 +14,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 
 namespace napkin {
@@ -125,11 +126,12 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
   return instances;
 }
 
-std::vector<std::string> zones_of(const ScenarioPlan& plan) {
+/// Of the regions that have several.
+std::vector<std::string> all_zones(const ScenarioPlan& plan) {
   std::vector<std::string> zones;
   for (const ScenarioPlan::Region& region : plan.regions) {
-    for (std::int64_t zone = 0; region.keys.zones > 1 && zone < region.keys.zones; ++zone) {
-      zones.push_back(fmt::format("{}.zone[{}]", region.name, zone));
+    if (region.keys.zones > 1) {
+      zones = joined(std::move(zones), zones_of(region));
     }
   }
   return zones;
@@ -140,7 +142,7 @@ std::vector<std::string> addresses_of(const ScenarioPlan& plan,
                                       const std::string& name,
                                       Diagnostics& diagnostics) {
   if (name == "zone") {
-    const std::vector<std::string> zones = zones_of(plan);
+    const std::vector<std::string> zones = all_zones(plan);
     if (zones.empty()) {
       diagnostics.error(Mark{},
                         "the scenario has no region with several zones",

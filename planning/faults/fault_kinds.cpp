@@ -8,7 +8,9 @@
 
 #include <fmt/format.h>
 
+#include "planning/faults/failure_cases.h"
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -21,41 +23,42 @@ constexpr FaultKeys kZoneFaults{2 * kYearOfFaults, std::chrono::hours{1}};
 
 using WrittenFaults = std::vector<std::pair<std::string, FaultKeys>>;
 
-/// The index of the busiest instance or shard, and the mean load as a share of its load.
-std::pair<std::int64_t, double> busiest_of(const ScenarioPlan::Part& part,
+/// The index of the instance or shard with the busiest instance, and the mean load as a share of
+/// its load.
+std::pair<std::int64_t, double> busiest_of(const ComponentModel& component,
                                            const RunResult& healthy) {
-  const InstanceStep& first = part.plan.profile.instance_steps.front();
-  const ComponentResult* const result =
-      find_in(healthy.components, part.name, &ComponentResult::name);
-  if (result == nullptr || part.plan.profile.are_instances_interchangeable) {
+  const std::vector<std::string> addresses = busiest_addresses(healthy, component.name());
+  if (addresses.empty() || component.profile().are_instances_interchangeable) {
     return {0, 1};
   }
+  const std::int64_t count = component.profile().instance_steps.front().count;
+  const ComponentResult& result =
+      *find_in(healthy.components, component.name(), &ComponentResult::name);
   std::pair<std::int64_t, double> busiest{0, 0};
   double sum = 0;
-  for (std::int64_t index = 0; index < first.count; ++index) {
-    const std::string stem =
-        fmt::format("{}{}{}[{}]", part.name, first.name.empty() ? "" : ".", first.name, index);
+  for (std::int64_t index = 0; index < count; ++index) {
+    const std::string stem = component.address_of(index);
     double arrived = 0;
-    for (const InstanceResult& instance : result->instances) {
+    for (const InstanceResult& instance : result.instances) {
       arrived +=
           instance.address.starts_with(stem) ? static_cast<double>(instance.tally().arrived) : 0;
     }
     sum += arrived;
-    busiest = arrived > busiest.second ? std::pair(index, arrived) : busiest;
+    busiest = addresses.front().starts_with(stem) ? std::pair(index, arrived) : busiest;
   }
-  return {busiest.first, sum > 0 ? sum / static_cast<double>(first.count) / busiest.second : 1};
+  return {busiest.first,
+          busiest.second > 0 ? sum / static_cast<double>(count) / busiest.second : 1};
 }
 
-void add_instance_faults(const ScenarioPlan::Part& part,
+void add_instance_faults(const ComponentModel& component,
                          const RunResult& healthy,
                          FaultKind kind,
                          std::vector<FaultKind>& kinds) {
+  const ScenarioPlan::Part& part = *component.part;
   const std::vector<InstanceStep>& steps = part.plan.profile.instance_steps;
   const InstanceStep& first = steps.front();
-  const auto address = [&](std::int64_t index) {
-    return fmt::format("{}{}{}[{}]", part.name, first.name.empty() ? "" : ".", first.name, index);
-  };
-  const auto [busiest, weight] = busiest_of(part, healthy);
+  const auto address = [&component](std::int64_t index) { return component.address_of(index); };
+  const auto [busiest, weight] = busiest_of(component, healthy);
   kind.count = static_cast<double>(first.count);
   kind.weight = weight;
   if (steps.size() == 1) {
@@ -91,10 +94,9 @@ void add_place_faults(const ScenarioPlan& plan,
   const auto* const zones = find_in(written, "zone", &WrittenFaults::value_type::first);
   const auto* const regions = find_in(written, "region", &WrittenFaults::value_type::first);
   for (const ScenarioPlan::Region& region : plan.regions) {
-    for (std::int64_t zone = 0; zone < region.keys.zones; ++zone) {
-      // A region with one zone is that zone.
-      const std::string name =
-          region.keys.zones == 1 ? region.name : fmt::format("{}.zone[{}]", region.name, zone);
+    // A region with one zone is that zone.
+    for (const std::string& name :
+         region.keys.zones == 1 ? std::vector{region.name} : zones_of(region)) {
       kinds.push_back({.name = region.keys.zones == 1 ? "the only zone of " + name : name,
                        .component = {},
                        .addresses = {name},
@@ -114,6 +116,7 @@ void add_place_faults(const ScenarioPlan& plan,
 
 std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan, const RunResult& healthy) {
   const WrittenFaults written = planning_keys(plan).faults;
+  const SystemModel model(plan);
   std::vector<FaultKind> kinds;
   for (const ScenarioPlan::Part& part : plan.parts) {
     const auto own = std::ranges::find_if(
@@ -121,7 +124,7 @@ std::vector<FaultKind> fault_kinds(const ScenarioPlan& plan, const RunResult& he
     const bool has_result =
         find_in(healthy.components, part.name, &ComponentResult::name) != nullptr;
     if (has_result && !part.plan.profile.instance_steps.empty()) {
-      add_instance_faults(part,
+      add_instance_faults(model.of(part),
                           healthy,
                           {.name = part.name,
                            .component = part.name,

@@ -13,8 +13,8 @@
 #include "planning/judgement.h"
 #include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
 #include "sim/stats/operation_windows.h"
-#include "sim/yaml/yaml_text.h"
 
 namespace napkin::planning {
 
@@ -81,15 +81,6 @@ void select_objectives(ScenarioPlan& plan, bool of_outage) {
   }
 }
 
-Duration longest_time_in(const Node& node) {
-  const Parsed<Quantity> time =
-      node.is_scalar() ? parse_quantity(node.text(), QuantityKind::kDuration) : Parsed<Quantity>();
-  Duration longest{time ? time->whole : 0};
-  for_each_child(
-      node, [&longest](const Node& child) { longest = std::max(longest, longest_time_in(child)); });
-  return longest;
-}
-
 bool belongs_to(const std::string& address, const std::string& name) {
   return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
 }
@@ -136,6 +127,10 @@ void add_failures(const RunResult& result,
 
 }  // namespace
 
+bool is_silent(const Experiment& experiment) {
+  return find_in(experiment.faults, Fault::Manner::kIsSilent, &Fault::manner) != nullptr;
+}
+
 Time time_of_failure(const ScenarioPlan& plan) {
   Time last = plan.keys.run.warm_up.length;
   for (const TimelineEntry& entry : plan.keys.timeline) {
@@ -147,24 +142,19 @@ Time time_of_failure(const ScenarioPlan& plan) {
 }
 
 Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure) {
+  const SystemModel model(plan);
   Duration longest = kTimeToReturn;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    if (std::ranges::any_of(failure.addresses,
-                            [&part](const auto& one) { return belongs_to(one, part.name); })) {
-      longest = std::max(longest, 2 * std::min<Duration>(longest_time_in(part.node), 15min));
+  for (const ComponentModel& component : model.components()) {
+    const auto is_own = [&component](const std::string& one) {
+      return belongs_to(one, component.name());
+    };
+    if (std::ranges::any_of(failure.addresses, is_own)) {
+      for (const Fact<Duration>& delay : component.delays) {
+        longest = std::max(longest, 2 * std::min<Duration>(delay.value, 15min));
+      }
     }
   }
   return longest;
-}
-
-std::string timeline_setting(const ScenarioPlan& plan, const std::vector<std::string>& faults) {
-  std::vector<std::string> entries;
-  for (const TimelineEntry& entry : plan.keys.timeline) {
-    if (entry.kind->traits.is_planned) {
-      entries.push_back(yaml_text(entry.node));
-    }
-  }
-  return fmt::format("timeline=[{}]", fmt::join(joined(std::move(entries), faults), ", "));
 }
 
 FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth)
@@ -177,11 +167,11 @@ FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Dept
       failure_time_(time_of_failure(plan_)) {}
 
 void FaultTrials::run_healthy() {
-  const std::vector<std::string> no_faults{timeline_with({})};
   const Time until = failure_time_ + kFirstLook;
   const bool is_brief = depth_ == Depth::kServiceOnly;
   try {
-    healthy_ = run_briefly(no_faults,
+    healthy_ = run_briefly({},
+                           {},
                            is_brief ? Time{0} : warm_up_,
                            until,
                            is_brief ? kHealthyEventsMax : std::numeric_limits<std::int64_t>::max(),
@@ -193,7 +183,7 @@ void FaultTrials::run_healthy() {
   compared_ = healthy_;
   if (healthy_.duration < until && healthy_.duration.count() > 0) {
     reduce_load(to_seconds(healthy_.duration) / to_seconds(until));
-    compared_ = run_briefly(no_faults, Time{0}, until, kHealthyEventsMax);
+    compared_ = run_briefly({}, {}, Time{0}, until, kHealthyEventsMax);
   }
   measured_ = measured_time(compared_);
   failure_time_ =
@@ -218,15 +208,32 @@ Duration FaultTrials::affordable() const {
   return in_whole_seconds(Law::to_duration(1e9 * seconds));
 }
 
-FaultTrial FaultTrials::kill(const FailureCase& failure, const std::vector<std::string>& further) {
+FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
+                                       const std::vector<std::string>& further) {
+  FaultTrial refusing = kill(failure, Fault::Manner::kRefuses, further);
+  if (refusing.sustained == Verdict::kMissed) {
+    return refusing;
+  }
+  FaultTrial silent = kill(failure, Fault::Manner::kIsSilent, further);
+  const bool is_worse = silent.sustained == refusing.sustained
+                            ? silent.outage.failed > refusing.outage.failed
+                            : silent.sustained != Verdict::kMet;
+  return std::move(is_worse ? silent : refusing);
+}
+
+FaultTrial FaultTrials::kill(const FailureCase& failure,
+                             Fault::Manner manner,
+                             const std::vector<std::string>& further) {
   constexpr double kBusy = 0.8;
   constexpr int kLooksMax = 4;
-  const std::vector<std::string> own = joined(further, std::vector{timeline_with(failure)});
+  const Experiment experiment{collected(failure.addresses, [&](const std::string& address) {
+    return Fault{address, manner, failure_time_};
+  })};
   const double allowed = allowed_share(failure);
   const Duration patience = time_to_return(plan_, failure);
   const Duration longest = std::min(patience, affordable() - failure_time_ - measured_);
   Duration settling = kSettlingFirst;
-  FaultTrial trial = observe(own, settling, measured_, allowed);
+  FaultTrial trial = observe(further, experiment, settling, measured_, allowed);
   if (allowed == 0 && loses_shard(failure, trial.outage)) {
     trial.outage.is_lasting = true;
     trial.outage.unanswered = std::max(trial.outage.unanswered, kLeastShare);
@@ -244,37 +251,39 @@ FaultTrial FaultTrials::kill(const FailureCase& failure, const std::vector<std::
     const bool has_ended = !has_settled && outage.length + kSettlingFirst < outage.observed;
     const Duration next = has_ended && look == 2 ? outage.length + kSettlingFirst : 7 * settling;
     settling = look == kLooksMax ? longest : std::min(next, longest);
-    trial = observe(own, settling, measured_, allowed);
+    trial = observe(further, experiment, settling, measured_, allowed);
   }
   // The queue of a busy resource needs time to build up.
   const Duration longer = std::min(8 * measured_, affordable() / 8);
   const std::optional<Bottleneck>& busiest = trial.result.bottleneck;
   if (trial.sustained == Verdict::kMet && busiest && busiest->level > kBusy &&
       longer > 2 * measured_) {
-    trial = observe(own, settling, longer, allowed);
+    trial = observe(further, experiment, settling, longer, allowed);
   }
   if (trial.outage.is_lasting && allowed > 0 && settling < patience &&
       trial.result.overloads.empty()) {
     trial.outage.is_known = false;  // a longer run would cost too much
     trial.sustained = Verdict::kInconclusive;
   }
-  judge_totals(own, trial);
+  judge_totals(further, trial);
   return trial;
 }
 
 FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
+                                const Experiment& experiment,
                                 Duration settling,
                                 Duration measured,
                                 double allowed) {
   const Time since = failure_time_ + settling;
   FaultTrial trial;
+  trial.experiment = experiment;
   if (depth_ == Depth::kObjectives) {
     CompiledScenario scenario =
-        trials_.load_for(joined(settings_, settings), since, since + measured);
+        trials_.load_for(joined(settings_, settings), experiment, since, since + measured);
     select_objectives(scenario.plan, false);
     trial.result = trials_.run(scenario);
   } else {
-    trial.result = run_briefly(settings, since, since + measured, 2 * kFaultyEventsMax);
+    trial.result = run_briefly(settings, experiment, since, since + measured, 2 * kFaultyEventsMax);
   }
   trial.outage = outage_in(trial.result, allowed);
   trial.sustained = trial.outage.is_lasting ? Verdict::kMissed : judge_trial(trial.result).verdict;
@@ -291,8 +300,10 @@ void FaultTrials::judge_totals(const std::vector<std::string>& settings, FaultTr
       std::ranges::none_of(plan_.expectations, covers_outage)) {
     return;
   }
-  CompiledScenario scenario = trials_.load_for(
-      joined(settings_, settings), warm_up_, trial.result.warm_up + kSettlingFirst);
+  CompiledScenario scenario = trials_.load_for(joined(settings_, settings),
+                                               trial.experiment,
+                                               warm_up_,
+                                               trial.result.warm_up + kSettlingFirst);
   select_objectives(scenario.plan, true);
   const RunResult whole = trials_.run(scenario);
   trial.result.expectations = joined(std::move(trial.result.expectations), whole.expectations);
@@ -304,21 +315,16 @@ void FaultTrials::judge_totals(const std::vector<std::string>& settings, FaultTr
 }
 
 RunResult FaultTrials::run_briefly(const std::vector<std::string>& settings,
+                                   const Experiment& experiment,
                                    Time since,
                                    Time until,
                                    std::int64_t events_max,
                                    bool traces) {
-  CompiledScenario scenario = trials_.load_for(joined(settings_, settings), since, until);
+  CompiledScenario scenario =
+      trials_.load_for(joined(settings_, settings), experiment, since, until);
   scenario.plan.expectations.clear();
   scenario.plan.keys.run.trace = traces;
   return trials_.run_once(std::move(scenario), events_max);
-}
-
-std::string FaultTrials::timeline_with(const FailureCase& failure) const {
-  return timeline_setting(plan_, collected(failure.addresses, [this](const std::string& address) {
-                            return fmt::format(
-                                "{{at: {}ns, kill: \"{}\"}}", failure_time_.count(), address);
-                          }));
 }
 
 /// The share of requests that may stay without an answer: none if nothing can replace a killed

@@ -22,10 +22,14 @@ struct Outage {
   double failed = 0;        ///< requests that fail during `length`, beyond the usual ones
 };
 
+/// True if the parts are silent, and do not refuse connections.
+[[nodiscard]] bool is_silent(const Experiment& experiment);
+
 /// The effect of one failure.
 struct FaultTrial {
   RunResult result;  ///< measures the time after the outage
   Outage outage;
+  Experiment experiment{};
   Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
 };
 
@@ -34,10 +38,6 @@ struct FaultTrial {
 
 /// At least three minutes. A component may be set to wait longer before it replaces an instance.
 [[nodiscard]] Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure);
-
-/// The override that puts these entries in place of the faults of the timeline.
-[[nodiscard]] std::string timeline_setting(const ScenarioPlan& plan,
-                                           const std::vector<std::string>& faults);
 
 /// Kills parts of a system for good, each failure in runs of its own, and compares with a run
 /// without faults. `plan --survive` and `graph` both use these trials.
@@ -60,7 +60,12 @@ class FaultTrials {
 
   /// `further` are settings of this trial alone.
   [[nodiscard]] FaultTrial kill(const FailureCase& failure,
+                                Fault::Manner manner,
                                 const std::vector<std::string>& further = {});
+
+  /// The worse trial of two: the parts refuse connections, and they are silent.
+  [[nodiscard]] FaultTrial kill_both_ways(const FailureCase& failure,
+                                          const std::vector<std::string>& further = {});
 
   [[nodiscard]] Time failure_time() const { return failure_time_; }
 
@@ -72,18 +77,19 @@ class FaultTrials {
 
  private:
   [[nodiscard]] RunResult run_briefly(const std::vector<std::string>& settings,
+                                      const Experiment& experiment,
                                       Time since,
                                       Time until,
                                       std::int64_t events_max,
                                       bool traces = false);
   [[nodiscard]] FaultTrial observe(const std::vector<std::string>& settings,
+                                   const Experiment& experiment,
                                    Duration settling,
                                    Duration measured,
                                    double allowed);
   void judge_totals(const std::vector<std::string>& settings, FaultTrial& trial);
   void reduce_load(double share);
   [[nodiscard]] Duration affordable() const;
-  [[nodiscard]] std::string timeline_with(const FailureCase& failure) const;
   [[nodiscard]] double allowed_share(const FailureCase& failure) const;
   [[nodiscard]] Outage outage_in(const RunResult& result, double allowed) const;
 

@@ -7,47 +7,29 @@
 
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
 namespace {
 
-constexpr std::string_view kRateFactor = "rate_factor";
-
-/// The longest timeout of the calls below `node` that are retried; nothing without retries.
-std::optional<Duration> retried_timeout(const Node& node) {
-  std::optional<Duration> longest;
-  if (const Node retry = node.at("retry")) {
-    const std::optional<Quantity> retries = number_at(retry, "retries", QuantityKind::kCount);
-    if (!retries || retries->whole > 0) {
-      longest =
-          Duration{number_at(node, "timeout", QuantityKind::kDuration).value_or(Quantity{}).whole};
-    }
-  }
-  for_each_child(
-      node, [&longest](const Node& child) { longest = std::max(longest, retried_timeout(child)); });
-  return longest;
-}
-
-std::vector<std::string> parts_with_arrivals(const ScenarioPlan& plan) {
-  std::vector<std::string> names;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    if (find_in(part.plan.profile.settings, kRateFactor, &SettingInfo::name) != nullptr) {
-      names.push_back(part.name);
-    }
-  }
-  return names;
+bool can_rise(const ComponentModel& component) {
+  return component.load && !component.load->factor_setting.empty();
 }
 
 }  // namespace
 
 std::optional<Burst> burst_for(const ScenarioPlan& plan) {
-  std::optional<Duration> timeout;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    timeout = std::max(timeout, retried_timeout(part.node));
+  const SystemModel model(plan);
+  std::optional<Duration> timeout;  // the longest one of the calls that are retried
+  for (const ComponentModel& component : model.components()) {
+    for (const CallModel& call : component.calls) {
+      if (call.retries.value > 0) {
+        timeout = std::max(timeout.value_or(0s), call.timeout ? call.timeout->value : 0s);
+      }
+    }
   }
-  if (!timeout || parts_with_arrivals(plan).empty()) {
+  if (!timeout || std::ranges::none_of(model.components(), can_rise)) {
     return std::nullopt;
   }
   return Burst{.length = std::chrono::ceil<std::chrono::seconds>(
@@ -59,28 +41,26 @@ bool recovers(Trials& trials, const std::vector<std::string>& settings, const Bu
   constexpr Duration kJudged = 6s;
   constexpr std::int64_t kEventsMax = 200'000'000;
   const ScenarioPlan plan = trials.load(settings).plan;
+  const SystemModel model(plan);
   const Time calm = std::chrono::ceil<std::chrono::seconds>(plan.keys.run.warm_up.length);
   const Time start = calm + 3s;
-  const std::vector<std::string> entries =
-      collected(parts_with_arrivals(plan), [&](const std::string& name) {
-        return fmt::format("{{at: {}ns, for: {}ns, set: \"{}.{}\", to: {:.4f}}}",
-                           start.count(),
-                           burst.length.count(),
-                           name,
-                           kRateFactor,
-                           burst.times);
-      });
-  std::vector<std::string> all = settings;
-  all.push_back(fmt::format("timeline=[{}]", fmt::join(entries, ", ")));
-  for (const WrittenComponent& component : written_components(plan)) {
-    if (component.node.at("arrivals").at("spikes")) {
-      all.push_back(component.path + ".arrivals.spikes=[]");
+  std::vector<std::string> entries;
+  for (const ComponentModel& component : model.components()) {
+    if (can_rise(component)) {
+      const std::string action = fmt::format(R"(set: "{}.{}", to: {:.4f})",
+                                             component.name(),
+                                             component.load->factor_setting,
+                                             burst.times);
+      entries.push_back(entry_text(start, burst.length, action));
     }
   }
+  const KeyChange timeline{"timeline", fmt::format("[{}]", fmt::join(entries, ", "))};
+  const std::vector<std::string> all =
+      joined(settings, settings_of(joined(model.without_spikes(), {timeline})));
   // Most systems recover at once, which a short run shows.
   for (const Duration waited : {Duration{4s}, kRecoveryMax}) {
     const Time since = start + burst.length + waited;
-    CompiledScenario scenario = trials.load_for(all, calm, since + kJudged);
+    CompiledScenario scenario = trials.load_for(all, {}, calm, since + kJudged);
     scenario.plan.expectations.clear();
     const RunResult result = trials.run_once(std::move(scenario), kEventsMax);
     const auto is_down = [&](const OperationResult& operation) {

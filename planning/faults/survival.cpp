@@ -22,7 +22,8 @@ Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
           .verdict = trial.sustained,
           .failed = failed / std::max(failed + completed, 1.0),
           .outage = trial.outage,
-          .shortfall = shortfall_of(result)};
+          .shortfall = shortfall_of(result),
+          .experiment = trial.experiment};
 }
 
 /// Simulates a failure. An uncertain input makes the verdict inconclusive if one of its ends
@@ -30,11 +31,11 @@ Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
 Survival judge(FaultTrials& faults,
                const std::vector<ValueRange>& ranges,
                const FailureCase& failure) {
-  Survival survival = survival_of(failure, faults.kill(failure));
+  Survival survival = survival_of(failure, faults.kill_both_ways(failure));
   for (const ValueRange& range : ranges) {
     const auto [lowest, highest] = ends_of(range);
     for (const std::string& end : {lowest, highest}) {
-      const Verdict other = faults.kill(failure, {end}).sustained;
+      const Verdict other = faults.kill_both_ways(failure, {end}).sustained;
       if (other != survival.verdict) {
         survival.verdict = Verdict::kInconclusive;
         survival.decisive = end;

@@ -18,6 +18,7 @@ struct Survival {
   double failed = 0;  ///< share of all requests in the run of the trial
   Outage outage{};
   Shortfall shortfall{};
+  Experiment experiment{};  ///< the worse one of the two manners
   std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
 };
 

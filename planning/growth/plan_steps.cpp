@@ -14,30 +14,14 @@
 #include "planning/cost/exclusions.h"
 #include "planning/faults/recovery.h"
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
+#include "sim/spec/part_owner.h"
 
 namespace napkin::planning {
 
 namespace {
 
 using Settings = std::vector<std::string>;
-
-/// The value of a path such as `web.replicas` before a purchase; empty if the path is not simple.
-std::string value_before(const ScenarioPlan& plan, const std::string& path) {
-  const Node& root = plan.root;
-  for (Node node : {root, root.at("params"), root.at("components"), root.at("groups")}) {
-    for (std::size_t begin = 0; node && begin <= path.size();) {
-      const std::size_t end = std::min(path.find('.', begin), path.size());
-      node = node.at(path.substr(begin, end - begin));
-      begin = end + 1;
-    }
-    if (node && node.is_scalar()) {
-      return node.text();
-    }
-  }
-  const std::size_t dot = path.rfind('.');
-  const ScenarioPlan::Part* const part = plan.find_part(path.substr(0, dot));
-  return part == nullptr ? "" : key_text(*part, path.substr(dot + 1));
-}
 
 /// With the modulo, a key stays if both remainders are equal. Other algorithms move only the share
 /// of the new shards.
@@ -51,11 +35,14 @@ std::vector<Resharding> reshardings_between(const ScenarioPlan& before,
                                             const DataGrowth& growth) {
   constexpr double kUsualCopy = 20e6;  // as for the action `reshard`
   const std::vector<StoredData> all_data = stored_data(after, growth);
+  const SystemModel model(after);
   std::vector<Resharding> moves;
   for (const ScenarioPlan::Part& part : after.parts) {
     const ScenarioPlan::Part* const old = before.find_part(part.name);
     const StoredData* const data = find_in(all_data, &part, &StoredData::part);
-    const bool has_disks = data == nullptr ? has_storage_engine(part) : !data->keys.is_in_memory;
+    const ComponentModel& component = model.of(part);
+    const bool has_disks =
+        data == nullptr ? component.is_database && is_in_system(part) : !data->keys.is_in_memory;
     if (old == nullptr || !has_disks || part.plan.profile.are_instances_interchangeable) {
       continue;
     }
@@ -64,11 +51,11 @@ std::vector<Resharding> reshardings_between(const ScenarioPlan& before,
     if (move.to <= move.from) {
       continue;
     }
-    move.moved_share = moved_share(key_text(part, "shard_by"), move.from, move.to);
+    move.moved_share = moved_share(component.placement.value, move.from, move.to);
     move.bytes_per_second = data == nullptr ? kUsualCopy : data->keys.copy_bps / 8;
     // A new shard gets its rows once, and passes them on. A new node fetches its own copies.
-    const double copies = steps.size() > 1 ? 1 : static_cast<double>(copies_in(part));
-    const Parsed<Quantity> row = parse_quantity(key_text(part, "row_bytes"), QuantityKind::kBytes);
+    const double copies = steps.size() > 1 ? 1 : static_cast<double>(component.copies.value);
+    const std::optional<Fact<double>>& row = component.row_bytes;
     if (data != nullptr) {
       move.moved_bytes = data->bytes * copies * move.moved_share;
     } else if (row && part.plan.profile.rows > 0) {
@@ -252,7 +239,7 @@ class StepSearch {
         .first_month = first, .last_month = last, .settings = grid_.settings(fleet.point)};
     for (std::size_t axis = 0; axis < fleet.values.size(); ++axis) {
       const std::string& path = grid_.axes()[axis].path;
-      const std::string from = value_before(old.plan, path);
+      const std::string from = SystemModel(old.plan).value_text(path);
       if (from != fleet.values[axis]) {
         step.changes.push_back({path, from, fleet.values[axis]});
       }

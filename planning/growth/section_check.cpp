@@ -17,7 +17,6 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/spec/planning_keys.h"
-#include "sim/yaml/yaml_text.h"
 
 namespace napkin::planning {
 
@@ -28,20 +27,6 @@ using SectionSettings = std::vector<std::string>;
 /// Of the values of one key, and of the combinations. The plan reports a mistake in the others when
 /// it reaches them.
 constexpr std::size_t kCheckedVariantsMax = 32;
-
-/// Each variant reads the file again, so the sources of its marks are other objects.
-bool is_same_position(const Mark& one, const Mark& other) {
-  return one.file() == other.file() && one.line == other.line && one.column == other.column;
-}
-
-bool has_position(const Node& node, const Mark& mark) {
-  return is_same_position(node.mark(), mark) ||
-         std::ranges::any_of(node.items(),
-                             [&mark](const Node& item) { return has_position(item, mark); }) ||
-         std::ranges::any_of(node.entries(), [&mark](const NodeEntry& entry) {
-           return is_same_position(entry.mark, mark) || has_position(entry.value, mark);
-         });
-}
 
 /// Evenly chosen numbers below `count`, with the first and the last one.
 std::vector<std::size_t> checked_indices(std::size_t count) {
@@ -69,28 +54,20 @@ std::vector<std::string> paths_of_load(const LoadParameter& parameter) {
                    [](const std::string& setting) { return setting.substr(0, setting.find('=')); });
 }
 
-std::string text_of_parts(const ScenarioPlan& plan) {
-  std::string text;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    text += yaml_text(part.node);
-  }
-  return text;
-}
-
 class SectionChecker {
  public:
   SectionChecker(const ScenarioPlan& plan, const SectionCheck& check, Diagnostics& diagnostics)
       : plan_(plan),
-        section_(plan.root.at("planning")),
+        places_(planning_places(plan)),
         check_(check),
         diagnostics_(diagnostics),
         known_(diagnostics.sorted()) {}
 
   void run() {
-    if (section_.at("growth") || check_.needs_load) {
+    if (places_.growth || check_.needs_load) {
       check_growth();
     }
-    if (const Node survive = section_.at("survive"); is_sound_text(survive)) {
+    if (const Place& survive = places_.survive; is_sound_text(survive)) {
       Diagnostics mistakes;
       static_cast<void>(
           read_failure_cases(plan_, {}, survive.text(), mistakes, Sampling::kBusiest));
@@ -101,15 +78,14 @@ class SectionChecker {
 
  private:
   /// False for a value that is missing, or whose mistake is known.
-  [[nodiscard]] bool is_sound_text(const Node& node) const {
-    return node.is_scalar() && !node.is_null() &&
-           std::ranges::none_of(known_, [&node](const Diagnostic& known) {
-             return is_same_position(known.mark, node.mark());
+  [[nodiscard]] bool is_sound_text(const Place& value) const {
+    return value.has_text() && std::ranges::none_of(known_, [&value](const Diagnostic& known) {
+             return is_same_position(known.mark, value.mark());
            });
   }
 
   /// Moves mistakes without a position to `place`. `hint` replaces an empty one.
-  void report(const Node& place, const std::vector<Diagnostic>& mistakes, const char* hint = "") {
+  void report(const Place& place, const std::vector<Diagnostic>& mistakes, const char* hint = "") {
     for (Diagnostic mistake : mistakes) {
       mistake.hint = mistake.hint.empty() ? hint : mistake.hint;
       diagnostics_.add(mistake.mark.source ? mistake : moved_to(place, mistake));
@@ -117,7 +93,7 @@ class SectionChecker {
   }
 
   /// Nothing after a report at `place`, which is the origin of the settings.
-  std::optional<ScenarioPlan> variant(const SectionSettings& settings, const Node& place) {
+  std::optional<ScenarioPlan> variant(const SectionSettings& settings, const Place& place) {
     Diagnostics mistakes;
     CompiledScenario scenario = check_.load(settings, mistakes);
     bool is_valid = true;
@@ -134,7 +110,7 @@ class SectionChecker {
       for (const std::string& setting : settings) {
         subject += (subject.empty() ? "with " : " and ") + setting;
       }
-      if (has_position(section_, mark)) {
+      if (places_.section.contains(mark)) {
         const std::string start = settings.size() > 1 ? subject + ": " : "";
         diagnostics_.add({mark, mistake.length, start + mistake.message, hint});
         continue;
@@ -147,12 +123,12 @@ class SectionChecker {
   }
 
   void check_growth() {
-    const Node growth = place_in_section(plan_, "growth");
-    const Node of = section_.at("growth").at("of");
+    const Place growth = places_.or_section(places_.growth);
+    const Place& of = places_.growth_of;
     if (of && !is_sound_text(of)) {
       return;
     }
-    const Node place = of ? of : growth;
+    const Place& place = of ? of : growth;
     const std::string name = of ? of.text() : "load";
     Diagnostics mistakes;
     const std::optional<LoadParameter> parameter = LoadParameter::find(plan_, name, mistakes);
@@ -162,8 +138,8 @@ class SectionChecker {
     }
     grown_ = paths_of_load(*parameter);
     const std::size_t mistakes_before = diagnostics_.count();
-    for (const Node& row : section_.at("growth").at("table").items()) {
-      if (const Node load = row.at("load"); is_sound_text(load)) {
+    for (const Place& load : places_.loads) {
+      if (is_sound_text(load)) {
         Diagnostics of_row;
         static_cast<void>(parameter->read(load.text(), of_row));
         report(load, of_row.sorted());
@@ -182,31 +158,31 @@ class SectionChecker {
   /// Else every fleet would seem to be enough.
   void check_that_load_grows(const LoadParameter& parameter,
                              const std::string& name,
-                             const Node& place) {
+                             const Place& place) {
     const auto today = variant(parameter.settings(parameter.value()), place);
     const auto later =
         today ? variant(parameter.settings(parameter.at_least(1.1 * parameter.value())), place)
               : std::nullopt;
-    if (today && later && text_of_parts(*today) == text_of_parts(*later)) {
-      diagnostics_.error(place,
-                         fmt::format("no component uses {}", quote(name)),
-                         "use it in the arrivals of the clients, or change planning.growth.of");
+    if (today && later && SystemModel(*today).has_components_of(SystemModel(*later))) {
+      diagnostics_.add(
+          place.mistake(fmt::format("no component uses {}", quote(name)),
+                        "use it in the arrivals of the clients, or change planning.growth.of"));
     }
   }
 
   void check_vary() {
-    const Node vary = section_.at("vary");
+    const Place& vary = places_.vary;
     const std::size_t mistakes_before = diagnostics_.count();
     std::vector<std::string> texts;
     std::vector<std::string> paths;
-    for (const Node& item : vary.items()) {
+    for (const Place& item : places_.axes) {
       Diagnostics mistakes;
       const std::optional<Axis> axis =
           is_sound_text(item) ? read_axis(item.text(), mistakes) : std::nullopt;
       if (!mistakes.empty() && !texts.empty() && item.text().find('=') == std::string::npos) {
-        diagnostics_.error(item,
-                           quote(item.text()) + " names no key",
-                           "a comma ends an item of the list; quote such as \"web.cores=2,4,8\"");
+        diagnostics_.add(
+            item.mistake(quote(item.text()) + " names no key",
+                         "a comma ends an item of the list; quote such as \"web.cores=2,4,8\""));
         continue;
       }
       report(item, mistakes.sorted());
@@ -232,22 +208,21 @@ class SectionChecker {
   }
 
   /// `earlier` are the short paths of the items before this one.
-  void check_axis(const Axis& axis, const Node& item, const std::vector<std::string>& earlier) {
+  void check_axis(const Axis& axis, const Place& item, const std::vector<std::string>& earlier) {
     const std::string path(short_path(axis.path));
     const std::string first = path.substr(0, path.find_first_of(".["));
-    const Node params = plan_.root.at("params");
+    const std::vector<std::string> params = SystemModel(plan_).parameter_names(false);
     if (find_in(earlier, path) != nullptr) {
-      diagnostics_.error(item, quote(axis.path) + " varies twice", "list all of its values once");
+      diagnostics_.add(
+          item.mistake(quote(axis.path) + " varies twice", "list all of its values once"));
     } else if (find_in(grown_, path, short_path) != nullptr) {
-      diagnostics_.error(item,
-                         quote(axis.path) + " is the load that grows, so the plan cannot choose it",
-                         "remove this item");
-    } else if (axis.path.starts_with("params.") && params.find(first) == nullptr) {
-      diagnostics_.error(item,
-                         "the scenario has no parameter " + quote(first),
-                         params.entries().empty()
-                             ? "declare it under params:"
-                             : suggestion(first, collected(params.entries(), &NodeEntry::key)));
+      diagnostics_.add(
+          item.mistake(quote(axis.path) + " is the load that grows, so the plan cannot choose it",
+                       "remove this item"));
+    } else if (axis.path.starts_with("params.") && find_in(params, first) == nullptr) {
+      diagnostics_.add(
+          item.mistake("the scenario has no parameter " + quote(first),
+                       params.empty() ? "declare it under params:" : suggestion(first, params)));
     } else {
       for (const std::size_t index : checked_indices(axis.values.size())) {
         if (!variant({axis.path + "=" + axis.values[index]}, item)) {
@@ -258,7 +233,7 @@ class SectionChecker {
   }
 
   const ScenarioPlan& plan_;
-  Node section_;
+  PlanningPlaces places_;
   const SectionCheck& check_;
   Diagnostics& diagnostics_;
   std::vector<Diagnostic> known_;   // the mistakes of the scenario as it is written
@@ -268,12 +243,9 @@ class SectionChecker {
 }  // namespace
 
 void check_section(const ScenarioPlan& plan, const SectionCheck& check, Diagnostics& diagnostics) {
-  const Node section = plan.root.at("planning");
-  const auto is_inside = [&section](const Diagnostic& one) {
-    return has_position(section, one.mark);
-  };
-  if (!section.is_map() || diagnostics.is_full() ||
-      !std::ranges::all_of(diagnostics.sorted(), is_inside)) {
+  const Place section = planning_places(plan).section;
+  const auto is_inside = [&section](const Diagnostic& one) { return section.contains(one.mark); };
+  if (!section || diagnostics.is_full() || !std::ranges::all_of(diagnostics.sorted(), is_inside)) {
     return;
   }
   try {
@@ -281,27 +253,22 @@ void check_section(const ScenarioPlan& plan, const SectionCheck& check, Diagnost
   } catch (const TooManyMistakes&) {
     diagnostics.throw_if_any();
     Diagnostics few;
-    few.error(section, "this section has too many mistakes", "see napkin help planning");
+    few.add(section.mistake("this section has too many mistakes", "see napkin help planning"));
     throw ScenarioError(few);
   }
 }
 
 std::vector<SettingPlace> places_in_section(const ScenarioPlan& plan) {
-  const Node section = plan.root.at("planning");
-  std::vector<SettingPlace> places = places_of_axes(section.at("vary").items());
-  const Node of = section.at("growth").at("of");
+  const PlanningPlaces written = planning_places(plan);
+  std::vector<SettingPlace> places = places_of_axes(written.axes);
+  const Place& of = written.growth_of;
   Diagnostics reported_by_the_check;
   if (const auto load = LoadParameter::find(plan, of ? of.text() : "load", reported_by_the_check)) {
     for (std::string& path : paths_of_load(*load)) {
-      places.push_back({std::move(path), place_in_section(plan, "growth")});
+      places.push_back({std::move(path), written.or_section(written.growth)});
     }
   }
   return places;
-}
-
-Node place_in_section(const ScenarioPlan& plan, const std::string& key) {
-  const Node section = plan.root.at("planning");
-  return section.at(key) ? section.at(key) : section;
 }
 
 }  // namespace napkin::planning

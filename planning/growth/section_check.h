@@ -26,7 +26,4 @@ void check_section(const ScenarioPlan& plan, const SectionCheck& check, Diagnost
 /// The values of the section from which the whole plan derives its settings.
 [[nodiscard]] std::vector<SettingPlace> places_in_section(const ScenarioPlan& plan);
 
-/// The value of a key of the section; the section itself if it lacks the key.
-[[nodiscard]] Node place_in_section(const ScenarioPlan& plan, const std::string& key);
-
 }  // namespace napkin::planning

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "planning/growth/plan_steps.h"
-#include "planning/growth/section_check.h"
 #include "sim/base/ranges.h"
 #include "sim/scenario/places.h"
 
@@ -52,7 +51,7 @@ class PlanDetails {
     for (const auto& [name, level] : resource_levels(trials_.run(today))) {
       if (level >= kWorthARow) {
         add_resource({name, level}, [&, busy = level](const MonthDemand& month) {
-          return busy >= 0.99 ? 1 : busy * month.peak / plan_.parameter.value();
+          return busy >= kAlwaysBusy ? 1 : busy * month.peak / plan_.parameter.value();
         });
       }
     }
@@ -194,6 +193,7 @@ WholePlan make_whole_plan(Trials& trials,
                           const std::function<void(const std::string&)>& tell) {
   const ScenarioPlan written = trials.whole_plan();
   const PlanningKeys keys = planning_keys(written);
+  const PlanningPlaces places = planning_places(written);
   const LoadParameter parameter = find_parameter(trials, keys.growth.of);
   WholePlan plan{.keys = keys,
                  .parameter = parameter,
@@ -203,7 +203,7 @@ WholePlan make_whole_plan(Trials& trials,
   trials.until_stopped([&] {
     PlanDetails details(trials, prices, plan);
     // A fleet may have too few or too many parts for the failures.
-    blame(place_in_section(written, "survive"), [&] { find_steps(trials, prices, tell, plan); });
+    blame(places.or_section(places.survive), [&] { find_steps(trials, prices, tell, plan); });
     tell("measuring the resources and the bills");
     details.add_outlook();
     if (plan.steps.empty()) {
@@ -219,7 +219,7 @@ WholePlan make_whole_plan(Trials& trials,
     if (plan.steps.size() > 1) {
       details.add_availability(plan.steps.back());
     }
-    blame(place_in_section(written, "growth"), [&] { details.add_effects(plan.steps.back()); });
+    blame(places.or_section(places.growth), [&] { details.add_effects(plan.steps.back()); });
   });
   plan.stop_reason = trials.stop_reason();
   plan.effort = trials.effort();

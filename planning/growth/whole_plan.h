@@ -27,7 +27,7 @@ struct Limit {
   std::vector<std::string> without_price{};
 };
 
-struct KeyChange {
+struct StepChange {
   std::string path;
   std::string from;  ///< empty if it is unknown
   std::string to;
@@ -53,7 +53,7 @@ struct PlanStep {
   std::int64_t last_month = 0;
   double confirmed_load = 0;            ///< runs have met all conditions at this load
   std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
-  std::vector<KeyChange> changes{};
+  std::vector<StepChange> changes{};
   std::optional<Limit> reason{};  ///< why the fleet before it is not enough in the first month
   std::vector<Resharding> reshardings{};
   double extra_dollars = 0;  ///< a month, for machines and storage

@@ -79,20 +79,22 @@ class FixSearch {
   /// further change.
   void apply(const Attempt& base, const Remedy& remedy) {
     std::optional<Attempt> moved;
+    bool has_run = false;
     for (const std::string& value : remedy.values) {
       Fix fix = base.fix;
-      fix.settings.push_back(remedy.path + "=" + value);
+      fix.settings.push_back(KeyChange{remedy.path, value}.text());
       fix.relieves.push_back(remedy.relieves);
       std::optional<CompiledScenario> scenario;
       try {
         scenario = trials_.load(joined(load_, fix.settings));
       } catch (const ScenarioError&) {
-        break;  // the key cannot have this value
+        break;  // the value is beyond the bounds of the key
       }
       if (lack_of_memory(scenario->plan) && !lack_of_memory(base.scenario.plan)) {
         break;
       }
       Attempt next = attempt(std::move(fix), std::move(*scenario));
+      has_run = true;
       next.has_price = base.has_price && remedy.has_price;
       report_.has_undecided = report_.has_undecided || next.verdict == Verdict::kInconclusive;
       if (next.verdict == Verdict::kMet) {
@@ -103,7 +105,7 @@ class FixSearch {
         moved = std::move(next);
       }
     }
-    if (base.fix.settings.empty()) {
+    if (has_run && base.fix.settings.empty()) {
       report_.useless.push_back(remedy.path);
     }
     if (moved && moved->fix.settings.size() < kChangesMax) {

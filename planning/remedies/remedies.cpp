@@ -9,8 +9,8 @@
 
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -82,27 +82,8 @@ std::vector<std::string> larger_values(const CapacityKey& key, double load) {
   return values;
 }
 
-/// The written value of a key of a component, or its default.
-std::optional<Quantity> value_of_key(const ScenarioPlan::Part& part, const KeyInfo& key) {
-  if (part.node.at(key.name) || !key.default_text) {
-    return number_at(part.node, key.name, key.value.unit);
-  }
-  const Parsed<Quantity> parsed = parse_quantity(*key.default_text, key.value.unit);
-  if (!parsed) {
-    return std::nullopt;
-  }
-  Quantity value = *parsed;
-  return value;
-}
-
-const std::vector<KeyInfo>& keys_of_part(const ScenarioPlan::Part& part) {
-  static const std::vector<KeyInfo> kNone;
-  const ComponentKind* const kind = ComponentKinds::find(part.kind);
-  return kind == nullptr ? kNone : kind->keys().keys;
-}
-
 /// The key of the resource, and the keys that add instances of its component.
-void add_capacity(const ScenarioPlan& plan,
+void add_capacity(const SystemModel& model,
                   const BusyResource& busy,
                   std::vector<Remedy>& remedies) {
   const std::string name = busy.component->name + "." + busy.resource->name;
@@ -111,73 +92,47 @@ void add_capacity(const ScenarioPlan& plan,
     remedies.push_back(
         {own.path, larger_values(own, busy.load), name, !own.is_bandwidth && own.suffix.empty()});
   }
-  const ScenarioPlan::Part* const part = plan.find_part(busy.component->name);
-  if (part == nullptr) {
+  const ComponentModel* const component = model.find(busy.component->name);
+  if (component == nullptr) {
     return;
   }
-  for (const KeyInfo& key : keys_of_part(*part)) {
-    if (const auto count =
-            key.scaling == Scaling::kInstances ? value_of_key(*part, key) : std::nullopt) {
-      remedies.push_back({path_in_components(plan, part->node) + "." + key.name,
-                          larger_values(count->value, busy.load, false),
-                          name});
-    }
+  std::vector<Fact<double>> counts = component->sizes;
+  if (component->machines) {
+    counts.push_back(*component->machines);
   }
-  if (const Node machine = part->node.at("machine")) {
-    for (const auto& [entry, keys] : plan.keys.machines) {
-      if (entry == machine.text()) {
-        remedies.push_back({"machines." + entry + ".count",
-                            larger_values(static_cast<double>(keys.count), busy.load, false),
-                            name});
-      }
-    }
+  for (const Fact<double>& count : counts) {
+    remedies.push_back({count.key, larger_values(count.value, busy.load, false), name});
   }
 }
 
-Remedy other_timeouts(const std::string& path, double written_ns) {
-  const auto times = [written_ns](double factor) {
-    return format_quantity(QuantityKind::kDuration, factor * written_ns);
-  };
-  return {path + ".timeout", {times(2), times(4), times(10)}, "timeouts"};
-}
+/// The signs of trouble among the failures of a run.
+struct Symptoms {
+  bool has_timeouts = false;
+  bool may_retry = false;  // requests fail, and nothing is overloaded
+};
 
-/// The retries and the timeouts of all calls below `node`.
-void add_call_remedies(const std::string& path,
-                       const Node& node,
-                       bool has_timeouts,
+/// Limits the retries of calls, and lengthens their timeouts. Users may also wait longer than by
+/// default, or try again.
+void add_call_remedies(const ComponentModel& component,
+                       const Symptoms& symptoms,
                        std::vector<Remedy>& remedies) {
-  if (const Node retry = node.at("retry"); retry && !retry.at("budget")) {
-    remedies.push_back({path + ".retry.budget", {"10%"}, "retries"});
-  }
-  if (const auto timeout = number_at(node, "timeout", QuantityKind::kDuration);
-      timeout && has_timeouts) {
-    remedies.push_back(other_timeouts(path, timeout->value));
-  }
-  for (const NodeEntry& entry : node.entries()) {
-    add_call_remedies(path + "." + entry.key, entry.value, has_timeouts, remedies);
-  }
-  for (std::size_t index = 0; index < node.items().size(); ++index) {
-    add_call_remedies(
-        fmt::format("{}[{}]", path, index), node.items()[index], has_timeouts, remedies);
-  }
-}
-
-/// Users may wait longer than by default, or try again.
-void add_user_remedies(const std::string& path,
-                       const ScenarioPlan::Part& part,
-                       bool has_timeouts,
-                       bool has_failures,
-                       std::vector<Remedy>& remedies) {
-  for (const KeyInfo& key : keys_of_part(part)) {
-    if (part.node.at(key.name)) {
-      continue;
+  for (const CallModel& call : component.calls) {
+    const bool is_of_users = component.load && &call == &component.calls.front();
+    if (call.may_storm() && !call.budget.key.empty()) {
+      remedies.push_back({call.budget.key, {"10%"}, "retries"});
+    } else if (call.may_storm()) {
+      using Values = std::vector<std::string>;
+      remedies.push_back(
+          {call.retries.key, call.retries.value > 1 ? Values{"1", "0"} : Values{"0"}, "retries"});
     }
-    if (const auto timeout =
-            key.name == "timeout" && has_timeouts ? value_of_key(part, key) : std::nullopt) {
-      remedies.push_back(other_timeouts(path, timeout->value));
+    if (symptoms.has_timeouts && call.timeout && (call.timeout->is_written || is_of_users)) {
+      const auto times = [time = call.timeout->value](double factor) {
+        return format_quantity(QuantityKind::kDuration, factor * static_cast<double>(time.count()));
+      };
+      remedies.push_back({call.timeout->key, {times(2), times(4), times(10)}, "timeouts"});
     }
-    if (key.name == "retry" && has_failures) {
-      remedies.push_back({path + ".retry", {"{retries: 2, budget: 20%}"}, "failed requests"});
+    if (symptoms.may_retry && is_of_users && call.retries.key.empty()) {
+      remedies.push_back({call.retry_key, {"{retries: 2, budget: 20%}"}, "failed requests"});
     }
   }
 }
@@ -185,9 +140,10 @@ void add_user_remedies(const std::string& path,
 }  // namespace
 
 std::vector<Remedy> remedies_for(const ScenarioPlan& plan, const RunResult& result) {
+  const SystemModel model(plan);
   std::vector<Remedy> all;
   for (const BusyResource& busy : busy_resources(result)) {
-    add_capacity(plan, busy, all);
+    add_capacity(model, busy, all);
   }
   const bool has_timeouts = std::ranges::any_of(result.components,
                                                 [](const ComponentResult& one) {
@@ -198,19 +154,12 @@ std::vector<Remedy> remedies_for(const ScenarioPlan& plan, const RunResult& resu
                             });
   const bool has_failures = std::ranges::any_of(
       result.operations, [](const OperationResult& one) { return one.tally.failed_total() > 0; });
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    const std::string path = path_in_components(plan, part.node);
-    if (path.empty()) {
-      continue;
-    }
-    add_call_remedies(path, part.node, has_timeouts, all);
-    if (!part.plan.profile.sources.empty()) {
-      add_user_remedies(path, part, has_timeouts, has_failures && result.overloads.empty(), all);
-    }
+  for (const ComponentModel& component : model.components()) {
+    add_call_remedies(component, {has_timeouts, has_failures && result.overloads.empty()}, all);
   }
   std::vector<Remedy> remedies;
   for (Remedy& remedy : all) {
-    if (find_in(remedies, remedy.path, &Remedy::path) == nullptr) {
+    if (!remedy.path.empty() && find_in(remedies, remedy.path, &Remedy::path) == nullptr) {
       remedies.push_back(std::move(remedy));
     }
   }

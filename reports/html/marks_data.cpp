@@ -66,6 +66,7 @@ Json decision_mark(const RunResult& result, const ComponentDecision& decision) {
       {"type", to_string(decision.type)},
       {"component", printable(decision.component)},
       {"text", printable(with_place(result, decision_with_reason(decision), decision.instance))},
+      {"headline", printable(with_place(result, decision_headline(decision), decision.instance))},
       {"detail", printable(detail)}};
 }
 
@@ -82,6 +83,7 @@ Json marks_json(const RunView& view) {
                                    {"type", type},
                                    {"component", printable(component_at(result, event.target))},
                                    {"text", printable(text)},
+                                   {"headline", printable(text)},
                                    {"detail", ""}});
       }
     };

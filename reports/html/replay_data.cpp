@@ -14,6 +14,7 @@
 #include "reports/html/chart.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports::html {
 
@@ -209,6 +210,8 @@ Json replay_json(const RunView& view, const SystemPicture& picture) {
   return Json::Object{
       {"duration", page_seconds(result.duration)},
       {"warmUp", page_seconds(result.warm_up)},
+      {"warm", kAdvisedUse},
+      {"full", kFull},
       {"times", collected(result.replay.times, page_seconds)},
       {"bands", collected(view.bands, band_json)},
       {"marks", marks_json(view)},

@@ -8,6 +8,7 @@
 #include "reports/answer.h"
 #include "reports/terminal/over_time.h"
 #include "sim/measure/result_queries.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports::html {
 
@@ -130,7 +131,7 @@ std::string with_place_names(const RunView& view, std::string text) {
 }
 
 const char* heat_of(double level) {
-  return level >= 0.9 ? "full" : level >= 0.7 ? "warm" : "calm";
+  return is_full(level) ? "full" : level >= kAdvisedUse ? "warm" : "calm";
 }
 
 }  // namespace napkin::reports::html

@@ -214,7 +214,7 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
   if (missed != nullptr) {
     const std::optional<Bottleneck>& limit = missed->second.bottleneck;
     const std::optional<Overload>& overload = missed->second.shortfall.overload;
-    if (overload && (!limit || limit->level < planning::kBusyMost / 2)) {
+    if (overload && (!limit || limit->level < kBusyMost / 2)) {
       bottleneck = overload->component;
     } else if (limit) {
       bottleneck = PartLimit{limit->component, limit->resource}.name();

@@ -121,7 +121,7 @@ Json month_json(const planning::WholePlan& plan, std::size_t index) {
 }
 
 Json step_json(const planning::WholePlan& plan, const planning::PlanStep& step) {
-  const auto change = [](const planning::KeyChange& one) -> Json {
+  const auto change = [](const planning::StepChange& one) -> Json {
     return Json::Object{{"from", one.from}, {"path", one.path}, {"to", one.to}};
   };
   const auto resharding = [](const planning::Resharding& one) -> Json {

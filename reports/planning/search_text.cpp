@@ -37,8 +37,9 @@ std::string trouble_text(const planning::Shortfall& shortfall) {
     const std::string trouble = shortfall.stays_out && !shortfall.overload
                                     ? "service does not return"
                                     : trouble_text(afterwards);
-    return fmt::format("without {}, {}",
-                       shortfall.failure,
+    return fmt::format("{}, {}",
+                       shortfall.is_silent ? "after a power failure of " + shortfall.failure
+                                           : "without " + shortfall.failure,
                        trouble.empty() ? "no run confirms the load" : trouble);
   }
   if (const std::optional<ExpectationResult>& unmet = shortfall.unmet;

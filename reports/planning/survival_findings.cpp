@@ -27,11 +27,14 @@ std::string reason_of(const Survival& one) {
     return "depends on " + one.decisive;
   }
   const planning::Outage& outage = one.outage;
+  const std::string manner =
+      one.verdict != Verdict::kMet && planning::is_silent(one.experiment) ? "if silent: " : "";
   if (outage.is_lasting && !one.shortfall.overload) {
-    return fmt::format("{} of {} unanswered", whole_percent(outage.unanswered), outage.operation);
+    return fmt::format(
+        "{}{} of {} unanswered", manner, whole_percent(outage.unanswered), outage.operation);
   }
   const std::string trouble = trouble_text(one.shortfall);
-  return !trouble.empty()               ? trouble
+  return !trouble.empty()               ? manner + trouble
          : one.verdict == Verdict::kMet ? "sustains the load"
                                         : "too few requests";
 }
@@ -112,9 +115,18 @@ Findings findings_of(const planning::SurvivalReport& report) {
         sample.all,
         sample.name));
   }
-  answer.note(fmt::format("Each part dies at {} and stays dead. {}.",
-                          exact_duration(report.failure_time.count()),
-                          effort_text(report.effort)));
+  answer.note(
+      fmt::format("Each part dies at {} and stays dead: once it refuses connections, and once it "
+                  "is silent, as after a power failure. The worse trial counts. {}.",
+                  exact_duration(report.failure_time.count()),
+                  effort_text(report.effort)));
+  const Survival* const fatal = find_in(report.cases, Verdict::kMissed, &Survival::verdict);
+  if (fatal != nullptr && planning::is_silent(fatal->experiment) && !fatal->shortfall.overload) {
+    answer.note(
+        "Callers keep calling a silent part until a health check removes it: the check of a "
+        "balancer, or the readiness of a service. napkin has no such check for the servers of a "
+        "cache, a key_value or a queue, so their real clients may do better.");
+  }
   return answer;
 }
 
@@ -128,6 +140,8 @@ Json json_of(const planning::SurvivalReport& report) {
         {"outage_seconds", outage.is_lasting ? Json() : Json(to_seconds(outage.length))},
         {"failed", one.failed},
         {"kills", one.failure.addresses},
+        {"manner", planning::is_silent(one.experiment) ? "silent" : "refuses"},
+        {"setting", one.experiment.as_change().text()},
         {"missed", trouble_text(one.shortfall)},
         {"service_returns", one.outage.is_known ? Json(!one.outage.is_lasting) : Json()},
         {"verdict", to_string(one.verdict)}};

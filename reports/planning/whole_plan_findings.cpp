@@ -36,7 +36,7 @@ std::string when_needed(const WholePlan& plan, const PlanStep& step) {
 
 /// "web.replicas from 6 to 9 and rows.shards from 1 to 2".
 std::string changes_text(const PlanStep& step) {
-  const auto text = [](const planning::KeyChange& change) {
+  const auto text = [](const planning::StepChange& change) {
     return fmt::format(
         "{}{} to {}", change.path, change.from.empty() ? "" : " from " + change.from, change.to);
   };
@@ -218,7 +218,7 @@ void add_purchases(const WholePlan& plan, Findings& answer) {
   for (const PlanStep* const step : purchases_of(plan)) {
     const std::string sign = step->extra_dollars < 0 ? "-" : "+";
     for (std::size_t index = 0; index < step->changes.size(); ++index) {
-      const planning::KeyChange& change = step->changes[index];
+      const planning::StepChange& change = step->changes[index];
       const bool is_first = index == 0;
       table.add_row({{is_first ? when_needed(plan, *step) : ""},
                      {printable(changes_text({.changes = {change}}))},

@@ -79,7 +79,7 @@ std::string overload_of(const RunResult& result) {
                      full->name,
                      busiest_instance(part).value().resource->name,
                      whole_percent(full->busy),
-                     whole_percent(planning::kBusyMost));
+                     whole_percent(kBusyMost));
 }
 
 std::string two_sentences(const std::string& first, const std::string& second) {

@@ -14,7 +14,7 @@ components:
     timeout: 2s
     key: {zipf: {n: 200k, s: 1}}                              # some goods are popular
     requests: [{call: front.view, share: 90%}, {call: front.buy, share: 10%}]
-  front: {kind: balancer, replicas: 2, to: [web.view, web.buy], balance: least_connections}
+  front: {kind: balancer, replicas: 2, to: [web.view, web.buy], balance: least_connections, check: {every: 1s}}
   web:
     kind: service
     replicas: 6

@@ -71,7 +71,7 @@ set(napkin_standard_headers <algorithm> <array> <chrono> <cstddef> <cstdint> <fu
 set(napkin_text_headers <charconv> <cmath> <deque> <filesystem> <numeric> <ranges> <set> <unordered_map>
   <variant> <fmt/format.h> <fmt/ranges.h>)
 set(napkin_models_headers sim/component/component_kind.h sim/component/directory.h sim/net/call.h sim/net/gather.h
-  sim/swarm/trials.h models/structures/structure_kind.h)
+  sim/component/trials.h models/structures/structure_kind.h)
 set(napkin_commands_headers sim/compile/load_request.h)
 list(TRANSFORM napkin_models_headers PREPEND "${PROJECT_SOURCE_DIR}/")
 list(TRANSFORM napkin_commands_headers PREPEND "${PROJECT_SOURCE_DIR}/")

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/ranges.h"
 #include "sim/spec/address_book.h"
 
 namespace napkin {
@@ -84,10 +85,12 @@ double largest_fleet(const AddressBook& book, const ScenarioPlan::Part& part) {
 void check_connections(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   for (std::size_t server = 0; server < plan.parts.size(); ++server) {
     const ScenarioPlan::Part& part = plan.parts[server];
-    const auto limit = static_cast<double>(part.plan.profile.connections_max);
-    if (limit == 0) {
+    const Profile::Limit* const accepted =
+        find_in(part.plan.profile.limits, "max_connections", &Profile::Limit::key);
+    if (accepted == nullptr) {
       continue;
     }
+    const double limit = accepted->size;
     const PartIndex index = plan.part_index();
     const AddressBook book(plan);
     double sum = 0;

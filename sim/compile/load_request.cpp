@@ -63,6 +63,9 @@ void read_into(CompiledScenario& loaded,
   loaded.tree = load_tree(request, settings, diagnostics);
   Node& root = loaded.tree.root;
   const PlanCheck check = root && request.rewrite ? request.rewrite(root, diagnostics) : nullptr;
+  if (request.experiment && root.is_map()) {
+    root = request.experiment->applied_to(root, diagnostics);
+  }
   loaded.plan = plan_further(loaded.tree, diagnostics);
   if (check && diagnostics.empty()) {
     check(loaded.plan, diagnostics);

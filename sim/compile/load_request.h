@@ -6,10 +6,12 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/scenario/scenario_tree.h"
+#include "sim/spec/fault.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin {
@@ -31,6 +33,7 @@ struct LoadRequest {
   std::vector<Setting> budgets{};          ///< settings of `run.budget`; results do not list them
   bool evaluates_ranges = false;  ///< the caller varies uncertain values, and needs no warning
   TreeRewrite rewrite{};          ///< runs after the settings, and before the keys are read
+  std::optional<Experiment> experiment{};  ///< changes the timeline after that
 };
 
 /// A scenario that was read and checked.

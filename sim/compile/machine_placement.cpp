@@ -106,7 +106,8 @@ void add_machines(ScenarioPlan& plan, Diagnostics& diagnostics) {
                             .group = {},
                             .node = plan.root.at("machines").at(name),
                             .plan = plan_of(keys),
-                            .laws_without_variance = {}});
+                            .laws_without_variance = {},
+                            .path = "machines." + name});
     }
   }
 }

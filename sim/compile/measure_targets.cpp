@@ -168,9 +168,6 @@ class MeasuredNames {
         for (std::string& name : part->plan.profile.resource_names()) {
           add_once(operations, std::move(name));
         }
-        if (part->node.at("disk_credits")) {
-          add_once(operations, "disk_credits");
-        }
       }
       is_held = is_held || holds_measured(*part, last.name, measure.info);
     }

@@ -64,7 +64,13 @@ class PartReader {
 
   void read_map(const Node& components, const Copy& copy) {
     for (const NodeEntry& entry : components.entries()) {
+      const std::size_t first = plan_.parts.size();
       read_part(entry, copy);
+      const std::string group = copy.prefix.substr(0, copy.prefix.find_first_of(".["));
+      for (std::size_t index = first; index < plan_.parts.size(); ++index) {
+        plan_.parts[index].path =
+            (group.empty() ? "" : "groups." + group + ".") + "components." + entry.key;
+      }
     }
   }
 

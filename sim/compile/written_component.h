@@ -27,8 +27,4 @@ struct WrittenComponent {
 /// The map with another value for a key that it has. Keeps the order of the keys.
 [[nodiscard]] Node with_value(const Node& map, std::string_view key, const Node& value);
 
-/// The path of a value of a component for `--set`: "web.on.page[1].connections". Empty if the
-/// scenario has no such value.
-[[nodiscard]] std::string path_in_components(const ScenarioPlan& plan, const Node& value);
-
 }  // namespace napkin

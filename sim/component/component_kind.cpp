@@ -5,6 +5,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "sim/scenario/product.h"
+
 namespace napkin {
 
 namespace {
@@ -38,6 +40,9 @@ std::vector<const ComponentKind*> ComponentKinds::all() {
 }
 
 std::string_view kind_for(std::string_view word) {
+  if (const Product* const product = product_for(word)) {
+    return product->kind;
+  }
   std::string wanted = " " + std::string(word) + " ";
   std::transform(wanted.begin(), wanted.end(), wanted.begin(), [](char letter) {
     return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;

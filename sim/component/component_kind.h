@@ -30,7 +30,7 @@ struct ComponentKind {
   bool is_copied_by_list = false;
   /// Its measures exist also where another component holds it.
   bool is_measured_when_held = false;
-  /// Products and common terms for it, in lower case and separated by spaces.
+  /// Common terms for it, and products without a file; in lower case and separated by spaces.
   std::string_view synonyms{};
   const DeclarationInfo& (*keys)() = nullptr;
   std::vector<PartAction> (*actions)() = nullptr;

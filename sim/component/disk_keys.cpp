@@ -16,6 +16,17 @@ std::optional<DiskOptions> DiskKeys::options() const {
   return options;
 }
 
+void DiskKeys::add_to(Profile& profile) const {
+  if (disk || flush) {
+    profile.limits.push_back(
+        {.name = "disk", .use = Profile::Use::kUnknown, .key = disk ? "disk" : "flush"});
+  }
+  if (credits) {
+    profile.limits.push_back(
+        {.name = "disk_credits", .use = Profile::Use::kUnknown, .key = "disk_credits.baseline"});
+  }
+}
+
 void declare(Declaration<DiskCreditKeys>& keys) {
   keys.about("Credits of a burstable disk: an access of up to 256KiB costs one");
   keys.rate("baseline", &DiskCreditKeys::baseline)

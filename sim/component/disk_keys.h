@@ -2,6 +2,7 @@
 
 #include <optional>  // optional
 
+#include "sim/component/profile.h"
 #include "sim/net/disk.h"
 #include "sim/schema/declaration.h"
 
@@ -25,6 +26,9 @@ struct DiskKeys {
 
   /// Nothing without a disk: data is durable at once.
   [[nodiscard]] std::optional<DiskOptions> options() const;
+
+  /// Adds the resources.
+  void add_to(Profile& profile) const;
 };
 
 void declare(Declaration<DiskKeys>& keys);

@@ -79,8 +79,12 @@ Profile MachineKeys::profile() const {
                       .speed = cores / static_cast<double>(options.vcpus)}};
   profile.instance_steps = {{.name = {}, .count = count}};
   if (options.credits) {
-    profile.work_limits = {{.name = "credits", .size = options.credits->baseline * cores}};
+    profile.limits.push_back({.name = "credits",
+                              .size = options.credits->baseline * cores,
+                              .use = Profile::Use::kWork,
+                              .key = "count"});
   }
+  disk.add_to(profile);
   return profile;
 }
 

@@ -31,29 +31,32 @@ std::vector<const CallReference*> Profile::references() const {
   return references;
 }
 
+std::size_t Profile::Operation::add_lane(Lane lane) {
+  lane.fork = lane.fork == 0 ? lanes.size() : lane.fork;
+  lanes.push_back(lane);
+  return lanes.size() - 1;
+}
+
+double Profile::pause_ns() const {
+  double sum = 0;
+  for (const Limit& limit : limits) {
+    sum += limit.use == Use::kPause ? limit.each : 0;
+  }
+  return sum;
+}
+
 std::vector<std::string> Profile::resource_names() const {
-  std::vector<std::string> names = other_resources;
-  const auto add = [&names](bool exists, std::string name) {
-    if (exists) {
-      add_once(names, std::move(name));
-    }
-  };
-  add(bandwidth_bps > 0, "network");
-  add(requests_max > 0, "requests");
-  add(connections_max > 0, "connections");
-  add(rate_max > 0, "limit");
-  add(pause_ns > 0, "gc");
-  for (const Limit& limit : joined(work_limits, request_limits)) {
-    add(true, limit.name);
+  std::vector<std::string> names;
+  for (const Limit& limit : limits) {
+    add_once(names, limit.name);
   }
   for (const Operation& operation : operations) {
-    add(operation.serial_ns > 0, "lock");
-    for (const Work& work : operation.works) {
-      add(work.in_order, "log");
+    if (std::ranges::any_of(operation.works, &Work::in_order)) {
+      add_once(names, "log");
     }
     for (const Call& call : operation.calls) {
       for (const Limit& limit : call.limits) {
-        add(true, limit.name);
+        add_once(names, limit.name);
       }
     }
   }

@@ -9,6 +9,7 @@
 
 #include "sim/base/quantity.h"
 #include "sim/component/call_reference.h"
+#include "sim/component/load_shape.h"
 #include "sim/random/law.h"
 
 namespace napkin {
@@ -59,6 +60,7 @@ struct Profile {
     bool are_added = false;  ///< their number grows with the load
     std::string role{};      ///< "replicas", if other servers of the component do other work
     double speed = 1;        ///< of each while all of them work
+    std::int64_t most = 0;   ///< the limit of `each`, if servers are added
   };
 
   /// Pieces of work that a request causes.
@@ -67,15 +69,40 @@ struct Profile {
     double times = 1;         ///< number of pieces: the mean
     std::size_t servers = 0;  ///< where it is done: an index of `Profile::servers`
     bool in_order = false;    ///< an instance does one piece after the other, on one core
+    std::size_t lane = 0;     ///< an index of `Operation::lanes`
   };
 
-  /// A pool or a limit that a request holds for a time.
+  /// The time for which a request takes one unit of a limit.
+  enum class Use : std::uint8_t {
+    kCall,        ///< the round trip of the call that has the limit
+    kRequest,     ///< its whole time at the instance
+    kWork,        ///< its time on a core
+    kSerialWork,  ///< `Operation::serial_ns`, and its other work divided by the cores
+    kFixed,       ///< `Limit::each`
+    kPause,       ///< `Limit::each`; all cores of the instance stop meanwhile
+    kBytes,       ///< `Limit::each` for each byte that the instance sends
+    kUnknown,     ///< only a run shows it
+  };
+
+  /// A resource besides the cores: a pool, a quota, a lock, a network card.
   struct Limit {
     std::string name;  ///< of the resource; equal names share it if `is_shared`
     double size = 1;   ///< for the whole component, or for each instance if `is_of_instance`
     bool is_of_instance = true;
     bool is_shared = false;
     Node node{};  ///< its settings in the scenario
+    Use use = Use::kCall;
+    double each = 0;    ///< nanoseconds
+    std::string key{};  ///< that changes it, below `node` or else below the component
+  };
+
+  /// The work, delays and calls in one lane follow each other. Lane 0 is the request itself.
+  struct Lane {
+    std::size_t parent = 0;
+    /// The first of the lanes that run at the same time as this one, or instead of it. The parent
+    /// waits for the longest of them.
+    std::size_t fork = 0;
+    double share = 1;  ///< of its time, for which the parent waits
   };
 
   /// A call that a request causes.
@@ -90,6 +117,7 @@ struct Profile {
     /// The pool that its connection comes from, which may belong to a block around the call.
     std::optional<Limit> pool{};
     Node all_shards{};  ///< the key that sends it to each shard of the callee; absent without one
+    std::size_t lane = 0;  ///< an index of `Operation::lanes`
   };
 
   /// The field of a request that decides which server must answer it.
@@ -111,11 +139,15 @@ struct Profile {
     bool returns_list = false;
     bool returns_ring = false;    ///< a reply may contain the ring of the store
     bool forwards_reply = false;  ///< the reply is that of its call, with the content
-    double delay_ns = 0;          ///< the mean time without work and calls
+    std::vector<Work> delays{};   ///< times without a core
     double serial_ns = 0;    ///< the mean work that only one core of an instance can do at a time
     double reply_bytes = 0;  ///< the mean; 0 if it is small or unknown
     /// Its duration is not the sum of its work, delay and calls.
     bool overlaps = false;
+    std::vector<Lane> lanes{Lane{}};
+
+    /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
+    std::size_t add_lane(Lane lane);
   };
 
   /// A reply that a formula uses as a number.
@@ -139,18 +171,13 @@ struct Profile {
   std::vector<Servers> servers{};  ///< those with a limit; empty: none
   /// Callers choose any instance, so a smaller fleet has an idle instance less often.
   bool are_instances_interchangeable = false;
-  std::int64_t requests_max = 0;     ///< in progress at each instance; 0: no limit
-  double bandwidth_bps = 0;          ///< of each instance; 0: no limit
-  double rate_max = 0;               ///< requests per second that it admits; 0: no limit
-  std::int64_t connections_max = 0;  ///< open at each instance; 0: no limit
   std::int64_t shards = 0;  ///< that a call to all shards reaches; 0: it takes no such call
-  std::vector<Limit> work_limits{};     ///< on the cores that an instance may use on average
-  std::vector<Limit> request_limits{};  ///< further ones on the requests in progress at an instance
-  double pause_ns = 0;  ///< the mean time for which a request makes all cores of its instance stop
   /// Requests fill the instances one after the other, and an idle instance ends.
   bool starts_on_demand = false;
-  /// Further resources, whose load only a run shows.
-  std::vector<std::string> other_resources{};
+  /// All resources besides the cores and those of single calls. Forecasts, objectives and the model
+  /// know a resource from its entry here.
+  std::vector<Limit> limits{};
+  std::optional<LoadShape> load{};  ///< of users
   /// Callees that must be in its own region.
   std::vector<CallReference> local_callees{};
   /// The keys below this number exist from the start.
@@ -175,6 +202,9 @@ struct Profile {
 
   /// The names of all its resources, for objectives.
   [[nodiscard]] std::vector<std::string> resource_names() const;
+
+  /// The mean time for which a request makes all cores of its instance stop, in nanoseconds.
+  [[nodiscard]] double pause_ns() const;
 
   /// Null if there is none of this name.
   [[nodiscard]] const Operation* find_operation(std::string_view name) const;

@@ -181,7 +181,7 @@ std::vector<ForecastLoad> forecast_loads(const Traffic& traffic) {
   std::vector<ForecastLoad> loads = loads_of(traffic, false);
   add_to_machines(traffic.plan(), loads);
   for (ForecastLoad& load : loads) {
-    if (const double pause_ns = load.part->plan.profile.pause_ns; pause_ns > 0) {  // of all cores
+    if (const double pause_ns = load.part->plan.profile.pause_ns(); pause_ns > 0) {  // of all cores
       load.work_seconds_per_second +=
           load.requests_per_second * pause_ns / 1e9 * static_cast<double>(load.servers->each);
     }

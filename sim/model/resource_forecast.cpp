@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/model/durations.h"
 #include "sim/model/forecast.h"
 #include "sim/spec/lines.h"
 #include "sim/spec/part_owner.h"
@@ -18,6 +19,8 @@ namespace {
 
 constexpr double kBitsPerByte = 8;
 
+using Use = Profile::Use;
+
 double instances_of(const ScenarioPlan::Part& part) {
   const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
   return servers.empty() ? 1 : static_cast<double>(servers.front().instances);
@@ -25,7 +28,8 @@ double instances_of(const ScenarioPlan::Part& part) {
 
 class Forecaster {
  public:
-  explicit Forecaster(const Traffic& traffic) : traffic_(traffic), plan_(traffic.plan()) {}
+  explicit Forecaster(const Traffic& traffic)
+      : traffic_(traffic), plan_(traffic.plan()), durations_(traffic, Durations::Unknown::kNever) {}
 
   ResourceForecasts run() && {
     for (std::size_t index = 0; index < traffic_.operations().size(); ++index) {
@@ -43,12 +47,9 @@ class Forecaster {
           called.part->region, source.part->region, source.per_second, called.profile->reply_bytes);
     }
     for (const ScenarioPlan::Part& part : plan_.parts) {
-      for (const std::string& name : part.plan.profile.other_resources) {
-        add_once(result_.unknown, part.name + "." + name);
-      }
-      for (const char* const key : {"disk", "disk_credits"}) {
-        if (part.node.at(key)) {
-          add_once(result_.unknown, part.name + "." + key);
+      for (const Profile::Limit& limit : part.plan.profile.limits) {
+        if (limit.use == Use::kUnknown) {
+          add_once(result_.unknown, part.name + "." + limit.name);
         }
       }
     }
@@ -87,51 +88,25 @@ class Forecaster {
     }
   }
 
-  /// The mean time of a request without waiting; nothing if arithmetic cannot know it.
-  std::optional<double> duration_of(std::size_t index) {
-    const auto [known, is_new] = durations_.try_emplace(index);  // a loop of calls finds nothing
-    const Traffic::Operation& operation = traffic_.operations()[index];
-    if (!is_new || operation.profile->overlaps) {
-      return known->second;
-    }
-    double time = operation.profile->delay_ns;
-    for (const Profile::Work& work : operation.profile->works) {
-      // The copies of a key work at the same time.
-      const bool has_copies = operation.profile->shard_key != Profile::ShardKey::kNone;
-      time += work.in_order
-                  ? 0
-                  : work.time.mean() * (has_copies ? std::min(work.times, 1.0) : work.times);
-    }
-    for (const Traffic::Callee& callee : operation.callees) {
-      const Profile::Call& call = operation.profile->calls[callee.call];
-      if (call.is_awaited && call.times > 0) {
-        const std::optional<double> took = round_trip_of(callee);
-        if (!took) {
-          return std::nullopt;
-        }
-        // The calls to all shards of a store run at the same time.
-        time += std::min(callee.share, 1.0) * call.times * *took;
-      }
-    }
-    return known->second = time;
+  /// Nothing if arithmetic cannot know it.
+  [[nodiscard]] std::optional<double> round_trip_of(const Traffic::Callee& callee) const {
+    return durations_.is_exact(callee.operation)
+               ? std::optional(durations_.round_trip(callee.region, callee.operation))
+               : std::nullopt;
   }
 
-  std::optional<double> round_trip_of(const Traffic::Callee& callee) {
-    const std::optional<double> time = duration_of(callee.operation);
-    const std::size_t region = traffic_.operations()[callee.operation].part->region;
-    return time ? std::optional(*time +
-                                2 * line_between(plan_, callee.region, region).latency.mean())
-                : std::nullopt;
+  void add_limit(const ScenarioPlan::Part& part,
+                 const Profile::Limit& limit,
+                 const std::string& key,
+                 double rate,
+                 std::optional<double> hold_ns) {
+    const double capacity = limit.size * (limit.is_of_instance ? instances_of(part) : 1);
+    add(part.name + "." + limit.name, key, capacity, rate, hold_ns);
   }
 
   void add_card(const ScenarioPlan::Part& part, double rate, double bytes) {
-    const double bandwidth = part.plan.profile.bandwidth_bps;
-    if (bandwidth > 0) {
-      add(part.name + ".network",
-          "",
-          instances_of(part),
-          rate,
-          1e9 * kBitsPerByte * bytes / bandwidth);
+    for (const Profile::Limit& limit : part.plan.profile.limits) {
+      add_limit(part, limit, "", rate, limit.use == Use::kBytes ? limit.each * bytes : 0);
     }
   }
 
@@ -149,9 +124,10 @@ class Forecaster {
   void add_work_limits() {
     for (const ForecastLoad& load : forecast_loads(traffic_)) {
       const double paused_ns =
-          load.part->plan.profile.pause_ns * static_cast<double>(load.servers->each);
-      for (const Profile::Limit& limit : load.part->plan.profile.work_limits) {
-        if (load.requests_per_second > 0 && load.requests_per_second < Traffic::kEndless) {
+          load.part->plan.profile.pause_ns() * static_cast<double>(load.servers->each);
+      for (const Profile::Limit& limit : load.part->plan.profile.limits) {
+        if (limit.use == Use::kWork && load.requests_per_second > 0 &&
+            load.requests_per_second < Traffic::kEndless) {
           add(load.part->name + "." + limit.name,
               " " + load.servers->role,
               limit.size * static_cast<double>(load.servers->instances),
@@ -162,50 +138,32 @@ class Forecaster {
     }
   }
 
-  void add_own(std::size_t index) {
+  /// The time for which a request takes a unit of a limit of its component.
+  [[nodiscard]] std::optional<double> hold_of(const Profile::Limit& limit,
+                                              std::size_t index) const {
     const Traffic::Operation& operation = traffic_.operations()[index];
-    const ScenarioPlan::Part& part = *operation.part;
-    const Profile& profile = part.plan.profile;
-    const double instances = instances_of(part);
-    if (profile.requests_max > 0) {
-      add(part.name + ".requests",
-          "",
-          instances * static_cast<double>(profile.requests_max),
-          operation.requests,
-          duration_of(index));
+    const std::vector<Profile::Servers>& servers = operation.part->plan.profile.servers;
+    const double serial = operation.profile->serial_ns;
+    if (limit.use == Use::kRequest) {
+      return durations_.is_exact(index) ? std::optional(durations_.mean_duration(index))
+                                        : std::nullopt;
     }
-    if (profile.connections_max > 0) {
-      add(part.name + ".connections",
-          "",
-          instances * static_cast<double>(profile.connections_max),
-          operation.requests,
-          duration_of(index));
-    }
-    for (const Profile::Limit& limit : profile.request_limits) {
-      add(part.name + "." + limit.name,
-          "",
-          instances * limit.size,
-          operation.requests,
-          duration_of(index));
-    }
-    add(part.name + ".gc", "", instances, operation.requests, profile.pause_ns);
-    if (profile.rate_max > 0) {
-      add(part.name + ".limit", "", 1, operation.requests, 1e9 / profile.rate_max);
-    }
-    if (const double serial = operation.profile->serial_ns;
-        serial > 0 && !profile.servers.empty()) {
+    if (limit.use == Use::kSerialWork && serial > 0 && !servers.empty()) {
       double work = 0;
       for (const Profile::Work& piece : operation.profile->works) {
         work += piece.times * piece.time.mean();
       }
-      // Amdahl's law.
-      add(part.name + ".lock",
-          "",
-          instances,
-          operation.requests,
-          serial + (work - serial) / static_cast<double>(profile.servers.front().each));
+      return serial + (work - serial) / static_cast<double>(servers.front().each);  // Amdahl's law
     }
-    add_card(part, operation.requests, operation.profile->reply_bytes);
+    return limit.use == Use::kFixed || limit.use == Use::kPause ? limit.each : 0;
+  }
+
+  void add_own(std::size_t index) {
+    const Traffic::Operation& operation = traffic_.operations()[index];
+    for (const Profile::Limit& limit : operation.part->plan.profile.limits) {
+      add_limit(*operation.part, limit, "", operation.requests, hold_of(limit, index));
+    }
+    add_card(*operation.part, operation.requests, operation.profile->reply_bytes);
   }
 
   void add_call(const Traffic::Operation& caller, const Traffic::Callee& callee) {
@@ -215,11 +173,8 @@ class Forecaster {
     for (const Profile::Limit& limit : call.limits) {
       const std::string key =
           limit.is_shared ? "" : fmt::format(" {} {}", caller.profile->name, callee.call);
-      add(caller.part->name + "." + limit.name,
-          key,
-          limit.size * (limit.is_of_instance ? instances_of(*caller.part) : 1),
-          rate,
-          call.times > 0 ? round_trip_of(callee) : std::nullopt);
+      add_limit(
+          *caller.part, limit, key, rate, call.times > 0 ? round_trip_of(callee) : std::nullopt);
     }
     add_card(*caller.part, rate, call.bytes);
     add_line(callee.region, called.part->region, rate, call.bytes);
@@ -231,8 +186,8 @@ class Forecaster {
 
   const Traffic& traffic_;
   const ScenarioPlan& plan_;
-  std::map<std::size_t, std::optional<double>> durations_;  // by operation
-  std::map<std::string, ResourceForecast> sums_;            // `hold_ns` is the sum for a second
+  Durations durations_;
+  std::map<std::string, ResourceForecast> sums_;  // `hold_ns` is the sum for a second
   ResourceForecasts result_;
 };
 

@@ -30,10 +30,12 @@ struct Topology {
 
   std::set<std::pair<std::size_t, std::size_t>> calls{};  ///< caller and called component
   std::vector<std::vector<std::size_t>> cycles{};  ///< components that call each other in a cycle
-  /// The chain of calls that takes the longest without waiting. Calls that close a cycle do not
-  /// count.
+  /// The users with the longest request, then each operation that this request waits for. A step
+  /// that depends on a result counts once; steps after a failure do not count.
   std::vector<Hop> critical_path{};
-  std::vector<Instances> instances{};  ///< of each component
+  std::set<std::pair<std::size_t, std::size_t>> critical_calls{};  ///< between these components
+  double critical_ns = 0;                                          ///< the sum of the path
+  std::vector<Instances> instances{};                              ///< of each component
 };
 
 [[nodiscard]] Topology topology_of(const Traffic& traffic);

@@ -103,30 +103,6 @@ std::vector<double> solved_rates(const std::vector<Traffic::Operation>& operatio
   return is_finite ? std::vector<double>(rates.begin(), rates.end()) : std::vector<double>();
 }
 
-/// Appends the operations that `first` reaches and that are not yet seen, each after its
-/// successors.
-void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
-                     std::size_t first,
-                     std::vector<bool>& is_seen,
-                     std::vector<std::size_t>& order) {
-  std::vector<std::pair<std::size_t, std::size_t>> way;  // an operation, and its next successor
-  const auto enter = [&](std::size_t index) {
-    if (!is_seen[index]) {
-      is_seen[index] = true;
-      way.emplace_back(index, 0);
-    }
-  };
-  for (enter(first); !way.empty();) {
-    auto& [index, next] = way.back();
-    if (next < successors[index].size()) {
-      enter(successors[index][next++]);
-    } else {
-      order.push_back(index);
-      way.pop_back();
-    }
-  }
-}
-
 /// The groups of operations that cause each other, each group after its callers. An operation
 /// outside of all loops is a group of its own. This is the algorithm of Kosaraju and Sharir.
 std::vector<std::vector<std::size_t>> loops_in_order(
@@ -158,6 +134,28 @@ std::vector<std::vector<std::size_t>> loops_in_order(
 }
 
 }  // namespace
+
+void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
+                     std::size_t first,
+                     std::vector<bool>& is_seen,
+                     std::vector<std::size_t>& order) {
+  std::vector<std::pair<std::size_t, std::size_t>> way;  // an operation, and its next successor
+  const auto enter = [&](std::size_t index) {
+    if (!is_seen[index]) {
+      is_seen[index] = true;
+      way.emplace_back(index, 0);
+    }
+  };
+  for (enter(first); !way.empty();) {
+    auto& [index, next] = way.back();
+    if (next < successors[index].size()) {
+      enter(successors[index][next++]);
+    } else {
+      order.push_back(index);
+      way.pop_back();
+    }
+  }
+}
 
 double share_in(const ScenarioPlan::Part& part, std::size_t region) {
   return part.spread.empty() ? 1

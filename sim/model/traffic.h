@@ -11,6 +11,13 @@ namespace napkin {
 /// The share of the instances of a component that are in a region.
 [[nodiscard]] double share_in(const ScenarioPlan::Part& part, std::size_t region);
 
+/// Appends the operations that `first` reaches and that are not yet seen, each after its
+/// successors.
+void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
+                     std::size_t first,
+                     std::vector<bool>& is_seen,
+                     std::vector<std::size_t>& order);
+
 /// The mean number of requests for each operation of a scenario: those that users send, and those
 /// that other requests cause. Only open loops count: a closed loop adapts to the speed of the
 /// replies.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 
@@ -10,17 +11,14 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin {
 
 namespace {
 
-/// Recommended utilisation, at which queues stay short.
-constexpr double kAdvisedUse = 0.7;
-/// From this utilisation on, a resource explains the waiting in front of it.
-constexpr double kFull = 0.9;
 /// With more failed requests, the utilisation says too little about the capacity.
 constexpr double kFailedMax = 0.05;
 
@@ -136,8 +134,7 @@ const Candidate* root_of(const ScenarioPlan& plan,
   while (true) {
     const Candidate* cause = nullptr;
     for (const Candidate& other : candidates) {
-      const bool is_full = other.level >= kFull || other.overload != nullptr;
-      if (is_full && !visited.contains(&other) &&
+      if ((is_full(other.level) || other.overload != nullptr) && !visited.contains(&other) &&
           (cause == nullptr || other.level > cause->level) &&
           waits_for(plan, result, *symptom, other)) {
         cause = &other;
@@ -169,27 +166,31 @@ void add_headroom(const RunResult& result, const ResourceResult& resource, Bottl
   }
 }
 
-const Node* find_retry(const Node& node) {
-  if (const NodeEntry* const retry = node.find("retry")) {
-    return retry->value.at("budget") ? nullptr : &retry->value;
+/// The change that limits the retries with which `caller` loads `full`; nothing if they have a
+/// limit.
+std::optional<KeyChange> retry_limit(const ComponentModel& caller,
+                                     const RunResult& result,
+                                     const std::string& full) {
+  for (const CallModel& call : caller.calls) {
+    std::set<std::string> reached(call.callees.begin(), call.callees.end());
+    for (const std::string& callee : call.callees) {
+      add_callees(result, callee, reached);
+    }
+    if (call.may_storm() && reached.contains(full)) {
+      return call.budget.key.empty() ? KeyChange{call.retries.key, "0"}
+                                     : KeyChange{call.budget.key, "10%"};
+    }
   }
-  const Node* found = nullptr;
-  for (const NodeEntry& entry : node.entries()) {
-    found = found != nullptr ? found : find_retry(entry.value);
-  }
-  for (const Node& item : node.items()) {
-    found = found != nullptr ? found : find_retry(item);
-  }
-  return found;
+  return std::nullopt;
 }
 
 /// The repeated work that reaches a component during its overload.
 struct Repetition {
-  double factor = 1;       ///< arrivals for each first attempt
-  std::string budget_key;  ///< of the caller that repeats most; may be empty
+  double factor = 1;                 ///< arrivals for each first attempt
+  std::optional<KeyChange> limit{};  ///< for the caller that repeats most
 };
 
-Repetition repetition_at(const ScenarioPlan& plan,
+Repetition repetition_at(const SystemModel& model,
                          const RunResult& result,
                          const Bottleneck& found) {
   // Callers repeat requests mostly during the overload, but `attempts` covers the whole run.
@@ -197,20 +198,20 @@ Repetition repetition_at(const ScenarioPlan& plan,
       to_seconds(result.measured()) / to_seconds(result.duration - found.overload->since), 1.0);
   Repetition repetition;
   double most = 1;
-  for (const ScenarioPlan::Part& part : plan.parts) {
+  for (const ComponentModel& caller : model.components()) {
     const NamedValue* const attempts =
-        find_in(result.values, "attempts(" + part.name + ")", &NamedValue::name);
+        find_in(result.values, "attempts(" + caller.name() + ")", &NamedValue::name);
     std::set<std::string> reached;
     if (attempts != nullptr && attempts->value > 1) {
-      add_callees(result, part.name, reached);
+      add_callees(result, caller.name(), reached);
     }
     if (reached.contains(found.component)) {
       const double factor = 1 + (attempts->value - 1) * stretch;
       repetition.factor *= factor;
-      const Node* const retry = factor > most ? find_retry(part.node) : nullptr;
-      if (retry != nullptr) {
+      const std::optional<KeyChange> limit = retry_limit(caller, result, found.component);
+      if (limit && factor > most) {
         most = factor;
-        repetition.budget_key = path_in_components(plan, *retry) + ".budget";
+        repetition.limit = limit;
       }
     }
   }
@@ -266,7 +267,7 @@ std::string hottest_key(const ScenarioPlan& plan, const Candidate& full) {
 
 /// The setting that gives `times` the capacity; empty if there is none. More instances help where
 /// the key of the resource has reached its end, and against pauses.
-std::string setting_for(const ScenarioPlan& plan, const Candidate& full, double times) {
+std::string setting_for(const SystemModel& model, const Candidate& full, double times) {
   constexpr double kPausesMax = 0.05;
   const auto pauses = [](const ResourceResult& one) {
     return one.exhaustion == Exhaustion::kPauses && one.utilisation > kPausesMax;
@@ -275,12 +276,17 @@ std::string setting_for(const ScenarioPlan& plan, const Candidate& full, double 
   if ((key.most > 0 && key.scaled(times) > key.most) ||
       (full.resource->role == ResourceRole::kHardware &&
        std::ranges::any_of(full.instance->resources, pauses))) {
-    const ScenarioPlan::Part* const part = plan.find_part(full.component->name);
-    if (part == nullptr || part->plan.profile.instances.empty()) {
+    const ComponentModel* const component = model.find(full.component->name);
+    if (component == nullptr || component->profile().instances.empty() ||
+        component->sizes.empty()) {
       return "";
     }
-    key = {path_in_components(plan, part->node) + "." + part->plan.profile.instances,
-           static_cast<double>(part->plan.profile.servers.front().instances)};
+    const Fact<double>& instances = component->sizes.front();
+    key = {instances.key, instances.value};
+    const auto bound = component->bounds.find(key.path);
+    if (bound != component->bounds.end() && key.scaled(times) > bound->second) {
+      return "";
+    }
   }
   if (key.path.empty() || key.scaled(times) <= key.value) {
     return "";
@@ -297,14 +303,15 @@ void add_advice(const ScenarioPlan& plan,
                 Bottleneck& found) {
   constexpr double kLoadMax = 100;
   constexpr double kRepeatedMin = 0.1;
-  const Repetition repetition = repetition_at(plan, result, found);
+  const SystemModel model(plan);
+  const Repetition repetition = repetition_at(model, result, found);
   const double first_load = found.overload->load / repetition.factor;
   found.repeated_share = 1 - 1 / repetition.factor;
   found.instance_share = hot_share(plan, full);
   const CapacityKey& key = full.resource->key;
-  if (first_load < kFull && found.repeated_share >= kRepeatedMin && key.needed <= key.value) {
+  if (!is_full(first_load) && found.repeated_share >= kRepeatedMin && key.needed <= key.value) {
     found.cause = Bottleneck::Cause::kRetries;
-    found.advice = repetition.budget_key.empty() ? "" : repetition.budget_key + "=10%";
+    found.advice = repetition.limit ? repetition.limit->text() : "";
     return;
   }
   if (found.instance_share > 0) {
@@ -321,7 +328,7 @@ void add_advice(const ScenarioPlan& plan,
   }
   if (first_load < kLoadMax) {
     const double load = key.value > 0 ? std::max(first_load, key.needed / key.value) : first_load;
-    found.advice = setting_for(plan, full, load / kAdvisedUse);
+    found.advice = setting_for(model, full, load / kAdvisedUse);
   }
 }
 

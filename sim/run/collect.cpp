@@ -12,10 +12,10 @@
 #include "sim/base/version.h"
 #include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
+#include "sim/model/assumptions.h"
 #include "sim/run/abandoned.h"
 #include "sim/run/counters.h"
 #include "sim/run/outsiders.h"
-#include "sim/scenario/explain.h"
 
 namespace napkin {
 
@@ -345,7 +345,7 @@ RunResult collect(const ScenarioPlan& plan,
   result.duration = world.horizon() - Duration{1};
   result.fingerprint = fmt::format("{:016x}", world.fingerprint());
   result.events = world.events();
-  result.defaults = defaults_in_force(declaration_of<ScenarioKeys>().info(), plan.root);
+  result.defaults = defaults_of(plan);
   result.operations = operations_of(components);
   for (OperationResult& operation : result.operations) {
     operation.mean_withheld = plan.mean_withheld(operation.name);

@@ -13,9 +13,9 @@
 #include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/assumptions.h"
 #include "sim/run/bottleneck.h"
 #include "sim/run/watch/hidden_overload.h"
-#include "sim/scenario/input_basis.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
@@ -50,7 +50,7 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
     const TimelineEntry& entry = timeline.at(event.entry);
     ExpectationResult missed;
     missed.text = entry.describe();
-    missed.position = position_of(entry.node.mark());
+    missed.position = position_of(entry.mark());
     missed.verdict = Verdict::kMissed;
     missed.reason = "did not happen: there was no such host at " + format_quantity(event.since);
     result.expectations.push_back(std::move(missed));
@@ -148,14 +148,13 @@ std::string shortage_of(const OperationResult& operation) {
 
 /// Withholds a headroom that rests on placeholders, and qualifies one from a low utilisation.
 void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
-  const std::string unknown = unknown_facts_warning(plan.root);
+  const auto [unknown, cpus] = doubts_of(plan);
   if (!unknown.empty()) {
     result.warnings.push_back(unknown);
   }
   if (!result.bottleneck || !result.bottleneck->full_at) {
     return;
   }
-  const std::vector<LowLoadCpu> cpus = low_load_cpus(plan.root);
   const LowLoadCpu* const low = find_in(cpus, result.bottleneck->component, &LowLoadCpu::component);
   if (!unknown.empty()) {
     result.bottleneck->full_at.reset();

@@ -150,7 +150,7 @@ class Controllers::Loop {
         up_(Damping::Way::kUp, rules_of(control, components).up, size_),
         down_(Damping::Way::kDown, rules_of(control, components).down, size_),
         due_(control.every),
-        has_own_bound_(plan.find_part(control.name)->node.at("to")) {
+        has_own_bound_(control.has_own_bound) {
     if (control.add && !control.is_size) {
       change(control.from, Time{0});
     }

@@ -1,5 +1,6 @@
 #include "sim/scenario/places.h"
 
+#include <algorithm>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -7,6 +8,18 @@
 #include "sim/base/ranges.h"
 
 namespace napkin {
+
+bool is_same_position(const Mark& one, const Mark& other) {
+  return one.file() == other.file() && one.line == other.line && one.column == other.column;
+}
+
+bool Place::contains(const Mark& position) const {
+  const auto is_in = [&position](const Place& inner) { return inner.contains(position); };
+  return is_same_position(mark(), position) || std::ranges::any_of(value_.items(), is_in) ||
+         std::ranges::any_of(value_.entries(), [&](const NodeEntry& entry) {
+           return is_same_position(entry.mark, position) || is_in(entry.value);
+         });
+}
 
 Node placed_at(const Node& node, const Mark& mark) {
   if (node.is_scalar()) {
@@ -27,14 +40,14 @@ Node option_value(std::string option, std::string value) {
   return Node::scalar(std::move(value), {std::move(source), 1, 1});
 }
 
-Diagnostic moved_to(const Node& place, Diagnostic mistake, const std::string& subject) {
+Diagnostic moved_to(const Place& place, Diagnostic mistake, const std::string& subject) {
   mistake.mark = place.mark();
   mistake.length = place.length();
   mistake.message.insert(0, subject.empty() ? "" : subject + ": ");
   return mistake;
 }
 
-void blame(const Node& place, const std::function<void()>& work) {
+void blame(const Place& place, const std::function<void()>& work) {
   try {
     work();
   } catch (const ScenarioError& error) {
@@ -55,8 +68,8 @@ std::optional<Setting> setting_with(const Diagnostic& mistake) {
   return Setting{std::string(name.substr(kSettingSource.size())), mistake.mark.source->text};
 }
 
-std::vector<SettingPlace> places_of_axes(const std::vector<Node>& axes) {
-  return collected(axes, [](const Node& axis) {
+std::vector<SettingPlace> places_of_axes(const std::vector<Place>& axes) {
+  return collected(axes, [](const Place& axis) {
     return SettingPlace{axis.text().substr(0, axis.text().find('=')), axis};
   });
 }

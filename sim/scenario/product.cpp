@@ -59,6 +59,14 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
   return value;
 }
 
+ProductPrice read_product_price(const Node& map, std::string_view name) {
+  require_keys(map, name, {}, {"machines", "storage", "hour", "unit"});
+  return {.machines = map.at("machines").text(),
+          .storage = map.at("storage") ? map.at("storage").text() : ProductPrice{}.storage,
+          .hour = map.at("hour").text(),
+          .unit = map.at("unit").text()};
+}
+
 /// Adds the file `name` to a product, after the files that it extends.
 void add_product_file(const std::vector<ProductFile>& files,
                       std::string_view name,
@@ -72,13 +80,19 @@ void add_product_file(const std::vector<ProductFile>& files,
   const Node root = load_text(
       std::make_shared<Source>(Source{std::string(name), std::string(file->text)}), mistakes);
   require_of_product(mistakes.empty(), name, render(mistakes));
-  require_keys(root, name, {"title", "kind", "about", "values"}, {"extends", "gaps"});
+  require_keys(root,
+               name,
+               {"title", "kind", "about", "values"},
+               {"extends", "gaps", "images", "synonyms", "priced_as"});
   if (const Node base = root.at("extends")) {
     add_product_file(files, base.text(), depth + 1, product);
   }
   product.title = root.at("title").text();
   product.kind = root.at("kind").text();
   product.about = root.at("about").text();
+  product.images = collected(root.at("images").items(), &Node::text);
+  product.synonyms = collected(root.at("synonyms").items(), &Node::text);
+  product.priced_as = read_product_price(root.at("priced_as"), name);
   for (const Node& item : root.at("values").items()) {
     ProductValue value = read_product_value(item, product.name);
     std::erase_if(product.values, [&](const ProductValue& old) { return old.key == value.key; });
@@ -110,6 +124,15 @@ const std::vector<Product>& products() {
 
 const Product* find_product(std::string_view name) {
   return find_in(products(), lower_case(name), &Product::name);
+}
+
+const Product* product_for(std::string_view word) {
+  for (const Product& product : products()) {
+    if (find_in(product.synonyms, lower_case(word)) != nullptr) {
+      return &product;
+    }
+  }
+  return find_product(word);
 }
 
 std::vector<std::string> products_of(std::string_view kind) {

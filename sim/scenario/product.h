@@ -27,6 +27,14 @@ struct ProductGap {
   bool is_behind = false;         ///< they also touch it at the components that it calls or changes
 };
 
+/// The items of the price list for a product that a provider runs.
+struct ProductPrice {
+  std::string machines{};  ///< the start of their names; empty: general-purpose machines
+  std::string storage = "block.storage";
+  std::string hour{};  ///< instead of machines: the price of the whole service
+  std::string unit{};  ///< for each GiB that it sends in an hour
+};
+
 /// A real product, such as nginx, as values for the keys of a kind: a file in models/products.
 struct Product {
   std::string name;
@@ -35,6 +43,10 @@ struct Product {
   std::string about;
   std::vector<ProductValue> values;
   std::vector<ProductGap> gaps;
+  // A product inherits none of these from the one that it extends.
+  std::vector<std::string> images{};    ///< the beginnings of the names of its container images
+  std::vector<std::string> synonyms{};  ///< other names, for help and hints
+  ProductPrice priced_as{};
 };
 
 /// The text of a file in models/products.
@@ -54,6 +66,9 @@ struct ProductFile {
 
 /// Ignores letter case. Null if there is none.
 [[nodiscard]] const Product* find_product(std::string_view name);
+
+/// The same, but also finds a product by a synonym.
+[[nodiscard]] const Product* product_for(std::string_view word);
 
 /// The names of the products of a kind.
 [[nodiscard]] std::vector<std::string> products_of(std::string_view kind);

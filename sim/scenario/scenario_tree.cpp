@@ -204,6 +204,20 @@ ScenarioTree empty_tree() {
   return result;
 }
 
+/// True if the setting leads into a component, but not through the text of the scenario. A list or
+/// a map on its way may come from an imported file or from a parameter.
+bool must_wait(const Node& root, const Setting& setting, const std::string& folder) {
+  const std::string first = setting.path.substr(0, setting.path.find_first_of(".["));
+  const bool is_section = first == "components" || first == "groups";
+  if (!is_section && (root.at("params").find(first) != nullptr ||
+                      !(root.at("components").at(first) || root.at("groups").at(first)))) {
+    return false;
+  }
+  Diagnostics mistakes;
+  static_cast<void>(apply_setting(root, setting, folder, mistakes));
+  return !mistakes.empty();
+}
+
 ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostics& diagnostics) {
   if (root && !root.is_map()) {
     diagnostics.error(root, "a scenario is a map of keys", "create one with napkin init");
@@ -214,13 +228,26 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
     root = without_variations(with_bases(root, diagnostics));
   }
   const Node declared = root.at("params");
+  std::vector<Setting> later;
   for (const Setting& setting : settings) {
-    root = root.is_map() ? apply_setting(root, setting, folder, diagnostics) : root;
+    if (must_wait(root, setting, folder)) {
+      later.push_back(setting);
+    } else if (root.is_map()) {
+      root = apply_setting(root, setting, folder, diagnostics);
+    }
   }
   std::vector<ValueRange> ranges;
   root = root.is_map() ? with_middles(root, ranges, diagnostics) : root;
   ScenarioTree tree =
       diagnostics.empty() ? put_in_parameters(root, declared, diagnostics) : empty_tree();
+  if (!later.empty()) {
+    const std::size_t mistakes_before = diagnostics.count();
+    Node changed = tree.root ? tree.root : root;
+    for (const Setting& setting : later) {
+      changed = changed.is_map() ? apply_setting(changed, setting, folder, diagnostics) : changed;
+    }
+    tree.root = tree.root && diagnostics.count() == mistakes_before ? changed : Node();
+  }
   if (tree.root) {  // after the parameters and imports, which can name a product
     tree.root = with_middles(with_products(tree.root, diagnostics), ranges, diagnostics);
   }

@@ -153,6 +153,17 @@ class SettingWriter {
 
 }  // namespace
 
+std::string shortest_path(const Node& root, std::string path) {
+  constexpr std::string_view kOptional = "components.";
+  if (!path.starts_with(kOptional)) {
+    return path;
+  }
+  std::string rest = path.substr(kOptional.size());
+  std::vector<Step> steps{{rest.substr(0, rest.find('.')), std::nullopt}};
+  start_at_section(root, steps);
+  return steps.size() > 1 && steps.front().key == "components" ? rest : path;
+}
+
 Setting read_setting(std::string_view text, Diagnostics& diagnostics) {
   const std::size_t equals = text.find('=');
   if (equals == std::string_view::npos || equals == 0) {

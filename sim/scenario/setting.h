@@ -13,7 +13,16 @@ namespace napkin {
 struct Setting {
   std::string path;   ///< `run.seed`, `components.api.replicas`, `timeline[0].at`
   std::string value;  ///< YAML, as in the file
+
+  /// "path=value", as `--set` takes it.
+  [[nodiscard]] std::string text() const { return path + "=" + value; }
 };
+
+/// A setting that napkin itself proposes or tries. Its path comes from the SystemModel.
+using KeyChange = Setting;
+
+/// `web.cores` for `components.web.cores`, unless `web` is also a section or a parameter.
+[[nodiscard]] std::string shortest_path(const Node& root, std::string path);
 
 /// Splits `path=value` at the first `=`. Reports a text without `=`.
 [[nodiscard]] Setting read_setting(std::string_view text, Diagnostics& diagnostics);

@@ -59,6 +59,11 @@ KeyBuilder& KeyBuilder::scales_as(Scaling scaling) {
   return *this;
 }
 
+KeyBuilder& KeyBuilder::role(KeyRole stated) {
+  key_.role = stated;
+  return *this;
+}
+
 KeyBuilder& KeyBuilder::at_least(std::string_view text) {
   set_lower(key_.value, text, true);
   return *this;

@@ -52,6 +52,9 @@ class KeyBuilder final {
   /// How a slice of the system changes the value. By default it does not.
   KeyBuilder& scales_as(Scaling scaling);
 
+  /// The fact that the key states, for planning and the advice.
+  KeyBuilder& role(KeyRole stated);
+
   /// Bounds are scenario text in the unit of the key, or plain numbers. For a list or map they
   /// limit the number of items. Throw std::invalid_argument if the text is not a valid quantity.
   KeyBuilder& at_least(std::string_view text);

@@ -79,6 +79,25 @@ enum class Scaling : std::uint8_t {
   kKeyRange,   ///< a distribution of keys, whose range is an amount
 };
 
+/// The fact that a key states about a system. The SystemModel finds keys by their role, and never
+/// by their name.
+enum class KeyRole : std::uint8_t {
+  kNone,
+  kTimeout,      ///< how long one attempt of a call, a probe or a wait for a pool may take
+  kRetry,        ///< a map that repeats the calls of the map around it; it has the next two keys
+  kRetries,      ///< the attempts after the first one
+  kRetryBudget,  ///< the most retries, as a share of the first attempts
+  kLifetime,     ///< how long data is kept; it delays no recovery
+  kMemory,       ///< bytes that a cache or a buffer takes in each instance
+  kMemoryLimit,  ///< bytes of a whole instance, with its caches and buffers
+  kCopies,       ///< instances that have each piece of data: a number, or one for each region
+  kShards,       ///< the parts of the data; more of them relieve a disk
+  kPlacement,    ///< the algorithm that gives a key its shard
+  kRowBytes,
+  kStorageEngine,  ///< a kind that has such a key is a database
+  kTransferPrice,  ///< dollars for each GB that it sends to users
+};
+
 /// A value of another key of the same map, on which the effect of a key depends.
 struct KeyCondition {
   std::string key;
@@ -104,6 +123,7 @@ struct KeyInfo {
   std::string former_name{};
   Scaling scaling = Scaling::kFixed;
   std::vector<KeyCondition> conditions{};
+  KeyRole role = KeyRole::kNone;
 
   /// The key in a map of a scenario, under its present or its old name; null if it is missing.
   [[nodiscard]] const NodeEntry* find_in(const Node& map) const;

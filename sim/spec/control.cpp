@@ -190,6 +190,7 @@ class ControllerReader {
     control.otherwise = quantity(keys_.otherwise, *unit);
     control.from = quantity(keys_.from, *unit).value_or(is_size_ ? 1 : 0);
     control.to = quantity(keys_.to, *unit).value_or(is_size_ ? kSizeMax : HUGE_VAL);
+    control.has_own_bound = static_cast<bool>(keys_.to);
     if (control.from > control.to) {
       check_.error(keys_.from, "from is larger than to");
     }

@@ -28,6 +28,7 @@ struct Control {
   Duration cool_down{0};  ///< after a change, the size does not fall for this time
   double from = 0;        ///< the limits of the size or setting; a setting begins with `from`
   double to = 0;
+  bool has_own_bound = false;         ///< the scenario gives `to`
   std::optional<double> keep{};       ///< the wanted value of the measure
   std::optional<double> below{};      ///< the measure must be below it,
   std::optional<double> above{};      ///< or above it

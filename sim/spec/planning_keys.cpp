@@ -212,6 +212,21 @@ std::string PlanningKeys::date_of(std::int64_t month) const {
                : fmt::format("month {}", month);
 }
 
+PlanningPlaces planning_places(const ScenarioPlan& plan) {
+  const Node section = plan.root.at("planning");
+  const Node growth = section.at("growth");
+  const Node table = growth.at("table");
+  const Node vary = section.at("vary");
+  return {
+      .section = section.is_map() ? section : Node(),
+      .growth = growth,
+      .growth_of = growth.at("of"),
+      .loads = collected(table.items(), [](const Node& row) -> Place { return row.at("load"); }),
+      .survive = section.at("survive"),
+      .vary = vary,
+      .axes = {vary.items().begin(), vary.items().end()}};
+}
+
 PlanningKeys planning_keys(const ScenarioPlan& plan) {
   Diagnostics known;
   const Workload workload = Workload::read(plan.root.at("workload"), known);

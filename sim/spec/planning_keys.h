@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/places.h"
 #include "sim/schema/declaration.h"
 #include "sim/spec/scenario_plan.h"
 
@@ -79,6 +80,23 @@ void declare(Declaration<PlanningKeys>& keys);
 
 /// The section, or its defaults. Requires: the scenario has no mistakes.
 [[nodiscard]] PlanningKeys planning_keys(const ScenarioPlan& plan);
+
+/// The values of the section that only the whole plan parses. Those that it lacks are absent.
+struct PlanningPlaces {
+  Place section{};  ///< absent unless it is a map
+  Place growth{};
+  Place growth_of{};
+  std::vector<Place> loads{};  ///< of the rows of the growth table
+  Place survive{};
+  Place vary{};
+  std::vector<Place> axes{};  ///< the items of `vary`
+
+  /// The section stands for a value that it lacks.
+  [[nodiscard]] Place or_section(const Place& value) const { return value ? value : section; }
+};
+
+/// The scenario may have mistakes.
+[[nodiscard]] PlanningPlaces planning_places(const ScenarioPlan& plan);
 
 /// True if `name` is that of the part, or of the component or group that the part is a copy of.
 [[nodiscard]] bool names_part(const std::string& name, const ScenarioPlan::Part& part);

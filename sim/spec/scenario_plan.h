@@ -35,6 +35,7 @@ struct ScenarioPlan {
     std::vector<std::size_t> spread{};
     /// The parts that are the machines of its hosts, one for each region; indices into `parts`.
     std::vector<std::size_t> machines{};
+    std::string path{};  ///< of its entry: "components.web", "groups.cell.components.web"
   };
 
   ScenarioKeys keys;

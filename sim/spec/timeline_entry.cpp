@@ -7,6 +7,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/spec/timeline_verb.h"
+#include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
@@ -95,6 +96,10 @@ std::optional<TimelineEntry> read_entry(const Node& node,
 }  // namespace
 
 /// "slow_link api" reads "slow link of api".
+std::string TimelineEntry::text() const {
+  return yaml_text(node);
+}
+
 std::string TimelineEntry::describe(const std::string& host) const {
   std::string words = kind->name();
   if (const std::size_t place = words.find('_'); place != std::string::npos) {

@@ -14,6 +14,11 @@ struct TimelineEntry {
   std::unique_ptr<TimelineVerb> verb{};
   Node node{};  ///< its place in the scenario
 
+  [[nodiscard]] const Mark& mark() const { return node.mark(); }
+
+  /// As YAML, in one line.
+  [[nodiscard]] std::string text() const;
+
   /// A description of the event: "kill api[0]"; `host` replaces the target, if given.
   [[nodiscard]] std::string describe(const std::string& host = {}) const;
 };

@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/yaml/yaml_text.h"
-
 namespace napkin {
 
 namespace {
@@ -17,27 +15,6 @@ constexpr Duration kLengths[] = {1ms, 10ms, 100ms, 500ms, 1s, 2s};
 
 /// A start is rounded to one of these units, if possible to the first.
 constexpr Duration kRoundUnits[] = {1s, 100ms, 10ms};
-
-/// A number in the scenario, such as the 5 of `components.db.nodes`.
-struct NumberAt {
-  std::string path;
-  Quantity quantity;
-};
-
-/// The whole numbers and rates below a node.
-void collect_numbers(const Node& node, const std::string& path, std::vector<NumberAt>& numbers) {
-  for (const NodeEntry& entry : node.entries()) {
-    collect_numbers(entry.value, path + "." + entry.key, numbers);
-  }
-  if (!node.is_scalar() || node.quoted()) {
-    return;
-  }
-  const Parsed<Quantity> quantity = parse_any_quantity(node.text());
-  if (quantity && (quantity->kind == QuantityKind::kRate ||
-                   (quantity->kind == QuantityKind::kNumber && quantity->value >= 1))) {
-    numbers.push_back({path, *quantity});
-  }
-}
 
 void set(Trial& trial, const Setting& setting) {
   const auto known = std::ranges::find(trial.settings, setting.path, &Setting::path);
@@ -142,12 +119,7 @@ bool Shrinker::simplify_times() {
 /// Fewer clients, keys, servers and requests: halves each number as often as possible.
 bool Shrinker::lower_numbers() {
   bool is_lower = false;
-  std::vector<NumberAt> numbers;
-  const ScenarioTree scenario = trials_.scenario_of(best_);
-  for (const NodeEntry& component : scenario.root.at("components").entries()) {
-    collect_numbers(component.value, "components." + component.key, numbers);
-  }
-  for (const NumberAt& number : numbers) {
+  for (const NumberAt& number : numbers_of_components(trials_.scenario_of(best_))) {
     Quantity lower = number.quantity;
     while (lower.value > 1) {
       lower = make_quantity(lower.kind,
@@ -183,27 +155,6 @@ bool Shrinker::shorten_run() {
     }
   }
   return false;
-}
-
-std::string scenario_file(const ScenarioTree& scenario, const std::string& comment) {
-  std::string text = comment;
-  for (const NodeEntry& section : scenario.root.entries()) {
-    const Node& value = section.value;
-    const bool has_rows =
-        section.key == "components" || section.key == "timeline" || section.key == "expect";
-    if ((value.is_list() && value.items().empty()) || (value.is_map() && value.entries().empty())) {
-      continue;
-    }
-    text += yaml_scalar(section.key, false) + ":";
-    text += has_rows ? "\n" : " " + yaml_text(value) + "\n";
-    for (const NodeEntry& entry : has_rows ? value.entries() : std::vector<NodeEntry>()) {
-      text += fmt::format("  {}: {}\n", yaml_scalar(entry.key, false), yaml_text(entry.value));
-    }
-    for (const Node& item : has_rows ? value.items() : std::vector<Node>()) {
-      text += fmt::format("  - {}\n", yaml_text(item));
-    }
-  }
-  return text;
 }
 
 }  // namespace napkin

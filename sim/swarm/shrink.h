@@ -3,6 +3,7 @@
 #include <functional>  // function
 #include <string>      // string
 
+#include "sim/scenario/tree_edits.h"
 #include "sim/swarm/trial.h"
 
 namespace napkin {
@@ -39,8 +40,5 @@ class Shrinker {
   std::function<bool()> go_on_;
   Trial best_;
 };
-
-/// A scenario as a file: a line for each component, event and objective. `comment` comes first.
-[[nodiscard]] std::string scenario_file(const ScenarioTree& scenario, const std::string& comment);
 
 }  // namespace napkin

@@ -8,13 +8,14 @@
 
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
+#include "sim/component/trials.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/forecast.h"
+#include "sim/model/system_model.h"
 #include "sim/run/simulation.h"
-#include "sim/scenario/bases.h"
+#include "sim/scenario/tree_edits.h"
 #include "sim/spec/part_owner.h"
 #include "sim/swarm/repeat_command.h"
-#include "sim/swarm/trials.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
@@ -41,18 +42,6 @@ constexpr double kLoadMax = static_cast<double>(100 - kFaultsUntil) / (100 - kFa
 
 /// Runs without faults for a missed objective. One is too few for a miss that depends on chance.
 constexpr std::uint32_t kRunsWithoutFaults = 5;
-
-ScenarioTree with_setting(ScenarioTree tree, const Setting& setting) {
-  Diagnostics diagnostics;
-  tree.root = apply_setting(tree.root, setting, {}, diagnostics);
-  diagnostics.throw_if_any();
-  return tree;
-}
-
-/// Components of groups have no path of their own.
-bool has_own_entry(const ScenarioPlan& plan, const ScenarioPlan::Part& part) {
-  return plan.keys.components && plan.keys.components.find(part.name) != nullptr;
-}
 
 double highest_load(const ScenarioPlan& plan) {
   const Traffic traffic(plan);
@@ -163,15 +152,12 @@ TrialSource::TrialSource(const ScenarioTree& scenario, Prepare prepare)
       objectives_.push_back(objective.text);
     }
   }
-  const Node timeline = base_.root.at("timeline");
-  for (const Node& entry : timeline ? timeline.items() : std::vector<Node>()) {
-    if (entry.find("do") != nullptr || entry.find("set") != nullptr) {
-      actions_.push_back(yaml_text(entry));
+  for (const TimelineEntry& entry : written.keys.timeline) {
+    if (entry.kind->name() == "do" || entry.kind->name() == "set") {
+      actions_.push_back(entry.text());
     }
   }
-  const Node run = without(base_.root.at("run"), {"until", "replications", "warm_up"});
-  base_.root = without(base_.root, {"run", "timeline", "expect", "claims"});
-  base_ = with_setting(std::move(base_), {"run", yaml_text(run)});
+  base_ = bare_system(std::move(base_));
   plan_ = plan_scenario(base_, diagnostics);
   diagnostics.throw_if_any();
   load_max_ = std::max(kLoadMax, highest_load(plan_));
@@ -206,26 +192,26 @@ Trial TrialSource::draw(std::uint64_t seed) const {
 }
 
 void TrialSource::draw_settings(Trial& trial, RandomStream& random) const {
-  for (const ScenarioPlan::Part& part : plan_.parts) {
+  const SystemModel model(plan_);
+  for (const ComponentModel& component : model.components()) {
+    const ScenarioPlan::Part& part = *component.part;
     const TrialRules* const rules = TrialKinds::find(part.kind);
-    if (rules == nullptr || !has_own_entry(plan_, part)) {
+    // The copies in groups and regions share their keys.
+    if (rules == nullptr || part.path != "components." + part.name) {
       continue;
     }
     for (const TrialChoice& key : rules->keys) {
       const std::string value = draw_value(plan_, part, key, random);
-      if (!value.empty() && part.node.find(key.name) == nullptr) {
-        trial.settings.push_back({fmt::format("components.{}.{}", part.name, key.name), value});
+      if (!value.empty() && find_in(component.written_keys, key.name) == nullptr) {
+        trial.settings.push_back({part.path + "." + key.name, value});
       }
     }
   }
 }
 
-std::vector<Tolerance> TrialSource::tolerances_of(const ScenarioPlan::Part& part) const {
+std::vector<Tolerance> TrialSource::tolerances_of(const ComponentModel& component) const {
   Diagnostics ignored;  // the plan is sound
-  const TrialRules* const rules = TrialKinds::find(part.kind);
-  return rules == nullptr || !rules->tolerances
-             ? std::vector<Tolerance>()
-             : rules->tolerances(part.node, base_.context(ignored));
+  return component.tolerances(base_.context(ignored));
 }
 
 bool TrialSource::draw_events(const ScenarioPlan& plan, Trial& trial) const {
@@ -234,6 +220,7 @@ bool TrialSource::draw_events(const ScenarioPlan& plan, Trial& trial) const {
                            .end = share_of(duration, kFaultsUntil)};
   bool recovers = true;
   bool keeps_data = true;
+  const SystemModel model(plan);
   for (const ScenarioPlan::Part& part : plan.parts) {
     const TrialRules* const rules = TrialKinds::find(part.kind);
     if (rules == nullptr) {
@@ -241,7 +228,8 @@ bool TrialSource::draw_events(const ScenarioPlan& plan, Trial& trial) const {
     }
     RandomStream random(trial.seed, part.name, "trial");
     draw_load(part, *rules, random, trial);
-    if (const std::vector<Tolerance> tolerances = tolerances_of(part); !tolerances.empty()) {
+    if (const std::vector<Tolerance> tolerances = tolerances_of(model.of(part));
+        !tolerances.empty()) {
       const Tolerance& tolerance = one_of(tolerances, random);
       std::ranges::move(draw_faults(part, tolerance, period, random),
                         std::back_inserter(trial.events));
@@ -261,10 +249,11 @@ bool TrialSource::promises(const Trial& trial, const std::string& objective) con
   Diagnostics diagnostics;
   const ScenarioPlan plan = plan_scenario(scenario_of(trial), diagnostics);
   diagnostics.throw_if_any();
+  const SystemModel model(plan);
   std::vector<std::string> promised = objectives_;
   bool recovers = true;
   for (const ScenarioPlan::Part& part : plan.parts) {
-    for (const Tolerance& tolerance : tolerances_of(part)) {
+    for (const Tolerance& tolerance : tolerances_of(model.of(part))) {
       recovers = recovers && tolerance.recovers;
       std::ranges::move(promises_of(part, tolerance), std::back_inserter(promised));
     }

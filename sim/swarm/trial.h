@@ -6,6 +6,7 @@
 #include <string>      // string
 #include <vector>      // vector
 
+#include "sim/model/component_model.h"
 #include "sim/run/simulation.h"
 #include "sim/scenario/scenario_tree.h"
 #include "sim/scenario/setting.h"
@@ -71,7 +72,7 @@ class TrialSource {
 
  private:
   void draw_settings(Trial& trial, RandomStream& random) const;
-  [[nodiscard]] std::vector<Tolerance> tolerances_of(const ScenarioPlan::Part& part) const;
+  [[nodiscard]] std::vector<Tolerance> tolerances_of(const ComponentModel& component) const;
   /// Returns false if a store may lose data with its settings and faults.
   bool draw_events(const ScenarioPlan& plan, Trial& trial) const;
   [[nodiscard]] Trial draw_as_written(std::uint64_t seed) const;

@@ -2,32 +2,36 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 
 #include "sim/base/quantity.h"
+#include "sim/spec/fault.h"
 
 namespace napkin {
 
 namespace {
 
-/// The timeline entry of a fault. {0} is its host, {1} another one of the component, and {2} one of
-/// the amounts.
+/// The timeline entry of a fault: its manner, or else its action. {0} is its host, {1} another one
+/// of the component, and {2} one of the amounts.
 struct FaultRow {
   HostFault fault;
   std::string name;
-  std::string action;
+  std::variant<Fault::Manner, std::string> action;
   std::vector<std::string> amounts{""};
 };
 
 const std::vector<FaultRow>& fault_table() {
+  using Manner = Fault::Manner;
   static const std::vector<FaultRow> kTable{
-      {HostFault::kCrash, "crash", R"(kill: "{0}")"},
-      {HostFault::kPowerFailure, "power failure", R"(kill: "{0}", power_fails: true)"},
-      {HostFault::kLostDisk, "lost disk", R"(kill: "{0}", disk_lost: true)"},
+      {HostFault::kCrash, "crash", Manner::kRefuses},
+      {HostFault::kPowerFailure, "power failure", Manner::kIsSilent},
+      {HostFault::kLostDisk, "lost disk", Manner::kLosesDisk},
       {HostFault::kPause, "pause", R"(pause: "{0}")"},
       {HostFault::kIsolation, "isolation", R"(isolate: "{0}")"},
-      {HostFault::kPartition, "partition", R"(partition: ["{0}", "{1}"])"},
+      {HostFault::kPartition, "partition", Manner::kIsCutOff},
       {HostFault::kSlowLink,
        "slow link",
        R"(slow_link: "{0}", by: {2})",
@@ -44,7 +48,7 @@ const std::vector<FaultRow>& fault_table() {
        "reordered messages",
        R"(degrade: ["{0}"], reorder: {2}, reorder_delay: 100ms)",
        {"1%", "10%", "50%"}},
-      {HostFault::kSlowness, "slow host", R"(slow: "{0}", speed: {2})", {"50%", "10%", "1%"}},
+      {HostFault::kSlowness, "slow host", Manner::kIsSlow, {"50%", "10%", "1%"}},
       {HostFault::kClockStep,
        "clock step",
        R"(step_clock: "{0}", by: {2})",
@@ -120,13 +124,20 @@ class FaultSchedule {
   TrialEvent draw_fault() {
     if (tolerance_.all_hosts && random_.chance(0.1)) {
       return {.name = "power failure of all",
-              .action = fmt::format(R"(kill: "{}", power_fails: true)", part_.name)};
+              .action = Fault{part_.name, Fault::Manner::kIsSilent}.action()};
     }
     const FaultRow& row = *one_of(rows_, random_);
     const std::string host = draw_host(part_, tolerance_.roles, random_);
     const std::string other = draw_host(part_, tolerance_.roles, random_);
     const std::string& amount = one_of(row.amounts, random_);
-    return {.name = row.name, .action = fmt::format(fmt::runtime(row.action), host, other, amount)};
+    if (const auto* const manner = std::get_if<Fault::Manner>(&row.action)) {
+      const double speed =
+          parse_quantity(amount, QuantityKind::kRatio).value_or(Quantity{.value = 1}).value;
+      const Fault fault{.target = host, .manner = *manner, .other = other, .speed = speed};
+      return {.name = row.name, .action = fault.action()};
+    }
+    const auto& action = std::get<std::string>(row.action);
+    return {.name = row.name, .action = fmt::format(fmt::runtime(action), host, other, amount)};
   }
 
   const ScenarioPlan::Part& part_;
@@ -140,17 +151,6 @@ class FaultSchedule {
 
 }  // namespace
 
-std::vector<HostFault> harmless_faults() {
-  std::vector<HostFault> faults;
-  for (const FaultRow& row : fault_table()) {
-    if (row.fault != HostFault::kLostDisk && row.fault != HostFault::kClockStep &&
-        row.fault != HostFault::kClockDrift) {
-      faults.push_back(row.fault);
-    }
-  }
-  return faults;
-}
-
 void limit_partitions(std::vector<TrialEvent>& events) {
   constexpr int kPartitionsMax = 32;  // in both directions
   int partitions = 0;
@@ -162,10 +162,7 @@ void limit_partitions(std::vector<TrialEvent>& events) {
 }
 
 std::string TrialEvent::text() const {
-  return fmt::format("{{at: {}, {}{}}}",
-                     format_quantity(at),
-                     lasting ? "for: " + format_quantity(*lasting) + ", " : "",
-                     action);
+  return entry_text(at, lasting, action);
 }
 
 std::vector<TrialEvent> draw_faults(const ScenarioPlan::Part& part,

@@ -4,9 +4,9 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "sim/component/tolerance.h"
 #include "sim/random/random.h"
 #include "sim/spec/scenario_plan.h"
-#include "sim/swarm/tolerance.h"
 
 namespace napkin {
 

@@ -1,23 +1,22 @@
 #include "sim/table/json_tables.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string_view>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "sim/base/text.h"
+#include "sim/table/prometheus_series.h"
 #include "sim/table/table_mistake.h"
 #include "sim/table/text_lines.h"
 
 namespace napkin {
 namespace {
 
-using Document = nlohmann::json;
-
 constexpr std::size_t kSeriesMax = 200;
-constexpr int kNestingMax = 16;
+constexpr std::size_t kSeriesBytesMax = std::size_t{16} << 20U;
 
 class SeriesTable {
  public:
@@ -30,9 +29,17 @@ class SeriesTable {
     names_.push_back(name.empty() ? "value" : std::move(name));
   }
 
-  void add_point(const Document& time, const Document& value) {
-    rows_[text_of(time)][names_.size() - 1] = text_of(value);
+  void add_point(const JsonValue& time, const JsonValue& value) {
+    constexpr std::size_t kPunctuation = 6;
+    bytes_ += time.text.size() + value.text.size() + kPunctuation;
+    if (bytes_ > kSeriesBytesMax) {
+      throw TableMistake{.message = "the JSON file is too large",
+                         .hint = "at most 16MiB of samples"};
+    }
+    rows_[time.text][names_.size() - 1] = value.text;
   }
+
+  [[nodiscard]] bool empty() const { return rows_.empty(); }
 
   [[nodiscard]] std::string csv() const {
     std::string text = "timestamp";
@@ -50,56 +57,44 @@ class SeriesTable {
   }
 
  private:
-  static std::string text_of(const Document& value) {
-    return value.is_string() ? value.get<std::string>() : value.dump();
-  }
-
+  std::size_t bytes_ = 0;
   std::vector<std::string> names_;
   std::map<std::string, std::map<std::size_t, std::string>> rows_;  // by time and series
 };
 
-void add_prometheus(const Document& results, SeriesTable& table) {
-  for (const Document& series : results) {
-    const Document& labels = series.at("metric");
-    table.add_series(labels.empty() ? "" : labels.dump());
-    for (const Document& point : series.at("values")) {
-      table.add_point(point.at(0), point.at(1));
-    }
+void add_prometheus(const PrometheusSeries& series, SeriesTable& table) {
+  std::string name;
+  for (const auto& [label, value] : series.labels) {
+    name.append(name.empty() ? "{" : ",").append(label).append(":").append(value);
+  }
+  table.add_series(name.empty() ? "" : name + "}");
+  for (const PrometheusSeries::Sample& sample : series.samples) {
+    table.add_point(sample.time, sample.value);
   }
 }
 
-void add_metric_data(const Document& results, SeriesTable& table) {
-  for (const Document& series : results) {
-    table.add_series(series.value("Label", ""));
-    const Document& times = series.at("Timestamps");
-    for (std::size_t index = 0; index < times.size(); ++index) {
-      table.add_point(times.at(index), series.at("Values").at(index));
-    }
+void add_metric_data(const JsonValue& series, SeriesTable& table) {
+  const std::vector<JsonValue>& times = series["Timestamps"].members;
+  const std::vector<JsonValue>& values = series["Values"].members;
+  if (values.size() < times.size()) {
+    throw TableMistake{.message = "a series has fewer values than times"};
+  }
+  table.add_series(series["Label"].text);
+  for (std::size_t index = 0; index < times.size(); ++index) {
+    table.add_point(times[index], values[index]);
   }
 }
 
-void add_statistics(const Document& points, SeriesTable& table) {
+void add_statistics(const std::vector<JsonValue>& points, SeriesTable& table) {
   for (const char* statistic : {"Sum", "SampleCount", "Average", "Maximum", "Minimum"}) {
-    if (points.at(0).contains(statistic)) {
-      const bool is_rate = points.at(0).value("Unit", "") == "Count/Second";
+    if (!points.empty() && points.front().find(statistic) != nullptr) {
+      const bool is_rate = points.front()["Unit"].text == "Count/Second";
       table.add_series(std::string(statistic) + (is_rate ? " (/s)" : ""));
-      for (const Document& point : points) {
-        table.add_point(point.at("Timestamp"), point.at(statistic));
+      for (const JsonValue& point : points) {
+        table.add_point(point["Timestamp"], point[statistic]);
       }
     }
   }
-}
-
-std::string whole_text(std::istream& input) {
-  TextLines lines(input);
-  std::string text;
-  for (std::string line; lines.next(line);) {
-    text.append(line).append("\n");
-    if (text.size() > TextLines::kLineBytesMax) {
-      throw TableMistake{.message = "the JSON file is too large", .hint = "at most 16MiB"};
-    }
-  }
-  return text;
 }
 
 }  // namespace
@@ -117,25 +112,23 @@ bool is_json(std::istream& input) {
 }
 
 std::string series_as_csv(std::istream& input) {
-  const auto is_shallow = [](int depth, Document::parse_event_t, const Document&) {
-    if (depth > kNestingMax) {
-      throw TableMistake{.message = "the JSON is nested too deeply for a file of rates"};
-    }
-    return true;
-  };
   SeriesTable table;
-  try {
-    const Document document = Document::parse(whole_text(input), is_shallow);
-    if (document.contains("Datapoints")) {
-      add_statistics(document.at("Datapoints"), table);
-    } else if (document.contains("MetricDataResults")) {
-      add_metric_data(document.at("MetricDataResults"), table);
-    } else {
-      add_prometheus(document.is_array() ? document : document.at("data").at("result"), table);
+  const auto take = [&table](const JsonValue& object, std::string_view list) {
+    if (!prometheus_error(object).empty()) {
+      throw TableMistake{.message = "the query of this file has failed"};
     }
-  } catch (const Document::parse_error& error) {
-    throw TableMistake{.message = "the JSON is not valid at byte " + std::to_string(error.byte)};
-  } catch (const Document::exception&) {
+    if (const PrometheusSeries series = prometheus_series(object); series.is_range) {
+      add_prometheus(series, table);
+    } else if (list == "MetricDataResults") {
+      add_metric_data(object, table);
+    }
+    add_statistics(object["Datapoints"].members, table);
+    return list != "Datapoints";
+  };
+  if (const std::optional<std::uint32_t> cut = read_json(input, "a file of rates", take)) {
+    throw TableMistake{*cut, 1, "the JSON ends within a document"};
+  }
+  if (table.empty()) {
     throw TableMistake{.message = "the JSON has no series over time",
                        .hint = "expected a range query of Prometheus, or metrics of CloudWatch"};
   }

@@ -13,6 +13,7 @@
 #include "sim/base/units.h"
 #include "sim/table/access_log.h"
 #include "sim/table/json_tables.h"
+#include "sim/table/load_tool_columns.h"
 #include "sim/table/request_order.h"
 #include "sim/table/time_column.h"
 
@@ -135,20 +136,16 @@ struct RequestColumns {
   OptionalColumn method{};  // if the operation is an address
   OptionalColumn key{};
   OptionalColumn bytes{};
-  OptionalColumn k6_metric{};
-  OptionalColumn jmeter_message{};
   bool has_labels = false;
   bool is_key_an_address = false;
 };
 
 RequestColumns columns_by_header(const HeadedTable& table) {
   RequestColumns columns{.operation = table.find("operation op command cmd"),
-                         .key = table.find(kKeyNames),
-                         .k6_metric = table.find("metricname"),
-                         .jmeter_message = table.find("responsemessage")};
-  // The `bytes` of JMeter are those of the reply.
-  columns.bytes = table.find(table.find("responsecode") ? "sent" : "bytes request requestsize size",
-                             QuantityKind::kBytes);
+                         .key = table.find(kKeyNames)};
+  columns.bytes = table.find(
+      LoadToolColumns(table).has_bytes_of_replies() ? "sent" : "bytes request requestsize size",
+      QuantityKind::kBytes);
   if (columns.operation) {
     return columns;
   }
@@ -219,7 +216,7 @@ class RequestTable {
       times.emplace(table_, *index, options_);
     }
     for (TableRow row; table_.next(row);) {
-      if (is_request(row)) {
+      if (tool_.is_request(row)) {
         add(row, times ? times->read(row) : evenly_spaced(options_.rate.value_or(1)));
       }
     }
@@ -229,12 +226,6 @@ class RequestTable {
  private:
   static std::string_view cell(const TableRow& row, const OptionalColumn& column) {
     return column ? row.at(*column) : std::string_view();
-  }
-
-  /// k6 writes a row for each metric, and JMeter a further row for each transaction.
-  [[nodiscard]] bool is_request(const TableRow& row) const {
-    return (!columns_.k6_metric || row.at(*columns_.k6_metric) == "http_reqs") &&
-           !cell(row, columns_.jmeter_message).starts_with("Number of samples in transaction");
   }
 
   [[nodiscard]] std::int64_t evenly_spaced(double rate) const {
@@ -260,7 +251,7 @@ class RequestTable {
     std::string_view key = cell(row, columns_.key);
     // With the tag `name`, k6 writes that name as the address.
     const bool is_template =
-        columns_.k6_metric && (key.find("://") == key.npos || key.find("${") != key.npos);
+        tool_.are_of_k6() && (key.find("://") == key.npos || key.find("${") != key.npos);
     key = columns_.is_key_an_address && (is_template || key == "null") ? "" : key;
     Recording::Request& request =
         builder_.add(row.line, cell(row, columns_.method), cell(row, columns_.operation), key);
@@ -287,6 +278,7 @@ class RequestTable {
   const TableOptions& options_;
   HeadedTable table_;
   RequestColumns columns_;
+  LoadToolColumns tool_{table_};
   RecordingBuilder builder_;
   std::string bytes_unit_;
   bool is_plain_ = false;  // offset, operation, key, bytes

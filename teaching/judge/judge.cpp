@@ -80,8 +80,11 @@ class DesignJudge {
 
   [[nodiscard]] CompiledScenario load(std::size_t round, const RoundFault& fault) const {
     LoadRequest request = request_.answer;
-    request.rewrite = questions::as_answer_in(
-        {request_.question, round, fault.timeline.empty() ? "" : "[" + fault.timeline + "]"});
+    request.rewrite = questions::as_answer_in({request_.question, round});
+    if (const auto& loss = question_.rounds[round].second.lose; loss && !fault.faults.empty()) {
+      request.experiment = {
+          .faults = fault.faults, .keeps_own_faults = true, .origin = loss->role.mark()};
+    }
     return request_.runner.load(request);
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,6 +11,7 @@
 #include "planning/faults/failure_cases.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 #include "teaching/questions/design_rules.h"
 
@@ -35,12 +37,7 @@ class FaultWriter {
   }
 
   [[nodiscard]] std::vector<RoundFault> of_zones() const {
-    const ScenarioPlan::Region& region = plan_.regions.at(design_.front()->region);
-    std::vector<std::string> zones;
-    zones.reserve(static_cast<std::size_t>(region.keys.zones));
-    for (std::int64_t zone = 0; zone < region.keys.zones; ++zone) {
-      zones.push_back(fmt::format("{}.zone[{}]", region.name, zone));
-    }
+    const std::vector<std::string> zones = zones_of(plan_.regions.at(design_.front()->region));
     return collected(zones, [&](const std::string& zone) {
       std::vector<std::string> others = zones;
       std::erase(others, zone);
@@ -52,13 +49,14 @@ class FaultWriter {
 
   /// Only the parts that deliver in the background lag, so they have messages when they die.
   [[nodiscard]] RoundFault of_everything() const {
-    std::vector<std::string> entries;
+    std::vector<Fault> faults;
     for (const ScenarioPlan::Part* const part : design_) {
       const bool delivers = !part->plan.profile.measured_in_background.empty();
-      entries.push_back(
-          loss_of(part->name, delivers ? parts_behind(*part) : std::vector<std::string>()));
+      faults =
+          joined(std::move(faults),
+                 loss_of(part->name, delivers ? parts_behind(*part) : std::vector<std::string>()));
     }
-    return {"all servers", "", fmt::format("{}", fmt::join(entries, ",\n"))};
+    return {"all servers", "", faults};
   }
 
   [[nodiscard]] std::vector<RoundFault> of_parts() const {
@@ -146,39 +144,29 @@ class FaultWriter {
   }
 
   /// Control groups belong to no zone. Most of their hosts would be on the other side.
-  [[nodiscard]] std::string split_of(const std::string& zone,
-                                     std::vector<std::string> others) const {
+  [[nodiscard]] std::vector<Fault> split_of(const std::string& zone,
+                                            std::vector<std::string> others) const {
     for (const ScenarioPlan::Part* const part : design_) {
       Parsed<Address> group = parse_address(part->name + ".control");
       if (group && !AddressBook(plan_).complete(*group)) {
         others.push_back(group->text());
       }
     }
-    const auto cut = [&](const std::string& other) {
-      return fmt::format(R"({{at: {}, {}partition: ["{}", "{}"]}})",
-                         format_quantity(loss_.at),
-                         loss_.length ? "for: " + format_quantity(*loss_.length) + ", " : "",
-                         zone,
-                         other);
-    };
-    return fmt::format("{}", fmt::join(collected(others, cut), ",\n"));
+    return collected(others, [&](const std::string& other) {
+      return Fault{zone, Fault::Manner::kIsCutOff, loss_.at, loss_.length, other};
+    });
   }
 
-  [[nodiscard]] std::string loss_of(const std::string& target,
-                                    std::vector<std::string> unreached) const {
+  [[nodiscard]] std::vector<Fault> loss_of(const std::string& target,
+                                           std::vector<std::string> unreached) const {
+    using Manner = Fault::Manner;
     unreached.resize(loss_.lag > Duration::zero() ? unreached.size() : 0);
-    const auto lag = [&](const std::string& other) {
-      return fmt::format(R"({{at: {}, for: {}, partition: ["{}", "{}"], one_way: true}}, )",
-                         format_quantity(loss_.at - loss_.lag),
-                         format_quantity(loss_.lag),
-                         target,
-                         other);
-    };
-    return fmt::format(R"({}{{at: {}, kill: "{}", {}}})",
-                       fmt::join(collected(unreached, lag), ""),
-                       format_quantity(loss_.at),
-                       target,
-                       loss_.length ? "for: " + format_quantity(*loss_.length) : "disk_lost: true");
+    std::vector<Fault> faults = collected(unreached, [&](const std::string& other) {
+      return Fault{target, Manner::kIsUnheard, loss_.at - loss_.lag, loss_.lag, other};
+    });
+    faults.push_back(
+        {target, loss_.length ? Manner::kRefuses : Manner::kLosesDisk, loss_.at, loss_.length});
+    return faults;
   }
 
   const questions::LossKeys& loss_;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/spec/fault.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 #include "teaching/questions/question.h"
@@ -12,9 +13,9 @@ namespace napkin::planning {
 
 /// The fault of one run of a round.
 struct RoundFault {
-  std::string target{};    ///< "links.shard[0].primary", "zone 2", "all servers"
-  std::string part{};      ///< the component of the target; empty if there are several
-  std::string timeline{};  ///< entries in YAML, separated by commas
+  std::string target{};  ///< "links.shard[0].primary", "zone 2", "all servers"
+  std::string part{};    ///< the component of the target; empty if there are several
+  std::vector<Fault> faults{};
 };
 
 /// One fault for each part that fits the role; none if the design has no such part. `healthy` is a

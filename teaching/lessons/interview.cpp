@@ -70,6 +70,9 @@ InterviewStep follow_up_of(const Question& question, const std::string& name) {
   InterviewStep step{.heading = {}, .question = question.ask, .answer = question.answer};
   for (const QuestionRun& run : question.runs) {
     append(step.answer, transcript_of(run, name));
+    if (run.of.empty()) {
+      step.runs.push_back(run.settings);
+    }
   }
   return step;
 }
@@ -126,7 +129,8 @@ Interview read_interview(std::string_view name, std::string_view scenario) {
        description.design},
       {std::string(kInterviewHeadings[2]),
        "Which part is the most difficult one? What happens when it fails?",
-       description.faults}};
+       description.faults,
+       std::vector<std::vector<std::string>>(1)}};
   for (const Question& question : variations.questions) {
     interview.steps.push_back(follow_up_of(question, file));
   }

@@ -18,6 +18,8 @@ struct InterviewStep {
   std::string heading;  ///< with the usual time; empty for a further question in the same step
   std::string question;
   std::string answer;
+  /// The settings of each command in the answer that runs the scenario of the interview.
+  std::vector<std::vector<std::string>> runs{};
 };
 
 /// An interview in four steps about a scenario in scenarios/applications. The follow-up questions

@@ -10,9 +10,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
-#include "sim/scenario/places.h"
 #include "sim/spec/scenario_keys.h"
-#include "sim/yaml/loader.h"
 #include "teaching/questions/design_rules.h"
 
 namespace napkin::questions {
@@ -268,15 +266,6 @@ Node scenario_of(const Node& answer,
   Node root = Node::map(std::move(entries), answer.mark());
   for (const char* const key : {"napkin", "params"}) {
     root = answer.at(key) ? merge(root, map_with(key, answer.at(key))) : root;
-  }
-  if (!request.faults.empty()) {
-    const Node generated = load_text(
-        std::make_shared<Source>(Source{"the faults of the round", request.faults, Origin::kBase}),
-        diagnostics);
-    const Node faults = round.lose ? placed_at(generated, round.lose->role.node.mark()) : generated;
-    const Node own = root.at("timeline");
-    root = merge(
-        root, map_with("timeline", Node::list(joined(own.items(), faults.items()), faults.mark())));
   }
   return Node::map(merge(root, changes).entries(), answer.mark());
 }

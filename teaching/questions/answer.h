@@ -13,7 +13,6 @@ namespace napkin::questions {
 struct RoundRequest {
   std::shared_ptr<const Question> question;  ///< instead of the one that the answer names
   std::size_t round = 0;                     ///< an index of its rounds
-  std::string faults{};                      ///< further entries of the timeline, as a YAML list
 };
 
 /// Reads the question that an answer names. Null if the tree is no answer, or after a mistake.

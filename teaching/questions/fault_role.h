@@ -22,6 +22,8 @@ struct FaultRole {
   bool is_only_busiest = false;
   std::string parts{};  ///< "part", a role such as "store", or a kind; empty for zones
   Node node{};
+
+  [[nodiscard]] const Mark& mark() const { return node.mark(); }
 };
 
 /// The word for components of any role.

@@ -1,17 +1,20 @@
 """Measures how costs grow: ten times the calls to a structure, with and without its checker, ten times the load
 of a pool, and limits of memory.
 
-Usage: growth.py NAPKIN. Ten times the work may cost at most 15 times the processor time and the memory.
+Usage: growth.py NAPKIN. Ten times the work may cost at most 15 times the processor time and the memory. The two
+sizes alternate for three rounds, and the median ratio counts, as in the other benchmarks.
 """
 
 import os
 import pathlib
+import statistics
 import subprocess
 import sys
 import tempfile
 
 napkin = str(pathlib.Path(sys.argv[1]).resolve())
 GROWTH_MAX = 15
+ROUNDS = 3
 SECONDS = 10
 
 # The component, and the steps of one request. Few keys make each key large.
@@ -76,10 +79,11 @@ def report(name, figures, is_met):
 
 
 def report_growth(folder, name, small_text, large_text):
-    small, large = (cost(folder, text, "--max-wall", "30s") for text in (small_text, large_text))
-    time, memory = large[1] / small[1], large[2] / small[2]
-    return report(name, f"time x{time:.1f}, memory x{memory:.1f}, status {large[0]}",
-                  small[0] == large[0] == 0 and max(time, memory) <= GROWTH_MAX)
+    rounds = [[cost(folder, text, "--max-wall", "30s") for text in (small_text, large_text)] for _ in range(ROUNDS)]
+    time, memory = (statistics.median(large[index] / small[index] for small, large in rounds) for index in (1, 2))
+    status = next((run[0] for pair in rounds for run in pair if run[0] != 0), 0)
+    return report(name, f"time x{time:.1f}, memory x{memory:.1f}, status {status}",
+                  status == 0 and max(time, memory) <= GROWTH_MAX)
 
 
 verdicts = []

@@ -77,7 +77,8 @@ test('a setting names a key, a parameter or a component', () => {
 
 const vocabulary = {
   language: new page.Language(JSON.parse(read('napkin.schema.json'))),
-  contents: {measures: [{name: 'error_rate', about: 'failed'}], help: [], products: [{name: 'redis', kind: 'cache'}]},
+  contents: {measures: [{name: 'error_rate', about: 'failed'}], help: [], products: [{name: 'redis', kind: 'cache'}],
+    address_keys: ['kill']},
 };
 
 /** `|` is the cursor. */

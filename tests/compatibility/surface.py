@@ -18,7 +18,8 @@ DOCUMENTS = {
     "whole": (0, [*PLAN, "--set", "web.replicas=1", *PRICES]),
     "max": (0, [*PLAN, "--max", "load"]),
     "min": (0, [*PLAN, "--min", "cost", "--vary", "web.replicas=1..2", *PRICES]),
-    "survive": (1, [*PLAN, "--survive", "any 1 of web, rows"]),
+    # 0.2.0 tried no silent failure, so its servers survived without this health check.
+    "survive": (1, [*PLAN, "--survive", "any 1 of web, rows", "--set", "web.readiness={every: 1s}"]),
     "fix": (0, [*PLAN, "--fix", "--for", "load=250/s"]),
     "availability": (0, [*PLAN, "--availability"]),
     "judge": (1, ["judge", "answer.yaml", "--hint"]),

@@ -27,7 +27,7 @@ const std::vector<Package>& packages() {
       {"boost/math/", {"sim/stats", "sim/model", "sim/run"}},
       {"mpi.h", {"cli/mpi"}},
       {"fmt/", {"sim", "planning", "teaching", "models", "reports", "import", "cli"}},
-      {"nlohmann/", {"sim/table", "reports", "import/formats", "cli"}},
+      {"nlohmann/", {"sim/table", "reports", "cli"}},
       {"zlib.h", {"sim/table", "reports"}},
       {"openssl/", {"models/algorithms", "reports", "cli"}},
       {"gtest/", {}},

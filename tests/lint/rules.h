@@ -24,6 +24,9 @@ namespace napkin::lint {
 /// Every header of an algorithm names its source, gives its cost and shows an example.
 [[nodiscard]] std::vector<Violation> check_teaching(const SourceFile& file);
 
+/// Planning, the judge, `graph`, `swarm` and the run read the SystemModel, and no YAML.
+[[nodiscard]] std::vector<Violation> check_typed_model(const SourceFile& file);
+
 /// Applies all rules above.
 [[nodiscard]] std::vector<Violation> check(const SourceFile& file);
 

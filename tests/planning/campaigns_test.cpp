@@ -155,13 +155,21 @@ TEST(PlanCampaign, SurvivalIsThatOfALongRunWithoutEachInstance) {
     const SurvivalReport report = find_survival(trials, "any 1 of s0, x");
     EXPECT_TRUE(report.samples.empty());
     for (const Survival& one : report.cases) {
-      const RunResult result = campaign.counted(independent_run(
-          request,
-          {"run.duration=200s",
-           "run.warm_up=80s",
-           fmt::format("timeline=[{{at: 9s, kill: \"{}\"}}]", one.failure.text())}));
-      EXPECT_EQ(to_string(one.verdict), keeps_objectives(result) ? "met" : "missed")
+      const auto survives = [&](bool power_fails) {
+        const std::string fault =
+            fmt::format(R"(timeline=[{{at: 9s, kill: "{}", power_fails: {}}}])",
+                        one.failure.text(),
+                        power_fails);
+        return keeps_objectives(campaign.counted(
+            independent_run(request, {"run.duration=200s", "run.warm_up=80s", fault})));
+      };
+      const bool survives_refusal = survives(false);
+      EXPECT_EQ(to_string(one.verdict), survives_refusal && survives(true) ? "met" : "missed")
           << "seed " << seed << ", " << one.failure.text();
+      if (one.verdict == Verdict::kMissed) {  // it names the mildest manner that is fatal
+        EXPECT_EQ(is_silent(one.experiment), survives_refusal)
+            << "seed " << seed << ", " << one.failure.text();
+      }
     }
   }
 }

@@ -42,6 +42,43 @@ TEST(FaultTrials, FindThatServiceDoesNotReturnWithoutAReplica) {
   EXPECT_TRUE(has_single_point(trials));
 }
 
+SurvivalReport survival_of_zone(const std::string& front, const std::string& entry) {
+  const auto source = std::make_shared<Source>(Source{.name = "zone.yaml", .text = R"(
+napkin: 1
+name: zone
+regions: {eu: {zones: 3}}
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, calls: )" + entry + R"(.page}
+  web: {kind: service, replicas: 3, on: {page: [{work: 5ms}]}}
+)" + front + R"(
+run: {duration: 60s}
+expect: ["error_rate(page, after 20s) < 5%"]
+)"});
+  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
+    return run_study(variant.plan, {.seed = 1}, effort);
+  };
+  Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
+  return find_survival(trials, front.empty() ? "zone" : "web");
+}
+
+TEST(FaultTrials, FindThatCallersWithoutHealthChecksKeepCallingASilentZone) {
+  const SurvivalReport report = survival_of_zone("", "web");
+  EXPECT_EQ(report.verdict(), Verdict::kMissed);
+  for (const Survival& one : report.cases) {
+    EXPECT_TRUE(is_silent(one.experiment));
+    EXPECT_NEAR(one.outage.unanswered, 1.0 / 3, 0.03);
+  }
+}
+
+TEST(FaultTrials, FindThatAHealthCheckRemovesASilentInstance) {
+  const SurvivalReport report =
+      survival_of_zone("  front: {kind: balancer, to: [web.page], check: {every: 1s}}", "front");
+  EXPECT_EQ(report.verdict(), Verdict::kMet);
+  // Until the check fails, a third of the requests wait in vain. A refusal costs only one.
+  EXPECT_TRUE(is_silent(report.cases.at(0).experiment));
+  EXPECT_GT(report.cases.at(0).outage.failed, 10);
+}
+
 TEST(FaultTrials, WaitForAFailOverThatTakesLongerThanTheRun) {
   Trials trials = database_trials(2);
   const SurvivalReport report = find_survival(trials, "db");

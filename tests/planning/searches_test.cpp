@@ -117,7 +117,7 @@ TEST(Trials, BringEachPeakIntoTheRun) {
   EXPECT_THAT(peaks("{daily: {average: 9/s}}"),
               ElementsAre(HasSubstr("shape"), HasSubstr("times=1.683")));
   EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 1h, for: 5min, times: 3}]}"),
-              ElementsAre(HasSubstr("{at: 16000000000ns, for: 10000000000ns, times: 3}")));
+              ElementsAre(HasSubstr("{at: 16s, for: 10s, times: 3}")));
   EXPECT_THAT(peaks("{poisson: 9/s, spikes: [{at: 5s, for: 5s, times: 3}]}"), testing::IsEmpty());
   EXPECT_THAT(peaks("{daily: {peak: 9/s, day: 24s}}"), testing::IsEmpty());
 }

@@ -38,11 +38,13 @@ void declare(Declaration<CacheMemoryKeys>& keys) {
       .help("maximum number of objects per server");
   keys.bytes("memory", &Keys::memory)
       .at_least("1B")
+      .role(KeyRole::kMemory)
       .help(
           "instead of capacity: bytes for objects per server, such as 6GB; an object has the size "
           "of the put or of the store's reply, or 200B if that is 0");
   keys.duration("ttl", &Keys::ttl)
       .more_than("0s")
+      .role(KeyRole::kLifetime)
       .help("time to live of an object; default: until it is evicted");
   keys.ratio("ttl_jitter", &Keys::ttl_jitter)
       .otherwise("0%")
@@ -51,6 +53,7 @@ void declare(Declaration<CacheMemoryKeys>& keys) {
           "were stored together do not expire together");
   keys.duration("missing_ttl", &Keys::missing_ttl)
       .more_than("0s")
+      .role(KeyRole::kLifetime)
       .help("with behind: also keep for this long that the store does not have a key");
   keys.boolean("renew_on_read", &Keys::renew_on_read)
       .formerly("renew")

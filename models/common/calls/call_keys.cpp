@@ -25,6 +25,7 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
   keys.count("retries", &RetrySchedule::Options::retries_max)
       .at_most(1000)
       .otherwise("3")
+      .role(KeyRole::kRetries)
       .help("attempts after the first one");
   keys.duration("base", &RetrySchedule::Options::base)
       .otherwise("100ms")
@@ -145,7 +146,8 @@ std::optional<Profile::Limit> pool_of(const PolicyKeys& policy, std::string_view
   return Profile::Limit{.name = pool_name(*pool, callee),
                         .size = static_cast<double>(pool->maximum),
                         .is_shared = pool->name.has_value(),
-                        .node = pool->node};
+                        .node = pool->node,
+                        .key = "max"};
 }
 
 std::vector<Profile::Limit> limits_of(const PolicyKeys& policy, std::string_view callee) {
@@ -170,6 +172,7 @@ void declare(Declaration<RetryKeys>& keys) {
       .help("also retry after a conflict, as with optimistic concurrency");
   keys.ratio("budget", &RetryKeys::budget)
       .at_most("1000%")
+      .role(KeyRole::kRetryBudget)
       .help("maximum retries, as a share of first attempts; default: no limit");
 }
 
@@ -208,6 +211,7 @@ void declare(Declaration<ConnectionKeys>& keys) {
   keys.duration("timeout", &ConnectionKeys::timeout)
       .more_than("0s")
       .otherwise("1s")
+      .role(KeyRole::kTimeout)
       .help("how long a call waits for a connection before it fails with a timeout");
   keys.duration("open_work", &ConnectionKeys::open_work)
       .help(
@@ -247,7 +251,7 @@ void declare(Declaration<PolicyKeys>& keys) {
   keys.duration("deadline", &PolicyKeys::deadline)
       .more_than("0s")
       .help("time limit of all attempts and of the calls that they cause");
-  keys.object("retry", &PolicyKeys::retry).help("retry failed calls");
+  keys.object("retry", &PolicyKeys::retry).role(KeyRole::kRetry).help("retry failed calls");
   keys.duration("hedge_after", &PolicyKeys::hedge_after)
       .help("send a second request if no reply came by then");
   keys.boolean("tied", &PolicyKeys::tied)

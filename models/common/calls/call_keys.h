@@ -108,7 +108,11 @@ inline constexpr std::string_view kTimeoutHelp =
 
 template <class Options>
 void declare_timeout(Declaration<Options>& keys, Duration Options::* member) {
-  keys.duration("timeout", member).more_than("0s").otherwise("1s").help(std::string(kTimeoutHelp));
+  keys.duration("timeout", member)
+      .more_than("0s")
+      .otherwise("1s")
+      .role(KeyRole::kTimeout)
+      .help(std::string(kTimeoutHelp));
 }
 
 }  // namespace napkin::components

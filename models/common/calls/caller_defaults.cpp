@@ -6,11 +6,12 @@ void declare(Declaration<CallerDefaults>& keys) {
   keys.about("Defaults for the callers of a component; a caller's own keys win");
   keys.duration("timeout", &CallerDefaults::timeout)
       .more_than("0s")
+      .role(KeyRole::kTimeout)
       .help(std::string(kTimeoutHelp));
   keys.duration("deadline", &CallerDefaults::deadline)
       .more_than("0s")
       .help("time limit of all attempts");
-  keys.object("retry", &CallerDefaults::retry).help("retry failed calls");
+  keys.object("retry", &CallerDefaults::retry).role(KeyRole::kRetry).help("retry failed calls");
 }
 
 const CallerDefaults* defaults_of(const Component& callee) {

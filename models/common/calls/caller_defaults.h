@@ -52,6 +52,7 @@ void declare_timeout(Declaration<Options>& keys, CallTimeout Options::* member) 
   keys.key("timeout", member, call_timeout_value())
       .more_than("0s")
       .otherwise("1s")
+      .role(KeyRole::kTimeout)
       .help(std::string(kTimeoutHelp));
 }
 

@@ -31,6 +31,7 @@ void declare(Declaration<BTreeKeys>& keys) {
   keys.bytes("pool", &BTreeKeys::pool)
       .at_least("1MiB")
       .otherwise("128MiB")
+      .role(KeyRole::kMemory)
       .help("buffer pool: memory for the pages that were used last");
   keys.bytes("page", &BTreeKeys::page)
       .at_least("1KiB")

@@ -32,10 +32,12 @@ void declare(Declaration<LogStructuredKeys>& keys) {
   keys.bytes("pool", &LogStructuredKeys::pool)
       .at_least("1MiB")
       .otherwise("128MiB")
+      .role(KeyRole::kMemory)
       .help("memory for the blocks that were used last");
   keys.bytes("memtable", &LogStructuredKeys::memtable)
       .at_least("64KiB")
       .otherwise("64MiB")
+      .role(KeyRole::kMemory)
       .help("new rows in memory; then they are written as a sorted run, and merged later");
   keys.boolean("filters", &LogStructuredKeys::filters)
       .otherwise("true")

@@ -157,6 +157,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .at_least(1)
       .at_most(16)
       .otherwise("1")
+      .role(KeyRole::kCopies)
       .help("servers per shard, including the primary");
   keys.choice<std::optional<ReplicationMode>>("replication",
                                               &Keys::replication,

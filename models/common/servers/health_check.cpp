@@ -43,6 +43,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .more_than("0s")
       .otherwise("1s")
       .acts_unless("waits_a_period", {"true"})
+      .role(KeyRole::kTimeout)
       .help("how long a check waits for its reply");
   keys.boolean("waits_a_period", &HealthCheckKeys::waits_a_period)
       .otherwise("false")

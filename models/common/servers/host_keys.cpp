@@ -90,14 +90,26 @@ Profile HostKeys::profile(const std::string& counted_by, std::int64_t count) con
 
 Profile HostKeys::profile() const {
   Profile profile;
-  profile.servers = {
-      {.each = cores, .discipline = discipline_of(order), .are_added = cores_max.has_value()}};
+  profile.servers = {{.each = cores,
+                      .discipline = discipline_of(order),
+                      .are_added = cores_max.has_value(),
+                      .most = cores_max.value_or(0)}};
   profile.settings = host_settings();
-  profile.requests_max = requests.value_or(0);
-  profile.bandwidth_bps = bandwidth;
+  using Use = Profile::Use;
+  if (bandwidth > 0) {
+    profile.limits.push_back(
+        {.name = "network", .use = Use::kBytes, .each = 8e9 / bandwidth, .key = "bandwidth"});
+  }
+  if (requests) {
+    profile.limits.push_back({.name = "requests",
+                              .size = static_cast<double>(*requests),
+                              .use = Use::kRequest,
+                              .key = "requests"});
+  }
   if (cpu_limit) {
     profile.servers.front().discipline = Profile::Discipline::kOther;
-    profile.work_limits = {{.name = CpuQuota::kName, .size = *cpu_limit}};
+    profile.limits.push_back(
+        {.name = CpuQuota::kName, .size = *cpu_limit, .use = Use::kWork, .key = "cpu_limit"});
   }
   return profile;
 }

@@ -4,7 +4,7 @@
 #include <vector>  // vector
 
 #include "models/common/replication/replication_keys.h"
-#include "sim/swarm/trials.h"
+#include "sim/component/trials.h"
 
 namespace napkin::components {
 

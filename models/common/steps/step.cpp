@@ -210,6 +210,7 @@ void declare(Declaration<Step>& keys) {
   keys.key("timeout", &Step::timeout, values::number_key(QuantityKind::kDuration))
       .more_than("0s")
       .otherwise("1s")
+      .role(KeyRole::kTimeout)
       .help(std::string(kTimeoutHelp));
   keys.include(&Step::policy);
   keys.boolean("ignore_failure", &Step::ignore_failure)

@@ -14,7 +14,10 @@ bool is_held(const HoldsKeys& holds, Profile::Call& call) {
   const bool may_miss = structure && call.to.operation == "get" && holds[*structure].second.behind;
   if (may_miss) {
     // The number of misses is known only after a run. At least the first read is one.
-    call = {.to = holds[*structure].second.behind->call, .times = 0, .certain = call.certain};
+    call = {.to = holds[*structure].second.behind->call,
+            .times = 0,
+            .certain = call.certain,
+            .lane = call.lane};
   }
   return structure && !may_miss;
 }
@@ -110,9 +113,13 @@ void add_operations(const OnKeys& on,
         profile.number_uses.end(), program.number_uses.begin(), program.number_uses.end());
     bytes += static_cast<double>(count_written(steps)) * kStepBytes;
   }
+  if (std::ranges::any_of(profile.operations, [](const auto& one) { return one.serial_ns > 0; })) {
+    profile.limits.push_back({.name = "lock", .use = Profile::Use::kSerialWork});
+  }
   for (const Step* const step : pooled_steps(on)) {
     if (!step->call) {
-      profile.other_resources.push_back(pool_name(*step->policy.connections, ""));
+      profile.limits.push_back(*pool_of(step->policy, ""));
+      profile.limits.back().use = Profile::Use::kUnknown;
     }
   }
   profile.memory_needs.front().bytes += static_cast<double>(hosts) * bytes;

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cmath>
 
 #include "models/common/steps/step.h"
 
@@ -12,11 +13,46 @@ using Precision = Profile::Precision;
 struct Reach {
   double times = 1;
   bool certain = true;
+  std::size_t lane = 0;
+  double known = 1;  ///< `times` without the factors that only a run shows
 
-  [[nodiscard]] Reach repeated(double more) const { return {times * more, certain && more >= 1}; }
+  [[nodiscard]] Reach repeated(double more) const {
+    return {times * more, certain && more >= 1, lane, more > 0 ? known * more : known};
+  }
 
-  [[nodiscard]] Reach by_chance(double share) const { return {times * share, false}; }
+  [[nodiscard]] Reach by_chance(double share) const {
+    return {times * share, false, lane, share > 0 ? known * share : known};
+  }
+
+  [[nodiscard]] Reach in_lane(std::size_t other) const { return {times, certain, other, known}; }
 };
+
+/// Makes lanes that run at the same time, or instead of each other.
+class LaneFork {
+ public:
+  LaneFork(Profile::Operation& operation, std::size_t parent)
+      : operation_(operation), parent_(parent) {}
+
+  std::size_t add(double share = 1) {
+    const std::size_t lane = operation_.add_lane({parent_, first_, share});
+    first_ = first_ == 0 ? lane : first_;
+    return lane;
+  }
+
+ private:
+  Profile::Operation& operation_;
+  std::size_t parent_;
+  std::size_t first_ = 0;
+};
+
+/// A step of unknown frequency counts once in its lane, so the lane has the loops around it.
+Reach with_known_loops(Reach reach, Profile::Operation& sum) {
+  if (reach.times == 0 && reach.known != 1) {
+    reach.lane = LaneFork(sum, reach.lane).add(reach.known);
+    reach.known = 1;
+  }
+  return reach;
+}
 
 /// The mean number of repetitions; 0 if a formula decides.
 double times_of(const Step& step) {
@@ -55,21 +91,49 @@ double mean_of(const std::optional<NumberKey>& number) {
   return number && number->law ? number->law->mean() : 0;
 }
 
-void add(const Steps& steps, Reach reach, Profile::Operation& sum);
+/// With `fork`, each step has a lane of its own.
+void add(const Steps& steps, Reach reach, Profile::Operation& sum, LaneFork* fork = nullptr);
+
+/// The steps that depend on chance, a condition or a result. The time of a request is that of its
+/// longest way without a failure.
+void add_ways(const Step& step, Reach reach, Profile::Operation& sum) {
+  LaneFork ways(sum, reach.lane);
+  const auto add_way = [&](const Steps& steps, bool is_failure) {
+    if (!steps.empty()) {
+      add(steps, reach.by_chance(0).in_lane(ways.add(is_failure ? 0 : 1)), sum);
+    }
+  };
+  add_way(step.not_found, false);
+  add_way(step.otherwise, true);
+  for (const Way& way : step.branch) {
+    if (way.share > 0) {
+      add(way.steps, reach.by_chance(*way.share), sum);
+    } else {
+      add_way(way.steps, way.share.has_value());
+    }
+  }
+  for (const auto& [result, inner] : step.on) {
+    const std::optional<Status> status = find_result(result);
+    add_way(inner, status != Status::kOk && status != Status::kNotFound);
+  }
+}
 
 void add(const Step& step, Reach reach, Profile::Operation& sum) {
+  reach = with_known_loops(reach, sum);
   sum.precision = std::min(sum.precision, precision_of(step));
   if (step.work && step.work->law) {
-    sum.works.push_back({*step.work->law, reach.times});
+    sum.works.push_back({.time = *step.work->law, .times = reach.times, .lane = reach.lane});
     sum.serial_ns += reach.times * step.work->law->mean() * step.contention.value_or(0);
   }
-  sum.delay_ns += reach.times * mean_of(step.wait);
+  if (step.wait && step.wait->law) {
+    sum.delays.push_back({.time = *step.wait->law, .times = reach.times, .lane = reach.lane});
+  }
   sum.reply_bytes += step.respond || step.finish ? reach.times * mean_of(step.bytes) : 0;
   sum.overlaps = sum.overlaps || step.parallel || step.at_once.value_or(1) > 1;
   const std::size_t first_call = sum.calls.size();
   for (const std::optional<CallReference>& call : {step.call, step.publish}) {
     if (call) {
-      const Reach sent = step.keys.empty() ? reach : reach.by_chance(0);
+      const Reach sent = step.keys.empty() ? reach : with_known_loops(reach.by_chance(0), sum);
       sum.calls.push_back({*call,
                            sent.times,
                            sent.certain,
@@ -78,37 +142,41 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
                            mean_of(step.bytes),
                            limits_of(step.policy, call->component),
                            pool_of(step.policy, call->component),
-                           step.all_shards});
+                           step.all_shards,
+                           sent.lane});
       for (const ChangeKeys& change : step.changes) {
         if (change.table) {  // a part of this call, but the table must exist
           sum.calls.push_back(
               {{call->component, "write_" + change.table->name, change.table->node}, 0, false});
+          sum.calls.back().lane = sum.add_lane({.share = 0});
         }
       }
     }
   }
-  add(step.steps, reach.repeated(times_of(step)), sum);
+  const double times = times_of(step);
+  const auto at_once = static_cast<double>(step.at_once.value_or(1));
+  const std::size_t body = at_once > 1 && times > 1
+                               ? LaneFork(sum, reach.lane).add(std::ceil(times / at_once) / times)
+                               : reach.lane;
+  add(step.steps, reach.repeated(times).in_lane(body), sum);
   for (std::size_t inner = first_call; !step.call && inner < sum.calls.size(); ++inner) {
     Profile::Call& call = sum.calls[inner];
     call.pool = call.pool || !call.is_awaited ? call.pool : pool_of(step.policy, "");
   }
-  add(step.not_found, reach.by_chance(0), sum);
-  add(step.otherwise, reach.by_chance(0), sum);
   if (step.parallel) {
-    add(*step.parallel, reach, sum);
+    LaneFork fork(sum, reach.lane);
+    add(*step.parallel, reach, sum, &fork);
   }
-  for (const Way& way : step.branch) {
-    add(way.steps, reach.by_chance(way.share.value_or(0)), sum);
-  }
-  for (const auto& [result, inner] : step.on) {
-    add(inner, reach.by_chance(0), sum);
-  }
+  add_ways(step, reach, sum);
 }
 
-void add(const Steps& steps, Reach reach, Profile::Operation& sum) {
+void add(const Steps& steps, Reach reach, Profile::Operation& sum, LaneFork* fork) {
   for (const Step& step : steps) {
-    add(step, reach, sum);
-    sum.overlaps = sum.overlaps || (step.respond && &step != &steps.back());
+    add(step, fork == nullptr ? reach : reach.in_lane(fork->add()), sum);
+    if (step.respond && &step != &steps.back()) {
+      sum.overlaps = true;
+      reach.lane = sum.add_lane({.share = 0});  // the caller has its reply
+    }
     if (step.fail || step.finish) {
       reach = reach.by_chance(0);  // later steps are not reached
     }

@@ -41,8 +41,10 @@ Profile Cache::profile(const Options& options) {
   if (options.behind && options.behind->write) {
     // A cache that writes back may join several puts of a key.
     const bool is_each = !options.behind->write_back;
-    profile.operations[1].calls = {
-        {.to = *options.behind->write, .times = is_each ? 1.0 : 0.0, .certain = is_each}};
+    profile.operations[1].calls = {{.to = *options.behind->write,
+                                    .times = is_each ? 1.0 : 0.0,
+                                    .certain = is_each,
+                                    .is_awaited = is_each}};
     profile.operations[1].precision =
         is_each ? Profile::Precision::kMeans : Profile::Precision::kLowerBound;
   }

@@ -24,8 +24,7 @@ class CacheServer;
 class Cache final : public Component, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "cache";
-  static constexpr std::string_view kSynonyms =
-      "redis memcached memcache valkey elasticache varnish";
+  static constexpr std::string_view kSynonyms = "memcache valkey elasticache varnish";
   static constexpr bool kIsMeasuredWhenHeld = true;
   using Options = CacheOptions;
 

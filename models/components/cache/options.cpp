@@ -48,6 +48,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .help("servers, each with a share of the keys");
   keys.key("shard_by", &Options::shard_by, shard_by_value())
       .otherwise("ring")
+      .role(KeyRole::kPlacement)
       .help("algorithm that chooses the server of a key");
   keys.count("virtual_nodes", &Options::virtual_nodes)
       .at_least(1)
@@ -59,6 +60,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .at_least(1)
       .at_most(kCopiesMax)
       .otherwise("1")
+      .role(KeyRole::kCopies)
       .help(
           "servers that keep each object: a read asks any of them, and if one dies, the others "
           "still have it");
@@ -86,6 +88,7 @@ void declare(Declaration<CacheOptions>& keys) {
           "keep expired and deleted objects for this time, and return them while another caller "
           "reads the store, or if the store fails");
   keys.money("transfer_price", &Options::transfer_price)
+      .role(KeyRole::kTransferPrice)
       .help("price of a GB that the cache sends to its callers, as in a CDN; see the measure cost");
   keys.duration("eject_for", &Options::eject_for)
       .otherwise("1s")

@@ -6,6 +6,7 @@
 #include <vector>    // vector
 
 #include "models/components/clients/load_trace.h"
+#include "sim/component/load_shape.h"
 #include "sim/random/law.h"
 #include "sim/random/random.h"
 #include "sim/schema/declaration.h"
@@ -85,6 +86,9 @@ struct ArrivalKeys {
 };
 
 void declare(Declaration<ArrivalKeys>& keys);
+
+/// For the profile of a component with these `arrivals`.
+[[nodiscard]] LoadShape shape_of(const ArrivalKeys& keys);
 
 /// The arrival process: returns one arrival after another.
 ///

@@ -115,8 +115,9 @@ Profile Clients::profile(const Options& options) {
     profile.sources.push_back(
         {to, rate * share, is_poisson, pool_of(options.policy, to.component)});
     profile.measured.push_back(name);
-    for (const Profile::Limit& limit : limits_of(options.policy, to.component)) {
-      profile.other_resources.push_back(limit.name);
+    for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
+      limit.use = Profile::Use::kUnknown;
+      profile.limits.push_back(std::move(limit));
     }
   };
   if (options.calls) {
@@ -129,6 +130,14 @@ Profile Clients::profile(const Options& options) {
     profile.measured.push_back(operation.name);
   }
   profile.settings = settings_of(options);
+  if (options.population) {
+    const auto users = static_cast<double>(*options.population);
+    profile.load = {.is_closed = true,
+                    .scale_key = "population",
+                    .scale = make_quantity(QuantityKind::kCount, users)};
+  } else if (options.arrivals) {
+    profile.load = shape_of(*options.arrivals);
+  }
   return profile;
 }
 

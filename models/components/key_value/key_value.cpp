@@ -71,6 +71,7 @@ Profile KeyValue::profile(const Options& options) {
   }
   profile.rows = static_cast<std::uint64_t>(options.rows);
   profile.instances = "nodes";
+  options.disk.add_to(profile);
   if (options.topology == Options::Topology::kControlGroup) {
     profile.instance_steps.front().roles = ControlGroup::roles();
   }

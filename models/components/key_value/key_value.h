@@ -30,8 +30,8 @@ class KeyValue final : public Component, public RecordedStore, public ShowsInsid
  public:
   static constexpr std::string_view kKind = "key_value";
   static constexpr std::string_view kSynonyms =
-      "cassandra dynamodb dynamo scylla scylladb riak mongodb mongo couchbase nosql kv key-value "
-      "keyvalue hbase bigtable";
+      "dynamodb dynamo scylla scylladb riak mongodb mongo couchbase nosql kv key-value keyvalue "
+      "hbase bigtable";
   static constexpr bool kSpansRegions = true;
   static constexpr std::int64_t kNodesMax = kKeyValueNodesMax;
 

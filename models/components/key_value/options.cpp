@@ -128,8 +128,10 @@ void declare_copies(Declaration<Options>& keys) {
       .at_most(kCopiesMax)
       .otherwise("3")
       .unless("copies")
+      .role(KeyRole::kCopies)
       .help("copies of each key");
   keys.map_of("copies", &Options::copies, values::count<std::int64_t>().at_most("16"))
+      .role(KeyRole::kCopies)
       .help(
           "instead of n: copies in each region, such as {east: 3, west: 2}; callers use the nodes "
           "of their own region, also if these have no copies");
@@ -244,6 +246,7 @@ void declare_background(Declaration<Options>& keys) {
 void declare_disk(Declaration<Options>& keys) {
   keys.include(&Options::disk);
   keys.object("engine", &Options::engine)
+      .role(KeyRole::kStorageEngine)
       .help(
           "storage engine, for copies that are on the disk and partly in memory; default: only "
           "writes need the disk, for the log");
@@ -303,6 +306,7 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .help("positions of each server on the hash ring");
   keys.key("shard_by", &Options::shard_by, shard_by_value())
       .otherwise("ring")
+      .role(KeyRole::kPlacement)
       .help("algorithm that chooses the servers of a key");
   declare_repair(keys);
   keys.choice<Options::Keep>(
@@ -322,6 +326,7 @@ void declare(Declaration<KeyValueOptions>& keys) {
   keys.duration("timeout", &Options::timeout)
       .more_than("0s")
       .otherwise("1s")
+      .role(KeyRole::kTimeout)
       .help("how long the coordinator waits for a replica");
   keys.duration("read_timeout", &Options::read_timeout)
       .more_than("0s")

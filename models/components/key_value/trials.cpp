@@ -1,4 +1,4 @@
-#include "sim/swarm/trials.h"
+#include "sim/component/trials.h"
 
 #include "models/components/key_value/key_value.h"
 

@@ -9,6 +9,7 @@
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
+#include "sim/component/disk_keys.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/world.h"
 
@@ -32,29 +33,42 @@ Profile MessageQueue::profile(const Options& options) {
   profile.instances = "nodes";
   Profile::Operation publish{.name = "publish",
                              .works = {{options.publish}, {options.deliver, consumers + copies}}};
+  publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
   for (const ConsumerKeys& consumer : options.consumers) {
     const std::size_t number = publish.calls.size();
     Profile::Call& call =
         publish.calls.emplace_back(Profile::Call{.to = consumer.call, .is_awaited = false});
+    const std::string own = fmt::format("consumers[{}].", number);
+    const Profile::Limit workers{
+        .name = consumer_resource("workers", number),
+        .size = static_cast<double>(consumer.workers),
+        .is_of_instance = false,
+        .use = consumer.has_group() ? Profile::Use::kUnknown : Profile::Use::kCall,
+        .key = own + "workers"};
     if (consumer.has_group()) {
-      profile.other_resources.push_back(consumer_resource("workers", number));
+      profile.limits.push_back(workers);
     } else {
       call.pool = pool_of(consumer.policy, consumer.call.component);
       call.limits = limits_of(consumer.policy, consumer.call.component);
-      call.limits.push_back(
-          {consumer_resource("workers", number), static_cast<double>(consumer.workers), false});
+      call.limits.push_back(workers);
     }
     if (consumer.batch_time()) {
-      profile.other_resources.push_back(consumer_resource("batch_time", number));
+      profile.limits.push_back(
+          {.name = consumer_resource("batch_time", number),
+           .use = Profile::Use::kUnknown,
+           .key = own + (consumer.group ? "group.max_poll_interval" : "timeout")});
     }
     if (consumer.in_order) {
-      call.limits.push_back(
-          {consumer_resource("partition", number), static_cast<double>(options.partitions), false});
+      call.limits.push_back({.name = consumer_resource("partition", number),
+                             .size = static_cast<double>(options.partitions),
+                             .is_of_instance = false,
+                             .key = "partitions"});
     }
     publish.precision = Profile::Precision::kLowerBound;  // a failed message is delivered again
     profile.measured_in_background.push_back(consumer.call.operation);
   }
   profile.operations = {std::move(publish)};
+  DiskKeys{.disk = options.disk, .flush = {}, .credits = {}}.add_to(profile);
   profile.memory_needs.push_back({"partitions",
                                   static_cast<double>(options.partitions * options.replicas) *
                                       (1 + consumers) * kPartitionBytes});

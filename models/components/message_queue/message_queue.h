@@ -67,7 +67,7 @@ class MessageQueue final : public Component,
  public:
   static constexpr std::string_view kKind = "queue";
   static constexpr std::string_view kSynonyms =
-      "kafka rabbitmq sqs pubsub pulsar nats kinesis activemq broker message_queue topic stream";
+      "rabbitmq sqs pubsub pulsar nats kinesis activemq broker message_queue topic stream";
   static constexpr bool kSpansRegions = true;
   static constexpr std::int64_t kBrokersMax = 1000;
 

@@ -11,6 +11,7 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .at_least(1)
       .at_most(16)
       .otherwise("1")
+      .role(KeyRole::kCopies)
       .help("copies of each partition on different brokers, including the leader");
   using Acknowledge = MessageQueue::Acknowledge;
   keys.choice<Acknowledge>("acknowledge",

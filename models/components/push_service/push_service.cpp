@@ -205,13 +205,14 @@ Profile PushService::profile(const Options& options) {
   const auto connected = static_cast<double>(options.connected);
   const double online = connected / static_cast<double>(std::max<std::int64_t>(options.users, 1));
   Profile profile = options.host.profile("replicas", options.replicas);
-  profile.operations = {{.name = "push",
-                         .works = {{options.push}},
-                         .calls = {{options.deliver, online, false}},
-                         .precision = Profile::Precision::kLowerBound,
-                         .shard_key = Profile::ShardKey::kUser},
-                        {.name = "connect", .works = {{options.connect}}},
-                        {.name = "disconnect"}};
+  profile.operations = {
+      {.name = "push",
+       .works = {{options.push}},
+       .calls = {{.to = options.deliver, .times = online, .certain = false, .is_awaited = false}},
+       .precision = Profile::Precision::kLowerBound,
+       .shard_key = Profile::ShardKey::kUser},
+      {.name = "connect", .works = {{options.connect}}},
+      {.name = "disconnect"}};
   if (options.on_connect) {
     profile.operations[1].calls = {{*options.on_connect, 1, false}};
   }

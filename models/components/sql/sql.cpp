@@ -107,9 +107,11 @@ void declare(Declaration<Sql::Options>& keys) {
       .at_least(1)
       .at_most(10000)
       .otherwise("1")
+      .role(KeyRole::kShards)
       .help("number of shards; the key of a row decides");
   keys.key("shard_by", &Options::shard_by, shard_by_value_with_ranges())
       .otherwise("modulo")
+      .role(KeyRole::kPlacement)
       .help(
           "algorithm that chooses the shard of a key; range: equal parts of the rows at the start, "
           "so that neighbours stay together; directory: a table with 16,384 groups of keys");
@@ -128,6 +130,7 @@ void declare(Declaration<Sql::Options>& keys) {
       .acts_with("rows")
       .at_most("4095MiB")
       .otherwise("300B")
+      .role(KeyRole::kRowBytes)
       .help("size of a row, in replies and when it moves");
   keys.include(&Options::replication);
   keys.included("replicas").unless("regions");
@@ -171,7 +174,13 @@ Profile Sql::profile(const Options& options) {
       works_of_change(options.write, options.apply, options.replication);
   Profile profile = ShardedStore::profile(options.host, options.shards, options.replication);
   profile.shards = options.shards;
-  profile.connections_max = options.max_connections.value_or(0);
+  if (options.max_connections) {
+    profile.limits.push_back({.name = "connections",
+                              .size = static_cast<double>(*options.max_connections),
+                              .use = Profile::Use::kRequest,
+                              .key = "max_connections"});
+  }
+  options.disk.add_to(profile);
   if (std::vector<std::string>& roles = profile.instance_steps.front().roles; !roles.empty()) {
     roles = ControlGroup::roles(static_cast<std::size_t>(options.regions.control_hosts()));
   }

@@ -20,8 +20,8 @@ class Sql final : public ShardedStore {
  public:
   static constexpr std::string_view kKind = "sql";
   static constexpr std::string_view kSynonyms =
-      "postgres postgresql mysql mariadb oracle sqlserver mssql sqlite aurora rds database db "
-      "rdbms relational vitess shard shards sharding replication";
+      "oracle sqlserver mssql sqlite aurora database db rdbms relational vitess shard shards "
+      "sharding replication";
   static constexpr bool kSpansRegions = true;
   static constexpr bool kIsCopiedByList = true;
 

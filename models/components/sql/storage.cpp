@@ -21,6 +21,7 @@ void declare_storage(Declaration<SqlOptions>& keys) {
   using Options = SqlOptions;
   keys.include(&Options::disk);
   keys.object("engine", &Options::engine)
+      .role(KeyRole::kStorageEngine)
       .help(
           "storage engine, for rows that are on the disk and partly in memory; default: requests "
           "need the disk only for the log");

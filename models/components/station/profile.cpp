@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "models/components/station/station.h"
 
 namespace napkin::components {
@@ -44,6 +46,9 @@ Profile Stations::profile(const Options& options) {
     profile.operations.push_back({.name = std::move(name),
                                   .works = {{service, copies_served(options)}},
                                   .precision = precision_of(options)});
+    Profile::Operation& added =
+        profile.operations.back();  // its copies are served at the same time
+    added.works.front().lane = added.add_lane({.share = 1 / std::max(copies_served(options), 1.0)});
   };
   for (const auto& [name, keys] : options.classes) {
     add(name, keys.service.value_or(options.service));

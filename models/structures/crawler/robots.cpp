@@ -58,6 +58,7 @@ void declare(Declaration<Robots::Options>& keys) {
   keys.about("The robots.txt files that a crawler knows, and what they exclude");
   keys.duration("ttl", &Robots::Options::ttl)
       .otherwise("1d")
+      .role(KeyRole::kLifetime)
       .help("how long the rules of a host are used");
 }
 

@@ -8,6 +8,7 @@
 #include "sim/model/forecast.h"
 #include "sim/model/resource_forecast.h"
 #include "sim/model/traffic.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin {
 
@@ -31,7 +32,6 @@ bool understates_overload(const RunResult& result) {
 }  // namespace
 
 std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResult& result) {
-  constexpr double kFullLevel = 0.9;
   if (!result.bottleneck || !(result.bottleneck->is_unsure || understates_overload(result))) {
     return std::nullopt;
   }
@@ -51,7 +51,7 @@ std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResul
       overload.since = std::max(overload.since, *resource->credits_end);
     }
   }
-  if (level < kFullLevel) {
+  if (!is_full(level)) {
     return std::nullopt;
   }
   const auto consider = [&overload](double load, double requests_per_second) {

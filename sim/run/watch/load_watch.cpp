@@ -6,6 +6,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/spec/part_owner.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin {
 
@@ -14,8 +15,6 @@ namespace {
 constexpr std::int64_t kWindowsMax = 60;
 // A run has this many parts; an overload must last through the last two.
 constexpr std::size_t kParts = 6;
-// Servers that are busy for this share of the time count as always busy.
-constexpr double kAlwaysBusy = 0.97;
 // Random arrivals and departures differ by about sqrt(2 n). The backlog must be clearly larger than
 // that, and large enough to matter.
 constexpr double kChance = 2;
@@ -94,7 +93,9 @@ struct LoadWatch::Span {
     return static_cast<double>(to.queue_ns - from.queue_ns) / (1e9 * seconds);
   }
 
-  [[nodiscard]] bool is_always_busy() const { return taken_ns() >= kAlwaysBusy * capacity_ns(); }
+  [[nodiscard]] bool is_always_busy() const {
+    return taken_ns() >= kBusyInOverload * capacity_ns();
+  }
 
   [[nodiscard]] bool is_overloaded() const {
     const double left_over = queue_growth() + turned_away();

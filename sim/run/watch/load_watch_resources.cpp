@@ -4,8 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
-#include "sim/compile/written_component.h"
-#include "sim/component/machines.h"
+#include "sim/model/system_model.h"
 #include "sim/run/watch/load_watch.h"
 #include "sim/spec/lines.h"
 
@@ -16,46 +15,27 @@ namespace {
 /// Network cards that are used less than this are not watched, because every host has one.
 constexpr double kIdleCard = 0.005;
 
-/// The full path of a key, or an empty path if the component does not have that key.
-CapacityKey resolved(const ScenarioPlan& plan,
-                     const ScenarioPlan::Part& part,
-                     CapacityKey key,
-                     const Node& anchor) {
-  if (part.kind == Machines::kKind && !key.suffix.empty()) {
-    key.path = "machines." + part.name.substr(0, part.name.find('.')) + "." + key.path;
-    return key;
-  }
-  const ComponentKind* const kind = ComponentKinds::find(part.kind);
-  const std::string first = key.path.substr(0, key.path.find_first_of("[."));
-  const bool exists = anchor || (kind != nullptr && kind->keys().find(first) != nullptr);
-  const std::string start = exists ? path_in_components(plan, anchor ? anchor : part.node) : "";
-  key.path = start.empty() || key.path.empty() ? start : start + "." + key.path;
-  return key;
-}
-
 /// More cores have their own key. A disk is relieved by more shards.
-void complete_hardware(const ScenarioPlan& plan,
-                       const ScenarioPlan::Part& part,
-                       const CapacityKey& shards,
-                       ComponentResult& component) {
-  std::map<std::string, std::string> paths;  // by resource
+void complete_hardware(const ComponentModel& model, ComponentResult& component) {
+  const std::vector<Profile::Servers>& servers = model.profile().servers;
+  std::map<std::string, CapacityKey> keys;  // by resource
   for (InstanceResult& instance : component.instances) {
     for (ResourceResult& resource : instance.resources) {
       resource.demand = resource.utilisation;
       if (resource.name == "disk") {
-        resource.key = shards;
+        resource.key = {model.shards.key, model.shards.value};
         continue;
       }
-      const auto [path, is_new] = paths.try_emplace(resource.name);
+      const auto [key, is_new] = keys.try_emplace(resource.name);
       if (is_new) {
-        path->second = resolved(plan, part, {.path = resource.name}, {}).path;
+        const double most = servers.empty() ? 0 : static_cast<double>(servers.front().most);
+        key->second = model.resolved({.path = resource.name, .most = most});
       }
-      const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
       const bool is_one_of_many =
           component.instances.size() == 1 && !servers.empty() && servers.front().instances > 1;
-      resource.key = {
-          path->second,
-          static_cast<double>(is_one_of_many ? servers.front().each : resource.capacity)};
+      resource.key = key->second;
+      resource.key.value =
+          static_cast<double>(is_one_of_many ? servers.front().each : resource.capacity);
     }
   }
 }
@@ -236,13 +216,10 @@ ResourceResult LoadWatch::result_of(const Line& line) const {
 }
 
 void LoadWatch::add_resources(RunResult& result) const {
+  const SystemModel model(plan_);
   std::map<const Component*, std::size_t> indices;
   for (std::size_t index = 0; index < components_.size(); ++index) {
-    const ScenarioPlan::Part& part = plan_.parts[index];
-    const double shards =
-        number_at(part.node, "shards", QuantityKind::kCount).value_or(Quantity{.value = 1}).value;
-    complete_hardware(
-        plan_, part, resolved(plan_, part, {"shards", shards}, {}), result.components[index]);
+    complete_hardware(model.components()[index], result.components[index]);
     indices.emplace(components_[index].get(), index);
   }
   ComponentResult links{.name = std::string(kLinks), .kind = "link"};
@@ -256,7 +233,7 @@ void LoadWatch::add_resources(RunResult& result) const {
       continue;
     }
     const std::size_t index = indices.at(line.component);
-    resource.key = resolved(plan_, plan_.parts[index], resource.key, line.state->anchor);
+    resource.key = model.components()[index].resolved(resource.key, line.state->anchor);
     if (!line.state->anchor && line.state->key.path.empty()) {
       resource.key = {};
     }

@@ -11,6 +11,7 @@ name: Web
 components:
   users: {kind: clients, arrivals: {poisson: 50/s}, calls: db.get, users: 10}
   db: {kind: key_value, nodes: 3}
+  spare: {kind: service, replicas: 2, on: {get: []}}
 run: {duration: 20s}
 expect: [p50(get) < 1s]
 YAML
@@ -41,7 +42,7 @@ writes_through() {
 writes_through '<testsuite' check web.yaml --junit
 writes_through 'p50' check web.yaml --markdown
 writes_through 'invoke' run web.yaml --history
-writes_through '<html' plan web.yaml --survive db --page
+writes_through '<html' plan web.yaml --survive spare --page
 
 ln -s loop loop
 "$napkin" check web.yaml --junit loop >out 2>err && fail "a loop of links was accepted"
@@ -49,7 +50,7 @@ ln -s loop loop
 grep -q 'loop: cannot open' err || fail "no message for a loop of links: $(cat err)"
 
 # A dash is the standard output, which then has nothing else.
-for option in 'check --junit' 'check --markdown' 'run --history' 'plan --survive db --page'; do
+for option in 'check --junit' 'check --markdown' 'run --history' 'plan --survive spare --page'; do
   read -ra words <<<"$option"
   "$napkin" "${words[0]}" web.yaml "${words[@]:1}" file >out 2>err || fail "$option file: $(cat err)"
   "$napkin" "${words[0]}" web.yaml "${words[@]:1}" - >out 2>err || fail "$option -: $(cat err)"

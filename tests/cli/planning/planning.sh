@@ -57,12 +57,16 @@ napkin: 1
 name: Pair
 components:
   users: {kind: clients, arrivals: {poisson: 100/s}, timeout: 1s, calls: web.page}
-  web: {kind: service, replicas: 2, cores: 1, on: {page: [{work: {exponential: 2ms}}, {call: rows.read}]}}
+  web:
+    {kind: service, replicas: 2, cores: 1, readiness: {every: 1s}, on: {page: [{work: {exponential: 2ms}}, {call: rows.read}]}}
   rows: {kind: sql, cores: 1, read: {exponential: 1ms}}
 run: {seed: 1, duration: 20s, warm_up: 2s, trace: false}
 expect: ["error_rate(page) < 5%"]
 YAML
 ends 0 plan pair.yaml --survive web && says '^Survives web' && says '^web\[1\] *yes'
+# Without a health check, a silent server keeps its half of the requests.
+sed -e 's/readiness: {every: 1s}, //' pair.yaml >unchecked.yaml
+ends 1 plan unchecked.yaml --survive web && says '^web\[1\] *NO .*if silent: 50% of page unanswered'
 # One server carries the load with 2ms of work, but not with 14ms.
 sed -e 's/exponential: 2ms/exponential: 2ms to 14ms/' pair.yaml >range_pair.yaml
 ends 3 plan range_pair.yaml --survive web && says '^web\[1\] *inconclusive .*depends on .*14ms'

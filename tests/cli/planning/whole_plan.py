@@ -113,7 +113,7 @@ name: Users of a day
 workload: {daily_users: 400k, get: {per_user_per_day: 43.2}}
 components:
   users: {kind: clients, arrivals: {constant: "{get.peak}"}, calls: web.get}
-  web: {kind: service, replicas: 2, cores: 1, on: {get: [{work: 5ms}]}}
+  web: {kind: service, replicas: 2, cores: 1, readiness: {every: 1s}, on: {get: [{work: 5ms}]}}
 run: {duration: 5s}
 expect: [p50(get) < 100ms]
 """, encoding="utf-8")

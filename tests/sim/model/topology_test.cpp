@@ -41,15 +41,18 @@ TEST(Topology, KnowsTheCallsBetweenComponents) {
               ElementsAre(Pair(0, 1), Pair(1, 2), Pair(2, 3), Pair(2, 4)));
 }
 
-TEST(Topology, FindsTheChainOfCallsThatTakesLongest) {
+TEST(Topology, HasEachCallOfASequenceInTheCriticalPath) {
   const ScenarioPlan plan = planned(kShop);
-  const std::vector<Topology::Hop> path = topology_of(Traffic(plan)).critical_path;
-  ASSERT_EQ(path.size(), 4U);
+  const Topology topology = topology_of(Traffic(plan));
+  const std::vector<Topology::Hop>& path = topology.critical_path;
+  ASSERT_EQ(path.size(), 5U);
   EXPECT_EQ(path[0].part, 0U);
   EXPECT_DOUBLE_EQ(path[2].work_ns, 3e6);
-  EXPECT_EQ(path[3].part, 4U);
-  EXPECT_DOUBLE_EQ(path[3].work_ns, 8e6);  // two reads, one after the other
-  EXPECT_GT(path[3].network_ns, 0);
+  EXPECT_DOUBLE_EQ(path[3].work_ns, 1e6);
+  EXPECT_EQ(path[4].part, 4U);
+  EXPECT_DOUBLE_EQ(path[4].work_ns, 8e6);  // two reads, one after the other
+  EXPECT_GT(path[4].network_ns, 0);
+  EXPECT_EQ(topology.critical_calls, topology.calls);
 }
 
 TEST(Topology, FindsInstancesThatNoOtherOneReplaces) {

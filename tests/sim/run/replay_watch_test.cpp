@@ -31,7 +31,7 @@ timeline: [{at: 1s, kill: "rows.shard[1].primary", for: 500ms},
   RunResult recorded = run_for_replay(text, true);
   EXPECT_GT(recorded.replay.times.size(), 200U);
   EXPECT_EQ(recorded.replay.parts[0].instances[0].conditions.back().second,
-            Replay::Condition::kCutOff);
+            napkin::Replay::Condition::kCutOff);
   EXPECT_TRUE(recorded.replay == run_for_replay(text, true, 2).replay);
   recorded.replay = {};
   EXPECT_TRUE(recorded == run_for_replay(text, false));
@@ -48,13 +48,13 @@ timeline:
   - {at: 3005ms, isolate: web, for: 1ms}
 )",
                                           true);
-  const Replay& replay = result.replay;
+  const napkin::Replay& replay = result.replay;
   ASSERT_EQ(replay.traffic.size(), 1U);
   EXPECT_NEAR(static_cast<double>(replay.traffic[0].sent.back()), 400, 1);
   EXPECT_GE(replay.traffic[0].failed.back(), 100);  // those of one second
   EXPECT_EQ(replay.traffic[0].failed.back(), result.operations[0].tally.failed_total());
-  using enum Replay::Condition;
-  std::vector<std::pair<Time, Replay::Condition>> changes;
+  using enum napkin::Replay::Condition;
+  std::vector<std::pair<Time, napkin::Replay::Condition>> changes;
   for (const auto& [frame, condition] : replay.parts[1].instances[0].conditions) {
     changes.emplace_back(replay.times[frame], condition);
   }

@@ -46,18 +46,22 @@ bool LifeKeys::are_supervised() const {
 }
 
 void LifeKeys::add_to(Profile& profile) const {
+  using Use = Profile::Use;
   if (memory && memory->per_request > 0) {
-    profile.request_limits.push_back(
-        {.name = "memory", .size = static_cast<double>(memory->requests_max())});
+    const auto fitting = static_cast<double>(memory->requests_max());
+    profile.limits.push_back(
+        {.name = "memory", .size = fitting, .use = Use::kRequest, .key = "memory.limit"});
   }
   if (gc) {
-    profile.pause_ns =
+    const double pause =
         gc->pause.mean() * static_cast<double>(gc->per_request) / static_cast<double>(gc->every);
+    profile.limits.push_back({.name = "gc", .use = Use::kPause, .each = pause, .key = "gc.every"});
   }
   if (on_demand) {
     profile.starts_on_demand = true;
-    profile.request_limits.push_back(
-        {.name = "replicas", .size = static_cast<double>(on_demand->concurrency)});
+    const auto each = static_cast<double>(on_demand->concurrency);
+    profile.limits.push_back(
+        {.name = "replicas", .size = each, .use = Use::kRequest, .key = "on_demand.concurrency"});
   }
   if (gc || on_demand) {
     profile.servers.front().discipline = Profile::Discipline::kOther;
@@ -75,6 +79,7 @@ void declare(Declaration<ProbeKeys>& keys) {
   keys.duration("timeout", &ProbeKeys::timeout)
       .more_than("0s")
       .otherwise("1s")
+      .role(KeyRole::kTimeout)
       .help("how long a probe waits for its reply");
   keys.count("failures", &ProbeKeys::failures)
       .at_least(1)
@@ -108,7 +113,11 @@ void declare(Declaration<RestartKeys>& keys) {
 
 void declare(Declaration<MemoryKeys>& keys) {
   keys.about("The memory of each replica; above the limit the replica is killed and restarts");
-  keys.bytes("limit", &MemoryKeys::limit).at_least("1kB").required().help("most memory");
+  keys.bytes("limit", &MemoryKeys::limit)
+      .at_least("1kB")
+      .required()
+      .role(KeyRole::kMemoryLimit)
+      .help("most memory");
   keys.bytes("base", &MemoryKeys::base).otherwise("0B").help("memory without requests");
   keys.bytes("per_request", &MemoryKeys::per_request)
       .otherwise("0B")

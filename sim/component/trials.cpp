@@ -1,4 +1,4 @@
-#include "sim/swarm/trials.h"
+#include "sim/component/trials.h"
 
 #include <stdexcept>
 
@@ -15,6 +15,20 @@ Declared& declared() {
 }
 
 }  // namespace
+
+std::vector<HostFault> harmless_faults() {
+  using enum HostFault;
+  return {kCrash,
+          kPowerFailure,
+          kPause,
+          kIsolation,
+          kPartition,
+          kSlowLink,
+          kLoss,
+          kDuplicates,
+          kReordering,
+          kSlowness};
+}
 
 void TrialKinds::add(std::string kind, std::function<TrialRules()> rules) {
   if (!declared().emplace(std::move(kind), std::move(rules)).second) {

@@ -5,14 +5,16 @@
 #pragma once
 
 #include <cstdint>
-#include <filesystem>
 #include <functional>
+#include <istream>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace napkin::traced {
+#include "sim/table/table_mistake.h"
+
+namespace napkin {
 
 /// An object, a list or a single value.
 struct JsonValue {
@@ -34,11 +36,14 @@ struct JsonValue {
 /// without a key. Returns true to remove the object from the tree.
 using JsonTaker = std::function<bool(const JsonValue& object, std::string_view list)>;
 
-/// Reads the documents of a file or a pipe, which may be compressed with gzip. Returns the number
+/// The text is no JSON, or is too large. Other mistakes of a file are plain TableMistakes.
+struct JsonMistake : TableMistake {};
+
+/// Reads the documents of a file, which may be compressed with gzip. Returns the number
 /// of the last line if the file ends within a document, after a complete one. `expected` describes
-/// the wanted content in messages. Throws ScenarioError.
-std::optional<std::uint32_t> read_json(const std::filesystem::path& file,
+/// the wanted content in messages. Throws TableMistake.
+std::optional<std::uint32_t> read_json(std::istream& input,
                                        std::string_view expected,
                                        const JsonTaker& take);
 
-}  // namespace napkin::traced
+}  // namespace napkin

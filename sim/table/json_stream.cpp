@@ -1,4 +1,4 @@
-#include "import/formats/json_stream.h"
+#include "sim/table/json_stream.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,33 +9,16 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "import/formats/input_file.h"
 #include "sim/base/parse_number.h"
 #include "sim/table/table_mistake.h"
 #include "sim/table/text_lines.h"
 
-namespace napkin::traced {
+namespace napkin {
 
 namespace {
 
 constexpr std::size_t kJsonDepthMax = 64;
 constexpr std::size_t kJsonValuesMax = 5'000'000;
-
-/// Lets TextLines read a pipe: a seek to the start does nothing.
-class UnseekingBuffer final : public std::streambuf {
- public:
-  explicit UnseekingBuffer(std::streambuf& source) : source_(source) {}
-
- protected:
-  std::streamsize xsgetn(char* bytes, std::streamsize count) override {
-    return source_.sgetn(bytes, count);
-  }
-
-  pos_type seekpos(pos_type position, std::ios_base::openmode) override { return position; }
-
- private:
-  std::streambuf& source_;
-};
 
 /// The decoded text of a file, with the place of its next character.
 class CountingBuffer final : public std::streambuf {
@@ -47,9 +30,11 @@ class CountingBuffer final : public std::streambuf {
   /// The characters that are decoded and not read yet.
   [[nodiscard]] std::string_view ahead() const { return {gptr(), egptr()}; }
 
-  [[nodiscard]] FilePlace place(const std::filesystem::path& file) const {
-    const auto [line, column] = after({eback(), gptr()});
-    return {file, line, std::max(column, 1U)};
+  [[nodiscard]] std::uint32_t line() const { return after({eback(), gptr()}).first; }
+
+  [[nodiscard]] JsonMistake mistake(std::string message, std::string hint) const {
+    const auto [row, column] = after({eback(), gptr()});
+    return {{row, std::max(column, 1U), std::move(message), std::move(hint)}};
   }
 
  protected:
@@ -165,7 +150,7 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
 };
 
 /// Names the kind of a file that does not start like JSON.
-[[noreturn]] void refuse_other_text(const FilePlace& place,
+[[noreturn]] void refuse_other_text(const CountingBuffer& place,
                                     std::string_view expected,
                                     std::string_view start) {
   const auto has = [start](std::string_view part) { return start.find(part) != start.npos; };
@@ -176,15 +161,13 @@ class JsonEvents final : public nlohmann::json_sax<nlohmann::json> {
                                  : has("services:")   ? "a Compose file"
                                                       : "text that is not JSON";
   const bool is_manifest = !is_binary && (has("apiVersion:") || has("services:"));
-  refuse_at(place,
-            fmt::format("expected {}, found {}", expected, found),
-            is_binary     ? "export as JSON, not as protobuf"
-            : is_manifest ? "pass this file with --facts"
-                          : "");
+  throw place.mistake(fmt::format("expected {}, found {}", expected, found),
+                      is_binary     ? "export as JSON, not as protobuf"
+                      : is_manifest ? "pass this file with --facts"
+                                    : "");
 }
 
-std::optional<std::uint32_t> read_documents(const std::filesystem::path& file,
-                                            std::string_view expected,
+std::optional<std::uint32_t> read_documents(std::string_view expected,
                                             const JsonTaker& take,
                                             CountingBuffer& buffer) {
   constexpr std::string_view kBetween = " \t\r\n\xEF\xBB\xBF";  // with a byte order mark
@@ -197,20 +180,19 @@ std::optional<std::uint32_t> read_documents(const std::filesystem::path& file,
       return std::nullopt;
     }
     if (buffer.sgetc() != '{' && buffer.sgetc() != '[') {
-      refuse_other_text(buffer.place(file), expected, buffer.ahead());
+      refuse_other_text(buffer, expected, buffer.ahead());
     }
     JsonEvents events(take);
     if (nlohmann::json::sax_parse(stream, &events, nlohmann::json::input_format_t::json, false)) {
       continue;
     }
     if (buffer.has_ended() && !is_first) {
-      return buffer.place(file).line;
+      return buffer.line();
     }
-    refuse_at(buffer.place(file),
-              fmt::format("expected {}, found {}",
-                          expected,
-                          buffer.has_ended() ? "the end of the file" : events.mistake()),
-              buffer.has_ended() ? "the file is incomplete; copy it again" : "");
+    throw buffer.mistake(fmt::format("expected {}, found {}",
+                                     expected,
+                                     buffer.has_ended() ? "the end of the file" : events.mistake()),
+                         buffer.has_ended() ? "the file is incomplete; copy it again" : "");
   }
 }
 
@@ -236,19 +218,12 @@ std::optional<double> JsonValue::number() const {
   return read && std::isfinite(*read) ? read : std::nullopt;
 }
 
-std::optional<std::uint32_t> read_json(const std::filesystem::path& file,
+std::optional<std::uint32_t> read_json(std::istream& input,
                                        std::string_view expected,
                                        const JsonTaker& take) {
-  std::ifstream opened = open_input(file);
-  UnseekingBuffer bytes(*opened.rdbuf());
-  std::istream input(&bytes);
-  try {
-    TextLines text(input);
-    CountingBuffer buffer(text);
-    return read_documents(file, expected, take, buffer);
-  } catch (const TableMistake& mistake) {
-    refuse_at({file}, mistake.message, fmt::format("expected {}", expected));
-  }
+  TextLines text(input);
+  CountingBuffer buffer(text);
+  return read_documents(expected, take, buffer);
 }
 
-}  // namespace napkin::traced
+}  // namespace napkin

@@ -7,8 +7,8 @@
 #include <utility>      // move
 #include <vector>       // vector
 
+#include "sim/component/tolerance.h"
 #include "sim/schema/declaration.h"
-#include "sim/swarm/tolerance.h"
 
 namespace napkin {
 

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/base/quantity.h"
+#include "sim/kernel/time.h"
+#include "sim/scenario/setting.h"
+
+namespace napkin {
+
+/// How the load of users changes over time, and the keys that change it. In a profile the keys are
+/// relative to the component; the SystemModel has their whole paths.
+struct LoadShape {
+  /// A period in which the rate is multiplied.
+  struct Spike {
+    Time at{0};
+    Duration lasting{0};
+    double times = 1;
+  };
+
+  bool is_closed = false;    ///< each user waits for a reply before the next request
+  bool is_recorded = false;  ///< a file gives it, so only the whole run is known to have its peak
+
+  std::string scale_key{};  ///< the load is proportional to its value; empty if there is none
+  Quantity scale{};
+  std::string factor_setting{};  ///< with which a timeline multiplies the rate; may be empty
+
+  Time peak_at{0};     ///< the first time of the highest rate, without the spikes
+  Duration period{0};  ///< after which the peak returns; 0: it does not
+  std::vector<KeyChange>
+      hold_peak{};  ///< keep the highest rate for the whole run; empty if it does
+
+  std::string spikes_key{};
+  std::vector<Spike> spikes{};
+
+  /// A peak that returns comes at `since` or later.
+  [[nodiscard]] Time peak_after(Time since) const;
+
+  /// Puts other spikes in place of its own.
+  [[nodiscard]] KeyChange with_spikes(const std::vector<Spike>& others) const;
+};
+
+}  // namespace napkin

@@ -1,0 +1,23 @@
+// The inputs of a scenario that are defaults, placeholders or weak measurements.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/input_basis.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+/// The defaults in force, such as `components.api.queue = 1000`.
+[[nodiscard]] std::vector<std::string> defaults_of(const ScenarioPlan& plan);
+
+/// The reasons to distrust a capacity.
+struct Doubts {
+  std::string unknown_facts{};  ///< a warning without its last full stop; empty if all are known
+  std::vector<LowLoadCpu> low_load_cpus{};  ///< the busiest one first
+};
+
+[[nodiscard]] Doubts doubts_of(const ScenarioPlan& plan);
+
+}  // namespace napkin

@@ -1,0 +1,90 @@
+// One component of the SystemModel.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/component/tolerance.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/resource_result.h"
+
+namespace napkin {
+
+/// A value of a system, with the key that changes it.
+template <class Value>
+struct Fact {
+  Value value{};
+  std::string key{};        ///< a path for `--set`; empty if no single key changes the value
+  bool is_written = false;  ///< by the scenario or its product; false for a default
+};
+
+/// Calls that share a timeout and a way of retrying. The wait for a pool and a probe count as calls
+/// without a callee.
+struct CallModel {
+  std::vector<std::string> callees{};       ///< components
+  std::optional<Fact<Duration>> timeout{};  ///< of one attempt; nothing if it is no constant
+  Fact<std::int64_t> retries{};             ///< without a key if the calls have no retry
+  Fact<std::optional<double>> budget{};     ///< without a key if their retry can have no budget
+  std::string retry_key{};                  ///< of the whole retry; empty if they can have none
+
+  /// True if nothing limits the retries of all calls together.
+  [[nodiscard]] bool may_storm() const { return retries.value > 0 && !budget.value; }
+};
+
+struct ComponentModel {
+  const ScenarioPlan::Part* part = nullptr;
+  std::string key{};  ///< of its entry: "web", "groups.cell.components.web", "machines.small"
+
+  std::vector<CallModel> calls{};  ///< in the order of the scenario
+  /// All resources besides the cores, also those of single calls.
+  std::vector<Fact<const Profile::Limit*>> limits{};
+  std::vector<Fact<Duration>> delays{};  ///< the written times, except the lifetimes of data
+
+  std::int64_t instances = 1;
+  /// The numbers that spread its load, such as replicas, shards or partitions. The first one adds
+  /// instances.
+  std::vector<Fact<double>> sizes{};
+  std::optional<Fact<double>> machines{};  ///< the number of those that it runs on
+
+  std::vector<Fact<double>> buffers{};  ///< the bytes of each cache and buffer of an instance
+  std::optional<Fact<double>> memory_limit{};  ///< bytes of an instance; the buffers are inside
+
+  bool is_database = false;
+  Fact<std::int64_t> copies{1};  ///< the instances that have each piece of its data
+  Fact<double> shards{1};
+  Fact<std::string> placement{};  ///< the algorithm that gives a key its shard
+  std::optional<Fact<double>> row_bytes{};
+  std::optional<Fact<double>> transfer_price{};  ///< dollars for each GB
+
+  std::optional<LoadShape> load{};          ///< of users
+  std::string product{};                    ///< the name in `like`; may be empty
+  std::vector<std::string> written_keys{};  ///< those of its kind, by their present names
+  std::map<std::string, double> bounds{};   ///< the largest value of a key, by its path
+
+  [[nodiscard]] const std::string& name() const { return part->name; }
+
+  [[nodiscard]] const Profile& profile() const { return part->plan.profile; }
+
+  /// The bytes that one instance needs.
+  [[nodiscard]] double memory_bytes() const;
+
+  /// The address of an index of the first step: "web[2]", "rows.shard[2]". Requires: it has steps.
+  [[nodiscard]] std::string address_of(std::int64_t index) const;
+
+  /// The key of a resource with its whole path, which is empty if the component has no such key.
+  /// The given path starts at `anchor`, or without one at the component.
+  [[nodiscard]] CapacityKey resolved(CapacityKey given, const Node& anchor = {}) const;
+
+  /// The faults that its kind promises to survive with these keys.
+  [[nodiscard]] std::vector<Tolerance> tolerances(const ReadContext& context) const;
+};
+
+/// `parts` is the index of `plan`. The plan must outlive the result.
+[[nodiscard]] ComponentModel model_of(const ScenarioPlan& plan,
+                                      const PartIndex& parts,
+                                      const ScenarioPlan::Part& part);
+
+}  // namespace napkin

@@ -1,0 +1,250 @@
+#include "sim/model/declared_facts.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+
+namespace napkin {
+
+namespace {
+
+using PartNames = std::vector<std::string>;
+using TextPosition = std::tuple<const Source*, std::uint32_t, std::uint32_t>;
+
+TextPosition text_position(const Node& node) {
+  return {node.mark().source.get(), node.mark().line, node.mark().column};
+}
+
+/// A key in one map of a component: written, or with its default.
+struct KeyInMap {
+  const KeyInfo* info = nullptr;
+  std::string path;
+  Node written{};
+  std::string text{};  // empty for a list, a map, or a key without a value
+
+  [[nodiscard]] std::optional<Quantity> quantity() const {
+    return parse_quantity(text, info->value.unit);
+  }
+
+  [[nodiscard]] std::optional<Fact<double>> number() const {
+    const std::optional<Quantity> read = quantity();
+    return read ? std::optional(fact(read->value)) : std::nullopt;
+  }
+
+  template <class Value>
+  [[nodiscard]] Fact<Value> fact(Value value) const {
+    return {std::move(value), path, static_cast<bool>(written)};
+  }
+};
+
+KeyInMap key_in_map(const KeyInfo& info, const Node& map, const std::string& path) {
+  const NodeEntry* const entry = info.find_in(map);
+  KeyInMap key{.info = &info, .path = path + "." + (entry == nullptr ? info.name : entry->key)};
+  if (entry != nullptr && !entry->value.is_null()) {
+    key.written = entry->value;
+    key.text = entry->value.text();
+  } else if (is_default_in_force(info, map)) {
+    key.text = info.default_text.value_or("");
+  }
+  return key;
+}
+
+class FactReader {
+ public:
+  FactReader(const ScenarioPlan& plan, const PartIndex& parts, ComponentModel& model)
+      : region_(plan.regions[model.part->region].name), model_(model) {
+    const PartScope scope = plan.scope_of(*model.part);
+    for (const CallReference* const reference : model.profile().references()) {
+      const std::optional<std::size_t> callee = parts.resolve(reference->component, scope);
+      if (callee && reference->node) {
+        callees_.emplace(text_position(reference->node), plan.parts[*callee].name);
+      }
+    }
+  }
+
+  /// Returns the components that the map calls, also in the maps inside it.
+  PartNames read_map(const Node& map, const DeclarationInfo& declaration, const std::string& path) {
+    const bool is_top = path == model_.key;
+    const std::size_t place = model_.calls.size();
+    CallModel call;
+    for (const KeyInfo& info : declaration.keys) {
+      if (info.role == KeyRole::kNone && !is_top && info.find_in(map) == nullptr) {
+        continue;
+      }
+      const KeyInMap key = key_in_map(info, map, path);
+      add_bound(key, is_top);
+      if (info.role != KeyRole::kNone && why_inert(info, declaration, map).empty()) {
+        add_to_call(key, call);
+        add_fact(key);
+      }
+      if (key.written && info.role != KeyRole::kLifetime) {
+        add_all(call.callees, read_value(key.written, info.value, key.path));
+      }
+    }
+    if (call.timeout || !call.retries.key.empty()) {
+      model_.calls.insert(model_.calls.begin() + static_cast<std::ptrdiff_t>(place), call);
+    }
+    return std::move(call.callees);
+  }
+
+ private:
+  static void add_all(PartNames& names, const PartNames& more) {
+    for (const std::string& name : more) {
+      add_once(names, name);
+    }
+  }
+
+  PartNames read_value(const Node& node, const ValueInfo& info, const std::string& path) {
+    const DeclarationInfo* const keys =
+        info.type == ValueType::kVariant  ? info.variants->find(node.at(info.variants->key).text())
+        : info.type == ValueType::kObject ? &info.nested()
+                                          : nullptr;
+    if (keys != nullptr && node.is_map()) {
+      return read_map(node, *keys, path);
+    }
+    PartNames names;
+    // The parameters of a distribution have the unit of its values.
+    const ValueInfo& inner = info.element ? *info.element : info;
+    for (const NodeEntry& entry : node.entries()) {
+      add_all(names, read_value(entry.value, inner, path + "." + entry.key));
+    }
+    for (std::size_t index = 0; index < node.items().size(); ++index) {
+      add_all(names, read_value(node.items()[index], inner, fmt::format("{}[{}]", path, index)));
+    }
+    if (!node.is_scalar()) {
+      return names;
+    }
+    if (info.unit == QuantityKind::kDuration) {
+      if (const Parsed<Quantity> time = parse_quantity(node.text(), info.unit)) {
+        model_.delays.push_back({Duration{time->whole}, path, true});
+      }
+    } else if (const auto callee = callees_.find(text_position(node)); callee != callees_.end()) {
+      names.push_back(callee->second);
+    }
+    return names;
+  }
+
+  /// Also notes the sizes and the written keys of the component itself.
+  void add_bound(const KeyInMap& key, bool is_top) {
+    const ValueInfo& value = key.info->value;
+    if (value.type == ValueType::kQuantity && value.unit == QuantityKind::kCount && value.upper) {
+      model_.bounds.emplace(key.path, value.upper->limit.value);
+    }
+    if (is_top && key.written) {
+      model_.written_keys.push_back(key.info->name);
+    }
+    if (is_top && key.info->scaling == Scaling::kInstances) {
+      if (std::optional<Fact<double>> size = key.number()) {
+        size->key = key_of_count(key);
+        model_.sizes.push_back(std::move(*size));
+      }
+    }
+  }
+
+  /// `regions: {east: 3, west: 1}` takes the place of the key for the number of instances.
+  [[nodiscard]] std::string key_of_count(const KeyInMap& key) const {
+    const Node regions = model_.part->node.at("regions");
+    if (!regions.is_map() || !key.written) {
+      return key.path;
+    }
+    const Node own = regions.at(region_);
+    if (own && text_position(own) == text_position(key.written)) {
+      return model_.key + ".regions." + region_;
+    }
+    return text_position(regions) == text_position(key.written) ? "" : key.path;
+  }
+
+  static void add_to_call(const KeyInMap& key, CallModel& call) {
+    if (key.info->role == KeyRole::kTimeout) {
+      if (const std::optional<Quantity> time = key.quantity()) {
+        call.timeout = key.fact(Duration{time->whole});
+      }
+    }
+    if (key.info->role != KeyRole::kRetry) {
+      return;
+    }
+    call.retry_key = key.path;
+    if (!key.written) {
+      return;
+    }
+    for (const KeyInfo& info : key.info->value.nested().keys) {
+      const KeyInMap inner = key_in_map(info, key.written, key.path);
+      const std::optional<Quantity> value =
+          info.role == KeyRole::kNone ? std::nullopt : inner.quantity();
+      if (info.role == KeyRole::kRetries && value) {
+        call.retries = inner.fact(value->whole);
+      } else if (info.role == KeyRole::kRetryBudget) {
+        call.budget = inner.fact(value ? std::optional(value->value) : std::nullopt);
+      }
+    }
+  }
+
+  void add_copies(const KeyInMap& key) {
+    std::int64_t copies = key.quantity().value_or(Quantity{}).whole;
+    for (const NodeEntry& region : key.written.entries()) {
+      const Parsed<Quantity> there = parse_quantity(region.value.text(), QuantityKind::kCount);
+      copies += there ? there->whole : 0;
+    }
+    if (copies > 0) {
+      model_.copies = {
+          copies, key.written.is_map() ? "" : key_of_count(key), static_cast<bool>(key.written)};
+    }
+  }
+
+  void add_fact(const KeyInMap& key) {
+    const std::optional<Fact<double>> number = key.number();
+    switch (key.info->role) {
+      case KeyRole::kMemory:
+        if (number) {
+          model_.buffers.push_back(*number);
+        }
+        break;
+      case KeyRole::kMemoryLimit:
+        model_.memory_limit = number;
+        break;
+      case KeyRole::kCopies:
+        add_copies(key);
+        break;
+      case KeyRole::kShards:
+        model_.shards = number.value_or(model_.shards);
+        break;
+      case KeyRole::kPlacement:
+        model_.placement = key.fact(key.text);
+        break;
+      case KeyRole::kRowBytes:
+        model_.row_bytes = number;
+        break;
+      case KeyRole::kTransferPrice:
+        model_.transfer_price = number;
+        break;
+      default:
+        break;
+    }
+  }
+
+  const std::string& region_;
+  ComponentModel& model_;
+  std::map<TextPosition, std::string> callees_;
+};
+
+}  // namespace
+
+void add_declared_facts(const ScenarioPlan& plan, const PartIndex& parts, ComponentModel& model) {
+  if (const ComponentKind* const kind = ComponentKinds::find(model.part->kind)) {
+    const DeclarationInfo& keys = kind->keys();
+    model.is_database = find_in(keys.keys, KeyRole::kStorageEngine, &KeyInfo::role) != nullptr;
+    FactReader(plan, parts, model).read_map(model.part->node, keys, model.key);
+  }
+}
+
+}  // namespace napkin
