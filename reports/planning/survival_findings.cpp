@@ -22,6 +22,11 @@ Table::Cell verdict_cell(Verdict verdict) {
                                        : Table::Cell{"inconclusive", Colour::kYellow};
 }
 
+bool suffers_from_silence(const Survival& one) {
+  return planning::is_silent(one.experiment) && !one.shortfall.overload &&
+         (one.verdict == Verdict::kMissed || one.outage.is_lasting);
+}
+
 std::string reason_of(const Survival& one) {
   if (!one.decisive.empty()) {
     return "depends on " + one.decisive;
@@ -30,8 +35,11 @@ std::string reason_of(const Survival& one) {
   const std::string manner =
       one.verdict != Verdict::kMet && planning::is_silent(one.experiment) ? "if silent: " : "";
   if (outage.is_lasting && !one.shortfall.overload) {
-    return fmt::format(
-        "{}{} of {} unanswered", manner, whole_percent(outage.unanswered), outage.operation);
+    // With the manner, the name of the operation would not fit into 80 columns.
+    return fmt::format("{}{}{} unanswered",
+                       manner,
+                       whole_percent(outage.unanswered),
+                       manner.empty() ? " of " + outage.operation : "");
   }
   const std::string trouble = trouble_text(one.shortfall);
   return !trouble.empty()               ? manner + trouble
@@ -120,8 +128,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
                   "is silent, as after a power failure. The worse trial counts. {}.",
                   exact_duration(report.failure_time.count()),
                   effort_text(report.effort)));
-  const Survival* const fatal = find_in(report.cases, Verdict::kMissed, &Survival::verdict);
-  if (fatal != nullptr && planning::is_silent(fatal->experiment) && !fatal->shortfall.overload) {
+  if (std::ranges::any_of(report.cases, suffers_from_silence)) {
     answer.note(
         "Callers keep calling a silent part until a health check removes it: the check of a "
         "balancer, or the readiness of a service. napkin has no such check for the servers of a "

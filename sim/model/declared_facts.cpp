@@ -32,12 +32,10 @@ struct KeyInMap {
   Node written{};
   std::string text{};  // empty for a list, a map, or a key without a value
 
-  [[nodiscard]] std::optional<Quantity> quantity() const {
-    return parse_quantity(text, info->value.unit);
-  }
+  [[nodiscard]] Parsed<Quantity> quantity() const { return parse_quantity(text, info->value.unit); }
 
   [[nodiscard]] std::optional<Fact<double>> number() const {
-    const std::optional<Quantity> read = quantity();
+    const Parsed<Quantity> read = quantity();
     return read ? std::optional(fact(read->value)) : std::nullopt;
   }
 
@@ -166,7 +164,7 @@ class FactReader {
 
   static void add_to_call(const KeyInMap& key, CallModel& call) {
     if (key.info->role == KeyRole::kTimeout) {
-      if (const std::optional<Quantity> time = key.quantity()) {
+      if (const Parsed<Quantity> time = key.quantity()) {
         call.timeout = key.fact(Duration{time->whole});
       }
     }
@@ -179,8 +177,8 @@ class FactReader {
     }
     for (const KeyInfo& info : key.info->value.nested().keys) {
       const KeyInMap inner = key_in_map(info, key.written, key.path);
-      const std::optional<Quantity> value =
-          info.role == KeyRole::kNone ? std::nullopt : inner.quantity();
+      const Parsed<Quantity> value =
+          info.role == KeyRole::kNone ? Parsed<Quantity>{} : inner.quantity();
       if (info.role == KeyRole::kRetries && value) {
         call.retries = inner.fact(value->whole);
       } else if (info.role == KeyRole::kRetryBudget) {

@@ -94,9 +94,9 @@ constexpr Caller kCallers[] = {
     {"", "kind: service, on: {{OP: [{{call: {}, timeout: 200ms, retry: {{retries: 2}}}}]}}"},
 };
 
-template <class Item, std::size_t kSize>
-const Item& drawn_from(const Item (&items)[kSize], RandomStream& random) {
-  return items[random.below(kSize)];
+template <class Item, std::size_t Size>
+const Item& drawn_from(const Item (&items)[Size], RandomStream& random) {
+  return items[random.below(Size)];
 }
 
 std::string system_text(const WeakPart& weak,
