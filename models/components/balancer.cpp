@@ -77,6 +77,9 @@ void declare(Declaration<Balancer::Options>& keys) {
       .otherwise("10s")
       .role(KeyRole::kTimeout)
       .help("how long one attempt waits for its reply");
+  keys.boolean("cancels", &Options::cancels)
+      .otherwise("false")
+      .help("end an attempt when the caller gives up; the instance continues to work on it");
   keys.object("retry", &Options::retry)
       .role(KeyRole::kRetry)
       .help("send a failed request again; default: the caller gets the failure");
@@ -150,7 +153,7 @@ class Balancer::Machine final : public Endpoint {
     }
     if (behind_->places_requests()) {
       ++requests_;
-      co_return as_gateway(co_await pass_on(request, *behind_));
+      co_return as_gateway(co_await pass_on(request, packet, *behind_));
     }
     if (roster_ ? roster_->has_news(now()) : behind_->instances_in_use() != known_) {
       follow();
@@ -164,8 +167,8 @@ class Balancer::Machine final : public Endpoint {
     std::vector<Endpoint*> tried;
     while (true) {
       const Time sent = now();
-      const Reply reply = co_await pass_on(request, *chosen);
-      if (packet.is_abandoned()) {  // the caller has closed its connection
+      const Reply reply = co_await pass_on(request, packet, *chosen);
+      if (packet.is_abandoned() || now() >= cancelled_at(packet)) {  // the caller has left
         view_.on_abandoned(*chosen, now() - sent);
         co_return as_gateway(reply);
       }
@@ -197,9 +200,14 @@ class Balancer::Machine final : public Endpoint {
  private:
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
+  [[nodiscard]] Time cancelled_at(const Packet& packet) const {
+    return options_.cancels ? packet.awaited_until() : kTimeMax;
+  }
+
   template <typename To>
-  [[nodiscard]] Call pass_on(const Request& request, To& to) const {
-    return Call(host(), to, request, add_checked(now(), options_.timeout));
+  [[nodiscard]] Call pass_on(const Request& request, const Packet& packet, To& to) const {
+    const Time end = std::min(add_checked(now(), options_.timeout), cancelled_at(packet));
+    return Call(host(), to, request, end);
   }
 
   /// Reports an attempt to the view. Returns its result in the terms of `retry` and `eject`, or

@@ -27,6 +27,7 @@ class Balancer final : public Component {
     FleetKeys fleet;
     Law cost;
     Duration timeout{0};
+    bool cancels = false;
     std::optional<BalancerRetryKeys> retry;
     std::optional<EjectKeys> eject;
     std::optional<HealthCheckKeys> check;

@@ -11,6 +11,10 @@ values:
     basis: documented
     source: "Envoy API, RouteAction"
     note: With per_try_timeout, write that value here, and the timeout of the route in retry.within.
+  - key: cancels
+    value: true
+    basis: documented
+    source: "Envoy source, Filter::onDestroy of the router"
   - key: requests
     value: 1024
     setting: max_requests

@@ -15,6 +15,12 @@ values:
     setting: proxy_read_timeout
     basis: documented
     source: "nginx source, defaults of the upstream modules"
+  - key: cancels
+    value: true
+    setting: proxy_ignore_client_abort
+    basis: documented
+    source: "nginx source, defaults of the upstream modules"
+    note: For proxy_ignore_client_abort on, write false.
   - key: requests
     value: 1024
     setting: worker_connections

@@ -5,7 +5,7 @@
 # From the report: the 300 s. Invented: the load, the burst, the workers, the batch, the old timeout and the 5 s.
 napkin: 1
 name: The timeout of a batch runs from its fetch
-about: After a burst, full batches expire, and their work is done again and again (Storacha, 2025).
+about: After a burst, full batches expire, and a part of their work is done twice (Storacha, 2025).
 
 components:
   users: {kind: clients, arrivals: {poisson: 1.2/s}, calls: jobs.publish}
@@ -22,13 +22,13 @@ timeline:
   - {at: 5min, set: users.rate, to: 6/s, for: 1min}
 
 expect:
-  - duplicated(jobs, 0s..5min) == 0        # short batches are in time
-  - duplicated(jobs, 30min..40min) > 400   # half of all work
-  - lag(jobs, 30min..40min) > 10min
+  - duplicated(jobs, 0s..5min) == 0       # short batches are in time
+  - duplicated(jobs, 5min..20min) > 200   # up to four messages of each full batch
+  - lag(jobs, 15min..20min) > 1min        # without duplicates, the backlog is gone after 11min
 
 questions:
   - ask: What happens with a timeout of 300 s?
-    answer: No message is handled twice, and the workers catch up after the burst.
+    answer: No message is handled twice, and the workers catch up sooner.
     runs:
       - set: ["jobs.consumers[0].timeout=300s"]
-        shows: {"duplicated(jobs, 30min..40min)": 0, "lag(jobs, 30min..40min)": 25.2s}
+        shows: {"duplicated(jobs, 5min..20min)": 0, "lag(jobs, 15min..20min)": 21.5s}

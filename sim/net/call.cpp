@@ -45,7 +45,8 @@ bool Call::await_suspend(std::coroutine_handle<> waiting) {
   if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
     observer->call_begins(caller_, id_, to_.target, packet_->request());
   }
-  std::exchange(packet_, nullptr)->send(to_, id_, {.call = this, .frame = waiting.address()});
+  std::exchange(packet_, nullptr)
+      ->send(to_, id_, {.call = this, .frame = waiting.address(), .until = end});
   return true;
 }
 

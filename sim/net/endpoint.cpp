@@ -30,6 +30,8 @@ std::optional<Status> Endpoint::absorb(const Request&, Time) {
   return std::nullopt;
 }
 
+void Endpoint::on_unheard(const Receipt&) {}
+
 bool Endpoint::has_absorbed(const Request& request, Time arrival) {
   Region& region = host_.region();
   if (arrival >= region.undisturbed_until() || !host_.up() || host_.paused()) {

@@ -31,6 +31,12 @@ struct alignas(64) OperationCounts {
 
 class Packet;
 
+/// Names the change that a reply acknowledges. The server chooses both numbers.
+struct Receipt {
+  std::uint64_t scope = 0;   ///< such as a term or a partition
+  std::uint64_t number = 0;  ///< within the scope; 0: no change
+};
+
 /// An instance of a component on a host, which can be called.
 ///
 /// Balancers, gateways and limiters are endpoints too, so they can stand in front of any other.
@@ -59,6 +65,10 @@ class Endpoint {
   /// Absorbs a one-way message, unless a fault or a reading of statistics may come before it
   /// arrives. Then it needs no event.
   [[nodiscard]] bool has_absorbed(const Request& request, Time arrival);
+
+  /// The reply with this receipt has reached no waiting caller. A real server does not learn this,
+  /// so it may change only reports. The host may be down.
+  virtual void on_unheard(const Receipt& receipt);
 
   [[nodiscard]] Host& host() const { return host_; }
 

@@ -78,7 +78,7 @@ std::size_t Gather::send(Packet::Destination to, const Request& request) {
     observer->call_begins(caller_, part.id, to.target, packet->request());
   }
   packet->make_joint();
-  packet->send(to, part.id, {.call = &part, .frame = this});
+  packet->send(to, part.id, {.call = &part, .frame = this, .until = leaves_at_});
   return index;
 }
 

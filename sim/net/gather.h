@@ -25,6 +25,9 @@ class Gather final : private Event {
   Gather(const Gather&) = delete;
   Gather& operator=(const Gather&) = delete;
 
+  /// The caller leaves the further calls at this time. Their servers can notice this.
+  void leave_at(Time end) { leaves_at_ = end; }
+
   /// Sends a call to an instance. Returns the number of the call, from 0.
   std::size_t send(Endpoint& server, const Request& request);
   /// Sends a call to a component, if possible not to `avoid`. Without an instance that could serve
@@ -107,6 +110,7 @@ class Gather final : private Event {
   bool all_ = false;
   bool may_be_early_ = false;  // the wait ends when all replies are noted
   bool held_ = false;          // its deadline came while the host was paused
+  Time leaves_at_{kTimeMax};
   Time deadline_{kTimeMax};
   Time event_at_{kTimeMax};  // of the next event for a reply of this wait, if it is known
   TimerId timer_;

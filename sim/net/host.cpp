@@ -72,8 +72,14 @@ void Host::restart() {
 
 void Host::set_serving(bool serves) {
   NAPKIN_ASSERT(up_);
+  const bool closes = serves_ && !serves && runs_background_;
   serves_ = serves;
   start_background();
+  if (closes) {
+    for (HostListener* const listener : listeners_) {
+      listener->host_closed();
+    }
+  }
 }
 
 void Host::start_background() {

@@ -49,6 +49,9 @@ class HostListener {
   /// The host is up again with empty memory. Start background processes and rebuild the state.
   virtual void host_restarted() = 0;
 
+  /// Its running program has closed its ports, because it has to stop. Its processes go on.
+  virtual void host_closed() {}
+
  protected:
   ~HostListener() = default;
 };

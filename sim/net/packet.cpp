@@ -53,6 +53,7 @@ Packet* Packet::copy() const {
   other->call_ = call_;
   other->waiting_ = waiting_;
   other->is_joint_ = is_joint_;
+  other->receipt_ = receipt_;
   return other;
 }
 
@@ -61,6 +62,9 @@ void Packet::run() {
     arrive_at_caller();
   } else if (to_.server == nullptr) {
     arrive_at_region();
+  } else if (stage_ == Stage::kUnheard) [[unlikely]] {
+    to_.server->on_unheard(receipt_);
+    end();
   } else {
     arrive_at_server();
   }
@@ -105,7 +109,47 @@ void Packet::get_blocked(Host& host) {
   ++host.region().messages().blocked;
   arrived_ = host.kernel().now();
   tell_target(Reply::failed(Status::kTimeout));
-  end();
+  end_unheard(host.region());
+}
+
+/// Regions share nothing, so the news travels back to a server of another region. It is no message
+/// of the simulated network.
+void Packet::end_unheard(Region& here) {
+  if (receipt_.number == 0) [[likely]] {
+    end();
+    return;
+  }
+  const Region& there = to_.server->host().region();
+  if (&there == &here) {
+    to_.server->on_unheard(receipt_);
+    end();
+    return;
+  }
+  stage_ = Stage::kUnheard;
+  request_.content = Content();
+  reply_.content = Content();
+  const Time arrival = add_saturating(here.kernel().now(), here.line_to(there.id()).latency_min);
+  here.outbox().push_back({arrival, here.kernel().take_order(), there.id(), this});
+}
+
+bool Packet::is_abandoned() const {
+  if (!call_.expects_reply()) {
+    return false;
+  }
+  Region& here = to_.server->host().region();
+  return &caller_.region() == &here ? here.calls().find(call_) == nullptr
+                                    : here.kernel().now() >= waiting_.until;
+}
+
+bool Packet::acknowledges(const Receipt& receipt) {
+  if (stage_ != Stage::kServing || !call_.expects_reply()) {
+    return true;
+  }
+  if (is_abandoned()) {
+    return false;
+  }
+  receipt_ = receipt;
+  return true;
 }
 
 /// Arrives in the region of the called component, which then chooses the instance.
@@ -145,7 +189,8 @@ void Packet::arrive_at_server() {
   host.tasks().prefetch_place();
   ++host.region().messages().arrived;
   arrived_ = host.kernel().now();
-  if (host.serves()) {
+  // A program that has closed its ports still finishes its own work.
+  if (host.serves() || (&caller_ == &host && host.up())) {
     serve();
     return;
   }
@@ -257,16 +302,16 @@ void Packet::arrive_at_caller() {
   PendingCall* const waiting = region.calls().find(call_);
   if (waiting == nullptr) [[unlikely]] {
     count_late_reply(caller_, to_.server, reply_);
+    end_unheard(region);
+    return;
   }
   const Reply reply = std::move(reply_);
   end();
-  if (waiting != nullptr) {
-    waiting->on_reply(reply);
-  }
+  waiting->on_reply(reply);
 }
 
 void Packet::discard() {
-  ++caller_.region().messages().under_way;
+  caller_.region().messages().under_way += stage_ == Stage::kUnheard ? 0 : 1;
   end();
 }
 

@@ -57,11 +57,12 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// Requires: it has not been sent.
   [[nodiscard]] Request& request() { return request_; }
 
-  /// The addresses of the waiting caller. They are only prefetched, because the caller may no
-  /// longer exist when the reply arrives.
+  /// The end of the call at the caller. Its addresses are only prefetched, because the caller may
+  /// no longer exist when the reply arrives.
   struct Waiting {
     const void* call = nullptr;
     const void* frame = nullptr;
+    Time until = kTimeMax;  ///< the caller leaves at this time, or earlier
   };
 
   /// The caller waits in a JointCall. Call it before `send`.
@@ -94,11 +95,17 @@ class Packet final : public Event, public TaskObserver<Reply> {
   [[nodiscard]] bool expects_reply() const { return call_.expects_reply(); }
 
   /// True if the caller no longer waits for the reply, as a closed connection would tell the
-  /// server. False for a caller in another region. Requires: the request is being served.
-  [[nodiscard]] bool is_abandoned() const {
-    return call_.expects_reply() && &caller_.region() == &to_.server->host().region() &&
-           caller_.region().calls().find(call_) == nullptr;
-  }
+  /// server. Of a caller in another region, only the timeout is known. Requires: the request is
+  /// being served.
+  [[nodiscard]] bool is_abandoned() const;
+
+  /// When the caller leaves unless it has the reply; kTimeMax if that is not known.
+  [[nodiscard]] Time awaited_until() const { return waiting_.until; }
+
+  /// Called by the handler: its reply acknowledges a change. False if the caller has left already.
+  /// Otherwise the server gets `on_unheard` if the reply is lost, or arrives too late. True for a
+  /// sender that needs no reply or has one, because it takes the change for done.
+  [[nodiscard]] bool acknowledges(const Receipt& receipt);
 
   [[nodiscard]] bool is_request() const { return stage_ == Stage::kRequest; }
 
@@ -112,7 +119,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
  private:
   friend class PacketReplay;  // of the tests
 
-  enum class Stage : std::uint8_t { kRequest, kServing, kReplied, kReply };
+  enum class Stage : std::uint8_t { kRequest, kServing, kReplied, kReply, kUnheard };
 
   Packet(Host& caller, const Request& request) : caller_(caller), request_(request) {}
 
@@ -145,6 +152,9 @@ class Packet final : public Event, public TaskObserver<Reply> {
   void deliver(Region& region, Time arrival);
   [[nodiscard]] bool needs_no_event(Region& region, Time arrival);
 
+  /// Ends a packet that reaches no one. `here` is the region that it is in.
+  void end_unheard(Region& here);
+
   void end() { delete this; }
 
   // `prefetch` reads only members in the first two cache lines, which are prefetched first.
@@ -160,6 +170,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
   Time arrived_{0};
   Request request_;
   Reply reply_;
+  Receipt receipt_;
 };
 
 }  // namespace napkin

@@ -77,6 +77,9 @@ inline bool Packet::needs_no_event(Region& region, Time arrival) {
   PendingCall* const waiting = region.calls().find(call_);
   if (waiting == nullptr) {
     count_late_reply(caller_, to_.server, reply_);
+    if (receipt_.number != 0) {
+      to_.server->on_unheard(receipt_);
+    }
   } else if (!static_cast<JointCall*>(waiting)->note(reply_, arrival)) {
     return false;
   }
@@ -124,12 +127,12 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   const std::uint64_t blocks = line != nullptr ? line->blocks : from.blocks_from & to->blocks_to;
   if (blocks != 0) {
     ++here.messages().blocked;
-    end();
+    end_unheard(here);
     return;
   }
   if (link.loss > 0 && random.chance(link.loss)) {
     ++here.messages().lost;
-    end();
+    end_unheard(here);
     return;
   }
   const Time now = here.kernel().now();

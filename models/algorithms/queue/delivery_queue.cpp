@@ -23,7 +23,10 @@ void DeliveryQueue::publish(Message message, Time now, Time delay) {
 
 std::optional<DeliveryQueue::Delivery> DeliveryQueue::receive(Time now) {
   expire_leases(now);
-  const std::optional<Waiting> next = waiting_.pop(now);
+  std::optional<Waiting> next = retries_.pop(now);
+  if (!next) {
+    next = waiting_.pop(now);
+  }
   if (!next) {
     return std::nullopt;
   }
@@ -85,7 +88,7 @@ void DeliveryQueue::retry_or_bury(const Lease& lease, Time ready) {
   if (lease.attempt >= options_.attempts_max) {
     dead_letters_.push_back({lease.message, lease.attempt});
   } else {
-    waiting_.push(ready, {lease.message, lease.attempt});
+    (options_.retries_first ? retries_ : waiting_).push(ready, {lease.message, lease.attempt});
   }
 }
 
@@ -102,12 +105,13 @@ void DeliveryQueue::expire_leases(Time now) {
 }
 
 std::optional<Time> DeliveryQueue::next_event() {
-  const auto ready = waiting_.next_due();
-  const auto end = lease_ends_.next_due();
-  if (!ready || !end) {
-    return ready ? ready : end;
+  std::optional<Time> first;
+  for (const auto& due : {waiting_.next_due(), retries_.next_due(), lease_ends_.next_due()}) {
+    if (due && (!first || *due < *first)) {
+      first = due;
+    }
   }
-  return std::min(*ready, *end);
+  return first;
 }
 
 std::size_t DeliveryQueue::redrive(Time now) {

@@ -37,6 +37,8 @@ class DeliveryQueue final {
     std::uint32_t attempts_max = 5;
     /// Pause after the first, second ... failed attempt; the last one repeats. Empty: no pause.
     std::vector<Time> retry_delays = {};
+    /// A message that is ready for a further attempt overtakes those that have had none.
+    bool retries_first = false;
   };
 
   struct Delivery {
@@ -92,7 +94,7 @@ class DeliveryQueue final {
   std::size_t redrive(Time now);
 
   /// Number of waiting messages, ready or delayed.
-  [[nodiscard]] std::size_t waiting_count() const { return waiting_.size(); }
+  [[nodiscard]] std::size_t waiting_count() const { return waiting_.size() + retries_.size(); }
 
   [[nodiscard]] std::size_t leased_count() const { return leases_.size(); }
 
@@ -114,6 +116,7 @@ class DeliveryQueue final {
 
   Options options_;
   DelayQueue<Waiting> waiting_;
+  DelayQueue<Waiting> retries_;  // with `retries_first`
   DelayQueue<Receipt> lease_ends_;
   std::map<Receipt, Lease> leases_;
   std::deque<DeadLetter> dead_letters_;

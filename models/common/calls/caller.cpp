@@ -116,7 +116,7 @@ Call Caller::attempt(const Request& request, Duration timeout) {
   return Call(host_, *target_.component, prepare(request), end_after(timeout));
 }
 
-Task<Reply> Caller::call(Request request, Duration timeout) {
+Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
   if (slots_ != nullptr && !slots_->take()) {
     co_return host_.failure_of(*target_.component, Status::kRejected);
@@ -144,7 +144,8 @@ Task<Reply> Caller::call(Request request, Duration timeout) {
     request.content = Content::of(RequestNumber{next_number_++});
   }
   algorithms::RetryProgress progress;
-  const Endpoint* tried = nullptr;
+  const Endpoint* own = nullptr;
+  const Endpoint*& tried = last != nullptr ? *last : own;
   while (true) {
     const Reply reply = co_await attempt_guarded(request, timeout, tried);
     if (is_final(reply.status)) {
@@ -253,6 +254,7 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
   const Request sent = prepare(request);
   ++counts_.attempts;
   Gather calls(host_, 2);
+  calls.leave_at(end);
   calls.send(*target_.component, sent, tried);
   co_await calls.until(1, std::min(end, add_checked(now, *policy_.hedge_after)));
   if (calls.under_way() > 0 && host_.kernel().now() < end) {

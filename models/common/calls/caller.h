@@ -25,7 +25,11 @@ class alignas(64) Caller {
   /// and at most until the deadline of the request. The server learns only of the deadline.
   ///
   ///     const Reply reply = co_await threads.call(request, 1s);
-  [[nodiscard]] Task<Reply> call(Request request, Duration timeout);
+  ///
+  /// With `last`, the first attempt avoids that instance, and it becomes that of the last attempt.
+  [[nodiscard]] Task<Reply> call(Request request,
+                                 Duration timeout,
+                                 const Endpoint** last = nullptr);
 
   /// True if there is no policy besides the timeout. Then `attempt` does the same as `call` without
   /// a coroutine.

@@ -117,7 +117,7 @@ Task<Reply> RaftMember::read(const Request& request) {
       host(), work_of(request), request.trace, std::move(reply), request.priority);
 }
 
-Task<Reply> RaftMember::write(const Request& request, Packet&) {
+Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   const Duration work = work_of(request) + work_to_ship(addresses_.members.size() - 1);
   const ServiceOutcome outcome = co_await host().work(work, request.trace, request.priority);
   if (outcome != ServiceOutcome::kServed) {
@@ -151,7 +151,7 @@ Task<Reply> RaftMember::write(const Request& request, Packet&) {
     std::erase_if(waiting_, [&result](const Waiting& one) { return one.result == &result; });
     co_return Reply::failed(Status::kTimeout);  // in doubt
   }
-  note_acknowledged({place->index});
+  note_acknowledged({place->index}, packet);
   co_return result;
 }
 
@@ -212,7 +212,7 @@ void RaftMember::restore(const Content& image) {
 }
 
 void RaftMember::lead() {
-  acknowledged_.push_back({.term = raft_.term(), .begin = log_.end, .end = log_.end});
+  acknowledged_.emplace_back(raft_.term());
   observer_.found_primary(shard(), host().kernel().now());
 }
 

@@ -33,7 +33,7 @@ Task<Reply> ShardMember::load_backup(const Request& request) {
     restored_ = request.user;
     restores_ = false;
     if (rules_.replication.replicas == 1) {
-      follow({.term = acknowledged_.back().term + 1, .primary = number_});
+      follow({.term = acknowledged_.back().term() + 1, .primary = number_});
     }
   }
   co_return Reply{};

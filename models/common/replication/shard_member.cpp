@@ -281,7 +281,7 @@ void ShardMember::host_restarted() {
   begin_restart();
   start_applying();
   if (rules_.replication.replicas == 1) {
-    follow({.term = acknowledged_.back().term + 1, .primary = number_});
+    follow({.term = acknowledged_.back().term() + 1, .primary = number_});
   }
 }
 

@@ -48,7 +48,7 @@ void ShardMember::lead(std::uint32_t members) {
   written_at_.clear();
   if (last_led() != term_) {
     awaited_ = 0;
-    acknowledged_.push_back({.term = term_, .begin = log_.end, .end = log_.end});
+    acknowledged_.emplace_back(term_);
   }
   start_applying();
   if (rules_.replication.replicas == 1) {
@@ -149,7 +149,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
       co_return give_up(result);
     }
   }
-  note_acknowledged(position);
+  note_acknowledged(position, packet);
   show_committed();
   co_return result;
 }

@@ -127,16 +127,14 @@ Duration StoreMember::work_to_ship(std::size_t replicas) {
                   Law::kDurationMax);
 }
 
-void StoreMember::note_acknowledged(Position position) {
-  Acknowledged& writes = acknowledged_.back();
-  const Position before{position.records - 1};
-  writes.last = host().kernel().now();
-  if (writes.begin == writes.end) {
-    writes.first = writes.last;
-    writes.begin = before;
+void StoreMember::note_acknowledged(Position position, Packet& packet) {
+  if (packet.acknowledges({.scope = acknowledged_.size() - 1, .number = position.records})) {
+    acknowledged_.back().add(position, host().kernel().now());
   }
-  writes.begin = std::min(writes.begin, before);
-  writes.end = std::max(writes.end, position);
+}
+
+void StoreMember::on_unheard(const Receipt& receipt) {
+  acknowledged_[receipt.scope].withdraw({receipt.number});
 }
 
 bool StoreMember::is_scattered(const Request& request) {

@@ -8,6 +8,7 @@
 #include <vector>    // vector
 
 #include "models/common/control/membership.h"
+#include "models/common/replication/acknowledged_writes.h"
 #include "models/common/replication/member_data.h"
 #include "models/common/replication/member_log.h"
 #include "models/common/replication/member_rules.h"
@@ -37,15 +38,6 @@ struct Periods {
 class StoreMember : public KeyedServer {
  public:
   using Position = algorithms::LogPosition;
-
-  /// The writes that it acknowledged as the primary in one term: records after `begin`.
-  struct Acknowledged {
-    std::uint64_t term = 0;
-    Position begin;
-    Position end;
-    Time first{0};
-    Time last{0};
-  };
 
   /// Gives the log content. Requires: it is empty.
   virtual void hold(MemberData::Factory make) = 0;
@@ -89,6 +81,8 @@ class StoreMember : public KeyedServer {
     return rules_.replication.replicas > 1 && !rules_.replication.needs_control();
   }
 
+  void on_unheard(const Receipt& receipt) override;
+
   [[nodiscard]] std::size_t shard() const { return addresses_.shard; }
 
   [[nodiscard]] std::size_t number() const { return number_; }
@@ -106,14 +100,16 @@ class StoreMember : public KeyedServer {
 
   [[nodiscard]] const MemberLog& log() const { return log_; }
 
-  [[nodiscard]] const std::vector<Acknowledged>& acknowledged() const { return acknowledged_; }
+  [[nodiscard]] const std::vector<AcknowledgedWrites>& acknowledged() const {
+    return acknowledged_;
+  }
 
   /// The periods in which it was the primary and did not wait for the required replicas.
   [[nodiscard]] const Periods& alone() const { return alone_; }
 
   /// The last term in which it was the primary; 0 if it never was.
   [[nodiscard]] std::uint64_t last_led() const {
-    return acknowledged_.empty() ? 0 : acknowledged_.back().term;
+    return acknowledged_.empty() ? 0 : acknowledged_.back().term();
   }
 
   /// Records that it had to apply as a replica.
@@ -153,17 +149,17 @@ class StoreMember : public KeyedServer {
   [[nodiscard]] structures::Command command_of(const Request& request);
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);
-  /// Records that it has acknowledged the change at this position of its log to a client.
-  void note_acknowledged(Position position);
+  /// Records that the reply in `packet` acknowledges the change at this position of its log.
+  void note_acknowledged(Position position, Packet& packet);
 
   const MemberRules& rules_;
   const ShardAddresses& addresses_;
   const std::uint32_t number_;
   StoreObserver& observer_;
   RandomStream costs_;
-  KeyGate* gate_ = nullptr;                 // null if keys have never moved
-  MemberLog log_;                           // on disk
-  std::vector<Acknowledged> acknowledged_;  // for reports, as the next one
+  KeyGate* gate_ = nullptr;                       // null if keys have never moved
+  MemberLog log_;                                 // on disk
+  std::vector<AcknowledgedWrites> acknowledged_;  // for reports, as the next one
   Periods alone_;
   TimeAverage applying_time_;  // 1 while the apply thread runs
 

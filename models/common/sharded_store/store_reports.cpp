@@ -95,11 +95,11 @@ Duration ShardedStore::split_brain(const StoreMember& member) const {
   }
   Duration longest{0};
   for (std::size_t number = 0; number < replicas(); ++number) {
-    for (const StoreMember::Acknowledged& later :
-         this->member(member.shard(), number).acknowledged()) {
-      for (const StoreMember::Acknowledged& one : member.acknowledged()) {
-        const bool both = one.begin < one.end && later.begin < later.end && one.term < later.term;
-        longest = both ? std::max(longest, std::min(one.last, later.last) - later.first) : longest;
+    for (const AcknowledgedWrites& later : this->member(member.shard(), number).acknowledged()) {
+      for (const AcknowledgedWrites& one : member.acknowledged()) {
+        const bool both = !one.empty() && !later.empty() && one.term() < later.term();
+        longest =
+            both ? std::max(longest, std::min(one.last(), later.last()) - later.first()) : longest;
       }
     }
   }
@@ -146,10 +146,10 @@ void ShardedStore::audit(std::vector<AuditLine>& lines) const {
   AuditLine line{.name = fmt::format("{} has one primary per term", name())};
   std::set<std::pair<std::size_t, std::uint64_t>> terms;  // shard, term
   for (const auto& member : members_) {
-    for (const StoreMember::Acknowledged& writes : member->acknowledged()) {
-      if (writes.begin < writes.end && !terms.emplace(member->shard(), writes.term).second) {
+    for (const AcknowledgedWrites& writes : member->acknowledged()) {
+      if (!writes.empty() && !terms.emplace(member->shard(), writes.term()).second) {
         line.ok = false;
-        line.detail = fmt::format("{} in term {}", member->address(), writes.term);
+        line.detail = fmt::format("{} in term {}", member->address(), writes.term());
       }
     }
   }
@@ -185,8 +185,8 @@ std::uint64_t ShardedStore::lost(std::size_t shard) const {
   }
   std::uint64_t lost = 0;
   for (std::size_t number = 0; number < replicas(); ++number) {
-    for (const StoreMember::Acknowledged& writes : member(shard, number).acknowledged()) {
-      lost += writes.end - writes.begin - log->count_of(writes.term, writes.begin, writes.end);
+    for (const AcknowledgedWrites& writes : member(shard, number).acknowledged()) {
+      lost += writes.missing_in(*log);
     }
   }
   return lost;

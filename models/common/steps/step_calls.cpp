@@ -84,11 +84,13 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
     const Time since = host_.kernel().now();
     const Duration timeout = action.time.duration(frame, since, random_);
     std::vector<Share> shares = shares_of(target, request, keys);
+    const Time end = std::min(request.deadline, add_checked(since, timeout));
     Gather calls(host_, shares.size());
+    calls.leave_at(end);
     for (const Share& share : shares) {
       send_share(calls, target, request, share);
     }
-    co_await calls.until_all_ended(std::min(request.deadline, add_checked(since, timeout)));
+    co_await calls.until_all_ended(end);
     calls.blame_unanswered();
     keys.clear();
     failures.clear();

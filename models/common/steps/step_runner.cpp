@@ -283,7 +283,9 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
     Request sent = request_for(child, frame, deadline);
     const Duration timeout = child.time.duration(frame, host_.kernel().now(), random_);
     sent.operation = caller.target().operation;
-    latest = std::max(latest, caller.end_of_attempt(sent, timeout));
+    const Time end = caller.end_of_attempt(sent, timeout);
+    latest = std::max(latest, end);
+    calls.leave_at(end);
     calls.send(*caller.target().component, sent);
   }
   co_await calls.until_all_ended(latest);

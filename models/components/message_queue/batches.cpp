@@ -1,7 +1,8 @@
 // Workers that fetch several messages at once, as those of Amazon SQS do.
 //
 // The timeout of all messages runs from the fetch. At its end, the unfinished messages return to
-// the queue. The worker does not notice this and works on them, too.
+// the queue. The worker does not notice this and goes on. Its late acknowledgements still count, so
+// only those messages are repeated that another worker has fetched in the meantime.
 #include <memory>
 #include <utility>
 #include <vector>
@@ -57,15 +58,13 @@ Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size
 
 Task<void> MessageQueue::Broker::work_on(std::shared_ptr<Batch> batch) {
   Partition& partition = *batch->partition;
-  for (const PartitionLog::Delivery& delivery : batch->deliveries) {
-    const bool is_done =
-        co_await attempt(partition, batch->term, batch->consumer, delivery.message);
-    if (leads_in(partition, batch->term) && !batch->has_expired) {
-      if (is_done) {
-        partition.log.acknowledge(batch->consumer, delivery, host().kernel().now());
+  for (PartitionLog::Delivery& delivery : batch->deliveries) {
+    const bool is_done = co_await attempt(partition, batch->term, batch->consumer, delivery);
+    if (leads_in(partition, batch->term)) {
+      if (is_done && partition.log.acknowledge(batch->consumer, delivery, host().kernel().now())) {
         ++counts_.delivered;
         queue_.late_batches_[batch->consumer].on_done(1);
-      } else {
+      } else if (!is_done && !batch->has_expired) {
         put_back(partition, batch->consumer, delivery);
       }
     }

@@ -15,13 +15,16 @@ namespace {
 /// Pause of a broker whose cores are overloaded.
 constexpr Duration kBusyPause = 1ms;
 
+/// Refused connections in a row that count as a failed attempt.
+constexpr int kConnectionsMax = 10;
 /// Leases do not expire: a delivery ends with its broker.
 constexpr Duration kLease = Law::kDurationMax;
 
 algorithms::DeliveryQueue::Options retries_of(const ConsumerKeys& keys) {
   return {.lease = kLease,
           .attempts_max = static_cast<std::uint32_t>(keys.attempts),
-          .retry_delays = {keys.retry_delay}};
+          .retry_delays = {keys.retry_delay},
+          .retries_first = true};
 }
 
 /// Counts a message as lost if it is not stored although its publisher already has the reply.
@@ -104,7 +107,11 @@ void MessageQueue::Broker::start_heartbeats() {
 
 Task<Reply> MessageQueue::Broker::handle(const Request& request, Packet& packet) {
   const bool replies_early = queue_.options_.acknowledge == Acknowledge::kNone;
-  return replies_early ? publish_unconfirmed(request, packet) : publish(request);
+  return replies_early ? publish_unconfirmed(request, packet) : publish(request, packet);
+}
+
+void MessageQueue::Broker::on_unheard(const Receipt& receipt) {
+  queue_.book_.withdraw(receipt.scope, receipt.number);
 }
 
 Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Packet& packet) {
@@ -113,14 +120,14 @@ Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Pa
   }
   packet.reply_early(Reply{});
   EarlyReply early(queue_.book_);
-  const Reply reply = co_await publish(request);
+  const Reply reply = co_await publish(request, packet);
   if (reply.ok()) {
     early.is_stored();
   }
   co_return reply;
 }
 
-Task<Reply> MessageQueue::Broker::publish(const Request& request) {
+Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet) {
   const Options& options = queue_.options_;
   Partition* const found = led(queue_.partition_of(request.key));
   if (found == nullptr) {
@@ -158,7 +165,9 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request) {
       co_return reply;  // in doubt
     }
   }
-  queue_.book_.accept(partition.number, *message);
+  if (packet.acknowledges({.scope = partition.number, .number = message->id})) {
+    queue_.book_.accept(partition.number, *message);
+  }
   co_return Reply{.value = end - 1};
 }
 
@@ -235,7 +244,7 @@ Task<void> MessageQueue::Broker::deliver(Partition& partition,
   const ConsumerKeys& options = keys(consumer);
   const Term term = partition.term;
   for (std::int64_t number = 1;; ++number) {
-    const bool done = co_await attempt(partition, term, consumer, delivery.message);
+    const bool done = co_await attempt(partition, term, consumer, delivery);
     const Time now = host().kernel().now();
     if (!leads_in(partition, term)) {
       co_return;
@@ -276,7 +285,7 @@ void MessageQueue::Broker::put_back(Partition& partition,
 Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
                                          Term term,
                                          std::size_t consumer,
-                                         const Message& message) {
+                                         PartitionLog::Delivery& delivery) {
   Lease worker;
   if (!keys(consumer).batch) {
     worker = co_await queue_.in(host().region()).workers[consumer]->check_out(host().tasks());
@@ -293,12 +302,27 @@ Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
   if (!leads_in(partition, term)) {
     co_return false;
   }
-  Request request = message.request;
-  request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
-  queue_.book_.sent(partition.number, message, consumer);
-  const Reply reply = co_await callers_[consumer]->call(request, timeouts_[consumer]);
+  queue_.book_.sent(partition.number, delivery.message, consumer);
+  const Reply reply = co_await hand_over(consumer, delivery);
   queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
   co_return is_answer(reply.status);
+}
+
+/// Calls an instance of the consumer, if possible not that of the last attempt. A refused
+/// connection is no attempt, so the next instance gets the message at once.
+Task<Reply> MessageQueue::Broker::hand_over(std::size_t consumer,
+                                            PartitionLog::Delivery& delivery) {
+  Caller& caller = *callers_[consumer];
+  const bool tries_next =
+      !keys(consumer).policy.retry && !caller.target().component->places_requests();
+  Request request = delivery.message.request;
+  request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
+  for (int connections = 1;; ++connections) {
+    Reply reply = co_await caller.call(request, timeouts_[consumer], &delivery.tried);
+    if (reply.status != Status::kRefused || !tries_next || connections == kConnectionsMax) {
+      co_return reply;
+    }
+  }
 }
 
 Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t consumer) {

@@ -33,6 +33,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   /// Publishes a message.
   Task<Reply> handle(const Request& request, Packet& packet) override;
+  void on_unheard(const Receipt& receipt) override;
 
   [[nodiscard]] std::uint32_t number() const { return number_; }
 
@@ -133,7 +134,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
             .content = decisions_};
   }
 
-  [[nodiscard]] Task<Reply> publish(const Request& request);
+  [[nodiscard]] Task<Reply> publish(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> publish_unconfirmed(const Request& request, Packet& packet);
   [[nodiscard]] std::optional<Message> store(Partition& partition, const Request& request);
   [[nodiscard]] Task<Reply> wait_for_replicas(Partition& partition,
@@ -147,7 +148,8 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   Task<bool> attempt(const Partition& partition,
                      Term term,
                      std::size_t consumer,
-                     const Message& message);
+                     PartitionLog::Delivery& delivery);
+  Task<Reply> hand_over(std::size_t consumer, PartitionLog::Delivery& delivery);
   /// The message returns after `retry_delay`, or becomes a dead letter.
   void put_back(Partition& partition, std::size_t consumer, const PartitionLog::Delivery& delivery);
   Task<void> wake_later(Partition& partition, std::size_t consumer);

@@ -33,6 +33,7 @@ MessageQueue::Member::Member(MessageQueue& queue,
       workers_(host().kernel(),
                fmt::format("{}.{}.consumer[{}]", instance.address(), queue.name(), consumer_),
                {.minimum = keys().workers, .maximum = keys().workers}) {
+  host().add_listener(*this);
   host().run_in_background([this] { return take_part(); });
 }
 
@@ -83,13 +84,17 @@ Task<GroupPlace> MessageQueue::Member::join() {
   if (first_place_) {
     co_return *std::exchange(first_place_, std::nullopt);
   }
+  bool has_asked = false;
   while (true) {
     if (is_in_use()) {
+      has_asked = true;
       const Reply reply =
           co_await ask_control(GroupQuestion::Type::kJoin, keys().group->session_timeout);
       if (reply.ok()) {
         co_return reply.content.as<GroupPlace>();
       }
+    } else if (std::exchange(has_asked, false)) {
+      co_await leave();
     }
     co_await host().sleep(std::max(kRetry, keys().group->heartbeat_period()));
   }
@@ -109,7 +114,10 @@ Task<void> MessageQueue::Member::send_heartbeats() {
   const Duration period = keys().group->heartbeat_period();
   Time answered = host().kernel().now();
   while (is_in_use()) {
-    co_await host().sleep(period);
+    co_await closed_.wait(host().tasks(), add_checked(host().kernel().now(), period));
+    if (!host().serves()) {
+      co_return;
+    }
     const Time sent = host().kernel().now();
     const Reply reply =
         co_await ask_control(GroupQuestion::Type::kHeartbeat, keys().group->session_timeout / 3);
@@ -354,7 +362,8 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
             late_batches_[consumer].warning(keys.call.text(),
                                             keys.batch_time().value_or(Duration::zero()),
                                             keys.group ? "max_poll_interval" : "timeout",
-                                            keys.group ? "max_poll_records" : "batch")) {
+                                            keys.group ? "max_poll_records" : "batch",
+                                            book_.duplicated() > 0)) {
       warnings.push_back(*late);
     }
   }

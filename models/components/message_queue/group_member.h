@@ -43,8 +43,9 @@ struct OffsetCommit {
 /// messages of its partitions from their leaders and hands them to the instance.
 ///
 /// It knows the offset of the next message only in memory. After a crash, or if another member
-/// takes over, reading starts again from the committed offset.
-class MessageQueue::Member final {
+/// takes over, reading starts again from the committed offset. When its instance has to stop, it
+/// finishes its batch, commits and leaves the group.
+class MessageQueue::Member final : private HostListener {
  public:
   /// `instance` is one of the endpoints of `members`, and `number` its index.
   Member(MessageQueue& queue, const Members& members, Endpoint& instance, std::uint64_t number);
@@ -82,14 +83,22 @@ class MessageQueue::Member final {
 
   [[nodiscard]] const GroupOperations& operations() const { return *queue_.group_operations_; }
 
-  /// False after its instance was removed, for example by a controller.
-  [[nodiscard]] bool is_in_use() const { return is_member(*target_.component, number_); }
+  /// False while its instance stops or starts, and after it was removed.
+  [[nodiscard]] bool is_in_use() const {
+    return host().serves() && is_member(*target_.component, number_);
+  }
 
   [[nodiscard]] bool reads(std::uint64_t generation) const {
     return generation_ == generation && !stops_;
   }
 
   [[nodiscard]] bool polls() const { return keys().group->polls(); }
+
+  void host_crashed(DiskFate) override {}
+
+  void host_restarted() override {}
+
+  void host_closed() override { closed_.notify(); }
 
   [[nodiscard]] Task<void> take_part();
   [[nodiscard]] Task<GroupPlace> join();
@@ -134,6 +143,7 @@ class MessageQueue::Member final {
   std::int64_t busy_ = 0;  // messages in progress
   std::map<std::uint32_t, Position> positions_;
   Signal idle_;
+  Signal closed_;
   bool has_left_ = false;          // it has polled too late, and has not joined again
   std::int64_t in_batch_ = 0;      // unfinished messages of the present batch
   std::uint32_t next_polled_ = 0;  // the partition with which the next batch begins

@@ -52,15 +52,17 @@ ResourceState LateBatches::state(Time now, std::int64_t owed, Duration limit) co
 std::optional<std::string> LateBatches::warning(const std::string& consumer,
                                                 Duration limit,
                                                 const std::string& limit_key,
-                                                const std::string& size_key) const {
+                                                const std::string& size_key,
+                                                bool has_duplicates) const {
   if (late_ == 0) {
     return std::nullopt;
   }
-  std::string text = fmt::format("{} of {} took longer than {} ({}), so the work was repeated",
+  std::string text = fmt::format("{} of {} took longer than {} ({}){}",
                                  late_ == 1 ? "1 batch" : fmt::format("{} batches", late_),
                                  consumer,
                                  limit_key,
-                                 format_quantity(limit));
+                                 format_quantity(limit),
+                                 has_duplicates ? ", so the work was repeated" : "");
   if (messages_ > 0) {
     const Duration took =
         Law::to_duration(round_to_digits(static_cast<double>(longest_.count()), 2));

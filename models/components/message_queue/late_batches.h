@@ -21,11 +21,12 @@ class LateBatches {
   [[nodiscard]] ResourceState state(Time now, std::int64_t owed, Duration limit) const;
 
   /// Nothing if no batch was late. `limit_key` and `size_key` set the limit and the size of a
-  /// batch.
+  /// batch. `has_duplicates`: a message of the queue was delivered twice.
   [[nodiscard]] std::optional<std::string> warning(const std::string& consumer,
                                                    Duration limit,
                                                    const std::string& limit_key,
-                                                   const std::string& size_key) const;
+                                                   const std::string& size_key,
+                                                   bool has_duplicates) const;
 
   /// Counts a batch as late while it exists.
   class Late {

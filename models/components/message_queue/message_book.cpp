@@ -36,7 +36,14 @@ void MessageBook::open(std::size_t partition, std::uint64_t term, Message& messa
 void MessageBook::accept(std::size_t partition, const Message& message) {
   const auto entry = partitions_[partition].find(message.id);
   if (entry != partitions_[partition].end()) {
-    entry->second.is_accepted = true;
+    ++entry->second.acceptances;
+  }
+}
+
+void MessageBook::withdraw(std::size_t partition, std::uint64_t id) {
+  const auto entry = partitions_[partition].find(id);
+  if (entry != partitions_[partition].end()) {
+    --entry->second.acceptances;
   }
 }
 
@@ -88,7 +95,7 @@ void MessageBook::cut(std::size_t partition, const Message& message) {
 void MessageBook::lose(Entries& entries, Entries::iterator entry) {
   const std::vector<Share>& shares = entry->second.shares;
   const bool is_done = !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
-  lost_ += entry->second.is_accepted && !is_done ? 1 : 0;
+  lost_ += entry->second.acceptances > 0 && !is_done ? 1 : 0;
   close(entries, entry);
 }
 
@@ -142,12 +149,17 @@ Peak MessageBook::lag(Time now) const {
   return lag;
 }
 
-/// The age of the oldest message.
+/// The age of the oldest message. One that only a replaced leader has does not wait for consumers,
+/// unless its publisher was told so.
 Duration MessageBook::oldest(Time now) const {
   Duration oldest{0};
-  for (const Entries& entries : partitions_) {  // a clock ahead of `now` does not count
-    oldest =
-        std::max(oldest, entries.empty() ? Duration{0} : now - entries.begin()->second.published);
+  for (std::size_t partition = 0; partition < partitions_.size(); ++partition) {
+    for (const auto& [id, entry] : partitions_[partition]) {
+      if (entry.term >= terms_[partition] || entry.acceptances > 0) {
+        oldest = std::max(oldest, now - entry.published);  // a clock ahead of `now` does not count
+        break;
+      }
+    }
   }
   return oldest;
 }

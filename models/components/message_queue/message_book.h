@@ -36,6 +36,8 @@ class MessageBook {
   void open(std::size_t partition, std::uint64_t term, Message& message);
   /// The queue has acknowledged the message to the publisher.
   void accept(std::size_t partition, const Message& message);
+  /// An acknowledgement of the message with this id has not reached its publisher.
+  void withdraw(std::size_t partition, std::uint64_t id);
   /// The message leaves for a worker of a consumer group.
   void sent(std::size_t partition, const Message& message, std::size_t consumer);
   /// A consumer group is done with the message, or gives it up.
@@ -47,8 +49,8 @@ class MessageBook {
   /// The message is gone before all consumer groups were done with it.
   void lose(std::size_t partition, const Message& message);
 
-  /// A follower removes a message that its leader does not have. The message is gone, unless a
-  /// later leader has it.
+  /// A broker has crashed with a message, or removes one that its leader does not have. The message
+  /// is gone, unless the latest leader has it.
   void cut(std::size_t partition, const Message& message);
 
   /// The queue has acknowledged a message to the publisher, but has not stored it.
@@ -97,8 +99,8 @@ class MessageBook {
     Time intended{0};
     std::uint64_t term = 0;  // of the last leader that had it
     std::uint32_t bytes = 0;
-    bool is_accepted = false;
-    bool is_repeated = false;  // the publisher has sent it again, and both are stored
+    std::uint32_t acceptances = 0;  // a publisher may send it several times
+    bool is_repeated = false;       // the publisher has sent it again, and both are stored
     std::vector<Share> shares{};
   };
 

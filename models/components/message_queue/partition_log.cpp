@@ -38,6 +38,11 @@ PartitionLog::Offset PartitionLog::append(const Message& message) {
 }
 
 void PartitionLog::crash(bool disk_lost) {
+  for (const std::optional<Message>& message : log_) {
+    if (message) {
+      book_->cut(partition_, *message);
+    }
+  }
   cut(disk_lost ? 0 : positions_.durable.records);
   if (disk_lost) {
     terms_ = {};
@@ -95,6 +100,7 @@ void PartitionLog::lead(std::uint64_t term) {
   for (Group& group : groups_) {
     group.ready = DeliveryQueue(group.retries);
     group.states.clear();
+    group.tried.clear();
     group.finished = std::clamp(group.finished, first_, end());
   }
 }
@@ -131,12 +137,14 @@ std::optional<PartitionLog::Delivery> PartitionLog::receive(std::size_t consumer
   Group& group = groups_[consumer];
   while (const auto next = group.ready.receive(now)) {
     const Offset offset = next->message;
-    if (offset < group.finished || group.states[offset - group.finished] == State::kFinished) {
-      group.ready.acknowledge(next->receipt);  // it was dropped while it waited
+    const auto tried = group.tried.extract(offset);
+    if (!group.is_open(offset)) {
+      group.ready.acknowledge(next->receipt);  // it was dropped or acknowledged while it waited
       continue;
     }
     group.states[offset - group.finished] = State::kTaken;
-    return Delivery{offset, next->receipt, *log_[offset - first_]};
+    return Delivery{
+        offset, next->receipt, *log_[offset - first_], tried ? tried.mapped() : nullptr};
   }
   return std::nullopt;
 }
@@ -154,13 +162,21 @@ std::int64_t PartitionLog::commit(std::size_t consumer, Offset end, Time now) {
   return count;
 }
 
-void PartitionLog::acknowledge(std::size_t consumer, const Delivery& delivery, Time now) {
+bool PartitionLog::acknowledge(std::size_t consumer, const Delivery& delivery, Time now) {
   groups_[consumer].ready.acknowledge(delivery.receipt);
-  finish(consumer, delivery, Status::kOk, now);
+  const bool is_open = groups_[consumer].is_open(delivery.offset);
+  if (is_open) {
+    finish(consumer, delivery, Status::kOk, now);
+  }
+  return is_open;
 }
 
 bool PartitionLog::retry(std::size_t consumer, const Delivery& delivery, Time now) {
   Group& group = groups_[consumer];
+  if (!group.is_open(delivery.offset)) {  // the worker of an earlier attempt has finished it
+    group.ready.acknowledge(delivery.receipt);
+    return true;
+  }
   const std::size_t dead_before = group.ready.dead_letters().size();
   group.ready.fail(delivery.receipt, now);
   if (group.ready.dead_letters().size() > dead_before) {
@@ -168,6 +184,7 @@ bool PartitionLog::retry(std::size_t consumer, const Delivery& delivery, Time no
     return false;
   }
   group.states[delivery.offset - group.finished] = State::kReady;
+  group.tried[delivery.offset] = delivery.tried;
   return true;
 }
 

@@ -3,6 +3,7 @@
 #include <cstddef>   // size_t
 #include <cstdint>   // uint8_t, uint64_t
 #include <deque>     // deque
+#include <map>       // map
 #include <optional>  // optional
 #include <utility>   // exchange
 #include <vector>    // vector
@@ -12,6 +13,10 @@
 #include "models/algorithms/queue/leader_epochs.h"
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/message_book.h"
+
+namespace napkin {
+class Endpoint;
+}  // namespace napkin
 
 namespace napkin::components {
 
@@ -26,6 +31,7 @@ class PartitionLog {
     Offset offset = 0;
     algorithms::DeliveryQueue::Receipt receipt = 0;
     Message message;
+    const Endpoint* tried = nullptr;  ///< the instance of its last attempt
   };
 
   /// A part of the log on its way to a follower.
@@ -97,8 +103,10 @@ class PartitionLog {
   bool release(Offset end, Time now);
   /// The next message for `consumer`; nothing if none is ready.
   std::optional<Delivery> receive(std::size_t consumer, Time now);
-  void acknowledge(std::size_t consumer, const Delivery& delivery, Time now);
-  /// Puts the message back for a later attempt. False if it becomes a dead letter instead.
+  /// Finishes the message, also after `retry` of this delivery. False if it was finished before.
+  bool acknowledge(std::size_t consumer, const Delivery& delivery, Time now);
+  /// Puts an unfinished message back for a later attempt. False if it becomes a dead letter
+  /// instead.
   bool retry(std::size_t consumer, const Delivery& delivery, Time now);
   /// Makes the message a dead letter.
   void bury(std::size_t consumer, const Delivery& delivery, Time now);
@@ -117,8 +125,13 @@ class PartitionLog {
 
     algorithms::DeliveryQueue::Options retries;
     algorithms::DeliveryQueue ready;
-    Offset finished = 0;       // the group is done with all messages before
-    std::deque<State> states;  // of the released ones from there on
+    Offset finished = 0;                      // the group is done with all messages before
+    std::deque<State> states;                 // of the released ones from there on
+    std::map<Offset, const Endpoint*> tried;  // of the messages that wait for a further attempt
+
+    [[nodiscard]] bool is_open(Offset offset) const {
+      return offset >= finished && states[offset - finished] != State::kFinished;
+    }
   };
 
   [[nodiscard]] bool is_taken(Offset offset) const;

@@ -9,6 +9,23 @@
 
 namespace napkin::components {
 
+namespace {
+
+/// The leader has answered, so the rejections of the other hosts are no failures of the queue.
+void excuse_followers(Host& host, const Gather& answers) {
+  FailureBook& book = host.region().failures();
+  for (std::size_t index = 0; index < answers.size(); ++index) {
+    const Target* const queue = answers.server(index)->host().owner();
+    const Status status = answers.reply(index).status;
+    if (answers.ended(index) && !is_answer(status) && queue != host.owner() &&
+        book.of(*queue)[static_cast<std::size_t>(status)] > 0) {
+      book.add(queue, status, -1);
+    }
+  }
+}
+
+}  // namespace
+
 Task<Reply> ask_control_leader(Host& host,
                                const std::vector<Endpoint*>& group,
                                Request request,
@@ -22,6 +39,7 @@ Task<Reply> ask_control_leader(Host& host,
   co_await answers.until(1, end);
   for (std::size_t index = 0; index < answers.size(); ++index) {
     if (answers.reply(index).ok()) {
+      excuse_followers(host, answers);
       co_return answers.reply(index);
     }
   }

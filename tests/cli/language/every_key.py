@@ -36,6 +36,7 @@ CIRCUMSTANCES = {
                                "timeline=[{at: 1s, kill: NAME, for: 1s}]"],
     r"retry\.cap": [KILLED, "GRANDPARENT.timeout=1s", "PARENT.base=200ms", "PARENT.backoff=exponential"],
     r"balancer\.learns_after": ["timeline=[{at: 1s, add: {to: TARGET, replicas: 1}}]"],
+    r"balancer\.cancels": ["components.users.timeout=100ms", "timeline=[{at: 1s, pause: TARGET, for: 1s}]"],
     r"balancer\.avoided_for": [".replicas=2", 'timeline=[{at: 1s, kill: "NAME[0]", for: 1s}]'],
     r"checker\.accepts_all": ["components.refuser={kind: service, on: {put: [{return: conflict}]}}",
                               "components.writers.calls=refuser.put"],

@@ -70,6 +70,29 @@ TEST(BalancerRetry, TriesEachInstanceOnceOrUpToItsLimit) {
   EXPECT_NEAR(attempts("{retries: 9, to: any}"), 10, 0.01);
 }
 
+// Real nginx failed 25 requests in this drill, and one with proxy_ignore_client_abort on.
+TEST(BalancerCancel, MakesAHungInstanceLookIdleAgain) {
+  const auto failures = [](const std::string& users, const std::string& front) {
+    return run(R"(
+regions: {east: {}, west: {}}
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: front.page, timeout: 1s, )" +
+               users + R"(}
+  front: {kind: balancer, region: east, to: [web.page], balance: least_connections, )" +
+               front + R"(}
+  web: {kind: service, region: east, replicas: 4, on: {page: [{wait: 20ms}]}}
+run: {duration: 50s}
+timeline: [{at: 10s, pause: "web[1]", for: 30s}]
+)")
+        .failed("page");
+  };
+  for (const char* const users :
+       {"region: east", "region: west", "region: east, hedge_after: 2s"}) {
+    EXPECT_NEAR(static_cast<double>(failures(users, "like: nginx")), 25, 0.3 * 25) << users;
+    EXPECT_EQ(failures(users, "like: nginx, cancels: false"), 1) << users;
+  }
+}
+
 TEST(BalancerEjection, SendsOneTrialRequestInsteadOfAFullShare) {
   // The five requests of the first second time out. The ejection ends at 21 s, and the next after
   // the pause.

@@ -68,6 +68,19 @@ TEST(DeliveryQueue, DeliversAgainWhatAConsumerDiedWith) {
   EXPECT_FALSE(queue.acknowledge(second->receipt));
 }
 
+TEST(DeliveryQueue, RetriesCanOvertakeABacklog) {
+  for (const bool overtakes : {false, true}) {
+    DeliveryQueue queue({.retry_delays = {1s}, .retries_first = overtakes});
+    for (const DeliveryQueue::Message message : {1U, 2U, 3U}) {
+      queue.publish(message, 0s);
+    }
+    EXPECT_TRUE(queue.fail(queue.receive(0s)->receipt, 0s));
+    EXPECT_EQ(queue.waiting_count(), 3U);
+    EXPECT_EQ(queue.receive(500ms)->message, 2U);
+    EXPECT_EQ(queue.receive(1s)->message, overtakes ? 1U : 3U);
+  }
+}
+
 TEST(DeliveryQueue, AConsumerCanAskForMoreTime) {
   DeliveryQueue queue(three_attempts());
   queue.publish(1, 0s);

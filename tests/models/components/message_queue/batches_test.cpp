@@ -77,9 +77,45 @@ TEST(Batch, ReturnsTheMessagesThatAreUnfinishedAtTheTimeoutOfItsFetch) {
   // The worker fetches the first message alone, and then ten. Six of them end within 6.5 s.
   const Outcome late = with_timeout("6.5s");
   EXPECT_EQ(late.decisions(DecisionType::kBatchExpired), 1);
-  EXPECT_EQ(late.value("duplicated(jobs)"), 4);
+  EXPECT_EQ(late.value("duplicated(jobs)"), 0);  // no other worker could fetch them
   EXPECT_EQ(late.completed("process"), 11);
-  EXPECT_EQ(with_timeout("10.5s").value("duplicated(jobs)"), 0);
+  EXPECT_THAT(late.result.warnings, Contains(HasSubstr("longer than timeout (6.5s); the longest")));
+  EXPECT_EQ(with_timeout("10.5s").decisions(DecisionType::kBatchExpired), 0);
+}
+
+TEST(Batch, RepeatsOnlyWhatAnotherWorkerFetchesBeforeTheLateAcknowledgement) {
+  // Each worker fetches one message alone, and then one of them ten. Four are unfinished at the
+  // timeout. The first of these ends 0.5 s later, before the retry_delay of 1 s.
+  const Outcome outcome =
+      consume_burst(12, "1s", "workers: 2, in_order: false, batch: 10, timeout: 6.5s", "40s");
+  EXPECT_EQ(outcome.value("duplicated(jobs)"), 3);
+  EXPECT_EQ(outcome.completed("process"), 12);
+  EXPECT_EQ(outcome.value("jobs[0]", "delivered"), 12);
+  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("so the work was repeated")));
+}
+
+// The limits are those of the drills with NATS JetStream in docs/accuracy.md.
+TEST(Batch, HasTheDuplicatesOfARealBroker) {
+  const auto duplicates = [](int workers, const std::string& timeout) {
+    return run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 10/s}}, calls: log.publish}}
+  log:
+    kind: queue
+    partitions: 1
+    consumers:
+      - {{call: worker.handle, workers: {}, in_order: false, batch: 30, timeout: {}, retry_delay: 0s}}
+  worker: {{kind: service, on: {{handle: [{{wait: {}ms}}]}}}}
+run: {{duration: 55s}}
+timeline: [{{at: 10s, set: users.rate_factor, to: 3, for: 4s}}]
+)",
+                           workers,
+                           timeout,
+                           70 * workers))
+        .value("duplicated(log)");
+  };
+  EXPECT_NEAR(duplicates(1, "1500ms"), 3, 5);
+  EXPECT_NEAR(duplicates(2, "2s"), 39, 0.3 * 39);
 }
 
 TEST(Batch, NeedsAConsumerWithoutOrderAndGroup) {

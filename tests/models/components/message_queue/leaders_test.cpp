@@ -151,5 +151,22 @@ run: {duration: 60s}
   EXPECT_TRUE(outcome.result.overloads.empty());
 }
 
+TEST(QueueLeaders, AMessageThatOnlyAReplacedLeaderHadDoesNotWait) {
+  for (const char* const fault :
+       {R"(kill: "log[0]", for: 100ms)", R"(kill: "log[0]")", R"(isolate: "log[0]")"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 100/s}}, calls: log.publish}}
+  log: {{kind: queue, like: kafka, brokers: 3, replicas: 3, fail_over_after: 500ms,
+        consumers: [{{call: worker.handle}}]}}
+  worker: {{kind: service, on: {{handle: [{{work: 1ms}}]}}}}
+run: {{duration: 70s, warm_up: 60s}}
+timeline: [{{at: 1400ms, slow_link: "log[0]", by: 600ms, for: 2s}}, {{at: 2700ms, {}}}]
+)",
+                                            fault));
+    EXPECT_LT(outcome.value("lag(log)"), 100e6) << fault;
+  }
+}
+
 }  // namespace
 }  // namespace napkin::components
