@@ -79,7 +79,10 @@ components:
   db: {kind: sql, replicas: 3, replication: async, apply: 100ms}
 run: {duration: 20s}
 expect: [lost(db) == 0]
-timeline: [{at: 5s, isolate: "db.shard[0].primary", for: 10s}]
+timeline:
+  - {at: 4s, isolate: "db.shard[0].node[1]", for: 1s}
+  - {at: 4s, isolate: "db.shard[0].node[2]", for: 1s}
+  - {at: 5s, kill: "db.shard[0].primary"}
 )",
                                            diagnostics);
   EXPECT_NONFATAL_FAILURE(expect_promises(plan), "lost(db) == 0");

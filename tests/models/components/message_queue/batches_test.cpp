@@ -104,7 +104,8 @@ components:
     kind: queue
     partitions: 1
     consumers:
-      - {{call: worker.handle, workers: {}, in_order: false, batch: 30, timeout: {}, retry_delay: 0s}}
+      - {{call: worker.handle, workers: {}, in_order: false, batch: 30, timeout: {},
+         retry_delay: 0s}}
   worker: {{kind: service, on: {{handle: [{{wait: {}ms}}]}}}}
 run: {{duration: 55s}}
 timeline: [{{at: 10s, set: users.rate_factor, to: 3, for: 4s}}]
