@@ -94,4 +94,4 @@ questions:
       must change nothing.
     runs:
       - set: ['expect=[duplicated(orders) == 0]']
-        shows: {duplicated(orders): 14}
+        shows: {duplicated(orders): 9}

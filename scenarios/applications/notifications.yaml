@@ -136,7 +136,7 @@ questions:
     answer: Then it loses messages while the provider is away.
     runs:
       - set: ['components.sms.consumers[0].attempts=2', 'expect=[dead(sms) == 0]']
-        shows: {dead(sms): 336}
+        shows: {dead(sms): 352}
   - ask: What if the notifier calls the SMS provider itself, without a queue?
     answer: >-
       A thousand SMS are lost. The shop tries again, and the notifier drops the event,

@@ -115,4 +115,4 @@ questions:
           - claims=[]
           - 'components.shop.on.pay[0].on.rejected=[{call: unclear.publish, key: value}]'
           - expect=[lag(unclear) < 5s]
-        shows: {lag(unclear): 11.8s}
+        shows: {lag(unclear): 11.2s}

@@ -78,10 +78,10 @@ fails_without:
 
 questions:
   - ask: What if `safe` gives up to wait after a second?
-    answer: It accepts writes alone, and a new primary does not have them.
+    answer: It accepts writes alone for 2 s, and a new primary does not have them.
     runs:
       - set: [components.safe.acknowledge_timeout=1s]
-        shows: {lost(safe): 277}
+        shows: {lost(safe): 202}
   - ask: What if an old primary does not stop by itself?
     answer: >-
       It accepts writes until the network is repaired: 10 s instead of 3 s. In split_brain.yaml, other clients
