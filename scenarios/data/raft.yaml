@@ -60,6 +60,8 @@ timeline:
   - {at: 3.007s, isolate: "servers.shard[0].node[3]", for: 85ms, every: 3.017s}
   - {at: 3.007s, isolate: "servers.shard[0].node[4]", for: 85ms, every: 3.017s}
   - {at: 3.092s, kill: "servers.shard[0].primary", for: 1s, every: 3.017s}
+  # Before its crash, the leader of `rows` reaches its users, but no other server.
+  - {at: 19.9s, partition: ["rows.shard[0].primary", "rows.shard[0].node[*]"], for: 100ms, every: 60s}
   - {at: 20s, kill: "rows.shard[0].primary", for: 5s, every: 60s}
   - {at: 40s, isolate: "rows.shard[0].primary", for: 5s, every: 60s}
   - {at: 60s, pause: "rows.shard[0].primary", for: 5s, every: 60s}
