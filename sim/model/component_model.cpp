@@ -132,7 +132,8 @@ ComponentModel model_of(const ScenarioPlan& plan,
     const auto count = static_cast<double>(machines.plan.profile.servers.front().instances);
     model.machines = {count, machines.path + ".count"};
   }
-  if (const Product* const product = find_product(part.node.at("like").text())) {
+  const Node like = part.node.at("like");  // without one, a run need not read the products
+  if (const Product* const product = like ? find_product(like.text()) : nullptr) {
     model.product = product->name;
   }
   return model;
