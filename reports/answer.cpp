@@ -57,8 +57,8 @@ std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
   return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;
 }
 
-/// Names the component that causes most failed calls, if there are many.
-std::string culprit_text(const RunResult& result) {
+/// What a component did, by the kind of failure.
+std::string_view words_for_failure(std::string_view kind) {
   static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
       {"time_out", "did not answer in time"},
       {"refused", "was down"},
@@ -66,7 +66,16 @@ std::string culprit_text(const RunResult& result) {
       {"overloaded", "rejected requests"},
       {"rate_limited", "limited the rate"},
       {"unavailable", "had no healthy instance"},
+      {"unreachable", "could not be reached"},
+      {"sender_died", "had not confirmed them when their sender died"},
       {"rejected", "was not called after earlier failures"}};
+  const auto* const words =
+      std::ranges::find(kWords, kind, [](const auto& one) { return one.first; });
+  return words == std::end(kWords) ? "failed" : words->second;
+}
+
+/// Names the component that causes most failed calls, if there are many.
+std::string culprit_text(const RunResult& result) {
   std::int64_t most = 0;
   std::string text;
   for (const ComponentResult& component : result.components) {
@@ -78,14 +87,12 @@ std::string culprit_text(const RunResult& result) {
     }
     if (calls > most) {
       most = calls;
-      const auto words =
-          std::ranges::find(kWords, main.second, [](const auto& one) { return one.first; });
       const std::string cause =
           main.second == "time_out" ? waited_for(result, component) : component.name;
       text = fmt::format("Most failures come from {}: {} {} ({} of {} failed calls).",
                          cause,
                          cause == component.name ? "it" : component.name + " waited for it and",
-                         words == std::end(kWords) ? "failed" : words->second,
+                         words_for_failure(main.second),
                          grouped(static_cast<std::uint64_t>(main.first)),
                          grouped(static_cast<std::uint64_t>(calls)));
     }
@@ -189,6 +196,34 @@ std::string hidden_failures_text(const RunResult& result) {
   return text;
 }
 
+/// Names the components that lack most one-way messages, each with its main reason.
+std::string dropped_text(const RunResult& result) {
+  constexpr std::size_t kNamedMax = 2;
+  std::vector<const ComponentResult*> receivers;
+  for (const ComponentResult& component : result.components) {
+    if (component.one_way.failed_total() > 0) {
+      receivers.push_back(&component);
+    }
+  }
+  std::ranges::sort(receivers, [](const ComponentResult* left, const ComponentResult* right) {
+    return std::pair(right->one_way.failed_total(), left) <
+           std::pair(left->one_way.failed_total(), right);
+  });
+  receivers.resize(std::min(receivers.size(), kNamedMax));
+  const std::vector<std::string> sentences = collected(receivers, [](const ComponentResult* one) {
+    const Tally& messages = one->one_way;
+    const auto main =
+        std::ranges::max_element(messages.failed, {}, [](const auto& kind) { return kind.second; });
+    return fmt::format("Dropped one-way messages to {}: {} of {}, {}because it {}.",
+                       one->name,
+                       grouped(static_cast<std::uint64_t>(messages.failed_total())),
+                       grouped(static_cast<std::uint64_t>(messages.arrived)),
+                       messages.failed.size() > 1 ? "mostly " : "",
+                       words_for_failure(main->first));
+  });
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
 std::string joined(const std::vector<std::string>& sentences) {
   std::string text;
   for (const std::string& sentence : sentences) {
@@ -265,6 +300,7 @@ Answer answer_of(const RunResult& result) {
   answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
   const bool is_about_calls = verdict == Verdict::kMissed && !is_about_data(*objectives.front());
   answer.story = joined({hidden_failures_text(result),
+                         dropped_text(result),
                          instance_text(result),
                          is_about_calls && result.overloads.empty() ? culprit_text(result) : "",
                          bottleneck_text(result)});

@@ -22,6 +22,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/terminal_text.h"
+#include "sim/swarm/recovery.h"
 #include "sim/swarm/repeat_command.h"
 #include "sim/swarm/shrink.h"
 
@@ -33,9 +35,10 @@ namespace fs = std::filesystem;
 
 constexpr const char* kSwarmFooter =
     "Each seed runs the scenario with random faults, which its stores must survive,\n"
-    "and with random values for some keys that the file leaves open. See\n"
-    "`napkin help swarm`. Status: 0 every promise was kept; 1 a promise was broken;\n"
-    "2 the input has a mistake; 4 stopped by a budget; 5 an audit failed.";
+    "and with random values for some keys that the file leaves open. With\n"
+    "--recovery, faults hit every part, and the system must return to its normal\n"
+    "state. See `napkin help swarm`. Status: 0 every promise was kept; 1 a promise\n"
+    "was broken; 2 the input has a mistake; 4 stopped by a budget; 5 an audit failed.";
 
 /// Arguments of `napkin swarm`.
 struct SwarmArguments {
@@ -45,8 +48,50 @@ struct SwarmArguments {
   int effort = 0;  ///< 0: no limit
   int threads = std::max(1, static_cast<int>(std::thread::hardware_concurrency()));
   std::string folder = "results/swarm";
+  bool recovery = false;
   bool quiet = false;
 };
+
+/// The smallest scenario that breaks the promise of a seed.
+struct SmallScenario {
+  ScenarioTree scenario;
+  std::size_t events = 0;
+  std::size_t events_before = 0;
+};
+
+/// One kind of trials. Both functions own the source of the trials.
+struct Search {
+  std::function<TrialOutcome(std::uint64_t seed)> run;
+  std::function<SmallScenario(const TrialFailure&, const std::function<bool()>& go_on)> shrink;
+};
+
+Search search_for_promises(const ScenarioTree& scenario, const Simulation::Options& supervision) {
+  const auto trials = std::make_shared<TrialSource>(scenario);
+  trials->supervise(supervision);
+  return {.run = [trials](std::uint64_t seed) { return trials->run(trials->draw(seed)); },
+          .shrink =
+              [trials](const TrialFailure& failure, const std::function<bool()>& go_on) {
+                const Trial found = trials->draw(failure.seed);
+                const Trial smallest =
+                    Shrinker(*trials, failure.broken.front(), go_on).shrink(found);
+                return SmallScenario{
+                    trials->scenario_of(smallest), smallest.events.size(), found.events.size()};
+              }};
+}
+
+Search search_for_recovery(const ScenarioTree& scenario, const Simulation::Options& supervision) {
+  const auto trials = std::make_shared<RecoveryTrials>(scenario);
+  trials->supervise(supervision);
+  return {.run = [trials](std::uint64_t seed) { return trials->run(seed).outcome; },
+          .shrink =
+              [trials](const TrialFailure& failure, const std::function<bool()>& go_on) {
+                const RecoveryTrials::Finding found = trials->run(failure.seed);
+                const Trial smallest = trials->shrink(found, go_on);
+                return SmallScenario{trials->scenario_of(smallest),
+                                     smallest.events.size(),
+                                     found.trial.events.size()};
+              }};
+}
 
 /// "17 of 2,000 seeds broke a promise".
 void print_verdict(const SwarmReport& report, std::uint64_t wanted) {
@@ -72,7 +117,7 @@ void print_report(const SwarmReport& report) {
   }
   const auto is_fault = [](const auto& event) { return !event.first.starts_with("change of "); };
   if (report.stopped == 0 && std::ranges::none_of(report.events, is_fault)) {
-    fmt::print("No fault happened. Only stores get faults: see napkin help swarm.\n");
+    fmt::print("No fault happened. Without --recovery, only stores get faults.\n");
   }
   if (!report.events.empty()) {
     fmt::print("\n  Events that happened\n");
@@ -91,38 +136,42 @@ void print_report(const SwarmReport& report) {
   }
   for (const TrialFailure& failure : report.failures) {
     fmt::print("    {:<8}{}\n", failure.seed, printable(failure.broken.front()));
+    if (!failure.explanation.empty()) {
+      constexpr std::size_t kIndent = 12;
+      const std::string text = wrap(printable(failure.explanation), 80, kIndent, kIndent);
+      fmt::print("{:{}}{}\n", "", kIndent, text);
+    }
   }
 }
 
 /// Writes the smallest scenario that breaks the promise of this seed.
-void shrink_failure(const TrialSource& trials,
+void shrink_failure(const Search& search,
                     const TrialFailure& failure,
                     const SwarmArguments& arguments,
                     const std::function<bool()>& go_on) {
   const std::string& broken = failure.broken.front();
-  const Trial found = trials.draw(failure.seed);
-  Shrinker shrinker(trials, broken, go_on);
-  const Trial smallest = shrinker.shrink(found);
+  const SmallScenario smallest = search.shrink(failure, go_on);
   const std::string stem = fs::path(arguments.scenario.file).stem().string();
   const fs::path path =
       fs::path(arguments.folder) / fmt::format("{}-{}.yaml", reports::slug(stem), failure.seed);
   fs::create_directories(path.parent_path());
   reports::write_output_file(path,
-                             scenario_file(trials.scenario_of(smallest),
+                             scenario_file(smallest.scenario,
                                            fmt::format("# Seed {} of {}: {}\n",
                                                        failure.seed,
                                                        printable(file_name_of(arguments.scenario)),
                                                        printable(broken))));
   fmt::print("\n  Seed {} with {} instead of {} events\n    napkin check {}\n",
              failure.seed,
-             smallest.events.size(),
-             found.events.size(),
+             smallest.events,
+             smallest.events_before,
              printable(path.string()));
 }
 
 /// The command for one seed, without its number.
-std::string repeat_command(const ScenarioArguments& scenario) {
-  return command_line("napkin swarm", scenario.file, scenario.settings) + " --seeds 1 --seed ";
+std::string repeat_command(const SwarmArguments& arguments) {
+  return command_line("napkin swarm", arguments.scenario.file, arguments.scenario.settings) +
+         (arguments.recovery ? " --recovery" : "") + " --seeds 1 --seed ";
 }
 
 /// Throws FileError if the folder could not be created or written. Creates nothing.
@@ -150,10 +199,10 @@ int swarm(const SwarmArguments& arguments) {
   const LoadedScenario loaded = load(arguments.scenario);
   print_warnings(loaded.plan);
   check_swarm_folder(arguments.folder);
-  TrialSource trials(loaded.tree);
   SupervisedRun supervised(loaded.plan, loaded.machine, false);
-  trials.supervise(supervised.options(loaded.plan.keys.run.seed));
-  const RepeatCommand repeat(repeat_command(arguments.scenario), kDefect);
+  const Search search = (arguments.recovery ? search_for_recovery : search_for_promises)(
+      loaded.tree, supervised.options(loaded.plan.keys.run.seed));
+  const RepeatCommand repeat(repeat_command(arguments), kDefect);
   const BudgetKeys& budget = loaded.plan.keys.run.budget;
   const double seconds = to_seconds(loaded.plan.keys.run.duration);
   const auto go_on = [&] {
@@ -173,7 +222,7 @@ int swarm(const SwarmArguments& arguments) {
       progress.show(static_cast<double>(done) * seconds, arguments.seeds);
       return go_on();
     };
-    report = run_swarm(trials, options);
+    report = run_swarm(search.run, options);
   }
   const std::uint64_t wanted = report.effort >= options.effort ? report.seeds : options.seeds;
   print_verdict(report, wanted);
@@ -186,7 +235,7 @@ int swarm(const SwarmArguments& arguments) {
                printable(cause ? in_words(*cause, budget) : report.stopped_reason));
   }
   if (!report.failures.empty() && Interrupt::signal() == 0) {
-    shrink_failure(trials, report.failures.front(), arguments, go_on);
+    shrink_failure(search, report.failures.front(), arguments, go_on);
   }
   return status_of(report, wanted);
 }
@@ -194,10 +243,11 @@ int swarm(const SwarmArguments& arguments) {
 Command swarm_command() {
   const auto arguments = std::make_shared<SwarmArguments>();
   Command command{.name = "swarm",
-                  .about = "Search for faults that break a promise of a store",
+                  .about = "Search for faults that break a promise, or stop a recovery",
                   .run = [arguments] { return swarm(*arguments); },
                   .footer = kSwarmFooter};
   add_scenario_options(command, arguments->scenario);
+  command.add("--recovery", &arguments->recovery, "Check that the whole system recovers");
   command.add("--seeds",
               &arguments->seeds,
               "Number of random runs, from run.seed on (1000)",

@@ -154,7 +154,15 @@ std::string swarm_topic_text() {
           kWidth) +
       "\n\n" +
       wrap(
-          "A seed also draws the keys below if the file does not contain them. Of the timeline of "
+          "With --recovery, faults of every manner hit any part, or one host or zone dies for good "
+          "if the system is redundant against that. In the last fifth of the run, each flow, error "
+          "count and level must be as in a run without faults. If not, both runs are repeated up "
+          "to 64 times as long. The keys stay as they are written.",
+          kWidth) +
+      "\n\n" +
+      wrap(
+          "Otherwise a seed also draws the keys below if the file does not contain them. Of the "
+          "timeline of "
           "the file, it uses actions (do: ...) and settings (set: ...), and of the objectives only "
           "those that demand a zero, such as lost(db) == 0. An objective that is missed even "
           "without "

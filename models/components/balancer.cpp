@@ -5,10 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "models/common/servers/life/roster_view.h"
+#include "models/components/balancer_machine.h"
 #include "sim/base/printable.h"
 #include "sim/component/directory.h"
-#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -16,11 +15,10 @@ namespace {
 
 const ComponentRegistration<Balancer> registration;
 
-bool names_operation(const std::string& name, const CallReference& call) {
-  return name == call.operation || name == call.text();
-}
+constexpr ClientChoices kBalancerChoices{.of_balance = true};
 
 void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
+  check_client(options.fleet.client, kBalancerChoices, places);
   for (const CallReference& reference : options.to) {
     if (reference.component != options.to.front().component) {
       places.error("to", "expected operations of a single component");
@@ -47,16 +45,10 @@ void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
   }
 }
 
-Fleet::Policy policy_of(const Balancer::Options& options, const Host& host) {
-  Fleet::Policy policy{.eject = options.eject.value_or(EjectKeys{}),
-                       .fail_open_below = options.check ? options.check->fail_open_below : 0,
-                       .host = &host};
-  if (const std::optional<Duration> every = policy.eject.every) {
-    RandomStream random(host.region().seed(), host.name(), "ejections");
-    policy.phase = Duration{
-        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(every->count())))};
-  }
-  return policy;
+/// The other keys of a balancer are about the instances behind it.
+ClientKeys client_keys_of(const Balancer::Options& options) {
+  return options.fleet.client.value_or(ClientKeys{})
+      .over({.eject_for = options.avoided_for.value_or(1s)});
 }
 
 }  // namespace
@@ -77,12 +69,18 @@ void declare(Declaration<Balancer::Options>& keys) {
       .otherwise("10s")
       .role(KeyRole::kTimeout)
       .help("how long one attempt waits for its reply");
+  keys.duration("connect_timeout", &Options::connect_timeout)
+      .more_than("0s")
+      .help("an unreachable instance counts as refusing after this time; default: no such limit");
   keys.boolean("cancels", &Options::cancels)
       .otherwise("false")
       .help("end an attempt when the caller gives up; the instance continues to work on it");
+  keys.boolean("next_server", &Options::next_server)
+      .acts_unless("retry")
+      .help("without retry: a refused request goes to the next instance; default: true");
   keys.object("retry", &Options::retry)
       .role(KeyRole::kRetry)
-      .help("send a failed request again; default: the caller gets the failure");
+      .help("send a failed request again; default: see next_server");
   keys.object("eject", &Options::eject)
       .help("which failed requests eject an instance; default: one refused or reset connection");
   keys.object("check", &Options::check)
@@ -92,7 +90,7 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.duration("avoided_for", &Options::avoided_for)
       .more_than("0s")
       .acts_unless("replicas", {"1"})
-      .help("how long a caller avoids a dead replica of the balancer; default: it does not");
+      .help("short for client.eject_for: when a caller probes a dead replica of the balancer");
   keys.check(&check_balancer);
 }
 
@@ -114,198 +112,10 @@ Profile Balancer::profile(const Options& options) {
   return profile;
 }
 
-/// One machine of the load balancer, with its own view of the instances.
-class Balancer::Machine final : public Endpoint {
- public:
-  Machine(const Options& options, Host& host)
-      : Endpoint(host, host.name()),
-        options_(options),
-        costs_(host.region().seed(), host.name(), "cost"),
-        view_(options.fleet,
-              host.region(),
-              RandomStream(host.region().seed(), host.name(), "balance"),
-              policy_of(options, host)) {}
-
-  void connect(const Directory& directory) {
-    behind_ = directory.resolve(options_.to.front()).component;
-    if (auto* const roster = dynamic_cast<Roster*>(behind_)) {
-      roster_.emplace(*roster, behind_->endpoints().size(), options_.learns_after.value_or(0s));
-    }
-    if (options_.check) {
-      checker_.emplace(host(), *options_.check, directory);
-    }
-    if (options_.retry) {
-      for (const CallReference& call : options_.to) {
-        const auto names = [&call](const std::string& name) { return names_operation(name, call); };
-        if (std::ranges::any_of(options_.retry->not_idempotent, names)) {
-          not_idempotent_.push_back(directory.resolve(call).operation);
-        }
-      }
-    }
-    follow();
-  }
-
-  Task<Reply> handle(const Request& request, Packet& packet) override {
-    const Duration cost = options_.cost.sample_duration(costs_);
-    const ServiceOutcome outcome = co_await host().work(cost, request.trace);
-    if (outcome != ServiceOutcome::kServed) {
-      co_return Reply::failed(Status::kOverloaded);
-    }
-    if (behind_->places_requests()) {
-      ++requests_;
-      co_return as_gateway(co_await pass_on(request, packet, *behind_));
-    }
-    if (roster_ ? roster_->has_news(now()) : behind_->instances_in_use() != known_) {
-      follow();
-    }
-    Endpoint* chosen = view_.choose(request, nullptr);
-    if (chosen == nullptr) {
-      co_return host().failure_of(*behind_, Status::kUnavailable);
-    }
-    ++requests_;
-    const Time began = now();
-    std::vector<Endpoint*> tried;
-    while (true) {
-      const Time sent = now();
-      const Reply reply = co_await pass_on(request, packet, *chosen);
-      if (packet.is_abandoned() || now() >= cancelled_at(packet)) {  // the caller has left
-        view_.on_abandoned(*chosen, now() - sent);
-        co_return as_gateway(reply);
-      }
-      const std::optional<Status> status = learn(request, *chosen, reply, now() - sent);
-      if (!options_.retry || !status || is_answer(*status)) {
-        co_return as_gateway(reply);
-      }
-      tried.push_back(chosen);
-      chosen = choose_for_retry(request, *options_.retry, *status, tried, now() - began);
-      if (chosen == nullptr) {
-        co_return as_gateway(reply);
-      }
-      ++retries_;
-      if (chosen == tried.back() && *status == Status::kRefused) {
-        const Time refused = now();
-        co_await host().sleep(options_.retry->wait);
-        host().note(request.trace, TimeCause::kRetry, refused);
-      }
-    }
-  }
-
-  [[nodiscard]] Reading attempts() const { return {requests_ + retries_, requests_}; }
-
-  void restart_counts() {
-    requests_ = 0;
-    retries_ = 0;
-  }
-
- private:
-  [[nodiscard]] Time now() const { return host().kernel().now(); }
-
-  [[nodiscard]] Time cancelled_at(const Packet& packet) const {
-    return options_.cancels ? packet.awaited_until() : kTimeMax;
-  }
-
-  template <typename To>
-  [[nodiscard]] Call pass_on(const Request& request, const Packet& packet, To& to) const {
-    const Time end = std::min(add_checked(now(), options_.timeout), cancelled_at(packet));
-    return Call(host(), to, request, end);
-  }
-
-  /// Reports an attempt to the view. Returns its result in the terms of `retry` and `eject`, or
-  /// nothing if the time of the request was over.
-  std::optional<Status> learn(const Request& request,
-                              const Endpoint& chosen,
-                              const Reply& reply,
-                              Duration waited) {
-    const bool has_timed_out = reply.status == Status::kTimeout && waited >= options_.timeout;
-    if (reply.status == Status::kTimeout && now() >= request.deadline) {
-      view_.on_abandoned(chosen, waited);
-      return std::nullopt;
-    }
-    // The instance may report that one of its own calls timed out or was rejected: HTTP 5xx.
-    const bool is_error =
-        reply.status == Status::kRejected || (reply.status == Status::kTimeout && !has_timed_out);
-    const Status status = is_error ? Status::kUnavailable : reply.status;
-    view_.on_outcome(chosen, status, waited);
-    return status;
-  }
-
-  /// Null if the request gets no further attempt. `tried` has the instances of its attempts.
-  Endpoint* choose_for_retry(const Request& request,
-                             const BalancerRetryKeys& retry,
-                             Status status,
-                             const std::vector<Endpoint*>& tried,
-                             Duration age) {
-    if (!retry.allows_retry(
-            {.status = status,
-             .attempts = std::ssize(tried),
-             .age = age,
-             .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0})) {
-      return nullptr;
-    }
-    switch (retry.to) {
-      case BalancerRetryKeys::To::kUntried:
-        return view_.choose_untried(request, tried);
-      case BalancerRetryKeys::To::kOther:
-        return view_.choose(request, tried.back());
-      case BalancerRetryKeys::To::kAny:
-        return view_.choose(request, nullptr);
-      case BalancerRetryKeys::To::kSame:
-        return view_.choose_again(*tried.back());
-    }
-    return nullptr;
-  }
-
-  /// A dead instance does not mean a dead balancer: HTTP 502.
-  [[nodiscard]] static Reply as_gateway(Reply reply) {
-    if (reply.status == Status::kRefused || reply.status == Status::kReset) {
-      reply.status = Status::kUnavailable;
-    }
-    return reply;
-  }
-
-  /// Adds or removes instances as the component behind does.
-  void follow() {
-    if (!roster_) {
-      add_up_to(behind_->endpoints().size());
-      known_ = behind_->instances_in_use();
-      view_.use_first(known_);
-      return;
-    }
-    const std::vector<bool>& is_listed = roster_->learn(now());
-    add_up_to(is_listed.size());
-    for (std::size_t index = 0; index < is_listed.size(); ++index) {
-      view_.set_in_use(index, is_listed[index]);
-    }
-  }
-
-  void add_up_to(std::size_t instances) {
-    for (std::size_t index = view_.size(); index < instances; ++index) {
-      Endpoint& instance = *behind_->endpoints()[index];
-      view_.add(instance);
-      if (checker_) {
-        checker_->watch(instance, [this, &instance](bool is_up) {
-          if (!behind_->places_requests()) {
-            view_.on_check(instance, is_up);
-          }
-        });
-      }
-    }
-  }
-
-  const Options& options_;
-  Component* behind_ = nullptr;
-  std::size_t known_ = 0;             // instances in use
-  std::optional<RosterView> roster_;  // replaces `known_` in front of a service
-  std::vector<OperationId> not_idempotent_;
-  RandomStream costs_;
-  Fleet view_;
-  std::optional<HealthChecker> checker_;
-  std::int64_t requests_ = 0;  // that were passed on
-  std::int64_t retries_ = 0;
-};
-
 Balancer::Balancer(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options), avoided_(options.avoided_for.value_or(Duration(0))) {
+    : WithClients(context, client_keys_of(options), kBalancerChoices),
+      options_(options),
+      choices_(random("balance")) {
   for (std::int64_t index = 0; index < options_.fleet.replicas; ++index) {
     Host& host = add_host(options_.fleet.host.host(
         fmt::format("{}[{}]", name(), index), region(), static_cast<std::size_t>(index)));
@@ -341,6 +151,16 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
                     behind_->name()));
   }
   if (behind_->places_requests()) {
+    for (const auto& [key, is_set] :
+         {std::pair("next_server", options_.next_server.value_or(false)),
+          std::pair("connect_timeout", options_.connect_timeout.has_value())}) {
+      if (is_set) {
+        warnings.push_back(fmt::format("{}.{} has no effect; write it in the section client of {}",
+                                       name(),
+                                       key,
+                                       behind_->name()));
+      }
+    }
     if (options_.retry || options_.eject || options_.check || !weights.empty()) {
       warnings.push_back(
           fmt::format("retry, eject, check and weights of {} have no effect, because the key of a "
@@ -361,24 +181,14 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
   }
 }
 
-/// Several machines share a name: the name service returns them in turn.
-Endpoint* Balancer::route(const Request&, Host& caller, const Endpoint* avoid) {
-  for (std::size_t left = machines_.size(); left > 0; --left) {
-    next_ = (next_ + 1) % machines_.size();
-    if (machines_[next_].get() != avoid && !avoided_.avoids(caller, next_, kernel().now())) {
-      break;
-    }
-  }
-  return machines_[next_].get();
+std::unique_ptr<Client> Balancer::make_client(const Client::Setup& setup) {
+  static const std::vector<std::int64_t> kEqualWeights;
+  return std::make_unique<FleetClient>(
+      setup, FleetClient::Balancing{.weights = kEqualWeights, .random = choices_});
 }
 
-void Balancer::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
-  if (options_.avoided_for && AvoidedByCaller::is_down(reply.status) && !reply.inherited) {
-    const auto found =
-        std::ranges::find_if(machines_, [&](const auto& one) { return one.get() == &chosen; });
-    avoided_.add_failure(
-        caller, static_cast<std::size_t>(found - machines_.begin()), kernel().now());
-  }
+bool Balancer::outlives(const HostLoss& loss) const {
+  return loss.count_of(endpoints()) < endpoints().size() && callers_evade(loss);
 }
 
 void declare(Measures<Balancer>& measures) {

@@ -5,7 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/callee.h"
 #include "models/common/servers/fleet.h"
 #include "models/common/servers/health_check.h"
 #include "models/components/balancer_retry.h"
@@ -16,7 +16,7 @@ namespace napkin::components {
 
 /// A load balancer: receives every request, chooses an instance of the component behind it, and
 /// returns the reply. After a failure it may try again, and eject the instance.
-class Balancer final : public Component {
+class Balancer final : public WithClients<> {
  public:
   static constexpr std::string_view kKind = "balancer";
   static constexpr std::string_view kSynonyms =
@@ -27,7 +27,9 @@ class Balancer final : public Component {
     FleetKeys fleet;
     Law cost;
     Duration timeout{0};
+    std::optional<Duration> connect_timeout;
     bool cancels = false;
+    std::optional<bool> next_server;
     std::optional<BalancerRetryKeys> retry;
     std::optional<EjectKeys> eject;
     std::optional<HealthCheckKeys> check;
@@ -41,8 +43,7 @@ class Balancer final : public Component {
   ~Balancer() override;
 
   void connect(const Directory& directory) override;
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
+  [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
   void report_warnings(std::vector<std::string>& warnings) const override;
 
@@ -51,11 +52,12 @@ class Balancer final : public Component {
 
   class Machine;
 
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
+
   Options options_;
   std::vector<std::unique_ptr<Machine>> machines_;
   const Component* behind_ = nullptr;
-  std::size_t next_ = 0;
-  AvoidedByCaller avoided_;  // its own replicas
+  RandomStream choices_;  // of the clients for its own replicas
 };
 
 void declare(Declaration<Balancer::Options>& keys);

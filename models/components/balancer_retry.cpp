@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "models/common/servers/ejections.h"
+#include "models/common/client/server_health.h"
 
 namespace napkin::components {
 

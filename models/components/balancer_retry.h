@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/component/call_reference.h"
 #include "sim/net/request.h"
 #include "sim/schema/declaration.h"
 
@@ -33,5 +34,10 @@ struct BalancerRetryKeys {
 };
 
 void declare(Declaration<BalancerRetryKeys>& keys);
+
+/// True if an entry of `not_idempotent` means this operation.
+[[nodiscard]] inline bool names_operation(const std::string& name, const CallReference& call) {
+  return name == call.operation || name == call.text();
+}
 
 }  // namespace napkin::components

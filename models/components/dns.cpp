@@ -99,7 +99,8 @@ void Dns::connect(const Directory& directory) {
                             .weight = weight / static_cast<double>(servers.size())});
     }
   }
-  checker_ = std::make_unique<HealthChecker>(*hosts().front(), options_.check, directory);
+  checker_ = std::make_unique<HealthChecker>(
+      *hosts().front(), options_.check.rules(), options_.check.operation(directory));
   for (Address& address : addresses_) {
     checker_->watch(*address.server, [this, &address](bool is_up) { on_check(address, is_up); });
   }

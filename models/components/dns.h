@@ -5,6 +5,7 @@
 #include <string>   // string
 #include <vector>   // vector
 
+#include "models/common/client/probe.h"
 #include "models/common/servers/health_check.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"

@@ -151,6 +151,7 @@ RateLimiter::~RateLimiter() = default;
 void RateLimiter::connect(const Directory& directory) {
   if (!options_.to.empty()) {
     behind_ = directory.find(options_.to.front().component);
+    static_cast<void>(behind_->client_for(gate_->host(), {}));  // the callee notes its callers
   }
 }
 

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "models/common/client/fleet_client.h"
 #include "models/common/servers/life/on_demand.h"
 #include "models/components/service_replica.h"
 #include "sim/base/numbers.h"
@@ -18,6 +19,13 @@ namespace {
 const ComponentRegistration<Service> registration;
 
 constexpr std::int64_t kReplicasMax = 10'000;  // also the maximum of the key `replicas`
+
+ClientKeys client_keys_of(const Service::Options& options) {
+  return options.fleet.client.value_or(ClientKeys{})
+      .over({.learns_after = options.life.learns_after,
+             .balance = options.fleet.balance,
+             .eject_for = options.fleet.eject_for});
+}
 
 }  // namespace
 
@@ -35,15 +43,13 @@ Profile Service::profile(const Options& options) {
 }
 
 Service::Service(const ComponentContext& context, const Options& options)
-    : Component(context),
+    : WithClients(context, client_keys_of(options), options.client_choices()),
       options_(options),
       operations_(options.steps()),
       programs_(compile_operations(operations_, options_.holds, options_.settings)),
       machines_(context.machines),
-      fleet_(options_.fleet, region(), random("balance")),
-      view_(*this,
-            static_cast<std::size_t>(options_.fleet.replicas),
-            options_.life.learns_after.value_or(Duration::zero())),
+      choices_(random("balance")),
+      learned_after_(client_keys()->learns_after.value_or(Duration::zero())),
       is_supervised_(options_.life.are_supervised()),
       start_up_(options_.life.start_up),
       roll_step_(kernel()) {
@@ -55,7 +61,6 @@ Service::Service(const ComponentContext& context, const Options& options)
     replicas_.back()->listed = Time{0};
   }
   in_use_ = replicas_.size();
-  learn();
   if (on_demand_) {
     hosts().front()->resources().push_back(on_demand_);
   }
@@ -89,7 +94,7 @@ bool Service::find_place(const Places& places) {
 
 void Service::add_replica() {
   Host& host = add_host(next_host());
-  replicas_.push_back(std::make_unique<Replica>(*this, host, replicas_.size()));
+  replicas_.push_back(std::make_unique<Replica>(*this, host));
   options_.fleet.host.limit(*replicas_.back());
   add_endpoint(*replicas_.back());
   if (on_demand_) {
@@ -151,24 +156,12 @@ void Service::publish() {
       replica->listed = is_listed ? std::optional(kernel().now()) : std::nullopt;
       listings_.push_back({kernel().now(), replica->index(), is_listed});
     }
+    if (on_demand_) {
+      on_demand_->set_in_use(replica->index(), is_listed);
+    }
   }
-  learn();
   if (rollout_) {
     roll_step_.set(Duration::zero(), [this] { advance_roll(); });
-  }
-}
-
-/// Updates the view of the direct callers.
-void Service::learn() {
-  const std::vector<bool>& is_listed = view_.learn(kernel().now());
-  for (std::size_t index = 0; index < is_listed.size(); ++index) {
-    if (index == fleet_.size()) {
-      fleet_.add(*replicas_[index]);
-    }
-    fleet_.set_in_use(index, is_listed[index]);
-    if (on_demand_) {
-      on_demand_->set_in_use(index, is_listed[index]);
-    }
   }
 }
 
@@ -236,32 +229,48 @@ void Service::connect_replica(std::size_t index) {
   replicas_[index]->connect(*directory_, number);
 }
 
-Endpoint* Service::route(const Request& request, Host&, const Endpoint* avoid) {
-  if (on_demand_) [[unlikely]] {
-    return on_demand_->reserve();
+std::unique_ptr<Client> Service::make_client(const Client::Setup& setup) {
+  if (!region().world().has_begun()) {
+    has_direct_callers_ = true;
   }
-  if (view_.has_news(kernel().now())) [[unlikely]] {
-    learn();
-  }
-  return fleet_.choose(request, avoid);
+  return std::make_unique<FleetClient>(
+      setup, FleetClient::Balancing{.weights = options_.fleet.weights, .random = choices_});
 }
 
-void Service::on_outcome(Host&, Endpoint& chosen, const Reply& reply, Duration latency) {
-  if (on_demand_) [[unlikely]] {
-    on_demand_->release(static_cast<Replica&>(chosen).index());
-    return;
+Target& Service::client_for(Host& caller, const Request& request) {
+  return on_demand_ ? *this : WithClients::client_for(caller, request);
+}
+
+Endpoint* Service::route(const Request& request, Host& caller, const Endpoint* avoid) {
+  return on_demand_ ? on_demand_->reserve() : WithClients::route(request, caller, avoid);
+}
+
+void Service::on_outcome(Host&, Endpoint& chosen, const Reply&, Duration) {
+  if (on_demand_) {
+    on_demand_->release(chosen.index());
   }
-  fleet_.on_outcome(chosen, reply.status, latency);
+}
+
+bool Service::on_posted(Host& caller, Endpoint& chosen) {
+  on_outcome(caller, chosen, {}, Duration::zero());
+  return false;
+}
+
+bool Service::outlives(const HostLoss& loss) const {
+  const bool has_spare = loss.count_of(endpoints()) < endpoints().size() &&
+                         std::ranges::count(options_.fleet.weights, 0) == 0;
+  return has_spare && (on_demand_ ? !loss.is_silent : callers_evade(loss));
 }
 
 void Service::report_warnings(std::vector<std::string>& warnings) const {
   const FleetKeys& keys = options_.fleet;
   warn_of_leak(warnings);
   const auto is_idle = [](const Endpoint* replica) { return replica->counts().empty(); };
-  if (fleet_.was_asked() || std::ranges::all_of(endpoints(), is_idle)) {
+  if (has_direct_callers_ || std::ranges::all_of(endpoints(), is_idle)) {
     warn_of_unused_weights(keys, name(), warnings);
     return;
   }
+  warn_of_unused_client(warnings);
   for (const auto& [key, is_set] :
        {std::pair("balance", keys.balance != "round_robin"),
         std::pair("weights", !keys.weights.empty()),
@@ -270,6 +279,26 @@ void Service::report_warnings(std::vector<std::string>& warnings) const {
     if (is_set) {
       warnings.push_back(name() + "." + key + " has no effect, because the component in front of " +
                          name() + " chooses the replica; a balancer has this key itself");
+    }
+  }
+}
+
+/// A balancer takes the other keys of the section.
+void Service::warn_of_unused_client(std::vector<std::string>& warnings) const {
+  const Node section = options_.fleet.client.value_or(ClientKeys{}).node;
+  for (const char* const key : {"timeout",
+                                "deadline",
+                                "retry",
+                                "cancels",
+                                "balance",
+                                "learns",
+                                "learns_after",
+                                "views",
+                                "eject_for"}) {
+    if (section && section.find(key) != nullptr) {
+      warnings.push_back(name() + ".client." + key +
+                         " has no effect, because the component in front of " + name() +
+                         " chooses the replica");
     }
   }
 }

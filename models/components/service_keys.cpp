@@ -93,6 +93,7 @@ void declare(Declaration<Service::Options>& keys) {
       places.error("weights", "expected one weight per replica");
     }
     check_life_of(options, places);
+    check_client(fleet.client, options.client_choices(), places);
     for (const auto& [operation, time] : options.overhead) {
       if (find_in(options.on, operation, &OnKeys::value_type::first) == nullptr) {
         places.error_at(time.node,

@@ -5,8 +5,8 @@
 
 namespace napkin::components {
 
-Service::Replica::Replica(Service& service, Host& host, std::size_t index)
-    : TiedServer(host, host.name()), service_(service), index_(index) {
+Service::Replica::Replica(Service& service, Host& host)
+    : TiedServer(host, host.name()), service_(service) {
   const LifeKeys& life = service.options_.life;
   has_only_steps_ = !life.memory && !life.gc && !life.on_demand;
   if (life.memory) {
@@ -46,7 +46,7 @@ Task<Reply> Service::Replica::run_in_memory(const Request& request, Packet& pack
 
 Task<Reply> Service::Replica::run_on_demand(const Request& request, Packet& packet) {
   OnDemand& instances = *service_.on_demand_;
-  if (!instances.has_room(index_)) {
+  if (!instances.has_room(index())) {
     // One-way messages keep no reservation, so several of them may arrive for one place.
     if (instances.has_room()) {
       co_return co_await Call(host(), service_, request);
@@ -54,7 +54,7 @@ Task<Reply> Service::Replica::run_on_demand(const Request& request, Packet& pack
     instances.count_refusal();
     co_return Reply::failed(Status::kRateLimited);
   }
-  const OnDemand::Place place(instances, index_);
+  const OnDemand::Place place(instances, index());
   if (const Duration wait = place.wait(); wait > Duration::zero()) {
     const Time since = host().kernel().now();
     co_await host().sleep(wait);

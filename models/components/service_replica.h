@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -15,14 +14,12 @@ namespace napkin::components {
 /// One instance: runs the steps of all operations on its host.
 class Service::Replica final : public TiedServer {
  public:
-  Replica(Service& service, Host& host, std::size_t index);
+  Replica(Service& service, Host& host);
 
   /// `number` is different for all replicas, in all regions.
   void connect(const Directory& directory, std::uint64_t number);
 
   Task<Reply> handle(const Request& request, Packet& packet) override;
-
-  [[nodiscard]] std::size_t index() const { return index_; }
 
   [[nodiscard]] Caller::Counts calls() const { return steps_.calls(); }
 
@@ -50,7 +47,6 @@ class Service::Replica final : public TiedServer {
   bool has_only_steps_;
   StepRunners steps_;
   Service& service_;
-  std::size_t index_;
   std::unique_ptr<Held> held_;  // null if it holds nothing
   std::shared_ptr<MemoryLimit> memory_;
   std::shared_ptr<GarbageCollector> collector_;

@@ -96,7 +96,6 @@ class Servers final : public ShardedStore {
         copies_(context.world.regions().size()) {}
 
   void connect(const Directory& directory) override;
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] Reading violations() const override;
@@ -112,6 +111,8 @@ class Servers final : public ShardedStore {
   [[nodiscard]] const OperationInfo& info_of(OperationId operation) const {
     return kind_.operations()[rules().of(operation).number];
   }
+
+  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request) const override;
 
   const StructureKind& kind_;
   StructurePlan plan_;
@@ -142,22 +143,15 @@ void Servers::connect(const Directory& directory) {
   }
 }
 
-Endpoint* Servers::route(const Request& request, Host& caller, const Endpoint* avoid) {
+std::optional<std::size_t> Servers::shard_of(const Request& request) const {
   const OperationInfo& operation = info_of(request.operation);
   if (placement_) {
-    return route_to(placement_(request.key), request, caller);
+    return placement_(request.key);
   }
   if (operation.placed_by != nullptr) {
-    Request placed = request;
-    placed.key = operation.placed_by(request.key);
-    return ShardedStore::route(placed, caller, avoid);
+    return shard_of_key(operation.placed_by(request.key), request.operation);
   }
-  if (!operation.any_server) {
-    return ShardedStore::route(request, caller, avoid);
-  }
-  const std::size_t chosen = routing().below(shards());
-  Endpoint* const server = route_to(chosen, request, caller);
-  return server == avoid ? route_to((chosen + 1) % shards(), request, caller) : server;
+  return operation.any_server ? std::nullopt : ShardedStore::shard_of(request);
 }
 
 void Servers::restart_statistics() {

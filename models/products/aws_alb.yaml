@@ -14,6 +14,16 @@ values:
     value: 0s
     basis: assumed
     note: The guide names only health checks as a reason to take a target out of service.
+  - key: next_server
+    value: false
+    basis: assumed
+    note: The guide names no retry. A refused connection is HTTP 502.
+  - key: client.check.every
+    value: 20s
+    basis: assumed
+    note: >-
+      AWS takes a dead node of the balancer out of DNS. Three failed checks stand for that, and for the 60 s in which
+      clients keep an answer.
   - key: check.every
     value: 30s
     setting: HealthCheckIntervalSeconds
@@ -40,7 +50,7 @@ values:
     source: "User Guide for Application Load Balancers, Health checks"
     note: This share means that no target is healthy. A target group can set a higher one.
 gaps:
-  - what: There is no timeout for connections. A request to an unreachable target waits for timeout.
+  - what: A request to an unreachable target waits for timeout, unless the scenario has connect_timeout.
     when: [isolate, partition]
     behind: true
   - what: A new target gets requests as soon as it is ready. A real one must first pass a check; learns_after can stand for that time.

@@ -61,6 +61,11 @@ values:
   - key: topology
     value: gossip
     basis: assumed
+  - key: client.check
+    value: {every: 30s, timeout: 5s, failures: 1}
+    setting: heartbeat of the driver
+    basis: assumed
+    note: A driver closes the connections to a node that misses a heartbeat.
 gaps:
   - what: >-
       A node counts as down after a fixed number of missed heartbeats. Cassandra adapts this time

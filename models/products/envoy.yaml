@@ -20,6 +20,11 @@ values:
     setting: max_requests
     basis: documented
     source: "Envoy API, circuit_breaker.proto"
+  - key: next_server
+    value: false
+    setting: retry_policy
+    basis: assumed
+    note: Without a retry policy, a refused connection is HTTP 503.
   - key: retry?.retries
     value: 1
     setting: num_retries
@@ -72,7 +77,7 @@ values:
     basis: documented
     source: "Envoy documentation, Panic threshold"
 gaps:
-  - what: There is no connect_timeout. A request to an unreachable host waits for timeout.
+  - what: A request to an unreachable host waits for timeout, unless the scenario has connect_timeout.
     when: [isolate, partition]
     behind: true
   - what: The panic threshold acts only with check. A successful check does not end an ejection by outlier detection.

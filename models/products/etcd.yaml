@@ -25,9 +25,12 @@ values:
   - key: ship
     value: 30us
     basis: assumed
+  - key: client.entry
+    value: follower
+    basis: measured
+    source: "docs/accuracy.md, Blind drills"
+    note: The client of the drills writes to a member that does not hang.
 gaps:
-  - what: >-
-      A follower names the leader, and the call fails. A real follower forwards the call, and holds it during an
-      election.
-    when: [kill, crash, pause, isolate, partition]
+  - what: "Each caller stays with one follower. For a client that uses all members in turn, write client: {entry: any}."
+    when: [pause, isolate, partition]
   - what: Watches, leases, compaction and the limit of the size of the database are not modelled.

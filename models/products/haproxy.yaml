@@ -68,8 +68,8 @@ values:
     source: "HAProxy 2.6 configuration manual, rise"
 gaps:
   - what: >-
-      There is no timeout connect. A request to an unreachable host waits for timeout and counts as sent, so it is not
-      repeated.
+      A request to an unreachable host waits for timeout and counts as sent, so it is not repeated. For timeout connect,
+      write connect_timeout.
     when: [isolate, partition]
     behind: true
   - what: A check without option httpchk only opens a connection, so a paused server passes it. Here it fails.

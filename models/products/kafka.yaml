@@ -1,8 +1,8 @@
 title: Apache Kafka 4.0 with its Java clients
 kind: queue
 about: >-
-  One topic with the default settings of broker, producer and consumer. The callers of the queue get
-  the timeout and the retries of a producer. Write `group: {}` for a consumer that polls, and
+  One topic with the default settings of broker, producer and consumer. Calls and one-way messages to the
+  queue get the timeout and the retries of a producer. Write `group: {}` for a consumer that polls, and
   `replicas` for the replication factor, which is 1 by default.
 images: [kafka, cp-kafka]
 priced_as: {machines: kafka., storage: kafka.storage}
@@ -123,5 +123,4 @@ gaps:
       so only with group.instance.id.
   - what: The application decides about failed messages. Write attempts and timeout of each consumer.
   - what: Producers send no batches, and their buffer has no limit (batch.size, linger.ms, buffer.memory).
-  - what: A one-way publish step is never repeated. Use a call step for a producer.
   - what: A replica that is not in sync never becomes the leader (unclean.leader.election.enable).

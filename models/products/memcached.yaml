@@ -27,8 +27,20 @@ values:
     value: ring
     basis: assumed
     note: Most client libraries offer consistent hashing.
+  - key: client.next_server
+    value: false
+    basis: measured
+    source: "docs/accuracy.md, Blind drills"
+    note: With HashClient of pymemcache, the request that finds a dead server fails.
+  - key: client.timeouts
+    value: 3
+    basis: measured
+    source: "docs/accuracy.md, Blind drills"
+    note: Fitted to this drill, in which pymemcache drops a hung server.
 gaps:
-  - what: The next server takes the keys of a dead one. Many client libraries fail these keys instead.
+  - what: >-
+      The next server takes the keys of a dead one until that one answers a probe. pymemcache probes with requests
+      after 60 s, and other client libraries fail these keys instead.
     when: [kill]
   - what: Memory has no slab classes and no overhead for each object.
   - what: Idle connections do not count against the limit of connections.

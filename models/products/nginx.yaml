@@ -79,8 +79,8 @@ values:
     note: nginx compares whole seconds, so an ejection lasts up to 1 s longer than fail_timeout.
 gaps:
   - what: >-
-      There is no proxy_connect_timeout. A request to an unreachable host waits for timeout and counts as sent, so a POST
-      is not repeated.
+      A request to an unreachable host waits for timeout and counts as sent, so a POST is not repeated. For
+      proxy_connect_timeout, write connect_timeout.
     when: [isolate, partition]
     behind: true
   - what: Each worker process has its own ejections, unless the group has a zone. A replica of the balancer has one view.

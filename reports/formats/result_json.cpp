@@ -178,6 +178,13 @@ Json series(const NamedSeries& series) {
                       {"values", series.values}};
 }
 
+Json one_way(const Tally& messages) {
+  return Json::Object{{"dropped", failures(messages.failed)},
+                      {"handled", messages.completed},
+                      {"sent", messages.arrived},
+                      {"waiting", messages.in_flight}};
+}
+
 Json component(const ComponentResult& component) {
   std::set<std::string> called;
   for (const auto& [name, operation] : component.calls) {
@@ -189,6 +196,7 @@ Json component(const ComponentResult& component) {
                       {"kind", component.kind},
                       {"layout", component.layout},
                       {"name", component.name},
+                      {"one_way", one_way(component.one_way)},
                       {"series", collected(component.series, series)}};
 }
 

@@ -10,12 +10,24 @@
 
 namespace napkin {
 
+bool HostLoss::has(const Host& host) const {
+  return std::ranges::find(hosts, &host) != hosts.end();
+}
+
+std::size_t HostLoss::count_of(std::span<Endpoint* const> instances) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      instances, [this](const Endpoint* instance) { return has(instance->host()); }));
+}
+
 Component::Component(const ComponentContext& context)
     : region_(context.region),
       name_(context.name),
       address_(parse_address(context.name).value_or(Address({{context.name, {}}}))),
       kind_(context.kind),
-      machines_(context.machines) {}
+      machines_(context.machines),
+      is_outside_(context.is_outside) {
+  set_serial(context.world.take_serial());
+}
 
 Component::~Component() = default;
 
@@ -174,6 +186,11 @@ void Component::add_resources(Time now, std::vector<ResourceState>& resources) c
                            .key = {.path = "requests", .value = static_cast<double>(slots)}});
     }
   }
+}
+
+bool is_in_a_zone(const Host& host) {
+  const auto* const owner = dynamic_cast<const Component*>(host.owner());
+  return host.options().in_data_centre && (owner == nullptr || !owner->is_outside());
 }
 
 void record_decision(Region& region, DecisionType type, const Host& subject, std::int64_t value) {

@@ -34,6 +34,17 @@ struct ComponentContext {
   /// The machines for its hosts, one entry for each region; empty: each host is a machine of its
   /// own.
   std::vector<const Machines*> machines{};
+  bool is_outside = false;  ///< of the zones of the system, as a payment provider is
+};
+
+/// Hosts that never return.
+struct HostLoss {
+  std::vector<const Host*> hosts{};
+  bool is_silent = false;  ///< they do not even refuse connections
+
+  [[nodiscard]] bool has(const Host& host) const;
+  /// The number of lost ones among these instances.
+  [[nodiscard]] std::size_t count_of(std::span<Endpoint* const> instances) const;
 };
 
 /// Work that waits outside of stations; counted since the end of the warm-up.
@@ -107,6 +118,13 @@ class Component : public Target {
   /// leave the choice to this component.
   [[nodiscard]] virtual bool places_requests() const { return false; }
 
+  /// True if it is redundant by construction: after a while, it serves all requests without these
+  /// hosts, and its callers avoid them. Requires: the run has not begun.
+  [[nodiscard]] virtual bool outlives(const HostLoss& /*loss*/) const { return false; }
+
+  /// True if the faults of zones and regions do not hit it.
+  [[nodiscard]] bool is_outside() const { return is_outside_; }
+
   /// Called at the end of the warm-up: resets the statistics and keeps the state. Overrides must
   /// call it.
   virtual void restart_statistics();
@@ -154,7 +172,10 @@ class Component : public Target {
   Host& add_host(Region& region, Host::Options options);
 
   /// Counts an endpoint among those of this component. Not owned; must live as long as it.
-  void add_endpoint(Endpoint& endpoint) { endpoints_.push_back(&endpoint); }
+  void add_endpoint(Endpoint& endpoint) {
+    endpoint.set_index(endpoints_.size());
+    endpoints_.push_back(&endpoint);
+  }
 
   /// An operation as its users see it, from the intended start to the end. Owned.
   OperationRecorder& add_recorder(std::string operation);
@@ -173,6 +194,7 @@ class Component : public Target {
   Address address_;  // the parsed name
   std::string kind_;
   std::vector<const Machines*> machines_;
+  bool is_outside_;
   std::vector<Host*> hosts_;
   std::vector<Endpoint*> endpoints_;
   std::vector<std::unique_ptr<OperationRecorder>> recorders_;
@@ -183,6 +205,9 @@ class Component : public Target {
 [[nodiscard]] inline std::uint32_t zone_for(const Region& region, std::size_t index) {
   return static_cast<std::uint32_t>(index % region.options().zones);
 }
+
+/// True if the faults of its zone and of its region hit the host.
+[[nodiscard]] bool is_in_a_zone(const Host& host);
 
 /// Records a decision about the instance on `subject` in the log of `region`, where it was made.
 void record_decision(Region& region,

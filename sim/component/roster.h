@@ -33,6 +33,9 @@ class Roster {
   /// grows during the run. The instances that exist before the run are listed without an entry.
   [[nodiscard]] virtual const std::vector<Listing>& subscribe(Duration delay) = 0;
 
+  /// The number of instances before the run.
+  [[nodiscard]] virtual std::size_t first_instances() const = 0;
+
   /// Adds a member. False if no place is usable.
   virtual bool start_instance(const Places& places) = 0;
 

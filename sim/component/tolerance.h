@@ -24,6 +24,9 @@ enum class HostFault : std::uint8_t {
   kSlowness,
   kClockStep,
   kClockDrift,
+  kRestartInPlace,
+  kOneWayPartition,
+  kNarrowLink,
 };
 
 /// Faults that keep the disk and the clock of a host right.

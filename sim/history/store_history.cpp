@@ -1,6 +1,7 @@
 #include "sim/history/store_history.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "sim/net/host.h"
@@ -73,6 +74,21 @@ void StoreHistory::divide(const Request& request) {
   const auto sent = sent_.find(&request);
   if (sent != sent_.end()) {
     calls_[sent->second].is_divided = true;
+  }
+}
+
+std::optional<std::size_t> StoreHistory::call_of(const Request& request) const {
+  const auto sent = sent_.find(&request);
+  return sent == sent_.end() ? std::nullopt : std::optional(sent->second);
+}
+
+/// The network may repeat a forwarded request, too.
+void StoreHistory::take_over(const Request& request, std::optional<std::size_t> call) {
+  forget(request);
+  if (call && std::exchange(calls_[*call].is_taken_over, true)) {
+    repeat(*call);
+  } else if (call) {
+    sent_[&request] = *call;
   }
 }
 

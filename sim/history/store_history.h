@@ -3,6 +3,7 @@
 #include <cstddef>        // size_t
 #include <cstdint>        // int64_t, uint8_t, uint64_t
 #include <deque>          // deque
+#include <optional>       // optional
 #include <span>           // span
 #include <string>         // string
 #include <string_view>    // string_view
@@ -43,6 +44,7 @@ struct StoreCall {
   bool is_repeated = false;
   /// For several registers: the server has made a call of its own for each of them.
   bool is_divided = false;
+  bool is_taken_over = false;  ///< by the server that it was forwarded to
 
   [[nodiscard]] Outcome outcome() const;
 };
@@ -73,6 +75,11 @@ class StoreHistory {
   void executed(const Request& request, std::string_view operation, Time now);
   /// It divides `request`, which names several keys, and begins a call for each of them.
   void divide(const Request& request);
+
+  /// The call of a request that a server forwards to another one; nothing if no call sent it.
+  [[nodiscard]] std::optional<std::size_t> call_of(const Request& request) const;
+  /// The other server executes `request` for that call.
+  void take_over(const Request& request, std::optional<std::size_t> call);
 
   // The network reports:
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/net/call_observer.h"
 #include "sim/net/traffic_book.h"
 
 namespace napkin {
@@ -11,52 +10,42 @@ namespace napkin {
 bool Call::await_suspend(std::coroutine_handle<> waiting) {
   waiting_ = waiting;
   Region& region = caller_.region();
-  sent_ = region.kernel().now();
   const Time end = std::min(packet_->request().deadline, end_);
-  if (end <= sent_) {
+  if (end <= region.kernel().now()) {
     reply_ = Reply::failed(Status::kTimeout);
+    if (const Packet::Destination& to = attempt_.to; to.target != nullptr && to.server != nullptr) {
+      to.target->on_outcome(caller_, *to.server, Reply::failed(Status::kRejected), Duration{0});
+    }
     return false;
   }
   if (!choose_server()) {
+    const Target& callee = attempt_.to.target->callee();
     if (TrafficBook* const book = region.traffic()) {
-      TrafficBook::Counts& counts = book->of(caller_.owner(), to_.target);
+      TrafficBook::Counts& counts = book->of(caller_.owner(), &callee);
       ++counts.sent;
       ++counts.failed;
     }
-    reply_ = caller_.failure_of(*to_.target, Status::kUnavailable);
+    reply_ = caller_.failure_of(callee, Status::kUnavailable);
     return false;
-  }
-  parent_span_ = trace_.span;
-  trace_ = region.spans().begin(trace_);
-  packet_->request().trace = trace_;
-  if (trace_.trace != 0) {
-    region.spans().end(trace_,
-                       {.endpoint = to_.server,
-                        .target = to_.target,
-                        .operation = operation_,
-                        .parent = parent_span_,
-                        .sent = sent_,
-                        .ended_at = kTimeMax});
   }
   id_ = region.calls().open(*this);
   if (end != kTimeMax) {
     timer_ = region.kernel().arm(end, *this);
   }
-  if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
-    observer->call_begins(caller_, id_, to_.target, packet_->request());
-  }
+  attempt_.begin(caller_, id_, *packet_);
   std::exchange(packet_, nullptr)
-      ->send(to_, id_, {.call = this, .frame = waiting.address(), .until = end});
+      ->send(attempt_.to, id_, {.call = this, .frame = waiting.address(), .until = end});
   return true;
 }
 
 /// False if the component has no instance that could serve the request.
 bool Call::choose_server() {
-  if (to_.server != nullptr || &to_.target->entrance(caller_.region()) != &caller_.region()) {
+  Packet::Destination& to = attempt_.to;
+  if (to.server != nullptr || &to.target->entrance(caller_.region()) != &caller_.region()) {
     return true;
   }
-  to_.server = to_.target->route(packet_->request(), caller_, avoid_);
-  return to_.server != nullptr;
+  to.server = to.target->route(packet_->request(), caller_, avoid_);
+  return to.server != nullptr;
 }
 
 Call::~Call() {
@@ -79,8 +68,8 @@ void Call::run() {
 void Call::finish(const Reply& reply) {
   withdraw(reply);
   reply_ = reply;
-  if (!is_answer(reply.status)) [[unlikely]] {
-    to_.inherit_failure(caller_, reply_);
+  if (!is_answer(reply.status) && blames_) [[unlikely]] {
+    attempt_.to.inherit_failure(caller_, reply_);
   }
   waiting_.resume();
 }
@@ -91,33 +80,16 @@ void Call::withdraw(const Reply& reply) {
     return;
   }
   Region& region = caller_.region();
-  const Time now = region.kernel().now();
-  if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
-    observer->call_ends(caller_, id_, reply, now);
-  }
-  region.calls().close(id_);
+  const CallId id = std::exchange(id_, CallId{});
+  region.calls().close(id);
   region.kernel().disarm_armed(timer_);
-  id_ = CallId{};
   if (held_) {
     // The timeout was delayed because the host was paused. The reply has cancelled it.
     held_ = false;
     region.kernel().cancel(*this);
     caller_.forget(*this);
   }
-  if (trace_.trace != 0) {
-    region.spans().end(trace_,
-                       {.endpoint = to_.server,
-                        .target = to_.target,
-                        .operation = operation_,
-                        .status = reply.status,
-                        .parent = parent_span_,
-                        .sent = sent_,
-                        .ended_at = now,
-                        .served = reply.served});
-  }
-  if (to_.target != nullptr && to_.server != nullptr) {
-    to_.target->on_outcome(caller_, *to_.server, reply, now - sent_);
-  }
+  attempt_.end(caller_, id, reply, region.kernel().now());
 }
 
 void post(Host& sender, Endpoint& receiver, const Request& request) {
@@ -125,18 +97,17 @@ void post(Host& sender, Endpoint& receiver, const Request& request) {
 }
 
 bool post(Host& sender, Target& receiver, const Request& request) {
-  Packet::Destination to{.target = &receiver};
-  if (&receiver.entrance(sender.region()) == &sender.region()) {
-    to.server = receiver.route(request, sender, nullptr);
+  Region& region = sender.region();
+  Packet::Destination to{.target = &receiver.client_for(sender, request)};
+  ++region.one_way().of(receiver.serial()).sent;
+  if (&to.target->entrance(region) == &region) {
+    to.server = to.target->route(request, sender, nullptr);
     if (to.server == nullptr) {
+      region.one_way().end(receiver.serial(), Status::kUnavailable);
       return false;
     }
   }
-  Packet::make(sender, request)->send(to, CallId{}, {});
-  if (to.server != nullptr) {
-    // A one-way message has no result.
-    receiver.on_outcome(sender, *to.server, Reply::failed(Status::kRejected), Duration::zero());
-  }
+  Packet::make(sender, request)->post(to);
   return true;
 }
 

@@ -1,10 +1,9 @@
 #pragma once
 
 #include <coroutine>  // coroutine_handle
-#include <cstdint>    // uint32_t
 #include <string>     // string
 
-#include "sim/net/packet.h"
+#include "sim/net/attempt.h"
 
 namespace napkin {
 
@@ -14,7 +13,8 @@ namespace napkin {
 ///
 /// Sends the request over the network and returns the reply. The result is kTimeout if the deadline
 /// of the request or `end` passes first, and kUnavailable if the target has no instance that could
-/// serve it. Without both, the call waits without limit.
+/// serve it. Without both, the call waits without limit. If an instance refuses the request, the
+/// target may choose a further one within the same wait.
 ///
 /// `end` ends only the wait of the caller. The server does not learn of it, so the abandoned
 /// request keeps its place in queues, its connections and its further calls.
@@ -33,9 +33,9 @@ class Call final : public Event, public PendingCall {
        const Request& request,
        Time end,
        const Endpoint* avoid = nullptr)
-      : Call(caller, {.target = &target}, request, end, avoid) {}
+      : Call(caller, {.target = &target.client_for(caller, request)}, request, end, avoid) {}
 
-  /// Calls the instance that `target` has chosen already. `target` learns the outcome.
+  /// Calls an instance of `target` that is chosen already. `target` itself learns the outcome.
   Call(Host& caller, Target& target, Endpoint& chosen, const Request& request, Time end)
       : Call(caller, {.server = &chosen, .target = &target}, request, end, nullptr) {}
 
@@ -48,7 +48,10 @@ class Call final : public Event, public PendingCall {
   Reply await_resume() const noexcept { return reply_; }
 
   /// The chosen instance; null if there is none, or if another region chooses it.
-  [[nodiscard]] const Endpoint* server() const { return to_.server; }
+  [[nodiscard]] const Endpoint* server() const { return attempt_.to.server; }
+
+  /// A failure of this call does not count against the called component, as for a health check.
+  void blame_no_one() { blames_ = false; }
 
   /// The wait has ended.
   void run() override;
@@ -57,39 +60,39 @@ class Call final : public Event, public PendingCall {
 
   void on_reply(const Reply& reply) override { finish(reply); }
 
+  [[nodiscard]] Attempt* attempt() override { return &attempt_; }
+
  private:
   Call(
       Host& caller, Packet::Destination to, const Request& request, Time end, const Endpoint* avoid)
       : caller_(caller),
-        to_(to),
+        attempt_(to),
         avoid_(avoid),
         packet_(Packet::make(caller, request)),
-        end_(end),
-        trace_(request.trace),
-        operation_(request.operation) {}
+        end_(end) {}
 
   bool choose_server();
   void withdraw(const Reply& reply);
   void finish(const Reply& reply);
 
   Host& caller_;
-  Packet::Destination to_;
+  Attempt attempt_;
   const Endpoint* avoid_;
   Packet* packet_;  // the request, until it is sent
   std::coroutine_handle<> waiting_;
   CallId id_;
   TimerId timer_;
-  Time sent_{0};
   Time end_;
-  TraceRef trace_;
-  std::uint32_t parent_span_ = 0;
-  OperationId operation_;
+  bool blames_ = true;
   bool held_ = false;  // the timeout was due while the host was paused
   Reply reply_;
 };
 
-/// Sends a one-way message. False if `receiver` has no instance that could take it.
+/// Sends a one-way message to an instance, as the protocols between servers do.
 void post(Host& sender, Endpoint& receiver, const Request& request);
+
+/// Sends a one-way message to a component, and counts it in the OneWayBook. False if `receiver` has
+/// no instance that could take it.
 bool post(Host& sender, Target& receiver, const Request& request);
 
 }  // namespace napkin

@@ -9,11 +9,16 @@
 
 namespace napkin {
 
+class Attempt;
+
 /// A call that waits for a reply. It is part of an awaiter, which is part of the frame of the
 /// process.
 class PendingCall {
  public:
   virtual void on_reply(const Reply& reply) = 0;
+
+  /// Null if its request cannot go on to another server.
+  [[nodiscard]] virtual Attempt* attempt() { return nullptr; }
 
  protected:
   ~PendingCall() = default;

@@ -32,17 +32,17 @@ std::optional<Status> Endpoint::absorb(const Request&, Time) {
 
 void Endpoint::on_unheard(const Receipt&) {}
 
-bool Endpoint::has_absorbed(const Request& request, Time arrival) {
+std::optional<Status> Endpoint::try_to_absorb(const Request& request, Time arrival) {
   Region& region = host_.region();
   if (arrival >= region.undisturbed_until() || !host_.up() || host_.paused()) {
-    return false;
+    return std::nullopt;
   }
   const std::optional<Status> status = absorb(request, arrival);
   if (status) {
     region.kernel().mix((static_cast<std::uint64_t>(request.operation) << 56U) ^ request.key);
     count_background(request.operation, *status, Duration::zero());
   }
-  return status.has_value();
+  return status;
 }
 
 Region& Target::entrance(Region&) const {

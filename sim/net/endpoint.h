@@ -63,8 +63,8 @@ class Endpoint {
   virtual std::optional<Status> absorb(const Request& request, Time arrival);
 
   /// Absorbs a one-way message, unless a fault or a reading of statistics may come before it
-  /// arrives. Then it needs no event.
-  [[nodiscard]] bool has_absorbed(const Request& request, Time arrival);
+  /// arrives. Then it needs no event, and the result is its status.
+  [[nodiscard]] std::optional<Status> try_to_absorb(const Request& request, Time arrival);
 
   /// The reply with this receipt has reached no waiting caller. A real server does not learn this,
   /// so it may change only reports. The host may be down.
@@ -73,6 +73,11 @@ class Endpoint {
   [[nodiscard]] Host& host() const { return host_; }
 
   [[nodiscard]] const std::string& address() const { return address_; }
+
+  /// Its place among the endpoints of its component.
+  [[nodiscard]] std::size_t index() const { return index_; }
+
+  void set_index(std::size_t index) { index_ = index; }
 
   /// Maximum number of requests in progress; further ones are rejected as kOverloaded.
   void set_in_flight_max(std::int64_t requests) { in_flight_max_ = requests; }
@@ -134,6 +139,7 @@ class Endpoint {
   std::int64_t in_flight_max_ = std::numeric_limits<std::int64_t>::max();
   std::vector<OperationCounts> counts_;  // a handful; searched in order
   Int128 in_flight_ns_ = 0;              // the times of all ends, less those of all arrivals
+  std::size_t index_ = 0;
   std::string address_;
   SlotCounts slots_;
 };
@@ -162,10 +168,20 @@ inline void Endpoint::count_reply(OperationId operation, Status status, Duration
   }
 }
 
-/// The target of a request: a component, which chooses the instance that serves it.
+/// The target of a request, which chooses the instance that serves it: a component, or the client
+/// that one host has for a component.
 class Target {
  public:
   virtual ~Target() = default;
+
+  /// The target that chooses for this request of `caller`. Runs in the region of the caller.
+  [[nodiscard]] virtual Target& client_for(Host& /*caller*/, const Request&) { return *this; }
+
+  /// The component that gets the requests.
+  [[nodiscard]] virtual const Target& callee() const { return *this; }
+
+  /// Identifies the callee in the run, from 1; 0 if it is no component.
+  [[nodiscard]] std::uint32_t serial() const { return serial_; }
 
   /// The region of its instances, or of the first one.
   [[nodiscard]] virtual Region& region() const = 0;
@@ -184,8 +200,38 @@ class Target {
 
   /// Reports the reply of an instance that `route` chose for `caller`: callers balance by load or
   /// latency, and learn from it which instances fail. Called once per choice. kRejected means no
-  /// information about the instance: the caller cancelled the call, or it was a one-way message.
+  /// information about the instance: the caller cancelled the call.
   virtual void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency);
+
+  /// Takes the place of `on_outcome` for a one-way message. True if the sender needs news of its
+  /// success, too.
+  virtual bool on_posted(Host& /*caller*/, Endpoint& /*chosen*/) { return false; }
+
+  /// Further news of an instance: the end of a one-way message, or that it is silent.
+  virtual void on_news(Endpoint& /*chosen*/, const Reply&, Duration /*latency*/) {}
+
+  /// A further choice for a request that `refusals` instances have not taken, the last of them
+  /// `refusing`. Null: the request fails.
+  virtual Endpoint* route_again(const Request&,
+                                Host& /*caller*/,
+                                const Endpoint& /*refusing*/,
+                                std::size_t /*refusals*/) {
+    return nullptr;
+  }
+
+  /// The time limits of a client. All regions may read them.
+  struct Patience {
+    Duration connect = kNever;  ///< an unreachable host then counts as refusing
+    Duration receipt = kNever;  ///< of a one-way message; kNever: the target needs no news
+  };
+
+  [[nodiscard]] virtual Patience patience() const { return {}; }
+
+ protected:
+  void set_serial(std::uint32_t serial) { serial_ = serial; }
+
+ private:
+  std::uint32_t serial_ = 0;
 };
 
 }  // namespace napkin

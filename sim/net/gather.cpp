@@ -5,7 +5,6 @@
 #include <new>
 #include <utility>
 
-#include "sim/net/call_observer.h"
 #include "sim/net/traffic_book.h"
 
 namespace napkin {
@@ -24,7 +23,7 @@ Gather::~Gather() {
     if (!part.ended && part.noted_for <= known_until) {
       close(part, Reply(part.reply), part.noted_for);
     } else if (!part.ended) {
-      close(part, Reply::failed(Status::kRejected), now);  // cancelled
+      close(part, Reply::failed(has_timed_out_ ? Status::kTimeout : Status::kRejected), now);
     }
   }
   std::destroy_n(parts_, size_);
@@ -36,9 +35,9 @@ std::size_t Gather::send(Endpoint& server, const Request& request) {
 }
 
 std::size_t Gather::send(Target& target, const Request& request, const Endpoint* avoid) {
-  Packet::Destination to{.target = &target};
-  if (&target.entrance(caller_.region()) == &caller_.region()) {
-    to.server = target.route(request, caller_, avoid);
+  Packet::Destination to{.target = &target.client_for(caller_, request)};
+  if (&to.target->entrance(caller_.region()) == &caller_.region()) {
+    to.server = to.target->route(request, caller_, avoid);
   }
   return send(to, request);
 }
@@ -48,35 +47,19 @@ std::size_t Gather::send(Packet::Destination to, const Request& request) {
   Region& region = caller_.region();
   Part& part = *new (&parts_[size_]) Part;
   part.gather = this;
-  part.to = to;
-  part.sent = region.kernel().now();
+  part.record.to = to;
   ++under_way_;
   const std::size_t index = size_++;
   if (to.server == nullptr && &to.target->entrance(region) == &region) {
     if (TrafficBook* const book = region.traffic()) {
-      ++book->of(caller_.owner(), to.target).sent;
+      ++book->of(caller_.owner(), to.callee()).sent;
     }
-    finish(part, Reply::failed(Status::kUnavailable), part.sent);
+    finish(part, Reply::failed(Status::kUnavailable), region.kernel().now());
     return index;
   }
   part.id = region.calls().open(part);
-  part.trace = region.spans().begin(request.trace);
-  part.parent_span = request.trace.span;
-  part.operation = request.operation;
-  if (part.trace.trace != 0) {
-    region.spans().end(part.trace,
-                       {.endpoint = to.server,
-                        .target = to.target,
-                        .operation = part.operation,
-                        .parent = part.parent_span,
-                        .sent = part.sent,
-                        .ended_at = kTimeMax});
-  }
   Packet* const packet = Packet::make(caller_, request);
-  packet->request().trace = part.trace;
-  if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
-    observer->call_begins(caller_, part.id, to.target, packet->request());
-  }
+  part.record.begin(caller_, part.id, *packet);
   packet->make_joint();
   packet->send(to, part.id, {.call = &part, .frame = this, .until = leaves_at_});
   return index;
@@ -154,7 +137,7 @@ void Gather::finish(Part& part, const Reply& reply, Time when) {
   noted_ -= part.noted_for == kTimeMax ? 0 : 1;
   part.reply = reply;
   if (!is_answer(reply.status)) [[unlikely]] {
-    part.to.inherit_failure(caller_, part.reply);
+    part.record.to.inherit_failure(caller_, part.reply);
   }
   close(part, reply, when);
   --under_way_;
@@ -163,33 +146,17 @@ void Gather::finish(Part& part, const Reply& reply, Time when) {
 
 /// Ends the wait for one call and reports `reply` to its target.
 void Gather::close(Part& part, const Reply& reply, Time when) {
-  Region& region = caller_.region();
   part.ended = true;
-  if (CallObserver* const observer = CallObserver::of(region)) [[unlikely]] {
-    observer->call_ends(caller_, part.id, reply, when);
-  }
-  region.calls().close(part.id);
-  if (part.trace.trace != 0) {
-    region.spans().end(part.trace,
-                       {.endpoint = part.to.server,
-                        .target = part.to.target,
-                        .operation = part.operation,
-                        .status = reply.status,
-                        .parent = part.parent_span,
-                        .sent = part.sent,
-                        .ended_at = when,
-                        .served = reply.served});
-  }
-  if (part.to.target != nullptr && part.to.server != nullptr) {
-    part.to.target->on_outcome(caller_, *part.to.server, reply, when - part.sent);
-  }
+  caller_.region().calls().close(part.id);
+  part.record.end(caller_, part.id, reply, when);
 }
 
 void Gather::blame_unanswered() {
+  has_timed_out_ = true;
   for (std::size_t index = 0; index < size_; ++index) {
     if (!parts_[index].ended) {
       Reply missing = Reply::failed(Status::kTimeout);
-      parts_[index].to.inherit_failure(caller_, missing);
+      parts_[index].record.to.inherit_failure(caller_, missing);
     }
   }
 }

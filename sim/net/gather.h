@@ -4,7 +4,7 @@
 #include <cstddef>    // size_t
 #include <optional>   // optional
 
-#include "sim/net/packet.h"
+#include "sim/net/attempt.h"
 
 namespace napkin {
 
@@ -63,10 +63,11 @@ class Gather final : private Event {
   }
 
   /// Counts the calls in progress as failed, because the caller has waited until its deadline.
+  /// Their targets learn of timeouts.
   void blame_unanswered();
 
   /// The instance that got the call; null if none was chosen here.
-  [[nodiscard]] Endpoint* server(std::size_t index) const { return parts_[index].to.server; }
+  [[nodiscard]] Endpoint* server(std::size_t index) const { return parts_[index].record.to.server; }
 
  private:
   struct Part final : public JointCall {
@@ -74,13 +75,11 @@ class Gather final : private Event {
 
     bool note(const Reply& answer, Time when) override { return gather->note(*this, answer, when); }
 
+    [[nodiscard]] Attempt* attempt() override { return &record; }
+
     Gather* gather = nullptr;
-    Packet::Destination to;
+    Attempt record;
     CallId id;
-    TraceRef trace;
-    std::uint32_t parent_span = 0;
-    OperationId operation{};
-    Time sent{0};
     Reply reply = Reply::failed(Status::kTimeout);
     Time noted_for{kTimeMax};  ///< when `reply` arrives, if that is still to come
     bool ended = false;
@@ -110,6 +109,7 @@ class Gather final : private Event {
   bool all_ = false;
   bool may_be_early_ = false;  // the wait ends when all replies are noted
   bool held_ = false;          // its deadline came while the host was paused
+  bool has_timed_out_ = false;
   Time leaves_at_{kTimeMax};
   Time deadline_{kTimeMax};
   Time event_at_{kTimeMax};  // of the next event for a reply of this wait, if it is known

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "sim/net/attempt.h"
 #include "sim/net/late_replies.h"
 #include "sim/net/traffic_book.h"
 #include "sim/net/world.h"
@@ -24,11 +25,12 @@ void fetch(const void* object, std::size_t bytes) {
 }  // namespace
 
 void Packet::Destination::inherit_failure(Host& caller, Reply& reply) const {
+  const Target* const called = server == nullptr ? callee() : server->host().owner();
   if (TrafficBook* const book = caller.region().traffic()) {
-    ++book->of(caller.owner(), server == nullptr ? target : server->host().owner()).failed;
+    ++book->of(caller.owner(), called).failed;
   }
   if (!std::exchange(reply.inherited, true)) {
-    caller.blame(server == nullptr ? target : server->host().owner(), reply.status);
+    caller.blame(called, reply.status);
   }
 }
 
@@ -42,9 +44,16 @@ void Packet::send(Destination to, CallId call, Waiting waiting) {
   receiver_ = host;
   Region& region = host == nullptr ? to.target->entrance(caller_.region()) : host->region();
   if (TrafficBook* const book = caller_.region().traffic()) {
-    ++book->of(caller_.owner(), host == nullptr ? to.target : host->owner()).sent;
+    ++book->of(caller_.owner(), host == nullptr ? to.callee() : host->owner()).sent;
   }
   transmit(caller_, region, host, request_.bytes);
+}
+
+void Packet::post(Destination to) {
+  counted_for_ = to.target->serial();
+  posted_ = caller_.kernel().now();
+  needs_receipt_ = to.server != nullptr && to.target->on_posted(caller_, *to.server);
+  send(to, CallId{}, {});
 }
 
 Packet* Packet::copy() const {
@@ -53,6 +62,7 @@ Packet* Packet::copy() const {
   other->call_ = call_;
   other->waiting_ = waiting_;
   other->is_joint_ = is_joint_;
+  other->refusals_ = refusals_;
   other->receipt_ = receipt_;
   return other;
 }
@@ -62,11 +72,13 @@ void Packet::run() {
     arrive_at_caller();
   } else if (to_.server == nullptr) {
     arrive_at_region();
-  } else if (stage_ == Stage::kUnheard) [[unlikely]] {
+  } else if (stage_ == Stage::kRequest) [[likely]] {
+    arrive_at_server();
+  } else if (stage_ == Stage::kConnecting) {
+    give_up_connecting();
+  } else {
     to_.server->on_unheard(receipt_);
     end();
-  } else {
-    arrive_at_server();
   }
 }
 
@@ -107,9 +119,16 @@ inline bool Packet::stopped_at(Host& host) {
 
 void Packet::get_blocked(Host& host) {
   ++host.region().messages().blocked;
-  arrived_ = host.kernel().now();
-  tell_target(Reply::failed(Status::kTimeout));
-  end_unheard(host.region());
+  get_lost(host.region(), true);
+}
+
+void Packet::get_lost(Region& here, bool is_blocked) {
+  if (stage_ == Stage::kRequest) {
+    miss_server(here, !is_blocked);
+  } else {
+    settle(here, static_cast<std::size_t>(reply_.status));
+    end_unheard(here);
+  }
 }
 
 /// Regions share nothing, so the news travels back to a server of another region. It is no message
@@ -119,7 +138,7 @@ void Packet::end_unheard(Region& here) {
     end();
     return;
   }
-  const Region& there = to_.server->host().region();
+  Region& there = to_.server->host().region();
   if (&there == &here) {
     to_.server->on_unheard(receipt_);
     end();
@@ -128,8 +147,7 @@ void Packet::end_unheard(Region& here) {
   stage_ = Stage::kUnheard;
   request_.content = Content();
   reply_.content = Content();
-  const Time arrival = add_saturating(here.kernel().now(), here.line_to(there.id()).latency_min);
-  here.outbox().push_back({arrival, here.kernel().take_order(), there.id(), this});
+  here.pass(*this, there, Duration::zero());
 }
 
 bool Packet::is_abandoned() const {
@@ -168,6 +186,7 @@ void Packet::arrive_at_region() {
   reply_ = Reply::failed(Status::kUnavailable);
   stage_ = Stage::kReply;
   if (!call_.expects_reply()) {
+    settle(region, static_cast<std::size_t>(Status::kUnavailable));
     end();
     return;
   }
@@ -180,7 +199,10 @@ void Packet::arrive_at_server() {
     return;
   }
   if (wait_out_pause(host)) {
-    arrived_ = arrived_ == Time{0} ? host.kernel().now() : arrived_;
+    if (arrived_ == Time{0}) {
+      arrived_ = host.kernel().now();
+      report_silence(host.region(), true);
+    }
     return;
   }
   if (arrived_ > Time{0} && &caller_.region() == &host.region()) [[unlikely]] {
@@ -195,12 +217,13 @@ void Packet::arrive_at_server() {
     return;
   }
   if (!host.up() && host.crash_manner() == CrashManner::kPowerFails) {
-    tell_target(Reply::failed(Status::kTimeout));
-    end();  // Power failure: no reset is sent, so the caller times out.
+    miss_server(host.region(), false);  // no reset is sent, so the caller times out
     return;
   }
-  tell_target(Reply::failed(Status::kRefused));
-  send_back(Reply::failed(Status::kRefused));
+  const Reply refusal = Reply::failed(Status::kRefused);
+  if (!routed_on_arrival_ || !is_routed_again(refusal)) {
+    send_back(refusal);
+  }
 }
 
 void Packet::serve() {
@@ -235,8 +258,9 @@ void Packet::answer(const Reply& reply) {
   }
   const Time now = server.host().kernel().now();
   server.count_reply(request_.operation, reply.status, now - arrived_);
-  tell_target(reply);
-  send_back(reply);
+  if (!routed_on_arrival_ || !is_routed_again(reply)) {
+    send_back(reply);
+  }
 }
 
 void Packet::task_finished(Reply reply) {
@@ -255,6 +279,7 @@ void Packet::task_killed() {
   to_.server->count_kill(request_.operation);
   tell_target(Reply::failed(Status::kReset));
   if (to_.server->host().crash_manner() == CrashManner::kPowerFails) {
+    settle(to_.server->host().region(), static_cast<std::size_t>(Status::kReset));
     end();
     return;
   }
@@ -281,8 +306,23 @@ void Packet::tell_target(const Reply& reply) {
   }
 }
 
+inline bool Packet::ends_with_news(const Reply& reply) {
+  if (counted_for_ == 0) {
+    return false;
+  }
+  Region& here = to_.server->host().region();
+  const bool has_news = is_answer(reply.status)
+                            ? needs_receipt_
+                            : to_.target->patience().receipt != kNever &&
+                                  &to_.target->entrance(caller_.region()) == &caller_.region();
+  if (!has_news || !reply.is_refusal()) {
+    settle(here, static_cast<std::size_t>(reply.status));
+  }
+  return has_news;
+}
+
 void Packet::send_back(const Reply& reply) {
-  if (!call_.expects_reply()) {
+  if (!call_.expects_reply() && !ends_with_news(reply)) {
     end();
     return;
   }
@@ -301,9 +341,19 @@ void Packet::arrive_at_caller() {
   ++region.messages().arrived;
   PendingCall* const waiting = region.calls().find(call_);
   if (waiting == nullptr) [[unlikely]] {
-    count_late_reply(caller_, to_.server, reply_);
-    end_unheard(region);
+    if (call_.expects_reply()) {
+      count_late_reply(caller_, to_.server, reply_);
+      end_unheard(region);
+    } else {
+      bring_news();
+    }
     return;
+  }
+  if (reply_.is_refusal()) [[unlikely]] {
+    Attempt* const attempt = waiting->attempt();
+    if (attempt != nullptr && attempt->passes_on(caller_, call_, *this)) {
+      return;
+    }
   }
   const Reply reply = std::move(reply_);
   end();
@@ -311,8 +361,9 @@ void Packet::arrive_at_caller() {
 }
 
 void Packet::discard() {
-  caller_.region().messages().under_way += stage_ == Stage::kUnheard ? 0 : 1;
-  end();
+  const bool is_message = stage_ != Stage::kUnheard && stage_ != Stage::kConnecting;
+  caller_.region().messages().under_way += is_message ? 1 : 0;
+  drop();
 }
 
 std::string Packet::describe() const {

@@ -43,6 +43,11 @@ class Packet final : public Event, public TaskObserver<Reply> {
     Endpoint* server = nullptr;
     Target* target = nullptr;
 
+    /// Null for a call to an instance.
+    [[nodiscard]] const Target* callee() const {
+      return target == nullptr ? nullptr : &target->callee();
+    }
+
     /// A call to this destination has failed. Counts the failure against it, unless it inherited
     /// the failure from another component. If the caller passes `reply` on, that is an inherited
     /// failure, too.
@@ -71,8 +76,26 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// Sends the request; the reply goes to the caller that waits under `call`.
   void send(Destination to, CallId call, Waiting waiting);
 
+  /// Sends a one-way message to a target. Requires: the OneWayBook has counted it as sent.
+  void post(Destination to);
+
+  /// The servers that have not taken the request so far.
+  [[nodiscard]] std::uint8_t refusals() const { return refusals_; }
+
+  /// Requires: it has returned to the caller.
+  [[nodiscard]] const Reply& reply() const { return reply_; }
+
+  /// Counts a refusal, and asks the target for a further server. Null if there is none.
+  [[nodiscard]] Endpoint* choose_again();
+
+  /// Requires: it has returned to the caller.
+  void send_again(Endpoint& server);
+
   /// Destroys a packet that will not be sent.
-  void drop() { end(); }
+  void drop() {
+    settle(caller_.region(), OneWayBook::kUnreachable);
+    end();
+  }
 
   /// The packet has arrived at the server, or back at the caller.
   void run() override;
@@ -119,7 +142,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
  private:
   friend class PacketReplay;  // of the tests
 
-  enum class Stage : std::uint8_t { kRequest, kServing, kReplied, kReply, kUnheard };
+  enum class Stage : std::uint8_t { kRequest, kServing, kReplied, kReply, kUnheard, kConnecting };
 
   Packet(Host& caller, const Request& request) : caller_(caller), request_(request) {}
 
@@ -152,6 +175,33 @@ class Packet final : public Event, public TaskObserver<Reply> {
   void deliver(Region& region, Time arrival);
   [[nodiscard]] bool needs_no_event(Region& region, Time arrival);
 
+  // Requests that no server takes, see packet_refusal.cpp.
+  /// The request has met no running host. `here` is the region that it is in. A request that
+  /// `was_lost` on a line has had its connection.
+  void miss_server(Region& here, bool was_lost);
+  void give_up_connecting();
+  void return_refused(Region& here, Duration delay);
+  /// Reports the outcome of a request that was routed on arrival. True if it goes on to another
+  /// server.
+  [[nodiscard]] bool is_routed_again(const Reply& reply);
+  /// Tells the client of a silence that no waiting call reports.
+  void report_silence(Region& here, bool is_held);
+  void bring_news();
+
+  /// A one-way message has been served or refused. False if its sender gets no news of this.
+  [[nodiscard]] bool ends_with_news(const Reply& reply);
+
+  /// Counts the end of a one-way message, unless it is counted.
+  void settle(Region& here, std::size_t how) {
+    if (counted_for_ != 0) {
+      ++here.one_way().of(counted_for_).ended[how];
+      counted_for_ = 0;
+    }
+  }
+
+  /// The network has stopped the packet in the region `here`.
+  void get_lost(Region& here, bool is_blocked);
+
   /// Ends a packet that reaches no one. `here` is the region that it is in.
   void end_unheard(Region& here);
 
@@ -160,7 +210,11 @@ class Packet final : public Event, public TaskObserver<Reply> {
   // `prefetch` reads only members in the first two cache lines, which are prefetched first.
   Stage stage_ = Stage::kRequest;
   bool routed_on_arrival_ = false;
-  bool is_joint_ = false;
+  bool is_joint_ : 1 = false;
+  bool needs_receipt_ : 1 = false;  // of a one-way message that succeeds
+  bool was_silent_ : 1 = false;     // its client gets news of that
+  std::uint8_t refusals_ = 0;
+  std::uint32_t counted_for_ = 0;  // the receiver of a one-way message that has not ended
   Host& caller_;
   CallId call_;
   Destination to_;
@@ -171,6 +225,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
   Request request_;
   Reply reply_;
   Receipt receipt_;
+  Time posted_{0};  // of a one-way message
 };
 
 }  // namespace napkin

@@ -69,7 +69,16 @@ void Packet::transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t
 /// True if the arrival is already accounted for at the receiver, so that it needs no event.
 inline bool Packet::needs_no_event(Region& region, Time arrival) {
   if (stage_ == Stage::kRequest) {
-    return !call_.expects_reply() && to_.server->has_absorbed(request_, arrival);
+    const std::optional<Status> status = call_.expects_reply() || needs_receipt_
+                                             ? std::nullopt
+                                             : to_.server->try_to_absorb(request_, arrival);
+    if (status) {
+      settle(region, static_cast<std::size_t>(*status));
+    }
+    return status.has_value();
+  }
+  if (reply_.is_refusal() && to_.target != nullptr) [[unlikely]] {
+    return false;  // the request may go on to another server
   }
   if (!is_joint_ || arrival >= region.undisturbed_until() || !caller_.up() || caller_.paused()) {
     return false;
@@ -127,12 +136,12 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   const std::uint64_t blocks = line != nullptr ? line->blocks : from.blocks_from & to->blocks_to;
   if (blocks != 0) {
     ++here.messages().blocked;
-    end_unheard(here);
+    get_lost(here, true);
     return;
   }
   if (link.loss > 0 && random.chance(link.loss)) {
     ++here.messages().lost;
-    end_unheard(here);
+    get_lost(here, false);
     return;
   }
   const Time now = here.kernel().now();

@@ -1,5 +1,8 @@
 #include "sim/net/region.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "sim/net/packet.h"
 
 namespace napkin {
@@ -8,6 +11,26 @@ namespace {
 
 /// Messages of a host with faults pass the tap; others take a shorter way.
 const CardFaults kTapped;
+
+class Notice final : public Event {
+ public:
+  explicit Notice(std::function<void()> action) : action_(std::move(action)) {}
+
+  void run() override {
+    const std::function<void()> action = std::move(action_);
+    delete this;
+    action();
+  }
+
+  void discard() override { delete this; }
+
+  [[nodiscard]] std::string describe() const override { return "news for a client"; }
+
+ private:
+  ~Notice() = default;
+
+  std::function<void()> action_;
+};
 
 }  // namespace
 
@@ -35,6 +58,19 @@ void Region::set_tap(Tap& tap) {
   for (const auto& host : hosts_) {
     host->add_card_faults(kTapped);
   }
+}
+
+void Region::pass(Event& event, Region& to, Duration delay) {
+  if (&to == this) {
+    kernel_.schedule_at(add_saturating(kernel_.now(), delay), event);
+    return;
+  }
+  const Time arrival = add_saturating(kernel_.now(), std::max(delay, line_to(to.id()).latency_min));
+  outbox_.push_back({arrival, kernel_.take_order(), to.id(), &event});
+}
+
+void Region::notify(Region& to, Duration delay, std::function<void()> action) {
+  pass(*new Notice(std::move(action)), to, delay);
 }
 
 void Region::destroy_processes() {

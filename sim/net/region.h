@@ -1,10 +1,11 @@
 #pragma once
 
-#include <cstdint>  // uint64_t
-#include <map>      // map
-#include <memory>   // unique_ptr
-#include <string>   // string
-#include <vector>   // vector
+#include <cstdint>     // uint64_t
+#include <functional>  // function
+#include <map>         // map
+#include <memory>      // unique_ptr
+#include <string>      // string
+#include <vector>      // vector
 
 #include "sim/kernel/kernel.h"
 #include "sim/net/call_table.h"
@@ -13,12 +14,12 @@
 #include "sim/net/host.h"
 #include "sim/net/link.h"
 #include "sim/net/machine.h"
+#include "sim/net/one_way_book.h"
 #include "sim/net/span_log.h"
 #include "sim/net/tap.h"
 
 namespace napkin {
 
-class Packet;
 class TrafficBook;
 class World;
 
@@ -80,6 +81,8 @@ class Region {
 
   [[nodiscard]] FailureBook& failures() { return failures_; }
 
+  [[nodiscard]] OneWayBook& one_way() { return one_way_; }
+
   [[nodiscard]] DecisionLog& decisions() { return decisions_; }
 
   [[nodiscard]] MessageCounts& messages() { return messages_; }
@@ -118,10 +121,17 @@ class Region {
     Time arrival;
     std::uint64_t order;
     RegionId to;
-    Packet* packet;
+    Event* event;  ///< owns itself
   };
 
   [[nodiscard]] std::vector<Outgoing>& outbox() { return outbox_; }
+
+  /// Runs `event` in the region `to` after `delay`, or when the fastest message would be there. It
+  /// is no message of the simulated network, so no fault stops it. The event owns itself.
+  void pass(Event& event, Region& to, Duration delay);
+
+  /// The same for a function, which runs outside all processes.
+  void notify(Region& to, Duration delay, std::function<void()> action);
 
   /// Destroys every process of its hosts, newest host first: the end of a run.
   void destroy_processes();
@@ -136,6 +146,7 @@ class Region {
   CallTable calls_;
   SpanLog spans_;
   FailureBook failures_;
+  OneWayBook one_way_;
   MessageCounts messages_;
   std::map<RegionId, Line> lines_;
   std::vector<Outgoing> outbox_;

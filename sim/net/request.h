@@ -63,6 +63,9 @@ struct Reply {
   Status status = Status::kOk;
   /// Of a failure: something that the server called has failed, not the server.
   bool inherited = false;
+  /// Of a failure: the server has done nothing, because the request is for another server.
+  bool is_redirect = false;
+  bool was_forwarded = false;  ///< another server of the same component has made it
   std::uint32_t bytes = 0;
   std::uint64_t value = 0;    ///< the value that was read or made: a message id, a count
   std::uint64_t version = 0;  ///< of the value, where the store keeps versions
@@ -70,6 +73,11 @@ struct Reply {
   Duration served{0};         ///< from the arrival of the request to the reply; its packet sets it
 
   [[nodiscard]] bool ok() const { return status == Status::kOk; }
+
+  /// True if the called server has not taken the request, so that another one may get it.
+  [[nodiscard]] bool is_refusal() const {
+    return (status == Status::kRefused || is_redirect) && !inherited;
+  }
 
   [[nodiscard]] static Reply failed(Status status) { return Reply{.status = status}; }
 };

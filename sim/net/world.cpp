@@ -65,6 +65,7 @@ bool World::run_until(Time limit, Watch& watch) {
 bool World::run(Time limit, Watch* watch) {
   NAPKIN_ASSERT(limit < kTimeMax);
   const Time end = limit + Duration{1};
+  has_begun_ = true;
   exchange_messages();  // messages sent between two runs
   while (horizon_ < end) {
     skip_to(std::min(idle_until(), limit));
@@ -184,7 +185,7 @@ void World::exchange_messages() {
   for (const auto& region : regions_) {
     for (const Region::Outgoing& message : region->outbox()) {
       Kernel& destination = regions_[static_cast<std::size_t>(message.to)]->kernel();
-      destination.accept(message.arrival, message.order, *message.packet);
+      destination.accept(message.arrival, message.order, *message.event);
     }
     messages_ += region->outbox().size();
     region->outbox().clear();

@@ -31,6 +31,9 @@ class World {
 
   [[nodiscard]] OperationTable& operations() { return operations_; }
 
+  /// The next value for `Target::serial`.
+  [[nodiscard]] std::uint32_t take_serial() { return ++serials_; }
+
   Region& add_region(Region::Options options);
 
   [[nodiscard]] const std::vector<std::unique_ptr<Region>>& regions() const { return regions_; }
@@ -50,6 +53,9 @@ class World {
 
   /// All events before this time have been run.
   [[nodiscard]] Time horizon() const { return horizon_; }
+
+  /// False while the components are built and connected.
+  [[nodiscard]] bool has_begun() const { return has_begun_; }
 
   /// Decides while the world runs whether it may continue. It is also called within one instant.
   class Watch {
@@ -100,6 +106,8 @@ class World {
   Time horizon_{0};
   Duration look_ahead_ = Duration::max();
   OperationTable operations_;
+  std::uint32_t serials_ = 0;
+  bool has_begun_ = false;
   std::vector<std::unique_ptr<Region>> regions_;
   std::vector<std::size_t> group_of_region_;  // regions of one group share a thread
   std::vector<std::exception_ptr> failures_;  // by region, of the present window

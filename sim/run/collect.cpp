@@ -15,6 +15,7 @@
 #include "sim/model/assumptions.h"
 #include "sim/run/abandoned.h"
 #include "sim/run/counters.h"
+#include "sim/run/one_way_messages.h"
 #include "sim/run/outsiders.h"
 
 namespace napkin {
@@ -108,6 +109,14 @@ void add_abandoned(const Component& component, World& world, std::vector<NamedVa
     const PartMeasure measure{.info = *find_measure("abandoned")};
     values.push_back(named_value(
         measure, {share.amount, share.size}, name_in_run(measure.info.name, component.name())));
+  }
+}
+
+/// Left out if no message was dropped.
+void add_dropped(const ComponentResult& component, std::vector<NamedValue>& values) {
+  if (const std::int64_t dropped = component.one_way.failed_total(); dropped > 0) {
+    const PartMeasure measure{.info = *find_measure("dropped")};
+    values.push_back(named_value(measure, dropped, name_in_run(measure.info.name, component.name)));
   }
 }
 
@@ -361,7 +370,9 @@ RunResult collect(const ScenarioPlan& plan,
     }
     collected.transfers = transfers_of(*component, world);
     collected.caused = failures_caused_by(*component, world);
+    collected.one_way = one_way_messages_to(*component, world);
     add_values(*component, result.values);
+    add_dropped(collected, result.values);
     add_abandoned(*component, world, result.values);
     add_warnings(*component, result.warnings);
   }

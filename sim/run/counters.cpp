@@ -9,6 +9,7 @@
 #include "sim/run/abandoned.h"
 #include "sim/run/collect.h"
 #include "sim/run/instances.h"
+#include "sim/run/one_way_messages.h"
 #include "sim/run/watch/load_watch.h"
 
 namespace napkin {
@@ -101,6 +102,11 @@ class MeasureReader {
     } else if (measure_.function == "abandoned") {
       if (matches(target, component.name())) {
         add(component.name(), evidence_of(abandoned_share(component, world_)));
+      }
+    } else if (measure_.function == "dropped") {
+      if (matches(target, component.name())) {
+        const std::int64_t dropped = one_way_messages_to(component, world_).failed_total();
+        add(component.name(), evidence_of({static_cast<double>(dropped), 1}));
       }
     } else if (measure_.info.source == MeasureSource::kHosts) {
       read_hosts(target, component);

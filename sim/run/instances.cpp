@@ -99,7 +99,7 @@ Roster::Places InstanceKeeper::places() const {
   for (std::uint32_t zone = 0; zone < is_down.size(); ++zone) {
     const auto is_named = [&](const Address& target) { return names_zone(target, region, zone); };
     const auto runs_there = [zone](const auto& host) {
-      return host->zone() == zone && host->options().in_data_centre && is_live(*host);
+      return host->zone() == zone && is_in_a_zone(*host) && is_live(*host);
     };
     is_down[zone] =
         std::ranges::any_of(targets, is_named) && std::ranges::none_of(region.hosts(), runs_there);

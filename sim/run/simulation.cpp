@@ -17,6 +17,7 @@
 #include "sim/run/audit_aside.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
+#include "sim/run/one_way_messages.h"
 #include "sim/run/stop_reason.h"
 #include "sim/run/watch/replay_watch.h"
 #include "sim/spec/lines.h"
@@ -139,6 +140,7 @@ void Simulation::build_component(std::size_t index) {
   }
   const ScenarioPlan::Part& part = plan_.parts[index];
   ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
+  context.is_outside = owner_of(part) != PartOwner::kSystem;
   for (const std::size_t region : part.spread) {
     context.regions.push_back(world_.regions().at(region).get());
   }
@@ -237,8 +239,10 @@ RunResult Simulation::simulate() {
   result.events_pending_maximum = pending_max_;
   result.overloads = load_watch_.overloads(result.timeline);
   audit_components(components_, world_, warm_up, result.audit);
+  const Tally one_way = one_way_messages_to_all(components_, world_);
   world_.stop();
   audit_messages(world_, result.audit);
+  audit_one_way_messages(one_way, one_way_messages_to_all(components_, world_), result.audit);
   if (complete) {
     calculate_aside("the comparison with theory", result, [&] {
       result.theory = compare_with_theory(plan_, result);
@@ -296,6 +300,7 @@ void Simulation::end_warm_up() {
   for (const auto& region : world_.regions()) {
     region->measure_from(warm_up_);
     region->failures().clear();
+    region->one_way().restart_statistics();
     for (const auto& host : region->hosts()) {
       host->transfers() = {};
     }

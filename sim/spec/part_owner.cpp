@@ -30,7 +30,7 @@ WatcherRegistration::WatcherRegistration(std::string_view kind, Check check) {
 
 PartOwner owner_of(const ScenarioPlan::Part& part) {
   const std::string owner = written_owner(part);
-  if (owner == "test" || watching_kinds().contains(part.kind)) {
+  if (owner == "test" || owner == "provider" || watching_kinds().contains(part.kind)) {
     return PartOwner::kTest;
   }
   return owner == "users" ? PartOwner::kUsers : PartOwner::kSystem;
@@ -48,10 +48,11 @@ void check_owner(const ScenarioPlan& plan,
   const std::string owner = written_owner(part);
   const auto watcher = watching_kinds().find(part.kind);
   const Node node = part.node.at("belongs_to");
-  if (owner != "system" && owner != "users" && owner != "test") {
-    diagnostics.error(node,
-                      "expected system, users or test, found " + quote(yaml_text(node)),
-                      suggestion(owner, std::vector<std::string>{"system", "users", "test"}));
+  if (owner != "system" && owner != "users" && owner != "provider" && owner != "test") {
+    diagnostics.error(
+        node,
+        "expected system, users, provider or test, found " + quote(yaml_text(node)),
+        suggestion(owner, std::vector<std::string>{"system", "users", "provider", "test"}));
   } else if (node && owner != "test" && watcher != watching_kinds().end()) {
     diagnostics.error(node, "a " + part.kind + " always belongs to the test", "remove belongs_to");
   } else if (owner != "system" && part.node.at("machine")) {

@@ -1,7 +1,8 @@
-// Components that are not part of the design: the devices of users, and test equipment.
+// Components that are not part of the design: the devices of users, the services of providers, and
+// test equipment.
 //
-// Such a component runs like any other. It has no price, is no limit and no single point of
-// failure, and pictures leave it out.
+// Such a component runs like any other. It has no price, is in no zone, is no limit and no single
+// point of failure, and pictures leave it out.
 #pragma once
 
 #include <cstdint>      // uint8_t
@@ -13,7 +14,8 @@ namespace napkin {
 
 enum class PartOwner : std::uint8_t { kSystem, kUsers, kTest };
 
-/// The value of `belongs_to`. A watching kind always belongs to the test.
+/// The value of `belongs_to`. A provider is treated as test equipment. A watching kind always
+/// belongs to the test.
 [[nodiscard]] PartOwner owner_of(const ScenarioPlan::Part& part);
 
 /// False for devices and test equipment. The clients that send the load count as part of the

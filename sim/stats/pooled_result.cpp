@@ -83,6 +83,7 @@ void merge_instance(InstanceResult& into, const InstanceResult& other) {
 void merge_component(ComponentResult& into, const ComponentResult& other) {
   merge_named(into.instances, other.instances, &InstanceResult::address, merge_instance);
   into.transfers.merge(other.transfers);
+  into.one_way.merge(other.one_way);
   for (const auto& [operation, requests] : other.sent) {
     into.sent[operation] += requests;
   }

@@ -182,6 +182,7 @@ struct ComponentResult {
   std::map<std::string, std::int64_t>
       sent{};             // requests of its users by operation; in no result file
   Transfers transfers{};  // since the warm-up; in no result file
+  Tally one_way{};        // messages that were sent to it; `failed` are the dropped ones
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };

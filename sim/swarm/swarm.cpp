@@ -63,7 +63,7 @@ void SwarmReport::add(std::uint64_t seed, TrialOutcome outcome) {
   if (!outcome.broken.empty()) {
     ++failed;
     if (failures.size() < kFailuresKept) {
-      failures.push_back({seed, std::move(outcome.broken)});
+      failures.push_back({seed, std::move(outcome.broken), std::move(outcome.explanation)});
     }
   } else if (outcome.is_undecided) {
     ++undecided;
@@ -71,13 +71,17 @@ void SwarmReport::add(std::uint64_t seed, TrialOutcome outcome) {
 }
 
 SwarmReport run_swarm(const TrialSource& trials, const SwarmOptions& options) {
+  return run_swarm([&trials](std::uint64_t seed) { return trials.run(trials.draw(seed)); },
+                   options);
+}
+
+SwarmReport run_swarm(const std::function<TrialOutcome(std::uint64_t seed)>& trial,
+                      const SwarmOptions& options) {
   OrderedReport report(options);
   run_in_parallel(
       options.seeds,
       options.threads,
-      [&](std::size_t number) {
-        report.add(number, trials.run(trials.draw(options.first_seed + number)));
-      },
+      [&](std::size_t number) { report.add(number, trial(options.first_seed + number)); },
       [&report](std::size_t) { return report.goes_on(); });
   return report.take();
 }

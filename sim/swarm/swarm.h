@@ -16,6 +16,7 @@ namespace napkin {
 struct TrialFailure {
   std::uint64_t seed = 0;
   std::vector<std::string> broken;
+  std::string explanation{};
 };
 
 /// The results of many trials. It has only counts and the first failures, so memory does not grow
@@ -53,5 +54,9 @@ struct SwarmOptions {
 
 /// Runs one trial for each seed. The report is the same for any number of threads.
 [[nodiscard]] SwarmReport run_swarm(const TrialSource& trials, const SwarmOptions& options);
+
+/// The same for any thread-safe function of the seed.
+[[nodiscard]] SwarmReport run_swarm(const std::function<TrialOutcome(std::uint64_t seed)>& trial,
+                                    const SwarmOptions& options);
 
 }  // namespace napkin

@@ -56,16 +56,6 @@ Duration share_of(Duration duration, std::int64_t percent) {
   return duration / 100 * percent / 1ms * 1ms;
 }
 
-/// The operations that it sends and measures, besides those that others call.
-std::vector<std::string> sent_by(const ScenarioPlan::Part& part) {
-  const std::vector<std::string> received = part.plan.profile.operation_names();
-  std::vector<std::string> sent = part.plan.profile.measured;
-  std::erase_if(sent, [&received](const std::string& operation) {
-    return std::ranges::find(received, operation) != received.end();
-  });
-  return sent;
-}
-
 /// Settings for the whole run, as events at its start.
 void draw_load(const ScenarioPlan::Part& part,
                const TrialRules& rules,
@@ -100,7 +90,7 @@ std::vector<std::string> recovery_of(const ScenarioPlan& plan) {
     if (owner_of(part) == PartOwner::kTest) {
       continue;  // an audit expects the data of the written timeline
     }
-    for (const std::string& operation : sent_by(part)) {
+    for (const std::string& operation : operations_sent_by(part)) {
       add_once(objectives,
                fmt::format("failed({}, after {}ms) == 0",
                            operation,
@@ -139,6 +129,51 @@ std::string list_text(const std::vector<std::string>& items) {
 }
 
 }  // namespace
+
+std::vector<std::string> operations_sent_by(const ScenarioPlan::Part& part) {
+  const std::vector<std::string> received = part.plan.profile.operation_names();
+  std::vector<std::string> sent = part.plan.profile.measured;
+  std::erase_if(sent, [&received](const std::string& operation) {
+    return std::ranges::find(received, operation) != received.end();
+  });
+  return sent;
+}
+
+ScenarioTree scenario_of_trial(const ScenarioTree& base,
+                               const std::vector<std::string>& planned,
+                               const Trial& trial) {
+  ScenarioTree tree = with_setting(base, {"run.seed", fmt::format("{}", trial.seed)});
+  for (const Setting& setting : trial.settings) {
+    tree = with_setting(std::move(tree), setting);
+  }
+  std::vector<std::string> events =
+      collected(trial.events, [&](const TrialEvent& event) { return event.text(); });
+  std::ranges::copy(planned, std::back_inserter(events));
+  std::vector<std::string> objectives;
+  for (const std::string& objective : trial.objectives) {
+    objectives.push_back(yaml_scalar(objective, true));
+  }
+  tree = with_setting(std::move(tree), {"timeline", list_text(events)});
+  return with_setting(std::move(tree), {"expect", list_text(objectives)});
+}
+
+TrialOutcome outcome_of_run(const Trial& trial, const RunResult& result) {
+  TrialOutcome outcome{.is_complete = result.complete,
+                       .incomplete_reason = result.incomplete_reason,
+                       .effort = result.events};
+  for (const AuditLine& line : result.audit) {
+    if (!line.ok) {
+      outcome.broken.push_back(line.name);
+      outcome.is_defect = true;
+    }
+  }
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.happened && event.entry < trial.events.size()) {
+      ++outcome.events[trial.events[event.entry].name];
+    }
+  }
+  return outcome;
+}
 
 TrialSource::TrialSource(const ScenarioTree& scenario, Prepare prepare)
     : base_(scenario), prepare_(std::move(prepare)) {
@@ -265,19 +300,7 @@ bool TrialSource::promises(const Trial& trial, const std::string& objective) con
 }
 
 ScenarioTree TrialSource::scenario_of(const Trial& trial) const {
-  ScenarioTree tree = with_setting(base_, {"run.seed", fmt::format("{}", trial.seed)});
-  for (const Setting& setting : trial.settings) {
-    tree = with_setting(std::move(tree), setting);
-  }
-  std::vector<std::string> events =
-      collected(trial.events, [&](const TrialEvent& event) { return event.text(); });
-  std::ranges::copy(actions_, std::back_inserter(events));
-  std::vector<std::string> objectives;
-  for (const std::string& objective : trial.objectives) {
-    objectives.push_back(yaml_scalar(objective, true));
-  }
-  tree = with_setting(std::move(tree), {"timeline", list_text(events)});
-  return with_setting(std::move(tree), {"expect", list_text(objectives)});
+  return scenario_of_trial(base_, actions_, trial);
 }
 
 /// The runs without faults matter only after a miss, so only a miss starts them.
@@ -319,25 +342,12 @@ TrialOutcome TrialSource::run_once(const Trial& trial, std::uint32_t replication
   if (result.complete) {  // the promises are about the end of a run
     judge_expectations(plan.expectations, {&result, 1}, judged);
   }
-  TrialOutcome outcome{.is_complete = result.complete,
-                       .incomplete_reason = result.incomplete_reason,
-                       .effort = result.events};
+  TrialOutcome outcome = outcome_of_run(trial, result);
   for (const ExpectationResult& objective : judged.expectations) {
     if (objective.verdict == Verdict::kMissed) {
       outcome.broken.push_back(objective.text);
     }
     outcome.is_undecided = outcome.is_undecided || objective.verdict == Verdict::kInconclusive;
-  }
-  for (const AuditLine& line : result.audit) {
-    if (!line.ok) {
-      outcome.broken.push_back(line.name);
-      outcome.is_defect = true;
-    }
-  }
-  for (const TimelineEvent& event : result.timeline) {
-    if (event.happened && event.entry < trial.events.size()) {
-      ++outcome.events[trial.events[event.entry].name];
-    }
   }
   return outcome;
 }

@@ -33,8 +33,21 @@ struct TrialOutcome {
   /// Objectives that are missed even without the faults, and so are no broken promises.
   std::vector<std::string> missed_anyway{};
   std::string incomplete_reason{};
-  std::uint64_t effort = 0;  ///< the simulated events of the run with faults
+  std::uint64_t effort = 0;   ///< the simulated events of the run with faults
+  std::string explanation{};  ///< of the first broken objective; may be empty
 };
+
+/// The trial as a scenario. `base` has no timeline and no objectives. `planned` are further entries
+/// of the timeline.
+[[nodiscard]] ScenarioTree scenario_of_trial(const ScenarioTree& base,
+                                             const std::vector<std::string>& planned,
+                                             const Trial& trial);
+
+/// The outcome of a run of the trial, without its objectives.
+[[nodiscard]] TrialOutcome outcome_of_run(const Trial& trial, const RunResult& result);
+
+/// The operations that a part sends and measures, besides those that others call.
+[[nodiscard]] std::vector<std::string> operations_sent_by(const ScenarioPlan::Part& part);
 
 /// Draws and runs the trials of a scenario.
 ///

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
 #include "sim/spec/fault.h"
 
 namespace napkin {
@@ -56,7 +57,13 @@ const std::vector<FaultRow>& fault_table() {
       {HostFault::kClockDrift,
        "clock drift",
        R"(drift_clock: "{0}", drift_ppm: {2})",
-       {"100", "-100", "10000", "-10000"}}};
+       {"100", "-100", "10000", "-10000"}},
+      {HostFault::kRestartInPlace, "restart in place", R"(crash: "{0}")"},
+      {HostFault::kOneWayPartition, "one-way partition", Manner::kIsUnheard},
+      {HostFault::kNarrowLink,
+       "narrow link",
+       R"(degrade: ["{0}"], bandwidth: {2})",
+       {"100kbps", "10Mbps"}}};
   return kTable;
 }
 
@@ -67,20 +74,6 @@ Duration draw_length(RandomStream& random) {
   constexpr Duration kUnits[] = {1ms, 10ms, 100ms, 1s};
   const Duration unit = kUnits[random.below(4)];
   return unit * static_cast<std::int64_t>(1 + random.below(unit == Duration{1s} ? 3 : 9));
-}
-
-/// A host by its number, or by a role that it has when the fault happens.
-std::string draw_host(const ScenarioPlan::Part& part, bool has_roles, RandomStream& random) {
-  std::string address = part.name;
-  for (const InstanceStep& step : part.plan.profile.instance_steps) {
-    const auto count = static_cast<std::uint64_t>(step.count);
-    const std::uint64_t drawn = random.below(count + (has_roles ? step.roles.size() : 0));
-    if (drawn >= count) {
-      return address + "." + step.roles[drawn - count];
-    }
-    address += (step.name.empty() ? "" : "." + step.name) + fmt::format("[{}]", drawn);
-  }
-  return address;
 }
 
 class FaultSchedule {
@@ -129,15 +122,7 @@ class FaultSchedule {
     const FaultRow& row = *one_of(rows_, random_);
     const std::string host = draw_host(part_, tolerance_.roles, random_);
     const std::string other = draw_host(part_, tolerance_.roles, random_);
-    const std::string& amount = one_of(row.amounts, random_);
-    if (const auto* const manner = std::get_if<Fault::Manner>(&row.action)) {
-      const double speed =
-          parse_quantity(amount, QuantityKind::kRatio).value_or(Quantity{.value = 1}).value;
-      const Fault fault{.target = host, .manner = *manner, .other = other, .speed = speed};
-      return {.name = row.name, .action = fault.action()};
-    }
-    const auto& action = std::get<std::string>(row.action);
-    return {.name = row.name, .action = fmt::format(fmt::runtime(action), host, other, amount)};
+    return napkin::draw_fault(row.fault, host, other, random_);
   }
 
   const ScenarioPlan::Part& part_;
@@ -150,6 +135,39 @@ class FaultSchedule {
 };
 
 }  // namespace
+
+std::vector<HostFault> all_host_faults() {
+  return collected(fault_table(), &FaultRow::fault);
+}
+
+std::string draw_host(const ScenarioPlan::Part& part, bool has_roles, RandomStream& random) {
+  std::string address = part.name;
+  for (const InstanceStep& step : part.plan.profile.instance_steps) {
+    const auto count = static_cast<std::uint64_t>(step.count);
+    const std::uint64_t drawn = random.below(count + (has_roles ? step.roles.size() : 0));
+    if (drawn >= count) {
+      return address + "." + step.roles[drawn - count];
+    }
+    address += (step.name.empty() ? "" : "." + step.name) + fmt::format("[{}]", drawn);
+  }
+  return address;
+}
+
+TrialEvent draw_fault(HostFault fault,
+                      const std::string& target,
+                      const std::string& other,
+                      RandomStream& random) {
+  const FaultRow& row = *std::ranges::find(fault_table(), fault, &FaultRow::fault);
+  const std::string& amount = one_of(row.amounts, random);
+  if (const auto* const manner = std::get_if<Fault::Manner>(&row.action)) {
+    const double speed =
+        parse_quantity(amount, QuantityKind::kRatio).value_or(Quantity{.value = 1}).value;
+    const Fault drawn{.target = target, .manner = *manner, .other = other, .speed = speed};
+    return {.name = row.name, .action = drawn.action()};
+  }
+  const auto& action = std::get<std::string>(row.action);
+  return {.name = row.name, .action = fmt::format(fmt::runtime(action), target, other, amount)};
+}
 
 void limit_partitions(std::vector<TrialEvent>& events) {
   constexpr int kPartitionsMax = 32;  // in both directions

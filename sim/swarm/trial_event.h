@@ -35,6 +35,21 @@ struct FaultPeriod {
                                                   const FaultPeriod& period,
                                                   RandomStream& random);
 
+/// All faults that the table of this module knows.
+[[nodiscard]] std::vector<HostFault> all_host_faults();
+
+/// A host of a component by its number, or with `has_roles` by a role that it has at that time.
+[[nodiscard]] std::string draw_host(const ScenarioPlan::Part& part,
+                                    bool has_roles,
+                                    RandomStream& random);
+
+/// A fault of `target` with a random amount, and without its times. `other` is the second side of a
+/// partition.
+[[nodiscard]] TrialEvent draw_fault(HostFault fault,
+                                    const std::string& target,
+                                    const std::string& other,
+                                    RandomStream& random);
+
 /// Removes the last partitions if there are more than a timeline can contain.
 void limit_partitions(std::vector<TrialEvent>& events);
 

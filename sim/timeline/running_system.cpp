@@ -86,7 +86,7 @@ RunningSystem::Hosts RunningSystem::find_hosts(const Address& address, const Reg
     const bool in_zone = steps.size() == 1 || !steps[1].index ||
                          *steps[1].index == AddressStep::kEvery ||
                          *steps[1].index == static_cast<std::int64_t>(host->zone());
-    if (in_zone && host->options().in_data_centre) {
+    if (in_zone && is_in_a_zone(*host)) {
       found.push_back(host.get());
     }
   }

@@ -132,6 +132,8 @@ endfunction()
 # scripts/generated tries all combinations, and more ordinary scenarios.
 napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py usual 2500k gate 6M)
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
+# Its budget counts systems.
+napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 50 gate 300)
 napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k gate 800k long 6500k)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm/swarm_everywhere.sh help 20)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm/swarm_everywhere.sh applications 4)

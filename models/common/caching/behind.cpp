@@ -21,6 +21,9 @@ void declare(Declaration<BehindKeys>& keys) {
       .help("size of the request");
   declare_timeout(keys, &BehindKeys::timeout);
   keys.include(&BehindKeys::policy);
+  keys.check([](const BehindKeys& options, const KeyPlaces& places) {
+    options.policy.refuse_cancelling(places);
+  });
   keys.check([](const BehindKeys& behind, const KeyPlaces& places) {
     if (behind.write_back && !behind.write) {
       places.error("write_back", "the cache writes to no store", "add write, such as db.write");

@@ -3,7 +3,7 @@
 #include <cstdint>   // int64_t
 #include <optional>  // optional
 
-#include "models/common/calls/call_keys.h"
+#include "models/common/calls/call_timeout.h"
 
 namespace napkin::components {
 
@@ -13,7 +13,7 @@ struct BehindKeys {
   std::optional<CallReference> write;
   std::optional<Duration> write_back;
   std::int64_t bytes = 0;  ///< of a request
-  Duration timeout{0};
+  CallTimeout timeout;
   PolicyKeys policy;
 };
 

@@ -3,55 +3,6 @@
 // In the namespace of the structs, which belong to the algorithms, so that the compiler finds them.
 namespace napkin::algorithms {
 
-void declare(Declaration<RetrySchedule::Options>& keys) {
-  keys.about("How a failed call is retried");
-  keys.choice<Backoff>("backoff",
-                       &RetrySchedule::Options::backoff,
-                       {{"none", Backoff::kNone},
-                        {"immediate", Backoff::kImmediate},
-                        {"fixed", Backoff::kFixed},
-                        {"incremental", Backoff::kIncremental},
-                        {"exponential", Backoff::kExponential}})
-      .otherwise("exponential")
-      .help("how the wait grows from one retry to the next");
-  keys.choice<Jitter>("jitter",
-                      &RetrySchedule::Options::jitter,
-                      {{"none", Jitter::kNone},
-                       {"full", Jitter::kFull},
-                       {"equal", Jitter::kEqual},
-                       {"decorrelated", Jitter::kDecorrelated}})
-      .otherwise("full")
-      .help("how the wait is randomised, so that callers do not retry at the same time");
-  keys.count("retries", &RetrySchedule::Options::retries_max)
-      .at_most(1000)
-      .otherwise("3")
-      .role(KeyRole::kRetries)
-      .help("attempts after the first one");
-  keys.duration("base", &RetrySchedule::Options::base)
-      .otherwise("100ms")
-      .help("wait before the first retry");
-  keys.duration("increment", &RetrySchedule::Options::increment)
-      .otherwise("100ms")
-      .acts_with("backoff", {"incremental"})
-      .help("with incremental: added to the wait after each retry");
-  keys.number("multiplier", &RetrySchedule::Options::multiplier)
-      .at_least(1)
-      .otherwise("2")
-      .acts_with("backoff", {"exponential"})
-      .help("with exponential: factor between one wait and the next");
-  keys.duration("cap", &RetrySchedule::Options::cap).otherwise("20s").help("the longest wait");
-  keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
-    if (options.cap < options.base) {
-      places.error("cap", "cap is less than base", "make cap at least base");
-    }
-    if (options.jitter == Jitter::kDecorrelated && options.backoff != Backoff::kExponential) {
-      places.error("jitter",
-                   "decorrelated jitter needs exponential backoff",
-                   "write backoff: exponential, or jitter: full");
-    }
-  });
-}
-
 void declare(Declaration<CircuitBreaker::Options>& keys) {
   keys.about("A circuit breaker: stops calls to a target that keeps failing");
   keys.count("failures", &CircuitBreaker::Options::failures_max)
@@ -163,17 +114,12 @@ std::vector<Profile::Limit> limits_of(const PolicyKeys& policy, std::string_view
   return limits;
 }
 
-void declare(Declaration<RetryKeys>& keys) {
-  keys.about("How a failed call is retried");
-  keys.topic("retry");
-  keys.include(&RetryKeys::schedule);
-  keys.boolean("conflicts", &RetryKeys::conflicts)
-      .otherwise("false")
-      .help("also retry after a conflict, as with optimistic concurrency");
-  keys.ratio("budget", &RetryKeys::budget)
-      .at_most("1000%")
-      .role(KeyRole::kRetryBudget)
-      .help("maximum retries, as a share of first attempts; default: no limit");
+void PolicyKeys::refuse_cancelling(const KeyPlaces& places) const {
+  if (client && client->cancels) {
+    places.error_at(client->node.at("cancels"),
+                    "cancels has no effect, because only a step has a caller that can leave",
+                    "remove cancels");
+  }
 }
 
 void declare(Declaration<BreakerKeys>& keys) {
@@ -266,6 +212,8 @@ void declare(Declaration<PolicyKeys>& keys) {
   keys.key("connections", &PolicyKeys::connections, connections_value())
       .help("connection pool; a call keeps one for all its attempts");
   keys.object("tcp", &PolicyKeys::tcp).help("a request that the program writes in several parts");
+  keys.key("client", &PolicyKeys::client, client_value())
+      .help("a client of its own; these keys override the section client of the callee");
   keys.go_with({"tied"}, {"hedge_after"});
   keys.check([](const PolicyKeys& options, const KeyPlaces& places) {
     if (options.tied && !options.hedge_after) {

@@ -8,22 +8,13 @@
 #include "models/algorithms/resilience/adaptive_throttle.h"
 #include "models/algorithms/resilience/circuit_breaker.h"
 #include "models/algorithms/resilience/retry_budget.h"
-#include "models/algorithms/resilience/retry_schedule.h"
 #include "models/common/calls/split_writes.h"
+#include "models/common/client/client_keys.h"
 #include "sim/component/call_reference.h"
 #include "sim/component/profile.h"
 #include "sim/schema/declaration.h"
 
 namespace napkin::components {
-
-/// `retry` of a call.
-struct RetryKeys {
-  algorithms::RetrySchedule::Options schedule;
-  std::optional<double> budget;  ///< retries per first attempt
-  bool conflicts = false;        ///< also retry after a conflict
-};
-
-void declare(Declaration<RetryKeys>& keys);
 
 /// `breaker` of a call.
 struct BreakerKeys {
@@ -79,14 +70,19 @@ struct PolicyKeys {
   std::optional<CallLimit> limit;
   std::optional<ConnectionKeys> connections;
   std::optional<TcpKeys> tcp;
+  std::optional<ClientKeys> client;  ///< overrides that of the callee
 
   /// True if a call is exactly one request: no retries, and no policy that could reject it.
   [[nodiscard]] bool is_single_try() const {
-    return !retry && !hedge_after && !breaker && !throttle && !limit && !connections && !tcp;
+    return !retry && !hedge_after && !breaker && !throttle && !limit && !connections && !tcp &&
+           !(client && client->retry);
   }
 
   /// True if a call needs only its timeout.
-  [[nodiscard]] bool is_plain() const { return is_single_try() && !deadline; }
+  [[nodiscard]] bool is_plain() const { return is_single_try() && !deadline && !client; }
+
+  /// Reports `client.cancels` in a call that no request of another caller causes.
+  void refuse_cancelling(const KeyPlaces& places) const;
 };
 
 void declare(Declaration<PolicyKeys>& keys);

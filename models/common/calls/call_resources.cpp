@@ -55,7 +55,7 @@ ConnectionPool::ConnectionPool(Host& host,
 
 ConnectionPool::~ConnectionPool() = default;
 
-OpenConnections* ConnectionPool::connections_for(CallTarget call) {
+OpenConnections* ConnectionPool::connections_for(CallTarget call, Target& client) {
   if (call.component == nullptr || !OpenConnections::are_needed(keys_, *call.component)) {
     return nullptr;
   }
@@ -65,7 +65,7 @@ OpenConnections* ConnectionPool::connections_for(CallTarget call) {
     }
   }
   connections_.push_back(std::make_unique<OpenConnections>(
-      host_, call, keys_, slots(), has_real_connections_ ? keys_.open : Duration::zero()));
+      host_, call, client, keys_, slots(), has_real_connections_ ? keys_.open : Duration::zero()));
   return connections_.back().get();
 }
 

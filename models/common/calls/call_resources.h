@@ -39,8 +39,9 @@ class ConnectionPool final : public HostResource {
   /// How long a call waits for a slot.
   [[nodiscard]] Duration timeout() const { return keys_.timeout; }
 
-  /// The connections for `call`. Null if the slots stand for them.
-  [[nodiscard]] OpenConnections* connections_for(CallTarget call);
+  /// The connections for `call`. Null if the slots stand for them. The `client` of the first call
+  /// to a callee chooses their servers.
+  [[nodiscard]] OpenConnections* connections_for(CallTarget call, Target& client);
 
   [[nodiscard]] ResourceState state(Time now) const override;
 

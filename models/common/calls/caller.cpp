@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "models/common/calls/caller_defaults.h"
+#include "models/common/calls/choice.h"
 #include "models/common/calls/open_connections.h"
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
@@ -32,30 +32,16 @@ class UnderWay {
   CallSlots* slots_;
 };
 
-/// Reports the reply of the chosen server to its component, even if the waiting process is
-/// destroyed.
-class Choice {
- public:
-  Choice(Component& component, Host& caller, Endpoint& server)
-      : component_(component), caller_(caller), server_(server), since_(caller.kernel().now()) {}
-
-  ~Choice() { component_.on_outcome(caller_, server_, reply, caller_.kernel().now() - since_); }
-
-  Choice(const Choice&) = delete;
-  Choice& operator=(const Choice&) = delete;
-
-  Reply reply = Reply::failed(Status::kRejected);  ///< given up: no information about the server
-
- private:
-  Component& component_;
-  Host& caller_;
-  Endpoint& server_;
-  Time since_;
-};
-
 /// Results that a throttle counts as overload.
 bool is_refusal(Status status) {
   return status == Status::kOverloaded || status == Status::kRateLimited;
+}
+
+/// `policy`, with the values of its client for the keys that it lacks.
+PolicyKeys with_defaults(PolicyKeys policy, const ClientKeys& client) {
+  policy.deadline = policy.deadline ? policy.deadline : client.deadline;
+  policy.retry = policy.retry ? policy.retry : client.retry;
+  return policy;
 }
 
 }  // namespace
@@ -63,10 +49,11 @@ bool is_refusal(Status status) {
 Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomStream random)
     : host_(host),
       target_(target),
-      is_plain_(policy.is_plain() && defaults_of(*target.component) == nullptr),
+      client_(host, *target.component, policy.client),
+      is_plain_(policy.is_plain() && !client_.keys->guards_calls()),
       stays_on_device_(!host.options().in_data_centre &&
                        target.component->hosts() == std::vector{&host}),
-      policy_(with_defaults(policy, *target.component)),
+      policy_(with_defaults(policy, *client_.keys)),
       is_tied_(policy.tied && &target.component->entrance(host.region()) == &host.region() &&
                TiedServer::are_behind(*target.component)),
       random_(random) {
@@ -88,7 +75,7 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   }
   if (const std::optional<ConnectionKeys>& keys = policy_.connections) {
     pool_ = &ConnectionPool::of(host_, *keys, target.component->name(), target);
-    connections_ = pool_->connections_for(target);
+    connections_ = pool_->connections_for(target, client());
   }
   if (policy_.limit) {
     const auto slots =
@@ -113,7 +100,7 @@ Time Caller::end_of_attempt(const Request& request, Duration timeout) const {
 
 Call Caller::attempt(const Request& request, Duration timeout) {
   count_single();
-  return Call(host_, *target_.component, prepare(request), end_after(timeout));
+  return Call(host_, client(), prepare(request), end_after(timeout));
 }
 
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
@@ -202,7 +189,7 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
     reply = co_await connections_->call(prepare(request), end_of_attempt(request, timeout), tried);
   } else {
     ++counts_.attempts;
-    Call call(host_, *target_.component, prepare(request), end_after(timeout), tried);
+    Call call(host_, client(), prepare(request), end_after(timeout), tried);
     reply = co_await call;
     tried = call.server();
   }
@@ -225,7 +212,7 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
 /// Sends a request whose last part waits until the server has acknowledged the first one.
 Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const Endpoint*& tried) {
   ++counts_.attempts;
-  Component& target = *target_.component;
+  Target& target = client().client_for(host_, request);
   const Region& entrance = target.entrance(host_.region());
   const Time end = end_of_attempt(request, timeout);
   Request sent = prepare(request);
@@ -233,17 +220,20 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
     co_await writes_->begin(sent, entrance, end);
     co_return co_await Call(host_, target, sent, end, tried);
   }
-  Endpoint* const server = target.route(sent, host_, tried);
-  if (server == nullptr) {
-    co_return host_.failure_of(target, Status::kUnavailable);
+  Choice choice(target, host_, sent, tried);
+  Reply reply = Reply::failed(Status::kUnavailable);
+  while (Endpoint* const server = choice.server()) {
+    tried = server;
+    Request rest = sent;
+    reply = co_await writes_->begin(rest, *server, end);
+    if (reply.ok()) {
+      Call call(host_, *server, rest, end);
+      call.blame_no_one();
+      reply = co_await call;
+    }
+    choice.end(reply);
   }
-  tried = server;
-  Choice choice(target, host_, *server);
-  choice.reply = co_await writes_->begin(sent, *server, end);
-  if (choice.reply.ok()) {
-    choice.reply = co_await Call(host_, *server, sent, end);
-  }
-  co_return choice.reply;
+  co_return choice.blamed(reply);
 }
 
 /// Sends a second request to another instance if the first has no reply in time. The first good
@@ -255,11 +245,11 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
   ++counts_.attempts;
   Gather calls(host_, 2);
   calls.leave_at(end);
-  calls.send(*target_.component, sent, tried);
+  calls.send(client(), sent, tried);
   co_await calls.until(1, std::min(end, add_checked(now, *policy_.hedge_after)));
   if (calls.under_way() > 0 && host_.kernel().now() < end) {
     ++counts_.attempts;
-    calls.send(*target_.component, sent, calls.server(0));
+    calls.send(client(), sent, calls.server(0));
     co_await calls.until(1, end);
   }
   tried = calls.server(0);
@@ -274,13 +264,13 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
 
 /// The same, but the server that begins first cancels the request at the other one.
 Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoint*& tried) {
-  Component& target = *target_.component;
+  Target& target = client().client_for(host_, request);
   const Time now = host_.kernel().now();
   const Time end = end_of_attempt(request, timeout);
   const Request sent = prepare(request);
   std::array<Endpoint*, 2> servers{target.route(sent, host_, tried)};
   if (servers[0] == nullptr) {
-    co_return host_.failure_of(target, Status::kUnavailable);
+    co_return host_.failure_of(target.callee(), Status::kUnavailable);
   }
   servers[1] = target.route(sent, host_, servers[0]);
   tried = servers[0];
@@ -303,7 +293,11 @@ Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoi
   Reply best = calls.reply(0);
   for (std::size_t index = 0; index < servers.size() && servers[index] != nullptr; ++index) {
     const bool has_ended = index < calls.size() && calls.ended(index);
-    const Reply reply = has_ended ? calls.reply(index) : Reply::failed(Status::kRejected);
+    const bool has_timed_out = index < calls.size() && host_.kernel().now() >= end;
+    Reply reply = has_ended ? calls.reply(index)
+                            : Reply::failed(has_timed_out ? Status::kTimeout : Status::kRejected);
+    reply.inherited = reply.inherited && reply.status != Status::kRefused &&
+                      reply.status != Status::kReset;  // the gather has marked all failures
     target.on_outcome(host_, *servers[index], reply, host_.kernel().now() - now);
     best = is_answer(reply.status) ? reply : best;
   }

@@ -5,6 +5,7 @@
 
 #include "models/common/calls/call_keys.h"
 #include "models/common/calls/call_resources.h"
+#include "models/common/client/callee.h"
 #include "sim/component/directory.h"
 #include "sim/net/call.h"
 #include "sim/random/random.h"
@@ -12,10 +13,10 @@
 
 namespace napkin::components {
 
-/// The client side of one call in a scenario: applies its retries and other policies.
+/// One call in a scenario: applies its retries and other policies.
 ///
-/// Breaker, budget, limit and connections are local to the host, as in a client library. Each
-/// attempt is routed again, and avoids the instance that failed last.
+/// Breaker, budget, limit and connections belong to this call and this host. The Client of the host
+/// chooses the server of each attempt, if possible not the one that failed last.
 class alignas(64) Caller {
  public:
   /// `host` and the target's component must outlive it.
@@ -41,6 +42,11 @@ class alignas(64) Caller {
   [[nodiscard]] Time end_of_attempt(const Request& request, Duration timeout) const;
 
   [[nodiscard]] const CallTarget& target() const { return target_; }
+
+  /// The target that chooses the server.
+  [[nodiscard]] Target& client() const { return *client_.target; }
+
+  [[nodiscard]] const ClientKeys& client_keys() const { return *client_.keys; }
 
   /// Requests since the last restart of statistics, and the messages sent for them: one, and one
   /// for each retry and hedge.
@@ -77,9 +83,10 @@ class alignas(64) Caller {
   [[nodiscard]] bool may_send();
   [[nodiscard]] bool is_final(Status status) const;
 
-  // The members that a plain call needs come first, in one cache line.
+  // The members that a plain call needs come first.
   Host& host_;
   CallTarget target_;
+  CallClient client_;
   bool is_plain_;
   bool stays_on_device_;  // steps on a device call other steps on the same device
   Counts counts_;

@@ -81,18 +81,35 @@ void ConnectionPort::set_expected(bool is_expected) {
   }
 }
 
-Endpoint* Dialler::route(const Request& request, Host& caller, const Endpoint* avoid) {
-  Request first = request;
-  first.operation = static_cast<OperationId>(request.value);
+Request Dialler::first_of(const Request& opening) {
+  Request first = opening;
+  first.operation = static_cast<OperationId>(opening.value);
   first.content = Content();
-  Endpoint* const server = callee_.route(first, caller, avoid);
+  return first;
+}
+
+Endpoint* Dialler::route(const Request& request, Host& caller, const Endpoint* avoid) {
+  Endpoint* const server = client_.route(first_of(request), caller, avoid);
   return server == nullptr ? nullptr : &port_of(*server);
+}
+
+Endpoint* Dialler::route_again(const Request& request,
+                               Host& caller,
+                               const Endpoint& refusing,
+                               std::size_t refusals) {
+  Endpoint* const server = client_.route_again(
+      first_of(request), caller, static_cast<const ConnectionPort&>(refusing).server(), refusals);
+  return server == nullptr ? nullptr : &port_of(*server);
+}
+
+void Dialler::on_news(Endpoint& chosen, const Reply& reply, Duration latency) {
+  client_.on_news(static_cast<ConnectionPort&>(chosen).server(), reply, latency);
 }
 
 void Dialler::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) {
   // A connection to a server of a store does not show that this server has the key.
   const Status status = reply.ok() && callee_.places_requests() ? Status::kRejected : reply.status;
-  callee_.on_outcome(
+  client_.on_outcome(
       caller, static_cast<ConnectionPort&>(chosen).server(), {.status = status}, latency);
 }
 

@@ -69,24 +69,36 @@ class ConnectionPort final : public Endpoint, private HostListener {
   std::set<std::uint64_t> numbers_;   // of the open connections
 };
 
-/// The target of a new connection: the port of the instance that the callee chooses. Only the
+/// The target of a new connection: the port of the instance that the client chooses. Only the
 /// region that chooses uses it.
 class Dialler final : public Target {
  public:
-  Dialler(Component& callee, const PoolEnd& pool) : callee_(callee), pool_(pool) {}
+  Dialler(Component& callee, Target& client, const PoolEnd& pool)
+      : callee_(callee), client_(client), pool_(pool) {}
 
   [[nodiscard]] Region& region() const override { return callee_.region(); }
 
-  [[nodiscard]] Region& entrance(Region& from) const override { return callee_.entrance(from); }
+  [[nodiscard]] Region& entrance(Region& from) const override { return client_.entrance(from); }
+
+  [[nodiscard]] Patience patience() const override { return client_.patience(); }
 
   /// The value of `request` is the operation of the callee that needs the connection.
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
+  void on_news(Endpoint& chosen, const Reply& reply, Duration latency) override;
+  Endpoint* route_again(const Request& request,
+                        Host& caller,
+                        const Endpoint& refusing,
+                        std::size_t refusals) override;
 
   [[nodiscard]] ConnectionPort& port_of(Endpoint& server);
 
  private:
+  /// The request that needs the connection.
+  [[nodiscard]] static Request first_of(const Request& opening);
+
   Component& callee_;
+  Target& client_;
   PoolEnd pool_;
   std::unordered_map<const Endpoint*, std::unique_ptr<ConnectionPort>> ports_;  // never iterated
 };

@@ -3,20 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/ranges.h"
+#include "models/common/calls/choice.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
 
 namespace {
 
-/// The period in which a pool closes idle connections, and compares its list with the servers.
-constexpr Duration kMaintainEvery = 1s;
-
 /// Each connection varies `max_age` by this share in both directions, as grpc-java does.
 constexpr double kAgeJitter = 0.1;
-
-constexpr std::uint32_t kConnectionNoteBytes = 100;
 
 ShardedCallee* counting_store(Component& callee) {
   auto* const store = dynamic_cast<ShardedCallee*>(&callee);
@@ -32,11 +27,14 @@ bool OpenConnections::are_needed(const ConnectionKeys& keys, const Component& ca
 
 OpenConnections::OpenConnections(Host& host,
                                  CallTarget first_call,
+                                 Target& client,
                                  const ConnectionKeys& keys,
                                  const Pool* slots,
                                  Duration opens_in)
     : Endpoint(host, host.name()),
       callee_(*first_call.component),
+      client_(client),
+      learner_(dynamic_cast<Client*>(&client)),
       first_operation_(first_call.operation),
       store_(counting_store(callee_)),
       binds_calls_(!callee_.places_requests()),
@@ -45,6 +43,7 @@ OpenConnections::OpenConnections(Host& host,
       opens_in_(opens_in),
       connect_(host.region().world().operations().id("connect")),
       dialler_(callee_,
+               client,
                {.inbox = this,
                 .operation = connect_,
                 .open_work = keys.open_work.value_or(Duration::zero()),
@@ -55,6 +54,9 @@ OpenConnections::OpenConnections(Host& host,
               static_cast<std::uint32_t>(host.resources().size())) {
   if (store_ != nullptr) {
     store_->share_map_with(host);
+  }
+  if (binds_calls_ && learner_ != nullptr) {
+    learner_->on_ejection([this](const Endpoint& server) { leave(server); });
   }
   host.add_listener(*this);
   host.run_in_background([this] { return maintain(); });
@@ -106,48 +108,80 @@ Task<Reply> OpenConnections::call(Request request, Time end, const Endpoint*& tr
     const std::uint64_t newest = last_number_;
     const Status status = co_await take(use, group_of(nullptr), request, end, tried);
     if (status != Status::kOk) {
-      co_return Reply{.status = status, .inherited = true};
+      co_return host().failure_of(callee_, status);
     }
     const bool was_open = use.connection_->number <= newest;
     Reply reply;
     if (binds_calls_) {
-      tried = &use.connection_->port->server();
-      reply = co_await Call(host(), use.connection_->port->server(), request, end);
+      Endpoint& server = use.connection_->port->server();
+      tried = &server;
+      reply = co_await call_bound(server, request, end);
     } else {
-      Call call(host(), callee_, request, end, tried);
+      Call call(host(), client_, request, end, tried);
       reply = co_await call;
       tried = call.server();
     }
     const bool has_reply = reply.status != Status::kTimeout || now() < end;
     use.give_back(has_reply && reply.status == Status::kTimeout ? Status::kOk : reply.status);
     // A real caller has seen the end of this connection, and would not have used it.
-    if (!binds_calls_ || !was_open || reply.status != Status::kRefused) {
+    if (!binds_calls_ || !was_open || !reply.is_refusal()) {
+      if (binds_calls_ && !is_answer(reply.status)) {
+        Packet::Destination{.target = &callee_}.inherit_failure(host(), reply);
+      }
       co_return reply;
     }
-    host().region().failures().add(&callee_, Status::kRefused, -1);
   }
 }
 
-Task<Reply> OpenConnections::call_store(Request request, Time end, const Endpoint*& tried) {
-  Endpoint& server = *callee_.route(request, host(), tried);
-  tried = &server;
+Task<Reply> OpenConnections::call_bound(Endpoint& server, Request request, Time end) {
   const Time since = now();
-  Use use(*this, request);
-  const Status status = co_await take(use, group_of(&server), request, end, nullptr);
-  if (status != Status::kOk) {
-    callee_.on_outcome(host(), server, Reply::failed(status), now() - since);
-    co_return Reply{.status = status, .inherited = true};
+  Call call(host(), server, request, end);
+  call.blame_no_one();
+  const Reply reply = co_await call;
+  if (learner_ != nullptr) {
+    learner_->report(server, reply, now() - since);
   }
-  const Reply reply = co_await Call(host(), callee_, server, request, end);
-  use.give_back(reply.status == Status::kTimeout && now() < end ? Status::kOk : reply.status);
   co_return reply;
+}
+
+Task<Reply> OpenConnections::call_store(Request request, Time end, const Endpoint*& tried) {
+  Choice choice(client_, host(), request, tried);
+  Reply reply = Reply::failed(Status::kUnavailable);
+  while (Endpoint* const server = choice.server()) {
+    tried = server;
+    Use use(*this, request);
+    reply = Reply::failed(co_await take(use, group_of(server), request, end, nullptr));
+    if (reply.ok()) {
+      Call call(host(), callee_, *server, request, end);  // names the store for its history
+      call.blame_no_one();
+      reply = co_await call;
+      use.give_back(reply.status == Status::kTimeout && now() < end ? Status::kOk : reply.status);
+    }
+    choice.end(reply);
+  }
+  co_return choice.blamed(reply);
+}
+
+void OpenConnections::leave(const Endpoint& server) {
+  for (Group& group : groups_) {
+    for (const auto& [place, connection] : group.connections.all()) {
+      if (connection.is_open && &connection.port->server() == &server) {
+        group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
+      }
+    }
+  }
+  changed_.notify();
 }
 
 Task<bool> OpenConnections::hold(Use& use, Request request, Time end) {
   Endpoint* const server =
       store_ == nullptr ? nullptr : &store_->known_primary(request.key, host());
   request.operation = first_operation_;
-  co_return co_await take(use, group_of(server), request, end, nullptr) != Status::kOverloaded;
+  const Status status = co_await take(use, group_of(server), request, end, nullptr);
+  if (status == Status::kOverloaded) {
+    host().blame(&callee_, status);
+  }
+  co_return status != Status::kOverloaded;
 }
 
 OpenConnections::Group& OpenConnections::group_of(Endpoint* server) {
@@ -174,7 +208,6 @@ void OpenConnections::attach(Use& use, Group& group, const Connection& connectio
   group.connections.change(connection, [](Connection& one) { ++one.calls; });
 }
 
-/// Counts a failure against the callee.
 Task<Status> OpenConnections::take(
     Use& use, Group& group, Request request, Time end, const Endpoint* avoid) {
   const Time since = now();
@@ -198,9 +231,6 @@ Task<Status> OpenConnections::take(
     }
     co_await changed_.wait(host().tasks(), end);
   }
-  if (status == Status::kOverloaded || status == Status::kUnavailable) {  // a Call counts others
-    host().blame(&callee_, status);
-  }
   if (now() > since) {
     host().note(request.trace, TimeCause::kWaiting, since);
   }
@@ -223,9 +253,13 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
   Reply reply;
   if (ConnectionPort* const port = use.group_->port) {
     set_port(port);
-    reply = co_await Call(host(), *port, opening, end);
+    Call call(host(), *port, opening, end);
+    call.blame_no_one();
+    reply = co_await call;
   } else {
-    reply = co_await Call(host(), dialler_, opening, end, avoid);
+    Call call(host(), dialler_, opening, end, avoid);
+    call.blame_no_one();
+    reply = co_await call;
   }
   if (!reply.ok()) {
     set_port(reply.status == Status::kTimeout ? connection.port : nullptr);
@@ -236,7 +270,7 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
     const bool is_in_time = opens_in_ < end - now();
     co_await host().sleep(is_in_time ? opens_in_ : std::max(end - now(), Duration::zero()));
     if (!is_in_time) {
-      co_return host().failure_of(callee_, Status::kTimeout).status;
+      co_return Status::kTimeout;
     }
   }
   connections.change(connection, [this](Connection& one) {
@@ -270,131 +304,6 @@ Task<void> OpenConnections::open_spare(Group& group, const Connection& connectio
   group.connections.change(connection, [](Connection& one) { --one.calls; });
   const Time end = add_saturating(now(), add_saturating(kMaintainEvery + keys_.timeout, opens_in_));
   use.give_back(co_await open(use, request, end, nullptr));
-}
-
-void OpenConnections::tidy(Group& group) {
-  std::int64_t spare = group.connections.lasting() - (is_running_ ? kept() : 0);
-  const bool is_wanted = slots_ != nullptr && slots_->waiting() > 0;
-  const Duration idle_max =
-      is_running_ ? keys_.idle_timeout.value_or(Duration::zero()) : Duration::zero();
-  bool has_retired = false;
-  const auto idle_since = spare > 0 && !is_wanted ? std::optional(now() - idle_max) : std::nullopt;
-  for (const Connection* const due : group.connections.due(now(), idle_since)) {
-    const Connection& connection = *due;
-    if (!connection.is_ending && now() >= connection.retires_at) {
-      record_decision(host().region(), DecisionType::kRetiredConnection, connection.port->host());
-      group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
-      has_retired = true;
-      --spare;
-    }
-    const bool is_spare = !connection.is_ending && spare > 0 && !is_wanted &&
-                          now() - connection.idle_since >= idle_max;
-    if (connection.calls == 0 && (connection.is_ending || is_spare)) {
-      spare -= is_spare ? 1 : 0;
-      if (connection.port != nullptr) {
-        send(*connection.port,
-             {.type = ConnectionNote::Type::kClose,
-              .number = connection.number,
-              .abandoned = connection.abandoned});
-      }
-      group.connections.erase(connection);
-    }
-  }
-  if (has_retired) {
-    fill(group);
-  }
-}
-
-/// Runs from each start of the host until its next crash.
-Task<void> OpenConnections::maintain() {
-  while (true) {
-    const bool was_running = std::exchange(is_running_, is_in_service(host()));
-    if (is_running_ && !was_running && store_ == nullptr) {
-      fill(group_of(nullptr));
-    } else if (is_running_ && !was_running) {
-      for (const std::uint64_t key : store_->key_of_each_shard(0)) {
-        fill(group_of(callee_.route({.operation = first_operation_, .key = key}, host(), nullptr)));
-      }
-    }
-    co_await host().sleep(kMaintainEvery);
-    is_running_ = is_running_ && is_in_service(host());
-    for (Group& group : groups_) {
-      tidy(group);
-      compare(group, !is_running_);
-    }
-  }
-}
-
-/// Repairs the effects of lost messages and of restarts.
-void OpenConnections::compare(const Group& group, bool is_last) {
-  std::vector<ConnectionPort*> ports;
-  if (group.port != nullptr) {
-    ports.push_back(group.port);
-  }
-  for (const auto& [place, connection] : group.connections.all()) {
-    if (connection.is_open) {
-      add_once(ports, connection.port);
-    }
-  }
-  for (ConnectionPort* const port : ports) {
-    ConnectionNote note{
-        .type = ConnectionNote::Type::kCompare, .number = last_number_, .is_last = is_last};
-    for (const auto& [place, connection] : group.connections.all()) {
-      if (!connection.is_open) {
-        note.opening.push_back(connection.number);
-      } else if (connection.port == port) {
-        note.open.push_back(connection.number);
-      }
-    }
-    send(*port, std::move(note));
-  }
-}
-
-void OpenConnections::send(ConnectionPort& port, ConnectionNote note) {
-  post(host(),
-       port,
-       {.operation = connect_,
-        .bytes = kConnectionNoteBytes,
-        .content = Content::of(std::move(note))});
-}
-
-Task<Reply> OpenConnections::handle(const Request& request, Packet&) {
-  std::vector<std::uint64_t> lost = request.content.as<std::vector<std::uint64_t>>();
-  std::ranges::sort(lost);
-  for (Group& group : groups_) {
-    const std::int64_t before = group.connections.lasting();
-    for (const auto& [place, connection] : group.connections.all()) {
-      if (std::ranges::binary_search(lost, connection.number)) {
-        group.connections.change(connection, [](Connection& one) { one.is_ending = true; });
-      }
-    }
-    if (group.connections.lasting() < before) {
-      tidy(group);
-      fill(group);
-      changed_.notify();
-    }
-  }
-  co_return Reply{};
-}
-
-/// The operating system closes the connections of a dead process. After a loss of power, the
-/// servers keep them until the host is back.
-void OpenConnections::host_crashed(DiskFate) {
-  is_running_ = false;
-  for (Group& group : groups_) {
-    group.connections = ConnectionList(keys_.is_multiplexed());
-    if (host().crash_manner() == CrashManner::kProcessDies) {
-      compare(group, true);
-    }
-  }
-}
-
-bool OpenConnections::reaches(const Endpoint& instance) const {
-  return std::ranges::any_of(groups_, [&instance](const Group& group) {
-    return std::ranges::any_of(group.connections.all(), [&instance](const auto& entry) {
-      return entry.second.is_open && &entry.second.port->server() == &instance;
-    });
-  });
 }
 
 }  // namespace napkin::components

@@ -16,6 +16,7 @@
 #include "models/common/calls/connection_list.h"
 #include "models/common/calls/connection_port.h"
 #include "models/common/calls/sharded_callee.h"
+#include "models/common/client/client.h"
 #include "sim/component/directory.h"
 #include "sim/station/signal.h"
 
@@ -32,9 +33,11 @@ class OpenConnections final : private Endpoint, private HostListener {
 
  public:
   /// `slots` limit the calls of the pool; null with `multiplex`. `opens_in`: the time to open a
-  /// connection, besides its messages. `first_call` is a call that uses the pool.
+  /// connection, besides its messages. `first_call` is a call that uses the pool, and `client`
+  /// chooses its servers.
   OpenConnections(Host& host,
                   CallTarget first_call,
+                  Target& client,
                   const ConnectionKeys& keys,
                   const Pool* slots,
                   Duration opens_in);
@@ -81,6 +84,10 @@ class OpenConnections final : private Endpoint, private HostListener {
   [[nodiscard]] bool stays_for_ever() const { return binds_calls_ && !keys_.max_age && kept() > 0; }
 
  private:
+  /// The period in which a pool closes idle connections, and compares its list with the servers.
+  static constexpr Duration kMaintainEvery = 1s;
+  static constexpr std::uint32_t kConnectionNoteBytes = 100;
+
   /// The connections of a group that stay open while they are idle.
   [[nodiscard]] std::int64_t kept() const {
     return keys_.is_multiplexed() ? keys_.maximum : keys_.minimum;
@@ -94,6 +101,7 @@ class OpenConnections final : private Endpoint, private HostListener {
   [[nodiscard]] Task<Status> take(
       Use& use, Group& group, Request request, Time end, const Endpoint* avoid);
   [[nodiscard]] Task<Status> open(Use& use, Request request, Time end, const Endpoint* avoid);
+  [[nodiscard]] Task<Reply> call_bound(Endpoint& server, Request request, Time end);
   [[nodiscard]] Task<Reply> call_store(Request request, Time end, const Endpoint*& tried);
   void fill(Group& group);
   [[nodiscard]] Task<void> open_spare(Group& group, const Connection& connection);
@@ -109,7 +117,12 @@ class OpenConnections final : private Endpoint, private HostListener {
 
   void host_restarted() override {}
 
+  /// The client has ejected the server, so its connections take no further calls.
+  void leave(const Endpoint& server);
+
   Component& callee_;
+  Target& client_;
+  Client* learner_;  // the same; null if the callee chooses the server itself
   OperationId first_operation_;
   ShardedCallee* store_;  // null unless the callee counts connections
   bool binds_calls_;      // a call goes to the instance of its connection

@@ -18,7 +18,7 @@ class ShardedCallee {
   [[nodiscard]] virtual std::vector<std::uint64_t> key_of_each_shard(std::uint64_t seed) const = 0;
 
   /// The server that `caller` takes for the primary of a key. Requires: `counts_connections()`.
-  [[nodiscard]] virtual Endpoint& known_primary(std::uint64_t key, const Host& caller) = 0;
+  [[nodiscard]] virtual Endpoint& known_primary(std::uint64_t key, Host& caller) = 0;
 
   /// `caller` will use the map of the shards. Call it before the run, or for a further host of a
   /// known region.

@@ -58,12 +58,14 @@ Task<Reply> SplitWrites::begin(Request& request, Endpoint& server, Time end) {
   }
   Receiver& receiver = receivers_.try_emplace(&server.host(), server.host()).first->second;
   const Time since = host_.kernel().now();
-  const Reply reply = co_await Call(host_,
-                                    receiver,
-                                    {.operation = request.operation,
-                                     .bytes = bytes - request.bytes,
-                                     .value = static_cast<std::uint64_t>(delay->count()),
-                                     .deadline = end});
+  Call call(host_,
+            receiver,
+            {.operation = request.operation,
+             .bytes = bytes - request.bytes,
+             .value = static_cast<std::uint64_t>(delay->count()),
+             .deadline = end});
+  call.blame_no_one();
+  const Reply reply = co_await call;
   host_.note(request.trace, TimeCause::kNetwork, since);
   co_return reply;
 }

@@ -25,7 +25,7 @@ class SplitWrites {
 
   /// Awaitable: sends the first part of `request` to `server` and waits for its acknowledgement.
   /// Then `request` has only the remaining bytes. Returns the failure if the server is not reached
-  /// before `end`.
+  /// before `end`, and counts it against no component.
   [[nodiscard]] Task<Reply> begin(Request& request, Endpoint& server, Time end);
 
   /// The same for a server that `region` will choose, so that only the time of the messages counts.

@@ -52,7 +52,7 @@ bool HeldReader::end(std::uint64_t object, std::uint64_t token) {
 
 Task<Reply> HeldReader::read(Request request) {
   request.bytes = static_cast<std::uint32_t>(keys_.bytes);
-  Reply reply = co_await caller_.call(request, keys_.timeout);
+  Reply reply = co_await caller_.call(request, keys_.timeout.with(caller_.client_keys()));
   if (may_have_ring_) {
     reply.content = Content();
   }

@@ -4,9 +4,6 @@ namespace napkin::components {
 
 namespace {
 
-/// How long a caller avoids a member that did not answer.
-constexpr Duration kAvoidFor = 1s;
-
 /// The interval between attempts to find another primary while the known one is silent. With
 /// heartbeats, the next primary is found 1.05 times `fail_over_after` after a fault. Callers should
 /// follow soon.
@@ -18,10 +15,8 @@ constexpr std::uint32_t bit(std::size_t member) {
 
 }  // namespace
 
-CallerView::CallerView(std::size_t shards, std::size_t members)
-    : count_(static_cast<std::uint32_t>(members)),
-      shards_(shards),
-      members_({.avoid_for = kAvoidFor}) {}
+CallerView::CallerView(std::size_t shards, std::size_t members, ServerHealth& health)
+    : count_(static_cast<std::uint32_t>(members)), shards_(shards), members_(&health) {}
 
 void CallerView::add_shard() {
   shards_.emplace_back();
@@ -54,7 +49,7 @@ std::size_t CallerView::choose_replica(std::size_t shard,
   const std::size_t primary = shards_[shard].primary;
   const auto is_candidate = [&](std::size_t member) {
     return member != primary && (near & bit(member)) != 0 &&
-           !members_.avoids(shard * count_ + member, now);
+           !members_->avoids(shard * count_ + member, now);
   };
   std::size_t candidates = 0;
   for (std::size_t member = 0; member < count_; ++member) {
@@ -62,7 +57,7 @@ std::size_t CallerView::choose_replica(std::size_t shard,
   }
   if (candidates == 0) {
     const bool is_primary_near =
-        (near & bit(primary)) != 0 && !members_.avoids(shard * count_ + primary, now);
+        (near & bit(primary)) != 0 && !members_->avoids(shard * count_ + primary, now);
     return near == ~0U || is_primary_near ? primary : choose_replica(shard, random, now);
   }
   std::size_t skipped = random.below(candidates);
@@ -79,7 +74,7 @@ void CallerView::on_outcome(
   const auto number = static_cast<std::uint32_t>(member);
   if (status == Status::kUnavailable) [[unlikely]] {
     on_rejection(shard, number, reply.value, now);
-  } else if (members_.learn(shard * count_ + member, status, now, now - latency)) {
+  } else if (members_->on_result(shard * count_ + member, status, now, now - latency).has_failed) {
     on_failure(shards_[shard], number, status == Status::kTimeout, now);
   } else if (is_answer(status)) {
     on_answer(shards_[shard], number);
@@ -102,7 +97,7 @@ void CallerView::on_rejection(std::size_t shard,
   known.tried &= ~bit(member);
   const bool names_another =
       name != 0 && name != name_of(member) &&
-      !members_.avoids(shard * count_ + static_cast<std::size_t>(name - 1), now);
+      !members_->avoids(shard * count_ + static_cast<std::size_t>(name - 1), now);
   if (!names_another) {
     on_failure(known, member, false, now);
   } else if (name != name_of(known.primary)) {
@@ -119,14 +114,6 @@ void CallerView::on_failure(Shard& shard, std::uint32_t member, bool is_silent, 
   } else {
     shard.follow((member + 1) % count_, false);
   }
-}
-
-CallerView& CallerViews::of(const Host& caller) {
-  CallerView& view = views_.try_emplace(&caller, 0, members_).first->second;
-  while (view.shards() < shards_) {
-    view.add_shard();
-  }
-  return view;
 }
 
 }  // namespace napkin::components

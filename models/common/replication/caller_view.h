@@ -1,19 +1,12 @@
 #pragma once
 
-#include <cstddef>        // size_t
-#include <cstdint>        // uint32_t, uint64_t
-#include <unordered_map>  // unordered_map
-#include <vector>         // vector
+#include <cstddef>  // size_t
+#include <cstdint>  // uint32_t, uint64_t
+#include <vector>   // vector
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/server_health.h"
 #include "sim/net/request.h"
 #include "sim/random/random.h"
-
-namespace napkin {
-
-class Host;
-
-}  // namespace napkin
 
 namespace napkin::components {
 
@@ -27,8 +20,13 @@ namespace napkin::components {
 /// another member, until one of them accepts the call or names another primary.
 class CallerView {
  public:
-  /// The first member of each shard is believed to be the primary.
-  CallerView(std::size_t shards, std::size_t members);
+  /// The first member of each shard is believed to be the primary. `health` must outlive the view,
+  /// and numbers the members by shard, then by their own number.
+  CallerView(std::size_t shards, std::size_t members, ServerHealth& health);
+
+  /// The rules of a caller that has no section `client`.
+  static constexpr Duration kAvoidFor = 1s;
+  static constexpr std::int64_t kTimeouts = 1;
 
   [[nodiscard]] std::size_t shards() const { return shards_.size(); }
 
@@ -40,6 +38,11 @@ class CallerView {
   /// The member that the caller takes for the primary.
   [[nodiscard]] std::size_t known_primary(std::size_t shard) const {
     return shards_[shard].primary;
+  }
+
+  /// True until a primary has accepted a call, and while it seems to be silent.
+  [[nodiscard]] bool is_searching(std::size_t shard) const {
+    return !shards_[shard].is_known || shards_[shard].silent_until > Time{0};
   }
 
   /// A random replica that answers; the primary if there is none. `near` has a bit for each member
@@ -78,26 +81,7 @@ class CallerView {
 
   std::uint32_t count_;
   std::vector<Shard> shards_;
-  AvoidedServers members_;  // by shard, then by number
-};
-
-/// The views of all callers of a store. Each host has its own: an instance of a service, or the
-/// users of a `clients` component. So a caller that is cut off together with an old primary goes on
-/// to use it, while the others have found the next one.
-class CallerViews {
- public:
-  /// `members`: of each shard.
-  explicit CallerViews(std::size_t members) : members_(members) {}
-
-  void add_shard() { ++shards_; }
-
-  /// The view of a host. Its first call creates it.
-  [[nodiscard]] CallerView& of(const Host& caller);
-
- private:
-  std::size_t shards_ = 0;
-  std::size_t members_;
-  std::unordered_map<const Host*, CallerView> views_;  // never iterated
+  ServerHealth* members_;
 };
 
 }  // namespace napkin::components

@@ -29,6 +29,7 @@ struct MemberRules {
   /// transaction must be in one shard. Otherwise the structure executes any request as a whole.
   bool separates_keys = false;
   std::optional<StoreFlaw> flaw{};
+  bool forwards = false;  ///< with Raft: followers pass requests on to the leader
 
   [[nodiscard]] const StoreOperation& of(OperationId operation) const {
     return operations[static_cast<std::size_t>(operation)];

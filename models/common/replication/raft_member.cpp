@@ -71,7 +71,8 @@ RaftMember::RaftMember(Host& host,
             static_cast<std::uint32_t>(rules.replication.replicas),
             number,
             raft_options(rules.replication),
-            *this) {
+            *this),
+      port_(*this) {
   raft_.start_with_leader();
   host.add_listener(*this);
 }
@@ -81,21 +82,28 @@ void RaftMember::hold(MemberData::Factory make) {
   structure_ = make_();
 }
 
-std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Packet&) {
+std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Packet& packet) {
   if (std::optional<Reply> reply = raft_.receive(request)) {
     return reply;
   }
   const bool may_answer = rules_.replicas_answer && !rules_.of(request.operation).changes;
-  return may_answer || raft_.leads() ? std::nullopt : std::optional(redirection());
+  const bool may_forward = rules_.forwards && packet.caller().owner() != host().owner();
+  return may_answer || raft_.leads() || may_forward ? std::nullopt : std::optional(redirection());
 }
 
 Task<Reply> RaftMember::handle(const Request& request, Packet& packet) {
+  return rules_.forwards && !raft_.leads() ? forward(request, packet) : serve_here(request, packet);
+}
+
+Task<Reply> RaftMember::serve_here(const Request& request, Packet& packet) {
   return rules_.of(request.operation).changes ? serve(request, packet) : execute(request, packet);
 }
 
 Reply RaftMember::redirection() const {
   const std::optional<std::uint32_t> leader = raft_.leader();
-  return {.status = Status::kUnavailable, .value = leader ? CallerView::name_of(*leader) : 0};
+  return {.status = Status::kUnavailable,
+          .is_redirect = true,
+          .value = leader ? CallerView::name_of(*leader) : 0};
 }
 
 Task<Reply> RaftMember::read(const Request& request) {

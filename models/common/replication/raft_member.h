@@ -74,6 +74,21 @@ class RaftMember final : public StoreMember,
     Reply* result = nullptr;
   };
 
+  /// Gets the requests that other members forward. The results count them only at those members.
+  class ForwardPort final : public Endpoint {
+   public:
+    explicit ForwardPort(RaftMember& member)
+        : Endpoint(member.host(), member.address()), member_(member) {}
+
+    Task<Reply> handle(const Request& request, Packet& packet) override;
+
+   private:
+    RaftMember& member_;
+  };
+
+  [[nodiscard]] Task<Reply> serve_here(const Request& request, Packet& packet);
+  [[nodiscard]] Task<Reply> forward(const Request& request, Packet& packet);
+
   Task<Reply> read(const Request& request) override;
   Task<Reply> write(const Request& request, Packet& packet) override;
   [[nodiscard]] Task<void> work_as_replica(Content entry);
@@ -93,6 +108,7 @@ class RaftMember final : public StoreMember,
   std::deque<Waiting> waiting_;                       // in the order of the log
   std::deque<Applied> applied_at_;                    // of the last entries with a change
   RaftServer raft_;
+  ForwardPort port_;
 };
 
 }  // namespace napkin::components

@@ -204,7 +204,9 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .help(
           "false: a primary goes on although the control group may have replaced it; shows what a "
           "split brain loses");
+  declare_client(keys, &Keys::client);
   keys.check([](const Keys& options, const KeyPlaces& places) {
+    check_client(options.client, options.client_choices(), places);
     if (options.replicas > 1 && options.acknowledgements >= options.replicas) {
       places.error("acknowledgements", "expected fewer acknowledgements than replicas");
     }

@@ -4,6 +4,7 @@
 #include <optional>  // optional
 
 #include "models/algorithms/replication/log_shipping.h"
+#include "models/common/client/client_keys.h"
 #include "sim/kernel/time.h"
 #include "sim/random/law.h"
 #include "sim/schema/declaration.h"
@@ -32,6 +33,11 @@ struct ReplicationKeys {
   bool replaces_empty_primary = true;
   bool needs_all_shards = false;
   std::optional<Law> ship{};  ///< CPU time of a primary for each record and replica
+  std::optional<ClientKeys> client{};
+
+  [[nodiscard]] ClientChoices client_choices() const {
+    return {.of_entry = replicas > 1 && !replication};
+  }
 
   /// With Raft, the members elect their primary themselves.
   [[nodiscard]] bool needs_control() const {

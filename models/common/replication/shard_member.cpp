@@ -115,7 +115,9 @@ bool ShardMember::may_serve(OperationId operation) const {
 }
 
 Reply ShardMember::redirection() const {
-  return {.status = Status::kUnavailable, .value = CallerView::name_of(known_primary_)};
+  return {.status = Status::kUnavailable,
+          .is_redirect = true,
+          .value = CallerView::name_of(known_primary_)};
 }
 
 /// Rejects a piece of an old primary, and one that would leave a gap.

@@ -44,7 +44,8 @@ struct KeyFetch {
 /// again.
 void KeyMover::begin_copies() {
   job_ = present_job();
-  view_ = CallerView(map().shards(), setup_.movers.front().size());
+  health_.clear();
+  view_ = CallerView(map().shards(), setup_.movers.front().size(), health_);
   sources_.clear();
   for (const KeyFlow& flow : map().flows) {
     if (flow.to == shard()) {

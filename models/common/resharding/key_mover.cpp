@@ -46,7 +46,7 @@ KeyMover::KeyMover(StoreMember& member, const MoverSetup& setup, Content map)
       map_(std::move(map)),
       known_in_(member.term()),
       cleaned_(this->map().epoch),
-      view_(this->map().shards(), setup.movers.front().size()) {
+      view_(this->map().shards(), setup.movers.front().size(), health_) {
   member.use_gate(*this);
   host().add_listener(*this);
   host().run_in_background([this] { return work(); });

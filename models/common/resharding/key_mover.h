@@ -146,8 +146,9 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   Job job_;                                // for which `sources_` are copied
   Job stopped_in_;                      // the copy and the term in which the writes ended here ...
   algorithms::LogPosition stopped_at_;  // ... after this record
-  CallerView view_;                     // of the other shards
-  Signal changed_;                      // its map, its role, or the progress of a copy
+  ServerHealth health_{{.eject_for = CallerView::kAvoidFor, .timeouts = CallerView::kTimeouts}};
+  CallerView view_;  // of the other shards
+  Signal changed_;   // its map, its role, or the progress of a copy
   Signal wanted_;
   std::int64_t differences_ = 0;
   double fetched_ = 0;

@@ -2,26 +2,10 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
 
 #include "sim/base/printable.h"
-#include "sim/net/call.h"
 
 namespace napkin::components {
-
-namespace {
-
-/// Answers the checks that name no operation. Only a live process answers, and it needs no core.
-class LivenessPort final : public Endpoint {
- public:
-  using Endpoint::Endpoint;
-
-  std::optional<Reply> handle_at_once(const Request&, const Packet&) override { return Reply{}; }
-
-  Task<Reply> handle(const Request&, Packet&) override { co_return Reply{}; }
-};
-
-}  // namespace
 
 void declare(Declaration<HealthCheckKeys>& keys) {
   using CountedFrom = HealthCheckKeys::CountedFrom;
@@ -86,82 +70,16 @@ void HealthCheckKeys::check_call(const std::vector<CallReference>& checked,
   }
 }
 
-/// The checks of one server.
-class HealthChecker::Watch {
- public:
-  Watch(HealthChecker& checker, Endpoint& server, Report report)
-      : checker_(checker),
-        server_(server),
-        port_(server.host(), server.address()),
-        report_(std::move(report)) {}
+CheckRules HealthCheckKeys::rules() const {
+  return {.every = every,
+          .timeout = waits_a_period ? every : timeout,
+          .failures = failures,
+          .successes = successes,
+          .counts_from_end = counted_from == CountedFrom::kEnd};
+}
 
-  /// Runs again after a restart of the checking host, which has forgotten the earlier results.
-  Task<void> run() {
-    Host& host = checker_.host_;
-    const HealthCheckKeys& keys = checker_.keys_;
-    is_up_ = true;
-    contrary_ = 0;
-    const std::uint64_t phase =
-        checker_.phases_.below(static_cast<std::uint64_t>(keys.every.count()));
-    co_await host.sleep(keys.every - Duration{static_cast<std::int64_t>(phase)});
-    while (true) {
-      if (keys.counted_from == HealthCheckKeys::CountedFrom::kEnd) {
-        co_await check(++started_);
-      } else {
-        host.tasks().spawn(check(++started_));
-      }
-      co_await host.sleep(keys.every);
-    }
-  }
-
- private:
-  Task<void> check(std::int64_t number) {
-    Host& host = checker_.host_;
-    const HealthCheckKeys& keys = checker_.keys_;
-    const Duration timeout = keys.waits_a_period ? keys.every : keys.timeout;
-    const Time end = add_checked(host.kernel().now(), timeout);
-    Endpoint& called = keys.call ? server_ : port_;
-    const Reply reply = co_await Call(host, called, {.operation = checker_.operation_}, end);
-    if (!keys.call && !is_answer(reply.status) && server_.host().owner() != host.owner()) {
-      // The failure was counted against the component, but this check is none of its operations.
-      host.region().failures().add(server_.host().owner(), reply.status, -1);
-    }
-    if (number > newest_) {  // with a long timeout, a later check may have ended first
-      newest_ = number;
-      count(is_answer(reply.status));
-    }
-  }
-
-  void count(bool has_succeeded) {
-    contrary_ = has_succeeded == is_up_ ? 0 : contrary_ + 1;
-    if (contrary_ >= (is_up_ ? checker_.keys_.failures : checker_.keys_.successes)) {
-      is_up_ = has_succeeded;
-      contrary_ = 0;
-    }
-    report_(is_up_);
-  }
-
-  HealthChecker& checker_;
-  Endpoint& server_;
-  LivenessPort port_;
-  Report report_;
-  bool is_up_ = true;
-  std::int64_t contrary_ = 0;  // results in a row that contradict `is_up_`
-  std::int64_t started_ = 0;   // checks
-  std::int64_t newest_ = 0;    // the number of the newest check that has ended
-};
-
-HealthChecker::HealthChecker(Host& host, const HealthCheckKeys& keys, const Directory& directory)
-    : host_(host),
-      keys_(keys),
-      operation_(directory.operations().id(keys.call ? keys.call->operation : "health check")),
-      phases_(host.region().seed(), host.name(), "checks") {}
-
-HealthChecker::~HealthChecker() = default;
-
-void HealthChecker::watch(Endpoint& server, Report report) {
-  Watch& watch = *watches_.emplace_back(std::make_unique<Watch>(*this, server, std::move(report)));
-  host_.run_in_background([&watch] { return watch.run(); });
+std::optional<OperationId> HealthCheckKeys::operation(const Directory& directory) const {
+  return call ? std::optional(directory.operations().id(call->operation)) : std::nullopt;
 }
 
 }  // namespace napkin::components

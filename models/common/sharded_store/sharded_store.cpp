@@ -9,6 +9,7 @@
 #include "models/common/calls/connection_table.h"
 #include "models/common/control/control_group.h"
 #include "models/common/replication/backup_host.h"
+#include "models/common/replication/caller_view.h"
 #include "models/common/replication/raft_member.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/resharding/key_moves.h"
@@ -51,12 +52,18 @@ std::vector<Profile::Work> ShardedStore::works_of_change(const Law& work,
 }
 
 ShardedStore::ShardedStore(const ComponentContext& context, Options options)
-    : StructureServers(context),
+    : WithClients(
+          context,
+          options.rules.replication.client.value_or(ClientKeys{})
+              .over({.eject_for = CallerView::kAvoidFor, .timeouts = CallerView::kTimeouts}),
+          options.rules.replication.client_choices()),
       options_(std::move(options)),
       observer_(*this),
       callers_choose_(options_.max_connections || !options_.regions.members.empty()),
       placement_(std::make_shared<const KeyPlacement>(options_.placement,
                                                       static_cast<std::size_t>(options_.shards))) {
+  options_.rules.forwards =
+      client_keys()->entry.value_or(ClientKeys::Entry::kPrimary) != ClientKeys::Entry::kPrimary;
   add_entrances();
   for (std::int64_t shard = 0; shard < options_.shards; ++shard) {
     add_shard();
@@ -91,9 +98,6 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
     options_.host.limit(*members_.back());
     add_endpoint(*members_.back());
     addresses.members.push_back(members_.back().get());
-  }
-  for (Entrance& entrance : entrances_) {
-    entrance.views.add_shard();
   }
   if (control_) {
     control_->add_shard();

@@ -8,8 +8,8 @@
 #include <vector>    // vector
 
 #include "models/common/calls/sharded_callee.h"
+#include "models/common/client/callee.h"
 #include "models/common/control/membership.h"
-#include "models/common/replication/caller_view.h"
 #include "models/common/replication/member_rules.h"
 #include "models/common/replication/store_observer.h"
 #include "models/common/resharding/shard_map.h"
@@ -30,9 +30,9 @@ class StoreMember;
 ///
 /// The members get their information only from messages, see ShardMember. ControlGroup replaces a
 /// silent primary by the replica with the most advanced log. Acknowledged changes that this replica
-/// has not received are lost, and counted. The component builds the members, routes requests by the
-/// view of the callers, and reports.
-class ShardedStore : public structures::StructureServers,
+/// has not received are lost, and counted. The component builds the members, gives each calling
+/// host a client, and reports.
+class ShardedStore : public WithClients<structures::StructureServers>,
                      public RecordedStore,
                      public ShardedCallee,
                      public ShowsInside {
@@ -63,8 +63,7 @@ class ShardedStore : public structures::StructureServers,
   /// The index of the replicas in `Profile::servers`.
   static constexpr std::size_t kReplicas = 1;
 
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
+  [[nodiscard]] bool outlives(const HostLoss& loss) const override;
 
   /// With servers in several regions, or with connections to them, each caller chooses the server.
   [[nodiscard]] Region& entrance(Region& from) const override {
@@ -79,7 +78,7 @@ class ShardedStore : public structures::StructureServers,
   }
 
   [[nodiscard]] std::vector<std::uint64_t> key_of_each_shard(std::uint64_t seed) const override;
-  [[nodiscard]] Endpoint& known_primary(std::uint64_t key, const Host& caller) override;
+  [[nodiscard]] Endpoint& known_primary(std::uint64_t key, Host& caller) override;
   void share_map_with(const Host& caller) override;
 
   [[nodiscard]] bool places_requests() const override { return true; }
@@ -150,22 +149,24 @@ class ShardedStore : public structures::StructureServers,
   /// Null if keys have never moved.
   [[nodiscard]] const KeyMoves* moves() const { return moves_.get(); }
 
-  /// The member for a request, as far as the caller knows.
-  [[nodiscard]] Endpoint* route_to(std::size_t shard, const Request& request, const Host& caller);
+  /// The shard of a request, as far as callers know; nothing if any shard can serve it. By default
+  /// that of its key.
+  [[nodiscard]] virtual std::optional<std::size_t> shard_of(const Request& request) const {
+    return shard_of_key(request.key, request.operation);
+  }
 
-  /// Chooses between equal servers.
-  [[nodiscard]] RandomStream& routing() { return entrances_.front().routing; }
+  [[nodiscard]] std::size_t shard_of_key(std::uint64_t key, OperationId operation) const;
 
   [[nodiscard]] const MemberRules& rules() const { return options_.rules; }
 
   [[nodiscard]] MemberRules& rules() { return options_.rules; }
 
  private:
-  /// The state of the callers whose requests one region routes.
+  class ShardClient;
+
+  /// What the clients share whose requests one region routes.
   struct Entrance {
-    Kernel* kernel = nullptr;
-    RandomStream routing;
-    CallerViews views;
+    RandomStream routing;      ///< chooses between equal servers
     std::uint32_t near = ~0U;  ///< see CallerView::choose_replica
   };
 
@@ -174,6 +175,7 @@ class ShardedStore : public structures::StructureServers,
   }
 
   void add_entrances();
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
   [[nodiscard]] Host& add_server(const std::string& address,
                                  std::uint32_t shard,
                                  std::uint32_t number);

@@ -3,6 +3,7 @@
 
 #include "models/algorithms/hash/mix.h"
 #include "models/common/control/control_group.h"
+#include "models/common/replication/caller_view.h"
 #include "models/common/replication/store_member.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/common/sharded_store/sharded_store.h"
@@ -12,16 +13,14 @@ namespace napkin::components {
 
 void ShardedStore::add_entrances() {
   if (!callers_choose_) {
-    entrances_.push_back({&kernel(), random("routing"), CallerViews(replicas())});
+    entrances_.push_back({.routing = random("routing")});
     return;
   }
   World& world = region().world();
   for (const auto& from : world.regions()) {
     const std::uint32_t near = options_.regions.members_in(*from);
     entrances_.push_back(
-        {.kernel = &from->kernel(),
-         .routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
-         .views = CallerViews(replicas()),
+        {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
          .near = near == 0 ? ~0U : near});
     if (options_.can_move_keys) {  // all callers read the map of a resharding
       world.keep_together(region(), *from);
@@ -43,50 +42,171 @@ std::vector<Region*> ShardedStore::regions() const {
   return regions;
 }
 
-Endpoint* ShardedStore::route(const Request& request, Host& caller, const Endpoint*) {
-  const std::size_t shard =
-      moves_ == nullptr
-          ? placement_->owner(request.key)
-          : moves_->shard_of(request.key, options_.rules.of(request.operation).changes);
-  return route_to(shard, request, caller);
+std::size_t ShardedStore::shard_of_key(std::uint64_t key, OperationId operation) const {
+  return moves_ == nullptr ? placement_->owner(key)
+                           : moves_->shard_of(key, options_.rules.of(operation).changes);
 }
 
-Endpoint* ShardedStore::route_to(std::size_t shard, const Request& request, const Host& caller) {
-  if (replicas() == 1) {
-    return &member(shard, 0);
+/// A caller that is cut off together with an old primary goes on to use it, while the others have
+/// found the next one.
+class ShardedStore::ShardClient final : public Client {
+ public:
+  ShardClient(const Setup& setup, ShardedStore& store)
+      : Client(setup),
+        store_(store),
+        rules_(store.options_.rules),
+        shared_(store.entrance_of(setup.host)),
+        members_(store.replicas()),
+        view_(0, members_, health()) {
+    record_no_decisions();
   }
-  Entrance& here = entrance_of(caller);
-  CallerView& view = here.views.of(caller);
-  const Time now = here.kernel->now();
-  const MemberRules& rules = options_.rules;
-  const bool spreads = rules.replicas_answer && !rules.of(request.operation).changes;
-  if (!spreads && !rules.replication.fails_over()) {
-    return &member(shard, 0);  // callers have no reason to look for another primary
+
+  [[nodiscard]] std::size_t known_primary(std::size_t shard) {
+    add_shards(shard);
+    return view_.known_primary(shard);
   }
-  return &member(shard,
-                 spreads ? view.choose_replica(shard, here.routing, now, here.near)
-                         : view.choose_primary(shard, now));
+
+ private:
+  /// For a client that enters through other members than the primary.
+  struct Entry {
+    std::size_t member = 0;
+    std::size_t primary = 0;  ///< the last member that has answered without forwarding
+  };
+
+  void add_shards(std::size_t shard) {
+    while (view_.shards() <= shard) {
+      view_.add_shard();
+    }
+  }
+
+  Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) override {
+    if (const std::optional<std::size_t> shard = store_.shard_of(request)) [[likely]] {
+      return &choose_in(*shard, request, now);
+    }
+    chooses_shards_ = true;
+    const std::size_t shards = store_.shards();
+    const std::size_t first = shared_.routing.below(shards);
+    Endpoint* last = nullptr;
+    for (std::size_t step = 0; step < shards; ++step) {
+      Endpoint& server = choose_in((first + step) % shards, request, now);
+      if (&server != avoid && !health().avoids(server.index(), now)) {
+        return &server;
+      }
+      last = last == nullptr || last == avoid ? &server : last;
+    }
+    return last;
+  }
+
+  Endpoint& choose_in(std::size_t shard, const Request& request, Time now) {
+    if (members_ == 1) {
+      return store_.member(shard, 0);
+    }
+    add_shards(shard);
+    if (rules_.forwards) [[unlikely]] {
+      return store_.member(shard, choose_entry(shard, now));
+    }
+    if (rules_.replicas_answer && !rules_.of(request.operation).changes) {
+      return store_.member(shard, view_.choose_replica(shard, shared_.routing, now, shared_.near));
+    }
+    // Without fail-overs, callers have no reason to look for another primary.
+    return store_.member(shard,
+                         rules_.replication.fails_over() ? view_.choose_primary(shard, now) : 0);
+  }
+
+  /// A follower that seems to be up, or else the primary. If all seem dead, they take turns.
+  std::size_t choose_entry(std::size_t shard, Time now) {
+    entries_.resize(std::max(entries_.size(), shard + 1));
+    Entry& entry = entries_[shard];
+    const bool takes_turns = keys().entry == ClientKeys::Entry::kAny;
+    const auto is_up = [&](std::size_t member) {
+      const std::size_t index = shard * members_ + member;
+      return !health().avoids(index, now) && !health().doubts(index);
+    };
+    for (std::size_t step = 0; step < members_; ++step) {
+      const std::size_t member = (entry.member + step + (takes_turns ? 1 : 0)) % members_;
+      if (is_up(member) && (takes_turns || member != entry.primary)) {
+        entry.member = member;
+        return member;
+      }
+    }
+    entry.member = is_up(entry.primary) ? entry.primary : (entry.member + 1) % members_;
+    return entry.member;
+  }
+
+  [[nodiscard]] std::size_t choices(const Request& request) const override {
+    return members_ * (store_.shard_of(request) ? 1 : store_.shards());
+  }
+
+  void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) override {
+    const auto& member = static_cast<const StoreMember&>(server);
+    if (reply.status == Status::kUnavailable && reply.version != 0 && store_.moves_) {
+      store_.moves_->on_rejection(member);
+    } else if (members_ == 1) {
+      if (chooses_shards_) {
+        Client::learn(server, reply, latency, now);
+      }
+    } else if (rules_.forwards) [[unlikely]] {
+      Client::learn(server, reply, latency, now);
+      if (is_answer(reply.status) && !reply.was_forwarded && member.shard() < entries_.size()) {
+        entries_[member.shard()].primary = member.number();
+      }
+    } else if (rules_.flaw != StoreFlaw::kNeverRenewsView) {
+      add_shards(member.shard());
+      view_.on_outcome(member.shard(), member.number(), reply, latency, now);
+    }
+  }
+
+  /// A primary that fails its checks is like one that refuses.
+  void learn_from_check(const Endpoint& server, bool is_up) override {
+    Client::learn_from_check(server, is_up);
+    if (!is_up) {
+      learn(server, Reply::failed(Status::kRefused), Duration::zero(), now());
+    }
+  }
+
+  [[nodiscard]] bool is_unsure_of(const Endpoint& server) const override {
+    const std::size_t shard = static_cast<const StoreMember&>(server).shard();
+    return Client::is_unsure_of(server) || (shard < view_.shards() && view_.is_searching(shard));
+  }
+
+  ShardedStore& store_;
+  const MemberRules& rules_;
+  Entrance& shared_;
+  std::size_t members_;  // of each shard
+  CallerView view_;
+  bool chooses_shards_ = false;  // any shard could serve one of its requests
+  std::vector<Entry> entries_;   // by shard
+};
+
+std::unique_ptr<Client> ShardedStore::make_client(const Client::Setup& setup) {
+  return std::make_unique<ShardClient>(setup, *this);
 }
 
-void ShardedStore::on_outcome(Host& caller,
-                              Endpoint& chosen,
-                              const Reply& reply,
-                              Duration latency) {
-  if (moves_ && reply.status == Status::kUnavailable && reply.version != 0) {
-    moves_->on_rejection(static_cast<const StoreMember&>(chosen));
-  } else if (replicas() > 1 && options_.rules.flaw != StoreFlaw::kNeverRenewsView) {
-    const auto& called = static_cast<const StoreMember&>(chosen);
-    Entrance& here = entrance_of(caller);
-    here.views.of(caller).on_outcome(
-        called.shard(), called.number(), reply, latency, here.kernel->now());
+/// With `sync`, a write waits for every replica.
+bool ShardedStore::outlives(const HostLoss& loss) const {
+  const ReplicationKeys& keys = options_.rules.replication;
+  if (!keys.fails_over() || keys.replication == algorithms::ReplicationMode::kSynchronous ||
+      options_.regions.candidates != ~0U) {
+    return false;
   }
+  const bool waits_for_replicas =
+      keys.replication == algorithms::ReplicationMode::kSemiSynchronous &&
+      keys.acknowledge_timeout == kNever;
+  const std::size_t needed = uses_raft() ? replicas() / 2 + 1
+                             : waits_for_replicas
+                                 ? static_cast<std::size_t>(keys.acknowledgements) + 1
+                                 : 1;
+  return callers_evade(loss) && std::ranges::all_of(addresses_, [&](const ShardAddresses& shard) {
+           return replicas() - loss.count_of(shard.members) >= needed;
+         });
 }
 
-Endpoint& ShardedStore::known_primary(std::uint64_t key, const Host& caller) {
+Endpoint& ShardedStore::known_primary(std::uint64_t key, Host& caller) {
   const std::size_t shard =
       moves_ == nullptr ? placement_->owner(key) : moves_->shard_of(key, true);
   const bool may_change = replicas() > 1 && options_.rules.replication.fails_over();
-  return member(shard, may_change ? entrance_of(caller).views.of(caller).known_primary(shard) : 0);
+  auto& client = static_cast<ShardClient&>(client_of(caller));
+  return member(shard, may_change ? client.known_primary(shard) : 0);
 }
 
 /// Draws keys until each shard has one. The keys are those of the start, if the store has rows.

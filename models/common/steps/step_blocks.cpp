@@ -37,8 +37,13 @@ void StepRunner::make_retries(const std::string& operation, const Directory& dir
   for (const Step* const step : program_.blocks) {
     const std::string purpose = "retry in " + operation + " " + std::to_string(retries_.size());
     const RandomStream random(host_.region().seed(), host_.name(), purpose);
-    retries_.push_back(
-        step->policy.retry ? std::make_unique<StepRetries>(*step->policy.retry, random) : nullptr);
+    std::optional<RetryKeys> retry = step->policy.retry;
+    const auto sender = std::ranges::find(program_.messages, step);  // a call with keys
+    if (!retry && sender != program_.messages.end()) {
+      retry =
+          targets_[static_cast<std::size_t>(sender - program_.messages.begin())].client.keys->retry;
+    }
+    retries_.push_back(retry ? std::make_unique<StepRetries>(*retry, random) : nullptr);
     const bool holds_connection = !step->call && step->policy.connections;
     block_pools_.push_back(holds_connection ? pool_for(*step, directory) : BlockPool{});
   }
@@ -61,7 +66,10 @@ StepRunner::BlockPool StepRunner::pool_for(const Step& block, const Directory& d
     }
   }
   ConnectionPool& pool = ConnectionPool::of(host_, *block.policy.connections, "", chosen);
-  return {&pool, pool.connections_for(chosen)};
+  if (chosen.component == nullptr) {
+    return {.pool = &pool};
+  }
+  return {&pool, pool.connections_for(chosen, chosen.component->client_for(host_, {}))};
 }
 
 Task<Status> StepRunner::run_parallel(const StepAction& action, StepFrame& frame, Time deadline) {

@@ -31,6 +31,18 @@ struct StepRunner::Share {
   List keys;
 };
 
+/// A call for several keys in progress.
+struct StepRunner::KeysRound {
+  const Step& step;
+  Request request;
+  List keys;                 ///< that are sent next
+  Time end{0};               ///< of the present attempt
+  std::size_t refusals = 0;  ///< of the next request that is refused
+  std::vector<Reply> replies{};
+  std::vector<Reply> failures{};  ///< of the present attempt, as the next one
+  List failed_keys{};
+};
+
 /// Performs an operation of a held structure, with its retries.
 Task<Status> StepRunner::run_held_call(const StepAction& action, StepFrame& frame, Time deadline) {
   const Step& step = *action.step;
@@ -61,8 +73,10 @@ Task<Status> StepRunner::run_keys_call(const StepAction& action, StepFrame& fram
   }
   Reply reply = structures::merged({}, 0);
   if (!keys.empty()) {
-    Time end = deadline;
-    if (const std::optional<Duration>& limit = action.step->policy.deadline) {
+    const ClientKeys& client = *targets_[action.target].client.keys;
+    Time end = deadline_for(client, frame, deadline);
+    const std::optional<Duration>& own = action.step->policy.deadline;
+    if (const std::optional<Duration>& limit = own ? own : client.deadline) {
       end = std::min(end, add_checked(host_.kernel().now(), *limit));
     }
     const Request request = request_for(action, frame, end);
@@ -77,48 +91,69 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
                                       Request request,
                                       List keys) {
   const MessageTarget& target = targets_[action.target];
-  std::vector<Reply> replies;
-  std::vector<Reply> failures;
+  KeysRound round{.step = *action.step, .request = std::move(request), .keys = std::move(keys)};
   algorithms::RetryProgress progress;
   do {
-    const Time since = host_.kernel().now();
-    const Duration timeout = action.time.duration(frame, since, random_);
-    std::vector<Share> shares = shares_of(target, request, keys);
-    const Time end = std::min(request.deadline, add_checked(since, timeout));
-    Gather calls(host_, shares.size());
-    calls.leave_at(end);
-    for (const Share& share : shares) {
-      send_share(calls, target, request, share);
+    const Duration timeout = timeout_for(action, *target.client.keys, frame);
+    round.end = std::min(round.request.deadline, add_checked(host_.kernel().now(), timeout));
+    round.failures.clear();
+    round.failed_keys.clear();
+    for (round.refusals = 1; !round.keys.empty(); ++round.refusals) {
+      co_await ask_for_keys(target, round);
     }
-    co_await calls.until_all_ended(end);
-    calls.blame_unanswered();
-    keys.clear();
-    failures.clear();
-    for (std::size_t index = 0; index < calls.size(); ++index) {
-      const Reply& reply = calls.reply(index);
-      const Share& share = shares[index];
-      if (share.server != nullptr) {
-        target.call.component->on_outcome(host_,
-                                          *share.server,
-                                          {.status = reply.status, .version = reply.version},
-                                          host_.kernel().now() - since);
-      }
-      if (is_final(*action.step, reply.status)) {
-        replies.push_back(share.server != nullptr ? reply : reply_to_single(target, reply, share));
-      } else {
-        failures.push_back(reply);  // may have some of the items
-        keys.insert(keys.end(), share.keys.begin(), share.keys.end());
-      }
-    }
-    if (keys.empty()) {
+    round.keys = round.failed_keys;
+    if (round.keys.empty()) {
       break;
     }
-  } while (
-      co_await wait_for_retry(retries_[action.number].get(), progress, frame, request.deadline));
-  replies.insert(replies.end(), failures.begin(), failures.end());
-  Reply reply = structures::merged(replies, action.step->first.value_or(Arguments::kAll));
-  reply.inherited = !keys.empty();
+  } while (co_await wait_for_retry(
+      retries_[action.number].get(), progress, frame, round.request.deadline));
+  round.replies.insert(round.replies.end(), round.failures.begin(), round.failures.end());
+  Reply reply = structures::merged(round.replies, action.step->first.value_or(Arguments::kAll));
+  reply.inherited = !round.keys.empty();
   co_return reply;
+}
+
+/// Sends the keys of the round once. Those remain that a server has refused, and that the client
+/// sends to the next one.
+Task<void> StepRunner::ask_for_keys(const MessageTarget& target, KeysRound& round) {
+  const Time since = host_.kernel().now();
+  Target& client = *target.client.target;
+  const std::vector<Share> shares = shares_of(target, round.request, round.keys);
+  Gather calls(host_, shares.size());
+  calls.leave_at(round.end);
+  for (const Share& share : shares) {
+    send_share(calls, target, round.request, share);
+  }
+  co_await calls.until_all_ended(round.end);
+  calls.blame_unanswered();
+  round.keys.clear();
+  for (std::size_t index = 0; index < calls.size(); ++index) {
+    const Reply& reply = calls.reply(index);
+    const Share& share = shares[index];
+    if (share.server != nullptr) {
+      const Reply news{.status = reply.status,
+                       .value = reply.is_redirect ? reply.value : 0,
+                       .version = reply.version};
+      client.on_outcome(host_, *share.server, news, host_.kernel().now() - since);
+    }
+    if (is_final(round.step, reply.status)) {
+      round.replies.push_back(share.server != nullptr ? reply
+                                                      : reply_to_single(target, reply, share));
+      continue;
+    }
+    Request first = round.request;
+    first.operation = target.call.operation;
+    first.*target.place = share.keys.front();
+    const bool is_refused = reply.status == Status::kRefused || reply.is_redirect;
+    if (share.server != nullptr && is_refused &&
+        client.route_again(first, host_, *share.server, round.refusals) != nullptr) {
+      host_.region().failures().add(target.call.component, reply.status, -1);
+      round.keys.insert(round.keys.end(), share.keys.begin(), share.keys.end());
+    } else {
+      round.failures.push_back(reply);  // may have some of the items
+      round.failed_keys.insert(round.failed_keys.end(), share.keys.begin(), share.keys.end());
+    }
+  }
 }
 
 /// Makes a call with its own policy for one key of each shard. The result is the first failure;
@@ -127,8 +162,8 @@ Task<Status> StepRunner::run_shards_call(const StepAction& action,
                                          StepFrame& frame,
                                          Time deadline) {
   Caller& caller = *callers_[action.number];
-  Request request = request_for(action, frame, deadline);
-  const Duration timeout = action.time.duration(frame, host_.kernel().now(), random_);
+  Request request = request_for(action, frame, deadline_for(caller.client_keys(), frame, deadline));
+  const Duration timeout = timeout_for(action, caller.client_keys(), frame);
   const List keys =
       dynamic_cast<ShardedCallee&>(*caller.target().component).key_of_each_shard(request.key);
   std::vector<Reply> replies(keys.size());
@@ -197,14 +232,14 @@ List StepRunner::items_of(const StepAction& action, const StepFrame& frame) {
 std::vector<StepRunner::Share> StepRunner::shares_of(const MessageTarget& target,
                                                      Request request,
                                                      const List& keys) {
-  Component& component = *target.call.component;
-  const bool is_here = &component.entrance(host_.region()) == &host_.region();
+  Target& client = *target.client.target;
+  const bool is_here = &client.entrance(host_.region()) == &host_.region();
   request.operation = target.call.operation;
   std::vector<Share> shares;
   std::map<const Endpoint*, std::size_t> numbers;  // never iterated: its order is that of addresses
   for (const std::uint64_t key : keys) {
     request.*target.place = key;
-    Endpoint* const server = is_here ? component.route(request, host_, nullptr) : nullptr;
+    Endpoint* const server = is_here ? client.route(request, host_, nullptr) : nullptr;
     const std::size_t number = server == nullptr
                                    ? shares.size()
                                    : numbers.try_emplace(server, shares.size()).first->second;
@@ -223,7 +258,7 @@ void StepRunner::send_share(Gather& calls,
   request.operation = target.call.operation;
   request.*target.place = share.keys.front();
   if (share.server == nullptr) {
-    calls.send(*target.call.component, request);
+    calls.send(*target.client.target, request);
     return;
   }
   Arguments arguments = request.content.as<Arguments>();

@@ -56,7 +56,7 @@ void check_companions(const Step& step, const KeyPlaces& places) {
   const bool answers = step.respond || step.finish;
   const bool guarded = step.call || is_block(step);
   refuse(step.work.has_value(), {"contention", "coherency"}, "work", places);
-  refuse(sends, {"key", "user", "changes"}, "call and publish", places);
+  refuse(sends, {"key", "user", "changes", "client"}, "call and publish", places);
   refuse(sends || answers, {"bytes", "value"}, "call, publish, respond and return", places);
   refuse(
       step.call || step.for_each || !step.for_each_of.empty(), {"as"}, "call and for_each", places);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "models/algorithms/overload/scalability_law.h"
-#include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/ring_note.h"
 #include "models/common/calls/sharded_callee.h"
 #include "sim/component/simulator_limit.h"
@@ -13,6 +12,10 @@ namespace napkin::components {
 namespace {
 
 using Kind = StepAction::Kind;
+
+const CallReference& reference_of(const Step& step) {
+  return step.publish ? *step.publish : *step.call;
+}
 
 }  // namespace
 
@@ -39,16 +42,26 @@ StepRunner::StepRunner(Host& host,
     may_have_ring_.push_back(may_have_ring(*step->call, directory));
   }
   for (const Step* const step : program_.messages) {
-    targets_.emplace_back(step->publish ? *step->publish : *step->call, directory);
+    MessageTarget& target = targets_.emplace_back(host_, *step, directory);
+    if (step->publish && target.client.keys->retry) {
+      const std::string purpose = "publish in " + operation + " " + std::to_string(targets_.size());
+      target.repeater =
+          std::make_unique<Caller>(host_,
+                                   target.call,
+                                   step->policy,
+                                   RandomStream(host.region().seed(), host.name(), purpose));
+    }
   }
   make_retries(operation, directory);
 }
 
 StepRunner::~StepRunner() = default;
 
-StepRunner::MessageTarget::MessageTarget(const CallReference& reference, const Directory& directory)
-    : call(directory.resolve(reference)),
+StepRunner::MessageTarget::MessageTarget(Host& host, const Step& step, const Directory& directory)
+    : call(directory.resolve(reference_of(step))),
+      client(host, *call.component, step.policy.client),
       is_structure(structures::StructureKinds::find(call.component->kind()) != nullptr) {
+  const CallReference& reference = reference_of(step);
   const Profile::Operation& operation =
       *directory.profile(reference.component).find_operation(reference.operation);
   place = operation.shard_key == Profile::ShardKey::kUser ? &Request::user : &Request::key;
@@ -210,10 +223,10 @@ Call StepRunner::plain_call(const StepAction& action, const StepFrame& frame, Ti
 Task<Reply> StepRunner::guarded_call(const StepAction& action,
                                      const StepFrame& frame,
                                      Time deadline) {
-  const CallTimeout own{action.time.duration(frame, host_.kernel().now(), random_),
-                        action.step->timeout->node};
-  const Duration timeout = own.for_calls_to(*callers_[action.number]->target().component);
-  return callers_[action.number]->call(request_for(action, frame, deadline), timeout);
+  Caller& caller = *callers_[action.number];
+  const Duration timeout = timeout_for(action, caller.client_keys(), frame);
+  const Time end = deadline_for(caller.client_keys(), frame, deadline);
+  return caller.call(request_for(action, frame, end), timeout);
 }
 
 /// The steps for the result of a call or a block; null if there are none.
@@ -286,7 +299,7 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
     const Time end = caller.end_of_attempt(sent, timeout);
     latest = std::max(latest, end);
     calls.leave_at(end);
-    calls.send(*caller.target().component, sent);
+    calls.send(caller.client(), sent);
   }
   co_await calls.until_all_ended(latest);
   for (std::size_t index = 0; index < calls.size(); ++index) {
@@ -336,13 +349,6 @@ void StepRunner::keep_reply(const StepAction& action, StepFrame& frame, const Re
   if (action.reply) {
     frame.replies[*action.reply] = frame.replies.front();
   }
-}
-
-void StepRunner::publish(const StepAction& action, const StepFrame& frame, Time deadline) {
-  const CallTarget& target = targets_[action.number].call;
-  Request sent = request_for(action, frame, deadline);
-  sent.operation = target.operation;
-  post(host_, *target.component, sent);
 }
 
 Reply StepRunner::answer(const StepAction& action, const StepFrame& frame, Status status) {

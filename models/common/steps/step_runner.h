@@ -35,12 +35,15 @@ class StepRunner {
  private:
   struct Sweep;
   struct Share;
+  struct KeysRound;
 
   /// The target of a step that sends messages without a Caller.
   struct MessageTarget {
-    MessageTarget(const CallReference& reference, const Directory& directory);
+    MessageTarget(Host& host, const Step& step, const Directory& directory);
 
     CallTarget call;
+    CallClient client;
+    std::unique_ptr<Caller> repeater;  // of one-way messages; null if the client has no retry
     std::uint64_t Request::* place = &Request::key;  // of each item of `keys`
     bool returns_list = false;
     bool is_structure = false;
@@ -99,10 +102,17 @@ class StepRunner {
   void prefetch_route(const StepAction& action, const StepFrame& frame) const;
   [[nodiscard]] const StepActions* choose(const StepAction& action, const StepFrame& frame);
   void assign(const StepAction& action, StepFrame& frame);
+  [[nodiscard]] static Time deadline_for(const ClientKeys& client,
+                                         const StepFrame& frame,
+                                         Time deadline);
+  [[nodiscard]] Duration timeout_for(const StepAction& action,
+                                     const ClientKeys& client,
+                                     const StepFrame& frame);
   void publish(const StepAction& action, const StepFrame& frame, Time deadline);
   void keep_reply(const StepAction& action, StepFrame& frame, const Reply& reply) const;
   [[nodiscard]] Reply answer(const StepAction& action, const StepFrame& frame, Status status);
   [[nodiscard]] structures::List items_of(const StepAction& action, const StepFrame& frame);
+  [[nodiscard]] Task<void> ask_for_keys(const MessageTarget& target, KeysRound& round);
   [[nodiscard]] std::vector<Share> shares_of(const MessageTarget& target,
                                              Request request,
                                              const structures::List& keys);

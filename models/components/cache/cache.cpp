@@ -52,7 +52,9 @@ Profile Cache::profile(const Options& options) {
 }
 
 Cache::Cache(const ComponentContext& context, const Options& options)
-    : Component(context),
+    : WithClients(context,
+                  options.client.value_or(ClientKeys{}).over({.eject_for = options.eject_for}),
+                  {}),
       options_(options),
       get_(context.world.operations().id("get")),
       reads_(random("reads")),
@@ -112,50 +114,6 @@ std::int64_t Cache::resize(std::int64_t by) {
   }
   map_.placement = map_.placement.resized(static_cast<std::size_t>(wanted));
   return wanted - before;
-}
-
-/// The owner of the key, or the next preferred server that is believed to be up.
-Endpoint* Cache::route(const Request& request, Host& caller, const Endpoint*) {
-  if (map_.copies > 1 && request.operation == get_) {
-    if (CacheServer* const keeper = keeper_for_read(request.key, caller)) {
-      return keeper;
-    }
-  }
-  const std::size_t owner = map_.placement.owner(request.key);
-  if (!avoided_.avoids(caller, owner, kernel().now())) {
-    return servers_[owner].get();
-  }
-  std::vector<algorithms::NodeId> preference(map_.placement.members());
-  const std::size_t count = map_.placement.owners(request.key, preference);
-  for (std::size_t index = 0; index < count; ++index) {
-    const std::size_t server = algorithms::number_of(preference[index]);
-    if (!avoided_.avoids(caller, server, kernel().now())) {
-      return servers_[server].get();
-    }
-  }
-  return nullptr;
-}
-
-/// A random one of the servers that keep the object; null if the caller avoids all of them.
-CacheServer* Cache::keeper_for_read(std::uint64_t key, const Host& caller) {
-  const CacheMap::Keepers keepers(map_, key);
-  const std::size_t first = reads_.below(keepers.size());
-  for (std::size_t place = 0; place < keepers.size(); ++place) {
-    const std::size_t server = keepers.number((first + place) % keepers.size());
-    if (!avoided_.avoids(caller, server, kernel().now())) {
-      return servers_[server].get();
-    }
-  }
-  return nullptr;
-}
-
-void Cache::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
-  if (AvoidedByCaller::is_down(reply.status)) [[unlikely]] {
-    const auto server = std::ranges::find(map_.servers, &chosen) - map_.servers.begin();
-    if (avoided_.add_failure(caller, static_cast<std::size_t>(server), kernel().now())) {
-      record_decision(region(), DecisionType::kEjected, chosen.host());
-    }
-  }
 }
 
 void Cache::restart_statistics() {

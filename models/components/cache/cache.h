@@ -5,7 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/callee.h"
 #include "models/components/cache/map.h"
 #include "models/components/cache/options.h"
 #include "sim/component/component_kind.h"
@@ -21,7 +21,7 @@ class CacheServer;
 ///
 /// Without `behind`, a miss returns "not found", and the caller reads the store and puts the value
 /// (cache-aside). With `behind`, the cache reads the store itself and keeps the value.
-class Cache final : public Component, public ShowsInside {
+class Cache final : public WithClients<>, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "cache";
   static constexpr std::string_view kSynonyms = "memcache valkey elasticache varnish";
@@ -39,11 +39,9 @@ class Cache final : public Component, public ShowsInside {
 
   [[nodiscard]] std::size_t instances_in_use() const override { return map_.placement.members(); }
 
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-
   [[nodiscard]] bool places_requests() const override { return true; }
 
-  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
+  [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
@@ -55,8 +53,10 @@ class Cache final : public Component, public ShowsInside {
  private:
   friend void declare(Measures<Cache>& measures);
 
+  class KeyClient;
+
   void add_server();
-  [[nodiscard]] CacheServer* keeper_for_read(std::uint64_t key, const Host& caller);
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
 
   Options options_;
   std::optional<Directory> directory_;
@@ -64,7 +64,6 @@ class Cache final : public Component, public ShowsInside {
   RandomStream reads_;  // of objects with copies
   CacheMap map_;
   std::vector<std::unique_ptr<CacheServer>> servers_;
-  AvoidedByCaller avoided_{options_.eject_for};
 };
 
 void declare(Actions<Cache>& actions);

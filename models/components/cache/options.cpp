@@ -9,6 +9,7 @@ namespace {
 constexpr std::int64_t kCopiesMax = CacheMap::kCopiesMax;
 
 void check_cache(const CacheOptions& options, const KeyPlaces& places) {
+  check_client(options.client, {}, places);
   if (options.copies > options.replicas) {
     places.error("copies", "the cache has fewer servers than copies", "raise replicas");
   }
@@ -92,7 +93,8 @@ void declare(Declaration<CacheOptions>& keys) {
       .help("price of a GB that the cache sends to its callers, as in a CDN; see the measure cost");
   keys.duration("eject_for", &Options::eject_for)
       .otherwise("1s")
-      .help("how long the next server takes over the keys of a failing one");
+      .help("short for client.eject_for: when a caller probes a server that has failed");
+  declare_client(keys, &Options::client);
   keys.include(&Options::host);
   keys.check(check_cache);
 }

@@ -35,6 +35,7 @@ struct CacheOptions {
   std::optional<Duration> stale_for;
   std::optional<double> transfer_price;  ///< dollars for a GB of replies
   Duration eject_for{0};
+  std::optional<ClientKeys> client;
   HostKeys host;
 };
 

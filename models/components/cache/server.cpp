@@ -198,7 +198,8 @@ Task<Reply> CacheServer::get_missing(const Request& request) {
 Task<Reply> CacheServer::read_store(Request request, Lease lease) {
   const Time since = now();
   request.bytes = static_cast<std::uint32_t>(options_.behind->bytes);
-  Reply reply = co_await reader_->call(request, options_.behind->timeout);
+  Reply reply =
+      co_await reader_->call(request, options_.behind->timeout.with(reader_->client_keys()));
   if (may_read_ring_) {
     reply.content = Content();
   }

@@ -45,7 +45,8 @@ void CacheServer::put(const Request& request) {
 /// it notices only with leases.
 Task<Reply> CacheServer::write_through(const Request& request) {
   const Lease lease = take_lease_for_write(request.key);
-  Reply reply = co_await writer_->call(request, options_.behind->timeout);
+  Reply reply =
+      co_await writer_->call(request, options_.behind->timeout.with(writer_->client_keys()));
   const bool may_keep = end_lease(request.key, lease);
   if (reply.ok() && may_keep) {
     keep(request.key, object_of(request));
@@ -72,7 +73,9 @@ Task<void> CacheServer::write_back(Request request) {
     request.value = newest.object.reply.value;
     request.bytes = newest.object.reply.bytes;
     request.content = newest.content;
-    status = (co_await writer_->call(request, options_.behind->timeout)).status;
+    status =
+        (co_await writer_->call(request, options_.behind->timeout.with(writer_->client_keys())))
+            .status;
   } while (newest.has_changed || !is_answer(status));
   unwritten_.erase(request.key);
 }

@@ -208,12 +208,12 @@ void Clients::connect(const Directory& directory) {
     }
     kind.may_have_ring = may_have_ring(request.call, directory);
     const Component& callee = *kind.target.component;
-    kind.timeout = options_.timeout.for_calls_to(callee);
     const bool stays_on_device = callee.kind() == kKind && &callee.region() == &region();
     kind.caller = std::make_unique<Caller>(stays_on_device ? *callee.hosts().front() : host_,
                                            kind.target,
                                            options_.policy,
                                            random("call " + request.call.text()));
+    kind.timeout = options_.timeout.with(kind.caller->client_keys());
   }
 }
 

@@ -5,8 +5,8 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/common/calls/call_timeout.h"
 #include "models/common/calls/caller.h"
-#include "models/common/calls/caller_defaults.h"
 #include "models/common/calls/operation_watcher.h"
 #include "models/common/steps/step_operations.h"
 #include "models/components/clients/arrivals.h"
@@ -42,7 +42,7 @@ void declare(Declaration<RequestKeys>& keys);
 class Clients final : public Component, public WatchedUsers, private HostListener {
  public:
   static constexpr std::string_view kKind = "clients";
-  static constexpr std::string_view kSynonyms = "client user users customers browser traffic";
+  static constexpr std::string_view kSynonyms = "user users customers browser traffic";
   static constexpr std::int64_t kPopulationMax = 1000000;
 
   struct Options {

@@ -27,8 +27,8 @@ void Clients::add_watcher(const std::string& operation, OperationWatcher& watche
   for (Kind& kind : kinds_) {
     if (kind.keys.name() == operation) {
       kind.watchers.push_back(&watcher);
-      const PolicyKeys policy = with_defaults(options_.policy, *kind.target.component);
-      kind.may_repeat = policy.retry || policy.hedge_after;
+      const PolicyKeys& policy = options_.policy;
+      kind.may_repeat = policy.retry || policy.hedge_after || kind.caller->client_keys().retry;
       is_request = true;
     }
   }

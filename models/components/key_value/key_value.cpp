@@ -82,7 +82,9 @@ Profile KeyValue::profile(const Options& options) {
 }
 
 KeyValue::KeyValue(const ComponentContext& context, const Options& options)
-    : Component(context),
+    : WithClients(context,
+                  options.client.value_or(ClientKeys{}).over({.eject_for = options.eject_for}),
+                  {}),
       options_(options),
       operations_(operations_in(context.world.operations())),
       spread_(context.regions.empty() ? std::vector{&context.region} : context.regions),
@@ -102,7 +104,6 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
   for (const auto& region : context.world.regions()) {
     const bool is_first = region.get() == &this->region();
     views_.push_back({.ring = is_first ? ring_ : ring_.copy(),
-                      .avoided = AvoidedByCaller(options_.eject_for),
                       .random = random(is_first ? "routing" : "routing from " + region->name())});
   }
   for (const auto& node : nodes_) {
@@ -183,70 +184,6 @@ std::vector<Host*> KeyValue::find_hosts(const Address& address) const {
   return control_ && steps.size() > depth() + 1 && steps[depth() + 1].name == "control"
              ? control_->group().find_hosts(steps.subspan(depth() + 1))
              : Component::find_hosts(address);
-}
-
-Endpoint* KeyValue::route(const Request& request, Host& caller, const Endpoint* avoid) {
-  View& view = view_in(caller.region());
-  const auto& ring = view.ring.as<KeyValueRing>();
-  const std::span<const algorithms::NodeId> owners = ring.owners(request.key);
-  const std::size_t first = view.random.below(owners.size());
-  const Time now = caller.kernel().now();
-  Endpoint* elsewhere = nullptr;
-  for (std::size_t step = 0; step < owners.size(); ++step) {
-    const algorithms::NodeId owner = owners[(first + step) % owners.size()];
-    Endpoint& node = ring.member(owner);
-    if (&node == avoid || ring.is_absent(owner) ||
-        view.avoided.avoids(caller, algorithms::number_of(owner), now)) {
-      continue;
-    }
-    if (&node.host().region() == &caller.region()) {
-      return &node;
-    }
-    elsewhere = elsewhere == nullptr ? &node : elsewhere;
-  }
-  if (!options_.copies.empty() || options_.is_sloppy) {
-    if (Endpoint* const coordinator = coordinator_near(caller, view, avoid)) {
-      return coordinator;
-    }
-  }
-  return elsewhere == nullptr ? &ring.member(owners[first]) : elsewhere;
-}
-
-/// A node in the region of the caller that seems to be up; null if there is none.
-Endpoint* KeyValue::coordinator_near(const Host& caller, View& view, const Endpoint* avoid) {
-  const auto& ring = view.ring.as<KeyValueRing>();
-  const std::vector<Endpoint*>& members = ring.members;
-  const std::size_t first = view.random.below(members.size());
-  for (std::size_t step = 0; step < members.size(); ++step) {
-    const std::size_t number = (first + step) % members.size();
-    Endpoint* const node = members[number];
-    if (&node->host().region() == &caller.region() && node != avoid &&
-        !ring.is_absent(algorithms::NodeId{static_cast<std::uint32_t>(number)}) &&
-        !view.avoided.avoids(caller, number, caller.kernel().now())) {
-      return node;
-    }
-  }
-  return nullptr;
-}
-
-/// A node that does not own the key replies with the ring that it knows. With vector clocks, the
-/// reply to a read has no single version, and contains siblings instead.
-void KeyValue::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration) {
-  View& view = view_in(caller.region());
-  // A coordinator that does not answer in time may itself wait for nodes that are down.
-  if (AvoidedByCaller::is_down(reply.status)) [[unlikely]] {
-    const std::uint32_t node = static_cast<const KeyValueNode&>(chosen).number();
-    if (view.avoided.add_failure(caller, node, caller.kernel().now())) {
-      record_decision(caller.region(), DecisionType::kEjected, chosen.host());
-    }
-  }
-  const bool has_siblings = options_.has_siblings() && reply.version == 0;
-  if (!reply.content.empty() && !has_siblings) [[unlikely]] {
-    const auto& ring = reply.content.as<KeyValueRing>();
-    if (ring.epoch > view.ring.as<KeyValueRing>().epoch) {
-      view.ring = reply.content;
-    }
-  }
 }
 
 void KeyValue::restart_statistics() {

@@ -7,7 +7,7 @@
 #include <string_view>  // string_view
 #include <vector>       // vector
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/callee.h"
 #include "models/components/key_value/cluster/ring_control.h"
 #include "models/components/key_value/node.h"
 #include "sim/component/component_kind.h"
@@ -20,13 +20,12 @@ namespace napkin::components {
 /// for R. Any node coordinates. A node that was down gets its writes later, by hinted handoff. A
 /// node that answers a read with an old version is repaired.
 ///
-/// Nodes and callers get their information only from messages. The component chooses the node for a
-/// request as a client library does. The callers of a region share the ring that they know, and
-/// each calling host avoids the nodes that have failed its own calls.
+/// Nodes and callers get their information only from messages. Each calling host has its own
+/// ring, and avoids the nodes that have failed its own calls.
 ///
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007,
 /// sections 4.2 to 4.6. The version with the latest time stamp wins.
-class KeyValue final : public Component, public RecordedStore, public ShowsInside {
+class KeyValue final : public WithClients<>, public RecordedStore, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "key_value";
   static constexpr std::string_view kSynonyms =
@@ -53,9 +52,7 @@ class KeyValue final : public Component, public RecordedStore, public ShowsInsid
   /// Each region chooses for its own callers.
   [[nodiscard]] Region& entrance(Region& from) const override { return from; }
 
-  /// An owner of the key, if possible in the region of the caller.
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
+  [[nodiscard]] bool outlives(const HostLoss& loss) const override;
 
   [[nodiscard]] bool writes(OperationId operation) const override {
     return operation != operations_.get;
@@ -77,10 +74,11 @@ class KeyValue final : public Component, public RecordedStore, public ShowsInsid
   friend void declare(Measures<KeyValue>& measures);
   static void declare_background(Measures<KeyValue>& measures);
 
-  /// The view of the store that the callers in one region have.
+  class RingClient;
+
+  /// What the clients in one region share.
   struct View {
-    Content ring;
-    AvoidedByCaller avoided;
+    Content ring;  ///< the newest one that a client has seen; a new client begins with it
     RandomStream random;
   };
 
@@ -94,9 +92,7 @@ class KeyValue final : public Component, public RecordedStore, public ShowsInsid
   /// False while nodes join or leave.
   [[nodiscard]] bool is_settled() const;
 
-  [[nodiscard]] static Endpoint* coordinator_near(const Host& caller,
-                                                  View& view,
-                                                  const Endpoint* avoid);
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
 
   [[nodiscard]] View& view_in(const Region& region) {
     return views_[static_cast<std::size_t>(region.id())];

@@ -333,7 +333,8 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .help("how long the coordinator of a read waits for a replica; default: timeout");
   keys.duration("eject_for", &Options::eject_for)
       .otherwise("1s")
-      .help("how long a failing node is taken out of rotation");
+      .help("how long the other nodes avoid a failing one; also short for client.eject_for");
+  declare_client(keys, &Options::client);
   declare_background(keys);
   keys.bytes("move_bytes", &Options::move_bytes)
       .at_most("4095MiB")
@@ -342,6 +343,9 @@ void declare(Declaration<KeyValueOptions>& keys) {
   declare_disk(keys);
   keys.include(&Options::host);
   keys.check(check_quorum);
+  keys.check([](const Options& options, const KeyPlaces& places) {
+    check_client(options.client, {}, places);
+  });
 }
 
 }  // namespace napkin::components

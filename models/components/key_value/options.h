@@ -6,6 +6,7 @@
 #include <utility>   // pair
 #include <vector>    // vector
 
+#include "models/common/client/client_keys.h"
 #include "models/common/engines/engine_keys.h"
 #include "models/common/servers/host_keys.h"
 #include "models/components/key_value/cluster/failure_detector.h"
@@ -101,6 +102,7 @@ struct KeyValueOptions {
   Duration dead_after{0};
   DiskKeys disk;                     ///< without one, copies are durable at once
   std::optional<EngineKeys> engine;  ///< without one, all copies are in memory
+  std::optional<ClientKeys> client;
   HostKeys host;
   std::optional<KeyValueFlaw> flaw{};
 

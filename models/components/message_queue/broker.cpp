@@ -15,8 +15,6 @@ namespace {
 /// Pause of a broker whose cores are overloaded.
 constexpr Duration kBusyPause = 1ms;
 
-/// Refused connections in a row that count as a failed attempt.
-constexpr int kConnectionsMax = 10;
 /// Leases do not expire: a delivery ends with its broker.
 constexpr Duration kLease = Law::kDurationMax;
 
@@ -87,7 +85,7 @@ void MessageQueue::Broker::connect(const Directory& all) {
     const RandomStream random(host().region().seed(), address(), "call " + consumer.call.text());
     callers_.push_back(std::make_unique<Caller>(
         host(), directory.resolve(consumer.call), consumer.policy, random));
-    timeouts_.push_back(consumer.timeout.for_calls_to(*callers_.back()->target().component));
+    timeouts_.push_back(consumer.timeout.with(callers_.back()->client_keys()));
   }
 }
 
@@ -281,7 +279,8 @@ void MessageQueue::Broker::put_back(Partition& partition,
 }
 
 /// Sends the message to a worker when one is free, if the broker still leads; true if it was
-/// acknowledged. The worker of a batch is taken already.
+/// acknowledged. The worker of a batch is taken already. If possible, the message avoids the
+/// instance of its last attempt.
 Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
                                          Term term,
                                          std::size_t consumer,
@@ -303,26 +302,12 @@ Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
     co_return false;
   }
   queue_.book_.sent(partition.number, delivery.message, consumer);
-  const Reply reply = co_await hand_over(consumer, delivery);
-  queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
-  co_return is_answer(reply.status);
-}
-
-/// Calls an instance of the consumer, if possible not that of the last attempt. A refused
-/// connection is no attempt, so the next instance gets the message at once.
-Task<Reply> MessageQueue::Broker::hand_over(std::size_t consumer,
-                                            PartitionLog::Delivery& delivery) {
-  Caller& caller = *callers_[consumer];
-  const bool tries_next =
-      !keys(consumer).policy.retry && !caller.target().component->places_requests();
   Request request = delivery.message.request;
   request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
-  for (int connections = 1;; ++connections) {
-    Reply reply = co_await caller.call(request, timeouts_[consumer], &delivery.tried);
-    if (reply.status != Status::kRefused || !tries_next || connections == kConnectionsMax) {
-      co_return reply;
-    }
-  }
+  const Reply reply =
+      co_await callers_[consumer]->call(request, timeouts_[consumer], &delivery.tried);
+  queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
+  co_return is_answer(reply.status);
 }
 
 Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t consumer) {

@@ -131,6 +131,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   /// refuses all messages until the control group has answered.
   [[nodiscard]] Reply redirection() const {
     return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
+            .is_redirect = true,
             .content = decisions_};
   }
 
@@ -149,7 +150,6 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
                      Term term,
                      std::size_t consumer,
                      PartitionLog::Delivery& delivery);
-  Task<Reply> hand_over(std::size_t consumer, PartitionLog::Delivery& delivery);
   /// The message returns after `retry_delay`, or becomes a dead letter.
   void put_back(Partition& partition, std::size_t consumer, const PartitionLog::Delivery& delivery);
   Task<void> wake_later(Partition& partition, std::size_t consumer);

@@ -44,6 +44,7 @@ void declare(Declaration<ConsumerKeys>& keys) {
   declare_timeout(keys, &ConsumerKeys::timeout);
   keys.include(&ConsumerKeys::policy);
   keys.check([](const ConsumerKeys& options, const KeyPlaces& places) {
+    options.policy.refuse_cancelling(places);
     if (options.group && !options.in_order) {
       places.error("in_order",
                    "the members of a group read each partition in order",

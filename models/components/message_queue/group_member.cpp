@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/components/message_queue/leader_client.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -29,7 +30,7 @@ MessageQueue::Member::Member(MessageQueue& queue,
       id_(members.first_id + number),
       instance_(instance),
       number_(number),
-      view_(queue.in(instance.host().region()).first),
+      client_(static_cast<LeaderClient&>(queue.client_of(instance.host()))),
       workers_(host().kernel(),
                fmt::format("{}.{}.consumer[{}]", instance.address(), queue.name(), consumer_),
                {.minimum = keys().workers, .maximum = keys().workers}) {
@@ -133,15 +134,14 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
                                              OperationId operation,
                                              Content content) {
   const Time sent = host().kernel().now();
-  const std::uint32_t broker = queue_.choose(view_, partition, sent);
+  const std::uint32_t broker = client_.broker_for(partition);
   const Reply reply = co_await Call(host(),
                                     *queue_.ports_[broker],
                                     {.operation = operation,
                                      .bytes = kQuestionBytes,
                                      .deadline = add_checked(sent, kPatience),
                                      .content = std::move(content)});
-  const Time now = host().kernel().now();
-  view_.on_outcome(broker, reply, now - sent, now);
+  client_.on_news(*queue_.endpoints()[broker], reply, host().kernel().now() - sent);
   co_return reply;
 }
 

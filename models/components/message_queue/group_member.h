@@ -133,7 +133,7 @@ class MessageQueue::Member final : private HostListener {
   std::uint64_t id_;  // in its group
   Endpoint& instance_;
   std::uint64_t number_;
-  LeaderView view_;
+  LeaderClient& client_;
   Pool workers_;
   std::optional<GroupPlace> first_place_;
 

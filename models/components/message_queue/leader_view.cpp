@@ -2,7 +2,8 @@
 
 namespace napkin::components {
 
-LeaderView::LeaderView(Content first) : state_(std::move(first)), avoided_({.avoid_for = 250ms}) {}
+LeaderView::LeaderView(Content first, ServerHealth& health)
+    : state_(std::move(first)), avoided_(health) {}
 
 std::uint32_t LeaderView::choose(std::uint32_t partition, std::uint32_t brokers, Time now) const {
   const PartitionState& known = state_.as<QueueState>().partitions[partition];
@@ -21,20 +22,20 @@ std::uint32_t LeaderView::choose(std::uint32_t partition, std::uint32_t brokers,
   // The partition may have moved. Any broker can tell, so ask the one that failed longest ago.
   std::uint32_t best = 0;
   for (std::uint32_t broker = 1; broker < brokers; ++broker) {
-    best = avoided_.avoided_until(broker) < avoided_.avoided_until(best) ? broker : best;
+    best = avoided_.failed_at(broker) < avoided_.failed_at(best) ? broker : best;
   }
   return best;
 }
 
 void LeaderView::on_outcome(std::uint32_t broker, const Reply& reply, Duration latency, Time now) {
   if (reply.status != Status::kUnavailable || reply.content.empty()) [[likely]] {
-    avoided_.learn(broker, reply.status, now, now - latency);
+    avoided_.on_result(broker, reply.status, now, now - latency);
     return;
   }
   const std::uint64_t known = state_.as<QueueState>().routes;
   const std::uint64_t told = reply.content.as<QueueState>().routes;
   if (told < known) {  // the broker is cut off from the control group
-    avoided_.learn(broker, Status::kRefused, now);
+    avoided_.on_result(broker, Status::kRefused, now);
     return;
   }
   if (told > known) {
@@ -42,7 +43,7 @@ void LeaderView::on_outcome(std::uint32_t broker, const Reply& reply, Duration l
   } else {
     avoided_.end_doubts();
   }
-  avoided_.learn(broker, reply.status, now);
+  avoided_.on_result(broker, reply.status, now);
   turn_ = told > known ? 0 : turn_ + 1;
   state_ = reply.content;
 }

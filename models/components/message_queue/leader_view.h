@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/server_health.h"
 #include "models/components/message_queue/queue_state.h"
 
 namespace napkin::components {
@@ -17,8 +17,8 @@ namespace napkin::components {
 /// it is replaced.
 class LeaderView {
  public:
-  /// `first` is a QueueState.
-  explicit LeaderView(Content first);
+  /// `first` is a QueueState. `health` must outlive the view.
+  LeaderView(Content first, ServerHealth& health);
 
   /// The broker for a call about a partition, one of the first `brokers`.
   [[nodiscard]] std::uint32_t choose(std::uint32_t partition,
@@ -30,7 +30,7 @@ class LeaderView {
 
  private:
   Content state_;
-  AvoidedServers avoided_;
+  ServerHealth& avoided_;
   std::uint32_t turn_ = 0;  // rejections without news: the next question goes to another broker
 };
 

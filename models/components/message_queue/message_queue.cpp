@@ -19,6 +19,16 @@ namespace {
 
 const ComponentRegistration<MessageQueue> registration;
 
+ClientKeys client_keys_of(const MessageQueue::Options& options) {
+  const PublisherKeys publisher = options.publisher.value_or(PublisherKeys{});
+  return options.client.value_or(ClientKeys{})
+      .over({.timeout = publisher.timeout,
+             .deadline = publisher.deadline,
+             .retry = publisher.retry,
+             .eject_for = 250ms,
+             .timeouts = 1});
+}
+
 }  // namespace
 
 Profile MessageQueue::profile(const Options& options) {
@@ -76,7 +86,7 @@ Profile MessageQueue::profile(const Options& options) {
 }
 
 MessageQueue::MessageQueue(const ComponentContext& context, const Options& options)
-    : Component(context),
+    : WithClients(context, client_keys_of(options), {}),
       options_(options),
       layout_{.brokers = static_cast<std::uint32_t>(options.brokers),
               .partitions = static_cast<std::uint32_t>(options.partitions),
@@ -231,33 +241,6 @@ std::uint32_t MessageQueue::partition_of(std::uint64_t key) const {
   }
   return algorithms::kafka_partition({bytes.data(), bytes.size()},
                                      static_cast<std::uint32_t>(options_.partitions));
-}
-
-LeaderView& MessageQueue::view_of(const Host& publisher) {
-  InRegion& here = in(entrance(publisher.region()));
-  return here.views.try_emplace(&publisher, here.first).first->second;
-}
-
-std::uint32_t MessageQueue::choose(const LeaderView& view,
-                                   std::uint32_t partition,
-                                   Time now) const {
-  return elects() ? view.choose(partition, static_cast<std::uint32_t>(brokers_.size()), now)
-                  : partition % layout_.brokers;
-}
-
-Endpoint* MessageQueue::route(const Request& request, Host& caller, const Endpoint*) {
-  const Time now = entrance(caller.region()).kernel().now();
-  return brokers_[choose(view_of(caller), partition_of(request.key), now)].get();
-}
-
-void MessageQueue::on_outcome(Host& caller,
-                              Endpoint& chosen,
-                              const Reply& reply,
-                              Duration latency) {
-  if (elects()) {
-    const Time now = entrance(caller.region()).kernel().now();
-    view_of(caller).on_outcome(static_cast<const Broker&>(chosen).number(), reply, latency, now);
-  }
 }
 
 /// `mail.control[1]` is a host of the control group, and `mail.control.leader` its leader.

@@ -3,17 +3,16 @@
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
-#include <unordered_map>
-#include <vector>  // vector
+#include <vector>    // vector
 
 #include "models/common/calls/call_keys.h"
-#include "models/common/calls/caller_defaults.h"
+#include "models/common/calls/call_timeout.h"
 #include "models/common/calls/request_number.h"
+#include "models/common/client/callee.h"
 #include "models/common/control/control_group.h"
 #include "models/common/servers/host_keys.h"
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/late_batches.h"
-#include "models/components/message_queue/leader_view.h"
 #include "models/components/message_queue/message_book.h"
 #include "models/components/message_queue/queue_control.h"
 #include "sim/component/component_kind.h"
@@ -47,6 +46,15 @@ struct ConsumerKeys {
 
 void declare(Declaration<ConsumerKeys>& keys);
 
+/// `publisher`: the short form of three keys of the section `client`.
+struct PublisherKeys {
+  std::optional<Duration> timeout;
+  std::optional<Duration> deadline;
+  std::optional<RetryKeys> retry;
+};
+
+void declare(Declaration<PublisherKeys>& keys);
+
 /// The name of a resource of a consumer: "workers" for the first one, "workers_2" for the second.
 [[nodiscard]] std::string consumer_resource(const std::string& name, std::size_t consumer);
 
@@ -60,10 +68,7 @@ void declare(Declaration<ConsumerKeys>& keys);
 ///
 /// When a broker crashes, unfinished deliveries are repeated, by another broker that has a copy of
 /// the partition, or after its restart. Messages that were acknowledged and are gone are counted.
-class MessageQueue final : public Component,
-                           public NumberedRequests,
-                           public GivesCallerDefaults,
-                           public ShowsInside {
+class MessageQueue final : public WithClients<>, public NumberedRequests, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "queue";
   static constexpr std::string_view kSynonyms =
@@ -86,7 +91,8 @@ class MessageQueue final : public Component,
     Duration fail_over_after{0};
     std::optional<Duration> return_leaders_every;
     bool idempotent = false;
-    std::optional<CallerDefaults> publisher;
+    std::optional<PublisherKeys> publisher;
+    std::optional<ClientKeys> client;
     std::int64_t length = 1;  ///< messages that wait in a partition
     WhenFull when_full = WhenFull::kReject;
     std::optional<Duration> retention;
@@ -111,21 +117,14 @@ class MessageQueue final : public Component,
 
   [[nodiscard]] std::size_t instances_in_use() const override { return order_.brokers; }
 
-  [[nodiscard]] const CallerDefaults* caller_defaults() const override {
-    return options_.publisher ? &*options_.publisher : nullptr;
-  }
-
   /// With brokers in several regions, each region chooses for its own callers.
   [[nodiscard]] Region& entrance(Region& from) const override {
     return is_spread_ ? from : region();
   }
 
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-
   [[nodiscard]] bool places_requests() const override { return true; }
 
-  void on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) override;
-
+  [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   [[nodiscard]] std::vector<Host*> find_hosts(const Address& address) const override;
   void restart_statistics() override;
   void restart_peaks() override;
@@ -141,6 +140,7 @@ class MessageQueue final : public Component,
   friend void declare_copies(Measures<MessageQueue>& measures);
 
   class Broker;
+  class LeaderClient;
   class Member;
 
   /// The instances of a consumer in one region, which read their partitions themselves.
@@ -155,19 +155,15 @@ class MessageQueue final : public Component,
 
   /// The state of one region.
   struct InRegion {
-    Content first;                                        ///< the QueueState at the start
-    std::unordered_map<const Host*, LeaderView> views{};  ///< by publisher; never iterated
-    std::vector<std::unique_ptr<Pool>> workers{};         ///< by consumer
+    Content first;                                 ///< the QueueState at the start
+    std::vector<std::unique_ptr<Pool>> workers{};  ///< by consumer
   };
 
   [[nodiscard]] InRegion& in(const Region& region) {
     return regions_[static_cast<std::size_t>(region.id())];
   }
 
-  [[nodiscard]] LeaderView& view_of(const Host& publisher);
-  [[nodiscard]] std::uint32_t choose(const LeaderView& view,
-                                     std::uint32_t partition,
-                                     Time now) const;
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
 
   /// False while each partition is bound to one broker.
   [[nodiscard]] bool elects() const { return !elections_.empty(); }

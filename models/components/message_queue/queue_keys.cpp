@@ -51,8 +51,8 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .otherwise("false")
       .help("publishers number their messages, so that a repeated one is stored once");
   keys.object("publisher", &Options::publisher)
-      .help(
-          "the client library: defaults for the clients, steps and consumers that call the queue");
+      .help("short for timeout, deadline and retry of client");
+  declare_client(keys, &Options::client);
 }
 
 void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) {
@@ -73,6 +73,18 @@ void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) 
 }
 
 }  // namespace
+
+void declare(Declaration<PublisherKeys>& keys) {
+  keys.about("Defaults for the callers of a queue; a caller's own keys win");
+  keys.duration("timeout", &PublisherKeys::timeout)
+      .more_than("0s")
+      .role(KeyRole::kTimeout)
+      .help(std::string(kTimeoutHelp));
+  keys.duration("deadline", &PublisherKeys::deadline)
+      .more_than("0s")
+      .help("time limit of all attempts");
+  keys.object("retry", &PublisherKeys::retry).role(KeyRole::kRetry).help("retry failed calls");
+}
 
 void declare(Declaration<MessageQueue::Options>& keys) {
   using Options = MessageQueue::Options;
@@ -122,10 +134,14 @@ void declare(Declaration<MessageQueue::Options>& keys) {
   keys.include(&Options::host);
   keys.check(check_sizes);
   keys.check([](const Options& options, const KeyPlaces& places) {
-    if (options.publisher && options.publisher->retry && options.publisher->retry->conflicts) {
-      places.error(
-          "publisher", "conflicts has no effect, because a queue answers none", "remove it");
-    }
+    check_client(options.client, {}, places);
+    const auto refuse_conflicts = [&places](const char* key, const auto& section) {
+      if (section && section->retry && section->retry->conflicts) {
+        places.error(key, "conflicts has no effect, because a queue answers none", "remove it");
+      }
+    };
+    refuse_conflicts("publisher", options.publisher);
+    refuse_conflicts("client", options.client);
   });
 }
 

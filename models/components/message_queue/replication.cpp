@@ -199,7 +199,12 @@ Task<Reply> MessageQueue::Broker::wait_for_replicas(Partition& partition,
     }
     co_await partition.committed.wait(host().tasks(), until);
   }
-  co_return leads_in(partition, term) ? Reply::failed(Status::kTimeout) : redirection();
+  if (leads_in(partition, term)) {
+    co_return Reply::failed(Status::kTimeout);
+  }
+  Reply reply = redirection();
+  reply.is_redirect = false;  // the next leader may have the message
+  co_return reply;
 }
 
 /// Answers a follower. The request also reports the follower's progress.

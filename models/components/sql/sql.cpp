@@ -87,6 +87,12 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
 
 void check_options(const SqlOptions& options, const KeyPlaces& places) {
   options.regions.check(options.replication, places);
+  const std::optional<ClientKeys>& client = options.replication.client;
+  if (client && client->entry && options.read_from == SqlOptions::ReadFrom::kReplicas) {
+    places.error_at(client->node.at("entry"),
+                    "expected either entry or read_from: replicas, found both",
+                    "remove entry");
+  }
   if (options.rows && !options.tables.empty()) {
     places.error("rows", "expected either rows or tables, found both", "write rows in each table");
   }
@@ -229,16 +235,14 @@ void Sql::equip(StoreMember& member) {
   }
 }
 
-Endpoint* Sql::route(const Request& request, Host& caller, const Endpoint* avoid) {
+std::optional<std::size_t> Sql::shard_of(const Request& request) const {
   if (!request.content.empty()) [[unlikely]] {
     const auto& changes = request.content.as<structures::Arguments>().changes;
     if (!changes.empty()) {
-      Request placed = request;
-      placed.key = changes.front().key;
-      return ShardedStore::route(placed, caller, avoid);
+      return shard_of_key(changes.front().key, request.operation);
     }
   }
-  return ShardedStore::route(request, caller, avoid);
+  return shard_of_key(request.key, request.operation);
 }
 
 Reading Sql::imbalance() const {

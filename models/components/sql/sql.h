@@ -41,9 +41,6 @@ class Sql final : public ShardedStore {
 
   void connect(const Directory& directory) override;
 
-  /// The first row that a transaction changes decides about its shard.
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
-
   struct ReshardKeys {
     std::int64_t shards = 1;
     bool splits = false;
@@ -81,6 +78,8 @@ class Sql final : public ShardedStore {
   bool lacks_rows_ = false;  // a resharding was ordered, but there are no rows
   bool has_refused_restore_ = false;
 
+  /// The first row that a transaction changes decides about its shard.
+  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request) const override;
   void equip(StoreMember& member) override;
   [[nodiscard]] Reading imbalance() const;
   [[nodiscard]] Reading moved() const;

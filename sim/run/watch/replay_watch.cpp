@@ -80,7 +80,7 @@ Replay::Condition condition_of(Host& host, const PartitionSides& sides) {
 
 Replay::Instance replay_instance(const Endpoint& endpoint) {
   const Host& host = endpoint.host();
-  const bool has_zone = host.region().options().zones > 1 && host.options().in_data_centre;
+  const bool has_zone = host.region().options().zones > 1 && is_in_a_zone(host);
   return {.address = endpoint.address(),
           .region = host.region().name(),
           .zone = has_zone ? std::optional(host.zone()) : std::nullopt};

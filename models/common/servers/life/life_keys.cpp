@@ -27,6 +27,9 @@ Value<Quantity> instances_or_share() {
 }
 
 void check_life(const LifeKeys& keys, const KeyPlaces& places) {
+  if (keys.liveness && keys.liveness->successes > 1) {
+    places.error("liveness", "successes has no effect with liveness", "remove successes");
+  }
   if (!keys.on_demand) {
     return;
   }
@@ -86,6 +89,11 @@ void declare(Declaration<ProbeKeys>& keys) {
       .at_most(1000)
       .otherwise("3")
       .help("failed probes in a row that have the effect");
+  keys.count("successes", &ProbeKeys::successes)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .help("with readiness: good probes in a row that make a replica ready");
   keys.duration("delay", &ProbeKeys::delay)
       .otherwise("0s")
       .help("time without probes after each start");

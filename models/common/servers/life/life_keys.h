@@ -14,8 +14,9 @@ struct ProbeKeys {
   std::optional<std::string> call;  ///< an operation of the instance
   Duration every{0};
   Duration timeout{0};
-  std::int64_t failures = 1;  ///< in a row
-  Duration delay{0};          ///< from a start to the first period
+  std::int64_t failures = 1;   ///< in a row
+  std::int64_t successes = 1;  ///< in a row
+  Duration delay{0};           ///< from a start to the first period
 };
 
 struct WarmUpKeys {

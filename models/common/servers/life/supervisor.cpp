@@ -7,6 +7,21 @@
 
 namespace napkin::components {
 
+namespace {
+
+Probe::Setup local_probe(const ProbeKeys& keys, const Host& host) {
+  Probe::Setup setup{.rules = {.every = keys.every,
+                               .timeout = keys.timeout,
+                               .failures = keys.failures,
+                               .successes = keys.successes}};
+  if (keys.call) {
+    setup.operation = host.region().world().operations().id(*keys.call);
+  }
+  return setup;
+}
+
+}  // namespace
+
 Supervisor::Supervisor(Endpoint& instance, const LifeKeys& keys, std::function<void()> on_change)
     : instance_(instance),
       host_(instance.host()),
@@ -14,16 +29,23 @@ Supervisor::Supervisor(Endpoint& instance, const LifeKeys& keys, std::function<v
       on_change_(std::move(on_change)),
       start_up_(keys.start_up),
       random_(host_.region().seed(), host_.name(), "start_up"),
+      liveness_phases_(host_.region().seed(), host_.name(), "liveness"),
+      readiness_phases_(host_.region().seed(), host_.name(), "readiness"),
       phase_end_(host_.kernel()),
       warming_(host_.kernel()) {
   host_.add_listener(*this);
   if (keys.liveness) {
-    liveness_.emplace(instance, *keys.liveness, "liveness", [this](bool is) { on_liveness(is); });
+    liveness_.emplace(
+        instance, local_probe(*keys.liveness, host_), liveness_phases_, [this](bool is) {
+          on_liveness(is);
+        });
     liveness_->start(Duration::zero());
   }
   if (keys.readiness) {
     readiness_.emplace(
-        instance, *keys.readiness, "readiness", [this](bool is) { on_readiness(is); });
+        instance, local_probe(*keys.readiness, host_), readiness_phases_, [this](bool is) {
+          on_readiness(is);
+        });
     readiness_->start(Duration::zero());
   }
 }
@@ -47,7 +69,7 @@ void Supervisor::stop(const StopKeys& keys, Duration learned_after) {
   is_stopping_ = true;
   is_ready_ = false;
   crashed_.reset();
-  for (std::optional<InstanceProbe>* const probe : {&liveness_, &readiness_}) {
+  for (std::optional<Probe>* const probe : {&liveness_, &readiness_}) {
     if (*probe) {
       (*probe)->stop();
     }

@@ -8,7 +8,8 @@
 #include <functional>
 #include <optional>
 
-#include "models/common/servers/life/probe.h"
+#include "models/common/client/probe.h"
+#include "models/common/servers/life/life_keys.h"
 #include "sim/stats/decision.h"
 
 namespace napkin::components {
@@ -52,8 +53,10 @@ class Supervisor final : private HostListener {
   std::function<void()> on_change_;
   std::optional<Law> start_up_;
   RandomStream random_;
-  std::optional<InstanceProbe> liveness_;
-  std::optional<InstanceProbe> readiness_;
+  RandomStream liveness_phases_;
+  RandomStream readiness_phases_;
+  std::optional<Probe> liveness_;
+  std::optional<Probe> readiness_;
   Timer phase_end_;  // of the back-off, the start, or a part of the stop
   Timer warming_;
   bool is_ready_ = true;

@@ -16,7 +16,7 @@ PeerView::PeerView(Host& host,
       gossip_(gossip),
       times_(times),
       seeds_(host.region().seed(), host.name(), "membership"),
-      avoided_({.avoid_for = options.eject_for, .timeouts = kUnansweredMax}) {
+      avoided_({.eject_for = options.eject_for, .timeouts = kUnansweredMax}) {
   if (options.membership != MembershipMethod::kCalls) {
     host.run_in_background([this] { return watch(); });
   }
@@ -52,7 +52,7 @@ void PeerView::begin() {
 
 void PeerView::learn(std::uint32_t node, Status status) {
   const Time now = host_.kernel().now();
-  if (avoided_.learn(node, status, now)) {
+  if (avoided_.on_result(node, status, now).has_failed) {
     suspect(node);
   }
 }

@@ -4,7 +4,7 @@
 #include <memory>   // unique_ptr
 #include <vector>   // vector
 
-#include "models/common/servers/avoided_servers.h"
+#include "models/common/client/server_health.h"
 #include "models/components/key_value/cluster/detection_times.h"
 #include "models/components/key_value/cluster/failure_detector.h"
 #include "models/components/key_value/options.h"
@@ -36,7 +36,7 @@ class PeerView {
            (!detector_ || detector_->is_up(node, host_.kernel().now()));
   }
 
-  /// A call to this node has ended, see AvoidedServers::learn.
+  /// A call to this node has ended, see ServerHealth::on_result.
   void learn(std::uint32_t node, Status status);
 
   /// False if a successful call would not change the view.
@@ -66,7 +66,7 @@ class PeerView {
   DetectionTimes& times_;
   RandomStream seeds_;
   std::vector<Endpoint*> members_;
-  AvoidedServers avoided_;
+  ServerHealth avoided_;
   std::vector<bool> was_up_;  // for the detector
   std::unique_ptr<FailureDetector> detector_;
   Time wakes_at_{0};

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "models/common/calls/call_keys.h"
+
+namespace napkin::components {
+
+/// The `timeout` of a caller.
+struct CallTimeout {
+  Duration time{0};
+  Node node{};  ///< in the scenario, or the default of the key
+
+  /// The timeout of the client, unless the scenario gives one to the caller.
+  [[nodiscard]] Duration with(const ClientKeys& client) const;
+};
+
+[[nodiscard]] Value<CallTimeout> call_timeout_value();
+
+template <class Options>
+void declare_timeout(Declaration<Options>& keys, CallTimeout Options::* member) {
+  keys.key("timeout", member, call_timeout_value())
+      .more_than("0s")
+      .otherwise("1s")
+      .role(KeyRole::kTimeout)
+      .help(std::string(kTimeoutHelp));
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,186 @@
+#include "models/common/client/client.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace napkin::components {
+
+namespace {
+
+/// The most servers that get one request in a row.
+constexpr std::size_t kServersInARowMax = 16;
+
+/// The shortest wait for a probe, and by default that for the receipt of a one-way message.
+constexpr Duration kUsualWait = 1s;
+
+ServerHealth::Rules health_rules_of(const ClientKeys& keys) {
+  return {.eject_for = keys.eject_for.value_or(0s),
+          .timeouts = keys.timeouts.value_or(0),
+          .waits_for_probe = keys.probes_in_background()};
+}
+
+}  // namespace
+
+Client::Client(const Setup& setup)
+    : entrance_(setup.health ? setup.host.region() : setup.callee.entrance(setup.host.region())),
+      has_checks_(setup.keys->check.has_value()),
+      view_(setup.view),
+      health_(setup.health.value_or(health_rules_of(*setup.keys))),
+      callee_(setup.callee),
+      host_(setup.host),
+      keys_(setup.keys),
+      check_call_(setup.check_call) {
+  set_serial(callee_.serial());
+}
+
+Client::~Client() = default;
+
+Target& Client::client_for(Host&, const Request& request) {
+  if (views_.empty()) [[likely]] {
+    return *this;
+  }
+  const std::size_t view = request.user % (views_.size() + 1);
+  return view == 0 ? *this : *views_[view - 1];
+}
+
+Target::Patience Client::patience() const {
+  return {.connect = keys_->connect_timeout.value_or(kNever),
+          .receipt = keys_->timeout.value_or(kUsualWait)};
+}
+
+Endpoint* Client::route(const Request& request, Host&, const Endpoint* avoid) {
+  const Time time = now();
+  advance(time);
+  return choose(request, avoid, time);
+}
+
+Endpoint* Client::route_again(const Request& request,
+                              Host& caller,
+                              const Endpoint& refusing,
+                              std::size_t refusals) {
+  if (!keys_->tries_next_server() || refusals >= std::min(choices(request), kServersInARowMax)) {
+    return nullptr;
+  }
+  Endpoint* const next = route(request, caller, &refusing);
+  if (next != &refusing) {
+    return next;
+  }
+  release(refusing, std::nullopt);
+  return nullptr;
+}
+
+void Client::on_outcome(Host&, Endpoint& chosen, const Reply& reply, Duration latency) {
+  release(chosen, latency);
+  on_news(chosen, reply, latency);
+}
+
+bool Client::on_posted(Host&, Endpoint& chosen) {
+  release(chosen, std::nullopt);
+  return is_unsure_of(chosen);
+}
+
+void Client::on_news(Endpoint& chosen, const Reply& reply, Duration latency) {
+  if (reply.status == Status::kTimeout || reply.status == Status::kRefused) [[unlikely]] {
+    last_wait_ = latency;
+  }
+  learn(chosen, reply, latency, now());
+}
+
+/// A server that passes a failure on is alive.
+void Client::learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) {
+  const Status status =
+      reply.inherited && !is_answer(reply.status) ? Status::kUnavailable : reply.status;
+  record(health_.on_result(server.index(), status, now, now - latency).change, server);
+}
+
+void Client::learn_from_check(const Endpoint& server, bool is_up) {
+  record(health_.on_check(server.index(), is_up), server);
+}
+
+void Client::report(Endpoint& server, const Reply& reply, Duration latency) {
+  if (!is_answer(reply.status) || health_.rules().timeouts > 0) {
+    at_entrance([this, &server, latency, status = reply.status, inherited = reply.inherited] {
+      on_news(server, {.status = status, .inherited = inherited}, latency);
+    });
+  }
+}
+
+void Client::on_ejection(std::function<void(const Endpoint&)> listener) {
+  listeners_.push_back(std::move(listener));
+}
+
+void Client::record(ServerHealth::Change change, const Endpoint& server) {
+  if (change == ServerHealth::Change::kNone) [[likely]] {
+    return;
+  }
+  const bool is_ejected = change == ServerHealth::Change::kEjected;
+  if (records_decisions_) {
+    record_decision(
+        entrance_, is_ejected ? DecisionType::kEjected : DecisionType::kReturned, server.host());
+  }
+  if (is_ejected && !listeners_.empty()) {
+    entrance_.notify(host_.region(), Duration::zero(), [this, &server] {
+      for (const auto& listener : listeners_) {
+        listener(server);
+      }
+    });
+  }
+}
+
+/// Only requests start probes, so a client without requests sends none. A probe waits at least as
+/// long as the last request that failed, because the server may be far away.
+void Client::watch_servers(Time now) {
+  for (; has_checks_ && watched_ < known_servers(); ++watched_) {
+    at_host([this, &server = *callee_.endpoints()[watched_]] {
+      if (!checker_ && keys_->check) {
+        checker_ = std::make_unique<HealthChecker>(host_, *keys_->check, check_call_);
+      }
+      checker_->watch(server, [this, &server](bool is_up) {
+        at_entrance([this, &server, is_up] { learn_from_check(server, is_up); });
+      });
+    });
+  }
+  if (!health_.is_due(now)) {
+    return;
+  }
+  Duration timeout = std::max(kUsualWait, add_saturating(last_wait_, last_wait_));
+  if (&entrance_ != &host_.region()) {
+    const double one_way = entrance_.line_to(host_.region().id()).options.latency.mean();
+    timeout = add_saturating(timeout, Law::to_duration(4 * one_way));
+  }
+  for (const std::size_t index : health_.advance(now)) {
+    at_host([this, &server = *callee_.endpoints()[index], timeout, now] {
+      if (host_.up()) {
+        host_.tasks().spawn(probe(server, timeout, now));
+      }
+    });
+  }
+}
+
+Task<void> Client::probe(Endpoint& server, Duration timeout, Time sent) {
+  LivenessPort& port = ports_.try_emplace(&server, server).first->second;
+  const bool is_alive = co_await port.answers(host_, timeout);
+  if (is_alive) {
+    at_entrance([this, &server, sent] {
+      record(health_.on_result(server.index(), Status::kOk, now(), sent).change, server);
+    });
+  }
+}
+
+void Client::at_host(std::function<void()> action) {
+  if (&entrance_ == &host_.region()) {
+    action();
+  } else {
+    entrance_.notify(host_.region(), Duration::zero(), std::move(action));
+  }
+}
+
+void Client::at_entrance(std::function<void()> action) {
+  if (&entrance_ == &host_.region()) {
+    action();
+  } else {
+    host_.region().notify(entrance_, Duration::zero(), std::move(action));
+  }
+}
+
+}  // namespace napkin::components

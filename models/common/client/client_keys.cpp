@@ -1,0 +1,203 @@
+#include "models/common/client/client_keys.h"
+
+#include <utility>
+
+namespace napkin::components {
+
+namespace {
+
+void declare_calls(Declaration<ClientKeys>& keys) {
+  keys.duration("timeout", &ClientKeys::timeout)
+      .more_than("0s")
+      .role(KeyRole::kTimeout)
+      .help("how long one attempt waits for its reply, unless the call has its own timeout");
+  keys.duration("deadline", &ClientKeys::deadline)
+      .more_than("0s")
+      .help("time limit of all attempts, unless the call has its own deadline");
+  keys.object("retry", &ClientKeys::retry)
+      .role(KeyRole::kRetry)
+      .help("retry failed calls and one-way messages, unless the call has its own retry");
+  keys.boolean("cancels", &ClientKeys::cancels)
+      .help("a step ends its call when its own caller gives up; default: false");
+}
+
+void declare_choice(Declaration<ClientKeys>& keys) {
+  using Learns = ClientKeys::Learns;
+  using Entry = ClientKeys::Entry;
+  keys.key("balance", &ClientKeys::balance, balance_value())
+      .help("of a service or a balancer: how the next server is chosen; default: round_robin");
+  keys.choice<Learns>("learns",
+                      &ClientKeys::learns,
+                      {{"registry", Learns::kFromRegistry},
+                       {"period", Learns::kByPeriod},
+                       {"failure", Learns::kAfterFailure}})
+      .help(
+          "of a service: when the list of replicas is renewed; registry, the default: learns_after "
+          "after each change; period: once in each learns_after; failure: after a call without an "
+          "answer");
+  keys.duration("learns_after", &ClientKeys::learns_after).help("that time; default: 0s");
+  keys.choice<Entry>(
+          "entry",
+          &ClientKeys::entry,
+          {{"primary", Entry::kPrimary}, {"follower", Entry::kFollower}, {"any", Entry::kAny}})
+      .help(
+          "of a store with raft: the server that gets the requests; follower: one that forwards "
+          "them, and holds them during an election; any: all in turn; default: primary");
+  keys.count("views", &ClientKeys::views)
+      .at_least(1)
+      .at_most(100)
+      .help("independent clients on each calling host, each for a share of the users; default: 1");
+}
+
+void declare_failures(Declaration<ClientKeys>& keys) {
+  using Probing = ClientKeys::Probing;
+  keys.boolean("next_server", &ClientKeys::next_server)
+      .help("a request that a server refuses or redirects goes to the next one; default: true");
+  keys.duration("connect_timeout", &ClientKeys::connect_timeout)
+      .more_than("0s")
+      .help(
+          "each request connects first, and an unreachable host counts as refusing after this "
+          "time; default: connections are open");
+  keys.duration("eject_for", &ClientKeys::eject_for)
+      .help("time until a failed server is probed; 0s: none is ejected; default: 1s, queue: 250ms");
+  keys.count("timeouts", &ClientKeys::timeouts)
+      .at_most(1000)
+      .help(
+          "timeouts in a row that eject a server; 0: they do not count; default: 0, and 1 for "
+          "stores with primaries and for a queue");
+  keys.choice<Probing>(
+          "probe",
+          &ClientKeys::probe,
+          {{"background", Probing::kInBackground}, {"requests", Probing::kWithRequests}})
+      .help(
+          "how an ejected server returns; background, the default: when it answers a probe; "
+          "requests: after eject_for, even if it is dead");
+  keys.object("check", &ClientKeys::check).help("health checks of each server; default: none");
+}
+
+void check_learning(const ClientKeys& keys, const KeyPlaces& places) {
+  if (keys.learns == ClientKeys::Learns::kByPeriod && keys.learns_after.value_or(0s) == 0s) {
+    places.error("learns", "expected the length of the period", "write such as learns_after: 30s");
+  } else if (keys.learns == ClientKeys::Learns::kAfterFailure && keys.learns_after) {
+    places.error(
+        "learns_after", "learns_after has no effect with learns: failure", "remove learns_after");
+  }
+}
+
+}  // namespace
+
+void declare(Declaration<CheckRules>& keys) {
+  keys.about("Health checks of a client; a check needs only a live process");
+  keys.duration("every", &CheckRules::every)
+      .at_least("1ms")
+      .otherwise("5s")
+      .help("time between two checks");
+  keys.duration("timeout", &CheckRules::timeout)
+      .more_than("0s")
+      .otherwise("1s")
+      .role(KeyRole::kTimeout)
+      .help("how long a check waits for its reply");
+  keys.count("failures", &CheckRules::failures)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("3")
+      .help("failed checks in a row that eject a server");
+  keys.count("successes", &CheckRules::successes)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .help("successful checks in a row that bring it back");
+}
+
+void declare(Declaration<ClientKeys>& keys) {
+  keys.about("The client that each calling host has for a component");
+  keys.topic("client");
+  declare_calls(keys);
+  declare_choice(keys);
+  declare_failures(keys);
+  keys.check(check_learning);
+}
+
+Value<ClientKeys> client_value() {
+  const Value<ClientKeys> plain = values::object<ClientKeys>();
+  return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
+            std::optional<ClientKeys> keys = plain.read(node, info, context);
+            if (keys) {
+              keys->node = node;
+            }
+            return keys;
+          }};
+}
+
+Value<std::string> balance_value() {
+  return values::choice<std::string>(
+      {{"bounded_loads", "bounded_loads"},
+       {"by_number", "by_number"},
+       {"consistent_hash", "consistent_hash"},
+       {"ip_hash", "ip_hash"},
+       {"least_connections", "least_connections"},
+       {"least_latency", "least_latency"},
+       {"maglev", "maglev"},
+       {"power_of_two_choices", "power_of_two_choices"},
+       {"power_of_two_choices_latency", "power_of_two_choices_latency"},
+       {"random", "random"},
+       {"round_robin", "round_robin"},
+       {"weighted", "smooth_weighted_round_robin"},
+       {"url_hash", "url_hash"}});
+}
+
+ClientKeys ClientKeys::over(const ClientKeys& base) const {
+  ClientKeys keys = *this;
+  const auto fill = [&](auto... members) {
+    ((keys.*members = keys.*members ? keys.*members : base.*members), ...);
+  };
+  fill(&ClientKeys::timeout, &ClientKeys::deadline, &ClientKeys::retry, &ClientKeys::cancels);
+  fill(&ClientKeys::learns, &ClientKeys::learns_after, &ClientKeys::balance, &ClientKeys::entry);
+  fill(&ClientKeys::next_server, &ClientKeys::connect_timeout, &ClientKeys::eject_for);
+  fill(&ClientKeys::timeouts, &ClientKeys::probe, &ClientKeys::check, &ClientKeys::views);
+  return keys;
+}
+
+bool ClientKeys::evades(bool is_silent) const {
+  if (balance == "by_number") {
+    return false;
+  }
+  if (check) {
+    return true;
+  }
+  const bool stays_away = ejects() && probes_in_background();
+  return is_silent ? stays_away && timeouts.value_or(0) > 0
+                   : stays_away || (ejects() && tries_next_server());
+}
+
+std::vector<std::string> ClientKeys::unused_with(const ClientChoices& choices) const {
+  std::vector<std::string> unused;
+  const auto need = [&](bool has_choice, std::initializer_list<const char*> names) {
+    for (const char* const name : names) {
+      if (!(has_choice && choices.of_server) && node.find(name) != nullptr) {
+        unused.emplace_back(name);
+      }
+    }
+  };
+  need(choices.of_balance, {"balance"});
+  need(choices.of_list, {"learns", "learns_after"});
+  need(choices.of_entry, {"entry"});
+  need(true,
+       {"views", "next_server", "connect_timeout", "eject_for", "timeouts", "probe", "check"});
+  return unused;
+}
+
+void check_client(const std::optional<ClientKeys>& client,
+                  const ClientChoices& choices,
+                  const KeyPlaces& places) {
+  if (!client) {
+    return;
+  }
+  for (const std::string& name : client->unused_with(choices)) {
+    places.error_at(client->node.at(name),
+                    name + " has no effect on the callers of this component",
+                    "remove it; napkin help client says where each key acts");
+  }
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,252 @@
+#include "models/common/client/fleet_client.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "models/algorithms/balancing/balancer_registry.h"
+#include "models/algorithms/hash/mix.h"
+
+namespace napkin::components {
+
+namespace {
+
+/// The instances that get one request while all of them seem dead.
+constexpr std::size_t kEjectedInARowMax = 3;
+
+/// A key that names its instance leaves no choice, so no instance is ejected.
+Client::Setup for_balance(Client::Setup setup) {
+  if (setup.keys->balance == "by_number") {
+    ClientKeys keys = *setup.keys;
+    keys.eject_for = Duration::zero();
+    setup.keys = std::make_shared<const ClientKeys>(std::move(keys));
+    if (setup.health) {
+      setup.health->eject_for = Duration::zero();
+    }
+  }
+  return setup;
+}
+
+}  // namespace
+
+FleetClient::FleetClient(const Setup& setup, const Balancing& balancing)
+    : Client(for_balance(setup)),
+      random_(balancing.random),
+      by_user_(keys().balance == "ip_hash"),
+      by_number_(keys().balance == "by_number"),
+      weights_(balancing.weights),
+      fail_open_below_(balancing.fail_open_below) {}
+
+FleetClient::~FleetClient() = default;
+
+void FleetClient::start() {
+  const Time time = now();
+  const std::string balance = keys().balance.value_or("round_robin");
+  balancer_ = algorithms::make_balancer(by_number_ ? "random" : balance);
+  renewed_ = time;
+  const Duration delay = keys().learns_after.value_or(0s);
+  if (auto* const roster = dynamic_cast<Roster*>(&component())) {
+    roster_.emplace(*roster, delay);
+  }
+  if (keys().learns == ClientKeys::Learns::kByPeriod && delay > 0s) {
+    RandomStream random(host().region().seed(), host().name(), "list of " + component().name());
+    phase_ = Duration{
+        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(delay.count())))};
+  }
+  follow(time);
+  update_rotation(time);
+  if (balance == "round_robin" || balance == "smooth_weighted_round_robin") {
+    take_own_turn();
+  }
+  advance(time);
+}
+
+/// Clients that all began with the first instance would send it their first requests together. So
+/// only the first client of a component does.
+void FleetClient::take_own_turn() {
+  constexpr std::size_t kTurnsMax = 1000;
+  const std::string& name = host().name();
+  const bool is_first = (name.ends_with("[0]") || !name.ends_with(']')) && view() == 0;
+  if (is_first || available_ < 2) {
+    return;
+  }
+  RandomStream random(host().region().seed(), name, "turn at " + component().name(), view());
+  for (std::uint64_t turns = random.below(std::min(available_, kTurnsMax)); turns > 0; --turns) {
+    static_cast<void>(balancer_->pick(backends_, {}));
+  }
+}
+
+Time FleetClient::horizon(Time now) const {
+  using Learns = ClientKeys::Learns;
+  const Duration delay = keys().learns_after.value_or(0s);
+  const Learns learns = keys().learns.value_or(Learns::kFromRegistry);
+  if (learns == Learns::kAfterFailure) {
+    return renewed_;
+  }
+  if (learns == Learns::kByPeriod && delay > 0s) {
+    return std::max(renewed_, now - (now + phase_) % delay);
+  }
+  return now - delay;
+}
+
+/// Adds or removes instances as the callee does.
+void FleetClient::follow(Time now) {
+  if (roster_) {
+    const std::vector<bool>& is_listed = roster_->learn(horizon(now));
+    for (std::size_t index = 0; index < is_listed.size(); ++index) {
+      set_in_use(index, is_listed[index]);
+    }
+  } else {
+    for (std::size_t index = 0; index < component().endpoints().size(); ++index) {
+      set_in_use(index, index < component().instances_in_use());
+    }
+  }
+  health().set_servers(in_use_);
+}
+
+/// An instance that leaves or joins the list loses its history.
+void FleetClient::set_in_use(std::size_t index, bool is_in_use) {
+  if (index == backends_.size()) {
+    const std::int64_t weight = index < weights_.size() ? weights_[index] : 1;
+    backends_.push_back({.weight = static_cast<std::uint32_t>(weight), .available = false});
+    is_in_use_.push_back(false);
+  }
+  if (is_in_use_[index] != is_in_use) {
+    is_in_use_[index] = is_in_use;
+    in_use_ = is_in_use ? in_use_ + 1 : in_use_ - 1;
+    health().forget(index);
+  }
+}
+
+void FleetClient::update_rotation(Time now) {
+  version_ = health().version();
+  std::size_t healthy = 0;
+  std::size_t checked = 0;  // of those in use, the ones that pass their checks
+  for (std::size_t index = 0; index < backends_.size(); ++index) {
+    healthy += is_in_use_[index] && !health().avoids(index, now) ? 1 : 0;
+    checked += is_in_use_[index] && !health().fails_checks(index) ? 1 : 0;
+  }
+  const bool fails_open =
+      in_use_ > 0 && static_cast<double>(healthy) / static_cast<double>(in_use_) < fail_open_below_;
+  if (!std::exchange(fails_open_, fails_open) && fails_open) {
+    record_decision(entrance(host().region()), DecisionType::kFailedOpen, host());
+  }
+  tries_ejected_ = !fails_open && healthy == 0 && health().rules().waits_for_probe;
+  for (std::size_t index = 0; index < backends_.size(); ++index) {
+    const bool is_left_out =
+        tries_ejected_ ? health().fails_checks(index) : !fails_open && health().avoids(index, now);
+    backends_[index].available = is_in_use_[index] && !is_left_out;
+  }
+  available_ = fails_open ? in_use_ : tries_ejected_ ? checked : healthy;
+}
+
+Endpoint* FleetClient::choose(const Request& request, const Endpoint* avoid, Time now) {
+  if (!is_started()) [[unlikely]] {
+    start();
+  }
+  if (roster_ ? roster_->has_news(now) : component().instances_in_use() != in_use_) [[unlikely]] {
+    if (!roster_ || roster_->has_news(horizon(now))) {
+      follow(now);
+    }
+  }
+  if (version_ != health().version()) [[unlikely]] {
+    update_rotation(now);
+  }
+  const bool is_own = avoid != nullptr && avoid->host().owner() == &component();
+  const std::size_t avoided = is_own ? avoid->index() : backends_.size();
+  if (avoided >= backends_.size() || !backends_[avoided].available || available_ == 1 ||
+      by_number_) {
+    return pick(request, now);
+  }
+  backends_[avoided].available = false;
+  Endpoint* const chosen = pick(request, now);
+  backends_[avoided].available = true;
+  return chosen;
+}
+
+std::size_t FleetClient::choices(const Request&) const {
+  if (by_number_) {
+    return 1;
+  }
+  // A refusal may be the first news of a list that has changed.
+  const std::size_t listed = in_use_ + (roster_ && roster_->has_news(horizon(now())) ? 1 : 0);
+  return tries_ejected_ ? std::min(listed, kEjectedInARowMax) : listed;
+}
+
+Endpoint* FleetClient::choose_untried(const Request& request, std::span<Endpoint* const> tried) {
+  if (by_number_ && !tried.empty()) {
+    return nullptr;
+  }
+  const Time time = now();
+  advance(time);
+  update_rotation(time);
+  if (tries_ejected_ && tried.size() >= kEjectedInARowMax) {
+    return nullptr;
+  }
+  std::vector<std::size_t> hidden;
+  for (const Endpoint* const instance : tried) {
+    if (std::exchange(backends_[instance->index()].available, false)) {
+      hidden.push_back(instance->index());
+    }
+  }
+  Endpoint* const chosen = pick(request, time);
+  for (const std::size_t index : hidden) {
+    backends_[index].available = true;
+  }
+  return chosen;
+}
+
+Endpoint* FleetClient::choose_again(Endpoint& instance) {
+  balancer_->on_start(backends_[instance.index()]);
+  return &instance;
+}
+
+/// Chooses among the available backends.
+Endpoint* FleetClient::pick(const Request& request, Time now) {
+  std::optional<std::size_t> chosen;
+  if (by_number_) {
+    const std::size_t named = request.key % backends_.size();
+    chosen = is_in_use_[named] ? std::optional(named) : std::nullopt;
+  } else {
+    const std::uint64_t random_word = random_.next();
+    const std::uint64_t hash = algorithms::mix64(by_user_ ? request.user : request.key);
+    chosen = balancer_->pick(backends_, {.random = random_word, .hash = hash, .now = now});
+  }
+  if (!chosen) {
+    return nullptr;
+  }
+  balancer_->on_start(backends_[*chosen]);
+  health().on_chosen(*chosen, now);
+  return component().endpoints()[*chosen];
+}
+
+void FleetClient::release(const Endpoint& chosen, std::optional<Duration> latency) {
+  algorithms::Backend& backend = backends_[chosen.index()];
+  if (latency) {
+    balancer_->on_finish(backend, now(), *latency);
+  } else {
+    --backend.in_flight;
+  }
+}
+
+void FleetClient::learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) {
+  if (is_answer(reply.status) && health().is_blank()) [[likely]] {
+    return;
+  }
+  const bool is_unanswered = reply.status == Status::kRefused || reply.status == Status::kReset ||
+                             reply.status == Status::kTimeout;
+  if (is_unanswered && !reply.inherited && keys().learns == ClientKeys::Learns::kAfterFailure) {
+    renewed_ = now;
+  }
+  if (server.index() < is_in_use_.size() && is_in_use_[server.index()]) {
+    Client::learn(server, reply, latency, now);
+  }
+}
+
+void FleetClient::learn_from_check(const Endpoint& server, bool is_up) {
+  if (is_in_use_[server.index()]) {
+    Client::learn_from_check(server, is_up);
+  }
+}
+
+}  // namespace napkin::components

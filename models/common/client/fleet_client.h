@@ -1,0 +1,76 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "models/algorithms/balancing/balancer.h"
+#include "models/common/client/client.h"
+#include "models/common/client/roster_view.h"
+
+namespace napkin::components {
+
+/// A client for identical instances. It chooses by a balancing algorithm, and leaves out ejected
+/// instances. With probes in the background, it tries all of them if all are ejected.
+class FleetClient : public Client {
+ public:
+  /// Both references must outlive the client.
+  struct Balancing {
+    const std::vector<std::int64_t>& weights;
+    RandomStream& random;
+    double fail_open_below = 0;  ///< all instances get requests if a smaller share is healthy
+  };
+
+  FleetClient(const Setup& setup, const Balancing& balancing);
+  ~FleetClient() override;
+
+  /// Reads the list of instances, and starts their checks. Otherwise the first request does so.
+  void start();
+
+  /// False until it has started.
+  [[nodiscard]] bool is_started() const { return balancer_ != nullptr; }
+
+  /// Never chooses one of `tried`.
+  Endpoint* choose_untried(const Request& request, std::span<Endpoint* const> tried);
+  /// Chooses `instance`, also if it is ejected.
+  Endpoint* choose_again(Endpoint& instance);
+
+ protected:
+  void release(const Endpoint& chosen, std::optional<Duration> latency) final;
+
+ private:
+  Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) final;
+  [[nodiscard]] std::size_t choices(const Request& request) const final;
+  void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) final;
+  void learn_from_check(const Endpoint& server, bool is_up) final;
+
+  [[nodiscard]] std::size_t known_servers() const final { return backends_.size(); }
+
+  /// The time up to which it knows the changes of the roster.
+  [[nodiscard]] Time horizon(Time now) const;
+  void follow(Time now);
+  void set_in_use(std::size_t index, bool is_in_use);
+  void update_rotation(Time now);
+  void take_own_turn();
+  Endpoint* pick(const Request& request, Time now);
+
+  std::unique_ptr<algorithms::Balancer> balancer_;
+  std::vector<algorithms::Backend> backends_;  // by the index of the endpoint
+  std::uint64_t version_ = 0;                  // of the health, when `backends_` were last updated
+  std::size_t available_ = 0;                  // of `backends_`
+  RandomStream& random_;
+  bool by_user_;    // ip_hash: by user, not by key
+  bool by_number_;  // the key is the number of the instance
+  bool fails_open_ = false;
+  bool tries_ejected_ = false;        // because there are no others
+  std::optional<RosterView> roster_;  // nothing: the first instances are in use
+  std::size_t in_use_ = 0;
+  std::vector<bool> is_in_use_;
+  const std::vector<std::int64_t>& weights_;
+  double fail_open_below_;
+  Time renewed_{0};    // the list, at the start or after a failure
+  Duration phase_{0};  // of the period in which it renews the list
+};
+
+}  // namespace napkin::components

@@ -1,0 +1,72 @@
+#include "models/common/client/retry_keys.h"
+
+// In the namespace of the struct, which belongs to the algorithms, so that the compiler finds it.
+namespace napkin::algorithms {
+
+void declare(Declaration<RetrySchedule::Options>& keys) {
+  keys.about("How a failed call is retried");
+  keys.choice<Backoff>("backoff",
+                       &RetrySchedule::Options::backoff,
+                       {{"none", Backoff::kNone},
+                        {"immediate", Backoff::kImmediate},
+                        {"fixed", Backoff::kFixed},
+                        {"incremental", Backoff::kIncremental},
+                        {"exponential", Backoff::kExponential}})
+      .otherwise("exponential")
+      .help("how the wait grows from one retry to the next");
+  keys.choice<Jitter>("jitter",
+                      &RetrySchedule::Options::jitter,
+                      {{"none", Jitter::kNone},
+                       {"full", Jitter::kFull},
+                       {"equal", Jitter::kEqual},
+                       {"decorrelated", Jitter::kDecorrelated}})
+      .otherwise("full")
+      .help("how the wait is randomised, so that callers do not retry at the same time");
+  keys.count("retries", &RetrySchedule::Options::retries_max)
+      .at_most(1000)
+      .otherwise("3")
+      .role(KeyRole::kRetries)
+      .help("attempts after the first one");
+  keys.duration("base", &RetrySchedule::Options::base)
+      .otherwise("100ms")
+      .help("wait before the first retry");
+  keys.duration("increment", &RetrySchedule::Options::increment)
+      .otherwise("100ms")
+      .acts_with("backoff", {"incremental"})
+      .help("with incremental: added to the wait after each retry");
+  keys.number("multiplier", &RetrySchedule::Options::multiplier)
+      .at_least(1)
+      .otherwise("2")
+      .acts_with("backoff", {"exponential"})
+      .help("with exponential: factor between one wait and the next");
+  keys.duration("cap", &RetrySchedule::Options::cap).otherwise("20s").help("the longest wait");
+  keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
+    if (options.cap < options.base) {
+      places.error("cap", "cap is less than base", "make cap at least base");
+    }
+    if (options.jitter == Jitter::kDecorrelated && options.backoff != Backoff::kExponential) {
+      places.error("jitter",
+                   "decorrelated jitter needs exponential backoff",
+                   "write backoff: exponential, or jitter: full");
+    }
+  });
+}
+
+}  // namespace napkin::algorithms
+
+namespace napkin::components {
+
+void declare(Declaration<RetryKeys>& keys) {
+  keys.about("How a failed call is retried");
+  keys.topic("retry");
+  keys.include(&RetryKeys::schedule);
+  keys.boolean("conflicts", &RetryKeys::conflicts)
+      .otherwise("false")
+      .help("also retry after a conflict, as with optimistic concurrency");
+  keys.ratio("budget", &RetryKeys::budget)
+      .at_most("1000%")
+      .role(KeyRole::kRetryBudget)
+      .help("maximum retries, as a share of first attempts; default: no limit");
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "sim/component/roster.h"
+
+namespace napkin::components {
+
+/// The instances of a component that one caller takes for ready.
+class RosterView {
+ public:
+  /// `roster` must outlive the view. The caller learns of a change after at most `delay`.
+  RosterView(Roster& roster, Duration delay)
+      : changes_(roster.subscribe(delay)), is_listed_(roster.first_instances(), true) {}
+
+  /// True if it does not know all changes up to the time `horizon`.
+  [[nodiscard]] bool has_news(Time horizon) const {
+    return next_ < changes_.size() && changes_[next_].time <= horizon;
+  }
+
+  /// Learns these changes. Returns for each known instance whether it gets requests.
+  const std::vector<bool>& learn(Time horizon) {
+    for (; has_news(horizon); ++next_) {
+      const Roster::Listing& change = changes_[next_];
+      if (change.instance >= is_listed_.size()) {
+        is_listed_.resize(change.instance + 1, false);
+      }
+      is_listed_[change.instance] = change.is_listed;
+    }
+    return is_listed_;
+  }
+
+ private:
+  const std::vector<Roster::Listing>& changes_;
+  std::size_t next_ = 0;
+  std::vector<bool> is_listed_;
+};
+
+}  // namespace napkin::components

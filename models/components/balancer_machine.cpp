@@ -1,0 +1,219 @@
+#include "models/components/balancer_machine.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace napkin::components {
+
+namespace {
+
+/// The retries of a balancer that has only `next_server`.
+constexpr std::int64_t kNextServersMax = 15;
+
+/// A dead instance does not mean a dead balancer: HTTP 502.
+Reply as_gateway(Reply reply) {
+  if (reply.status == Status::kRefused || reply.status == Status::kReset) {
+    reply.status = Status::kUnavailable;
+  }
+  return reply;
+}
+
+/// The keys of the balancer override the section `client` of the component behind it.
+ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& section) {
+  ClientKeys keys{.learns_after = options.learns_after,
+                  .balance = options.fleet.balance,
+                  .next_server = options.next_server,
+                  .connect_timeout = options.connect_timeout,
+                  .eject_for = options.fleet.eject_for};
+  if (options.check) {
+    keys.check = options.check->rules();
+  }
+  if (options.eject) {
+    keys.timeouts = 0;
+    keys.probe = ClientKeys::Probing::kWithRequests;
+  }
+  return keys.over({.next_server = section.next_server,
+                    .connect_timeout = section.connect_timeout,
+                    .timeouts = section.timeouts,
+                    .probe = section.probe,
+                    .check = section.check});
+}
+
+ServerHealth::Rules health_rules(const Balancer::Options& options,
+                                 const ClientKeys& keys,
+                                 const Host& host) {
+  ServerHealth::Rules rules{.eject_for = options.fleet.eject_for,
+                            .timeouts = keys.timeouts.value_or(0),
+                            .waits_for_probe = keys.probes_in_background(),
+                            .keys = options.eject.value_or(EjectKeys{})};
+  if (const std::optional<Duration> every = rules.keys.every) {
+    RandomStream random(host.region().seed(), host.name(), "ejections");
+    rules.phase = Duration{
+        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(every->count())))};
+  }
+  return rules;
+}
+
+/// True if no request fails at an instance that stays dead.
+bool evades(const Balancer::Options& options, ClientKeys keys, bool is_silent) {
+  if (const std::optional<BalancerRetryKeys>& retry = options.retry) {
+    keys.next_server = retry->retries > 0 && retry->to == BalancerRetryKeys::To::kUntried &&
+                       std::ranges::count(retry->after, Status::kRefused) > 0;
+  }
+  if (options.cancels) {
+    keys.timeouts = 0;  // an attempt may end before its timeout
+  }
+  const bool may_fail_open = options.check && options.check->fail_open_below > 0.01;
+  return !may_fail_open && keys.evades(is_silent);
+}
+
+}  // namespace
+
+/// Only the machine knows whether a failure counts, and where the request goes next.
+class Balancer::Machine::Uplink final : public FleetClient {
+ public:
+  using FleetClient::FleetClient;
+
+  void on_outcome(Host&, Endpoint& chosen, const Reply&, Duration latency) override {
+    release(chosen, latency);
+  }
+};
+
+Balancer::Machine::Machine(const Options& options, Host& host)
+    : Endpoint(host, host.name()),
+      options_(options),
+      costs_(host.region().seed(), host.name(), "cost"),
+      choices_(host.region().seed(), host.name(), "balance") {}
+
+Balancer::Machine::~Machine() = default;
+
+void Balancer::Machine::connect(const Directory& directory) {
+  behind_ = directory.resolve(options_.to.front()).component;
+  if (behind_->places_requests()) {
+    static_cast<void>(behind_->client_for(host(), {}));  // the callee notes its callers
+    return;
+  }
+  connect_uplink(directory);
+  for (const CallReference& call : options_.to) {
+    const auto names = [&call](const std::string& name) { return names_operation(name, call); };
+    if (std::ranges::any_of(retry_.not_idempotent, names)) {
+      not_idempotent_.push_back(directory.resolve(call).operation);
+    }
+  }
+}
+
+void Balancer::Machine::connect_uplink(const Directory& directory) {
+  auto* const callee = dynamic_cast<Callee*>(behind_);
+  ClientKeys keys =
+      forwarding_keys(options_, callee == nullptr ? ClientKeys{} : *callee->client_keys());
+  if (callee != nullptr) {
+    callee->note_caller(evades(options_, keys, false), evades(options_, keys, true));
+  }
+  retry_ = options_.retry.value_or(BalancerRetryKeys{
+      .after = {Status::kRefused}, .retries = keys.tries_next_server() ? kNextServersMax : 0});
+  keys.next_server = false;
+  const ServerHealth::Rules rules = health_rules(options_, keys, host());
+  const std::optional<HealthCheckKeys>& check = options_.check;
+  uplink_ = std::make_unique<Uplink>(
+      Client::Setup{.callee = *behind_,
+                    .host = host(),
+                    .keys = std::make_shared<const ClientKeys>(std::move(keys)),
+                    .check_call = check ? check->operation(directory) : std::nullopt,
+                    .health = rules},
+      FleetClient::Balancing{.weights = options_.fleet.weights,
+                             .random = choices_,
+                             .fail_open_below = check ? check->fail_open_below : 0});
+  uplink_->start();
+}
+
+Time Balancer::Machine::end_of_attempt(const Packet& packet) const {
+  return std::min(add_checked(now(), options_.timeout), cancelled_at(packet));
+}
+
+Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
+  const Duration cost = options_.cost.sample_duration(costs_);
+  const ServiceOutcome outcome = co_await host().work(cost, request.trace);
+  if (outcome != ServiceOutcome::kServed) {
+    co_return Reply::failed(Status::kOverloaded);
+  }
+  if (!uplink_) {
+    ++requests_;
+    co_return as_gateway(co_await Call(host(), *behind_, request, end_of_attempt(packet)));
+  }
+  Endpoint* chosen = uplink_->route(request, host(), nullptr);
+  if (chosen == nullptr) {
+    co_return host().failure_of(*behind_, Status::kUnavailable);
+  }
+  ++requests_;
+  const Time began = now();
+  std::vector<Endpoint*> tried;
+  while (true) {
+    const Time sent = now();
+    const Reply reply = co_await Call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
+    const std::optional<Status> status = learn(request, packet, *chosen, reply, now() - sent);
+    if (!status || is_answer(*status)) {
+      co_return as_gateway(reply);
+    }
+    tried.push_back(chosen);
+    chosen = choose_for_retry(request, *status, tried, now() - began);
+    if (chosen == nullptr) {
+      co_return as_gateway(reply);
+    }
+    ++retries_;
+    if (chosen == tried.back() && *status == Status::kRefused) {
+      const Time refused = now();
+      co_await host().sleep(retry_.wait);
+      host().note(request.trace, TimeCause::kRetry, refused);
+    }
+  }
+}
+
+/// Reports an attempt to the client. Returns its result in the terms of `retry` and `eject`, or
+/// nothing if the caller has left or the time of the request was over.
+std::optional<Status> Balancer::Machine::learn(const Request& request,
+                                               const Packet& packet,
+                                               Endpoint& chosen,
+                                               const Reply& reply,
+                                               Duration waited) {
+  const bool has_timed_out = reply.status == Status::kTimeout && waited >= options_.timeout;
+  if (packet.is_abandoned() || now() >= cancelled_at(packet) ||
+      (reply.status == Status::kTimeout && now() >= request.deadline)) {
+    if (!options_.eject && (has_timed_out || is_answer(reply.status))) {  // for client.timeouts
+      uplink_->on_news(chosen, Reply::failed(reply.status), waited);
+    }
+    return std::nullopt;
+  }
+  // The instance may report that one of its own calls timed out or was rejected: HTTP 5xx.
+  const bool is_error =
+      reply.status == Status::kRejected || (reply.status == Status::kTimeout && !has_timed_out);
+  const Status status = is_error ? Status::kUnavailable : reply.status;
+  uplink_->on_news(chosen, Reply::failed(status), waited);
+  return status;
+}
+
+/// Null if the request gets no further attempt. `tried` has the instances of its attempts.
+Endpoint* Balancer::Machine::choose_for_retry(const Request& request,
+                                              Status status,
+                                              const std::vector<Endpoint*>& tried,
+                                              Duration age) {
+  if (!retry_.allows_retry(
+          {.status = status,
+           .attempts = std::ssize(tried),
+           .age = age,
+           .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0})) {
+    return nullptr;
+  }
+  switch (retry_.to) {
+    case BalancerRetryKeys::To::kUntried:
+      return uplink_->choose_untried(request, tried);
+    case BalancerRetryKeys::To::kOther:
+      return uplink_->route(request, host(), tried.back());
+    case BalancerRetryKeys::To::kAny:
+      return uplink_->route(request, host(), nullptr);
+    case BalancerRetryKeys::To::kSame:
+      return uplink_->choose_again(*tried.back());
+  }
+  return nullptr;
+}
+
+}  // namespace napkin::components

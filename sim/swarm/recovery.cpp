@@ -1,0 +1,233 @@
+#include "sim/swarm/recovery.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/plan_scenario.h"
+#include "sim/measure/verdicts.h"
+#include "sim/scenario/tree_edits.h"
+#include "sim/spec/timeline_verb.h"
+#include "sim/swarm/repeat_command.h"
+
+namespace napkin {
+
+namespace {
+
+/// In percent of the written duration: the time in which faults happen.
+constexpr std::int64_t kFirstFaultAt = 5;
+constexpr std::int64_t kLastFaultUntil = 50;
+/// In percent of the duration of a run.
+constexpr std::int64_t kComparedFrom = 80;
+
+/// Each further pair of runs is so much longer, up to this factor and to this number of events.
+constexpr std::int64_t kLongerBy = 4;
+constexpr std::int64_t kLongestFactor = 64;
+constexpr std::uint64_t kLongestEvents = 20'000'000;
+
+/// Faults that a timeline refuses, such as the partition of a host from itself, are drawn again.
+constexpr std::uint64_t kDrawsMax = 20;
+
+constexpr double kLastingShare = 0.4;  // of the seeds, if the system is redundant
+
+Duration percent_of(Duration duration, std::int64_t percent) {
+  return duration / 100 * percent / 1ms * 1ms;
+}
+
+/// Why a real system would not recover either; empty if napkin knows no reason.
+std::string reason_to_stay_down(const Trial& trial, const RunResult& result) {
+  const Duration after = percent_of(result.duration, kComparedFrom);
+  for (const ComponentDecision& decision : result.decisions) {
+    const bool is_recent = std::max(decision.time, decision.last_time) >= after;
+    if (is_recent && (decision.type == DecisionType::kOutOfMemory ||
+                      decision.type == DecisionType::kFailedLiveness)) {
+      return decision.instance + " restarts again and again";
+    }
+    if (is_recent && decision.type == DecisionType::kLeftGroup) {
+      return decision.instance + " misses the time limit of its consumer group again and again";
+    }
+  }
+  for (const Overload& overload : result.overloads) {
+    if (overload.resource == "cores" && overload.load >= 1 && overload.waiting > 0) {
+      return overload.address + " stays overloaded";
+    }
+  }
+  const bool loses_disk = std::ranges::any_of(trial.events, [](const TrialEvent& event) {
+    return event.action.find("disk_lost") != std::string::npos;
+  });
+  for (const NamedValue& value : result.values) {
+    if (loses_disk && value.name.starts_with("lost(") && value.value > 0) {
+      return fmt::format("a disk had the only copy of some data, see {}", value.name);
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+RecoveryTrials::RecoveryTrials(const ScenarioTree& scenario, TrialSource::Prepare prepare)
+    : base_(bare_system(scenario)), prepare_(std::move(prepare)) {
+  Diagnostics diagnostics;
+  const ScenarioPlan written = plan_scenario(scenario, diagnostics);
+  for (const TimelineEntry& entry : written.keys.timeline) {
+    if (entry.kind->traits.is_planned) {
+      planned_.push_back(entry.text());
+      shrinks_ = shrinks_ || entry.kind->name() == "remove";
+    }
+  }
+  plan_ = plan_scenario(base_, diagnostics);
+  diagnostics.throw_if_any();
+  const Simulation unstarted(plan_, {.go_on = {}, .trace = false});
+  faults_.emplace(plan_, unstarted.components());
+  measures_ = recovery_measures(plan_, unstarted.components());
+}
+
+ScenarioTree RecoveryTrials::scenario_of(const Trial& trial) const {
+  return scenario_of_trial(base_, planned_, trial);
+}
+
+Trial RecoveryTrials::draw(std::uint64_t seed, std::vector<std::string>& hit) const {
+  const Duration duration = plan_.keys.run.duration;
+  const FaultPeriod period{.begin = percent_of(duration, kFirstFaultAt),
+                           .end = percent_of(duration, kLastFaultUntil)};
+  for (std::uint64_t attempt = 0; attempt < kDrawsMax && faults_; ++attempt) {
+    RandomStream random(seed, "swarm", "recovery", attempt);
+    Trial trial{.seed = seed};
+    hit.clear();
+    if (!faults_->losses().empty() && !shrinks_ && random.chance(kLastingShare)) {
+      std::vector<RecoveryFaults::Loss> losses = faults_->losses();
+      // A system has few zones, and many hosts.
+      if (random.chance(0.5) && std::ranges::any_of(losses, &RecoveryFaults::Loss::is_zone)) {
+        std::erase_if(losses, [](const RecoveryFaults::Loss& loss) { return !loss.is_zone; });
+      }
+      const RecoveryFaults::Loss& loss = one_of(losses, random);
+      trial.events = {RecoveryFaults::draw_lasting(loss, period, random)};
+      hit = loss.components;
+    } else {
+      trial.events = faults_->draw_passing(period, random);
+    }
+    Diagnostics diagnostics;
+    static_cast<void>(plan_scenario(scenario_of(trial), diagnostics));
+    if (diagnostics.empty()) {
+      return trial;
+    }
+  }
+  hit.clear();
+  return {.seed = seed};
+}
+
+RecoveryTrials::Measured RecoveryTrials::measure(const Trial& trial) const {
+  Diagnostics diagnostics;
+  ScenarioPlan plan = plan_scenario(scenario_of(trial), diagnostics);
+  diagnostics.throw_if_any();
+  if (prepare_) {
+    prepare_(plan);
+  }
+  Simulation::Options options = supervision_;
+  options.seed = trial.seed;
+  options.trace = false;
+  Measured measured{.result = Simulation(plan, options).simulate(), .objectives = {}};
+  if (measured.result.complete) {
+    RunResult judged;
+    judge_expectations(plan.expectations, {&measured.result, 1}, judged);
+    measured.objectives = std::move(judged.expectations);
+  }
+  return measured;
+}
+
+RecoveryTrials::Finding RecoveryTrials::compare(Trial trial,
+                                                const std::vector<std::string>& hit,
+                                                Duration duration) const {
+  const Duration after = percent_of(duration, kComparedFrom);
+  std::vector<RecoveryMeasure> measures = measures_;
+  std::erase_if(measures, [&hit](const RecoveryMeasure& one) {
+    return std::ranges::count(hit, one.counts_hosts_of) > 0;
+  });
+  trial.settings = {{"run.duration", format_quantity(duration)}};
+  trial.objectives = collected(measures, [after](const RecoveryMeasure& one) {
+    return fmt::format("{} >= {}", one.text(after), one.value_text(0));
+  });
+  const Measured faulty = measure(trial);
+  Trial without_faults = trial;
+  without_faults.events.clear();
+  const Measured calm = measure(without_faults);
+  TrialOutcome outcome = outcome_of_run(trial, faulty.result);
+  trial.objectives.clear();
+  if (!calm.result.complete) {
+    outcome.is_complete = false;
+    outcome.incomplete_reason = calm.result.incomplete_reason;
+  }
+  for (std::size_t index = 0; outcome.is_complete && index < measures.size(); ++index) {
+    const RecoveryMeasure& one = measures[index];
+    const double usual = calm.objectives[index].value.value_or(0);
+    const double found = faulty.objectives[index].value.value_or(0);
+    const bool is_low = found < one.lowest(usual);
+    if (!is_low && found <= one.highest(usual)) {
+      continue;
+    }
+    trial.objectives.push_back(
+        fmt::format("{} {} {}",
+                    one.text(after),
+                    is_low ? ">=" : "<=",
+                    one.value_text(is_low ? one.lowest(usual) : one.highest(usual))));
+    if (outcome.broken.empty()) {
+      const std::string reason = reason_to_stay_down(trial, faulty.result);
+      outcome.explanation = fmt::format("It is {}, and {} without faults.{}",
+                                        one.value_text(found),
+                                        one.value_text(usual),
+                                        reason.empty() ? "" : " Reason: " + reason + ".");
+    }
+    outcome.broken.push_back(trial.objectives.back());
+  }
+  return {std::move(trial), std::move(outcome)};
+}
+
+RecoveryTrials::Finding RecoveryTrials::run(std::uint64_t seed) const {
+  const TrialMark mark(seed);
+  std::vector<std::string> hit;
+  const Trial trial = draw(seed, hit);
+  std::uint64_t effort = 0;
+  for (std::int64_t factor = 1;; factor *= kLongerBy) {
+    Finding finding = compare(trial, hit, plan_.keys.run.duration * factor);
+    const bool may_be_longer = factor < kLongestFactor &&
+                               finding.outcome.effort <= kLongestEvents / kLongerBy &&
+                               plan_.keys.run.duration < Law::kDurationMax / (factor * kLongerBy);
+    effort += finding.outcome.effort;
+    if (finding.outcome.broken.empty() || finding.outcome.is_defect || !may_be_longer) {
+      finding.outcome.effort = effort;
+      return finding;
+    }
+  }
+}
+
+Trial RecoveryTrials::shrink(const Finding& finding, const std::function<bool()>& go_on) const {
+  Trial best = finding.trial;
+  best.objectives.resize(std::min<std::size_t>(best.objectives.size(), 1));
+  const auto still_breaks = [&](const Trial& trial) {
+    const Measured measured = measure(trial);
+    if (finding.outcome.is_defect) {
+      return outcome_of_run(trial, measured.result).is_defect;
+    }
+    if (measured.objectives.empty()) {
+      return false;
+    }
+    const ExpectationResult& objective = measured.objectives.front();
+    const double value = objective.value.value_or(0);
+    return objective.comparison == ">=" ? value < objective.limit : value > objective.limit;
+  };
+  for (std::size_t index = 0; index < best.events.size() && best.events.size() > 1 && go_on();) {
+    Trial candidate = best;
+    candidate.events.erase(candidate.events.begin() + static_cast<std::ptrdiff_t>(index));
+    if (still_breaks(candidate)) {
+      best = std::move(candidate);
+    } else {
+      ++index;
+    }
+  }
+  return best;
+}
+
+}  // namespace napkin

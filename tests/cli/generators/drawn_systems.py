@@ -1,0 +1,260 @@
+"""Draws small systems from the declarations of the program: its kinds, products, keys and operations.
+
+A new kind or key needs no change here, unless it is a text that names another part. A draw may be wrong, such as a key
+without an effect. The mistakes that `validate` reports then repair it.
+"""
+
+import json
+import pathlib
+import random
+import re
+import subprocess
+from collections.abc import Iterator
+
+Map = dict[str, "Node"]
+Node = Map | list["Node"] | str | int | float | bool | None
+
+UNKNOWN = "zzzzzzzzzzzz"  # an operation or action; the repair draws one of those that exist
+VALUES = {
+    "duration": ["1ms", "20ms", "300ms", "1s", "3s"], "law_of_duration": ["100us", "2ms", {"exponential": "1ms"}],
+    "count": [1, 2, 3, 5, 20], "law_of_count": [1, 3], "ratio": ["5%", "50%", "100%"], "rate": ["50/s", "500/s"],
+    "size": ["100B", "10kB", "1MB"], "law_of_size": ["100B", "10kB"], "bandwidth": ["100Mbps"], "number": [1, 2],
+}
+# Keys that say how many servers there are, and values that no type tells.
+GIVEN = {"replicas": [1, 2, 3, 3], "shards": [1, 1, 2], "nodes": [3, 4], "brokers": [1, 3, 3], "partitions": [1, 4],
+         "cpu_limit": ["500m", 2], "belongs_to": ["provider"], "machine": ["box"], "region": ["west"],
+         "regions": [["east", "west"], {"east": 2, "west": 1}, {"east": 2, "west": 2}]}
+SIZES = ("replicas", "shards", "nodes", "brokers", "partitions")
+# Keys that name an operation which the part calls.
+CALLS = ("call", "to", "push", "deliver", "on_connect", "write")
+PROBES = ("check", "readiness", "liveness")
+# Sections that make the main use of a kind, or of a call.
+USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "check")
+NOT_CALLED = ("checker", "clients", "controller")
+ARGUMENTS = {"reshard": {"shards": 3, "step": "300ms"}}
+
+
+class Declarations:
+    """What the program says about itself."""
+
+    def __init__(self, napkin: str) -> None:
+        self.napkin = napkin
+        self.definitions = json.loads(self.output("schema"))["definitions"]
+        self.kinds = self.definitions["kind"]["properties"]["kind"]["enum"]
+        self.called = [kind for kind in self.kinds if kind not in NOT_CALLED]
+        self.products = dict(re.findall(r"^  (\w+) +(\w+):", self.output("list", "products"), re.MULTILINE))
+        step = self.resolved(self.resolved(self.keys_of("service")["on"])["additionalProperties"])["items"]
+        behind = self.resolved(self.keys_of("cache")["behind"])["properties"]
+        self.call_policy = {key: schema for key, schema in self.resolved(step)["properties"].items()
+                            if key in behind and key not in CALLS}
+
+    def output(self, *arguments: str) -> str:
+        return subprocess.run([self.napkin, *arguments], capture_output=True, text=True, check=False).stdout
+
+    def keys_of(self, kind: str) -> dict:
+        return self.definitions[f"kind_{kind}"]["properties"]
+
+    def resolved(self, schema: dict | bool) -> dict:
+        """The first alternative of a schema. A type of VALUES comes as {"quantity": name}."""
+        if not isinstance(schema, dict):
+            return {}
+        if "$ref" in schema:
+            name = schema["$ref"].split("/")[-1]
+            return {"quantity": name} if name in VALUES else self.resolved(self.definitions[name])
+        return self.resolved(schema["anyOf"][0]) if "anyOf" in schema else schema
+
+
+class Draw:
+    """One system. `turn` selects a kind and a product that it has."""
+
+    def __init__(self, declarations: Declarations, seed: str, turn: int) -> None:
+        self.declared, self.random, self.turn = declarations, random.Random(seed), turn
+        self.one = self.random.choice
+        self.parts: Map = {}
+        self.has_west = self.chance(0.25)
+        self.key_chance = self.one([0.03, 0.1, 0.2])
+
+    def chance(self, share: float) -> bool:
+        return self.random.random() < share
+
+    def value(self, key: str, schema: dict, path: tuple[str, ...]) -> Node:
+        """A value of a key, or None if there is none to draw."""
+        plain = self.declared.resolved(schema)
+        if not path and key in GIVEN:
+            return self.one(GIVEN[key])
+        if "quantity" in plain:
+            return self.one(VALUES[plain["quantity"]])
+        if "enum" in plain:
+            return self.one(plain["enum"])
+        if plain.get("type") == "boolean":
+            return self.chance(0.5)
+        if "properties" in plain:
+            return self.keys(plain["properties"], plain.get("required", []), (*path, key))
+        if "items" in plain:
+            items = [self.value(key, plain["items"], path) for _ in range(1 if key in CALLS else self.one([1, 1, 2]))]
+            return [item for item in items if item is not None] or None
+        if isinstance(plain.get("additionalProperties"), dict) and key not in ("on", "holds"):
+            inner = self.value(key, plain["additionalProperties"], (*path, key))
+            return None if inner is None else {"first": inner}
+        if key in CALLS and not set(path) & set(PROBES):
+            return f"{self.callee()}.{UNKNOWN}"
+        return None
+
+    def keys(self, schemas: dict, required: list[str], path: tuple[str, ...] = ()) -> Map:
+        """The required keys, some others, and small numbers in place of large defaults."""
+        drawn: Map = {}
+        for key, schema in schemas.items():
+            is_count = self.declared.resolved(schema).get("quantity") == "count"
+            if is_count and re.fullmatch(r"\d+[kM]", str(schema.get("default"))):
+                drawn[key] = self.one([50, 200])
+                continue
+            share = 0.9 if not path and key in SIZES else 0.5 if key in USUAL else 0.25 if path else self.key_chance
+            if key in ("region", "regions") and not path:
+                share = 0.3 * self.has_west
+            if key in required or self.chance(share):
+                drawn[key] = self.value(key, schema, path)
+        return {key: value for key, value in drawn.items() if value is not None}
+
+    def component(self, kind: str, product: str = "", given: Map | None = None) -> str:
+        """Adds a component, and returns its name."""
+        name = f"{kind}_{len(self.parts)}"
+        self.parts[name] = {}
+        given = given or {}
+        schemas = {key: schema for key, schema in self.declared.keys_of(kind).items()
+                   if key not in ("kind", "like", *given)}
+        keys = {"kind": kind} | self.keys(schemas, self.declared.definitions[f"kind_{kind}"].get("required", [])) | given
+        products = [one for one, its_kind in self.declared.products.items() if its_kind == kind]
+        if products and (product or self.chance(0.3)):
+            keys["like"] = product or self.one(products)
+        if kind == "service" and "on" not in keys:
+            keys["on"] = {"get": [{"work": self.one(VALUES["law_of_duration"])}]}
+        if kind == "sql" and "tables" not in keys:
+            keys["rows"] = 100
+        self.parts[name] = keys
+        return name
+
+    def callee(self) -> str:
+        """A further component behind another one."""
+        if len(self.parts) > 4:
+            return self.component("service")
+        return self.component(self.one(["service", "service", "sql", "key_value", "cache", "queue"]))
+
+    def policy(self) -> Map:
+        return self.keys(self.declared.call_policy, [], ("call",)) if self.chance(0.4) else {}
+
+    def step(self, callee: str) -> Map:
+        """One of the ways of sending."""
+        call: Map = {"call": f"{callee}.{UNKNOWN}"} | self.policy()
+        return self.one([call, call, call, call | {"ignore_failure": True}, call | {"keys": ["key", "key + 1", "key + 2"]},
+                         call | {"shards": "all"}, call | {"shards": "all", "first": 1},
+                         {"parallel": [call, {"call": call["call"]}]}, {"repeat": 2, "steps": [call]},
+                         {"publish": call["call"]}, {"publish": call["call"], "client": {"retry": {"retries": 2}}}])
+
+    def front(self, web: str) -> str:
+        """The component that users call: the service, or parts that forward to it."""
+        forwarding = [kind for kind in self.declared.called if "to" in self.declared.keys_of(kind)]
+        entry = web
+        for _ in range(self.one([0, 0, 1, 1, 2])):
+            kind = self.one([*forwarding, "balancer", "balancer"])
+            entry = self.component(kind, given={"to": [f"{entry}.get", f"{entry}.put"]})
+        return entry
+
+    def timeline(self) -> list[Node]:
+        """Planned changes. They happen with and without the faults."""
+        events: list[Node] = []
+        for _ in range(self.one([0, 0, 1, 2])):
+            name = self.one(list(self.parts))
+            events.append({"at": f"{self.random.randrange(1000, 8000)}ms"} | self.one([
+                {"do": f"{name}.{UNKNOWN}"}, {"do": f"{name}.{UNKNOWN}"}, {"add": {"to": name, "replicas": 1}},
+                {"remove": {"from": name, "replicas": 1}}, {"set": "get.rate_factor", "to": 10, "for": "2s"}]))
+        return events
+
+    def scenario(self) -> Map:
+        declared = self.declared
+        product = list(declared.products)[self.turn % len(declared.products)] if self.turn % 3 == 0 else ""
+        callees = [self.component(declared.called[self.turn % len(declared.called)])]
+        if product and declared.products[product] in declared.called:
+            callees.append(self.component(declared.products[product], product))
+        else:
+            callees.append(self.callee())
+        handlers: Map = {name: [{"work": "200us"}, *(self.step(one) for one in callees if self.chance(0.8))]
+                         for name in ("get", "put")}
+        web = self.component("service", given={"on": handlers})
+        entry = self.front(web)
+        timeline = self.timeline()
+        if declared.products.get(product) == "controller" or self.chance(0.1):
+            self.component("controller", product * (declared.products.get(product) == "controller"),
+                           {"watch": f"utilisation({web})", "keep": "60%", "change": f"{web}.replicas", "from": 2, "to": 4})
+        for name in handlers:
+            self.parts[name] = {"kind": "clients", "users": 20, "key": {"uniform": {"low": 1, "high": 40}},
+                                "arrivals": {"poisson": "10/s"}, "calls": f"{entry}.{name}"} | self.policy()
+        if self.chance(0.1):
+            self.parts["truth"] = {"kind": "checker", "promise": "latest", "writes": ["put.put"], "reads": ["get.get"]}
+        system: Map = {"napkin": 1, "name": "Drawn", "regions": {"east": {"zones": self.one([1, 3, 3])}}}
+        if self.has_west:
+            system["regions"]["west"] = {"zones": self.one([1, 2])}
+            system["links"] = [{"between": ["east", "west"], "latency": "5ms"}]
+        if any("machine" in part for part in self.parts.values()):
+            system["machines"] = {"box": {"vcpus": 4, "count": 3, "price": "$0.1"}}
+        return system | {"components": self.parts, "timeline": timeline, "run": {"duration": "20s"}}
+
+
+def places_by_line(node: Node, above: tuple = ()) -> Iterator[tuple]:
+    """For each line of json.dumps(node, indent=1): the pairs of container and key that lead to it."""
+    yield above
+    if isinstance(node, dict | list) and node:
+        for key, value in node.items() if isinstance(node, dict) else enumerate(node):
+            yield from places_by_line(value, (*above, (node, key)))
+        yield above
+
+
+def remove(place: tuple, draw: Draw) -> None:
+    """Removes what a mistake points to. Of a component, that is one of its keys."""
+    node, key = place[-1]
+    if place[0][1] == "timeline" and len(place) > 1:
+        node, key = place[1]
+    elif len(place) == 2 or key == "kind":
+        node = place[1][0][place[1][1]]
+        key = draw.one([one for one in node if one not in ("kind", "on", "to")] or [UNKNOWN])
+    if isinstance(node, dict):
+        node.pop(key, None)
+    else:
+        node[key] = None
+
+
+def without_holes(node: Node) -> Node:
+    if isinstance(node, dict):
+        return {key: without_holes(value) for key, value in node.items()}
+    return [without_holes(value) for value in node if value is not None] if isinstance(node, list) else node
+
+
+def mend(place: tuple, mistake: dict, draw: Draw) -> None:
+    node, key = place[-1]
+    value = node.get(key) if isinstance(node, dict) else node[key]
+    names = [name for name in mistake.get("hint", "").removeprefix("one of: ").split(", ") if re.fullmatch(r"[\w.]+", name)]
+    if not isinstance(value, str) or not value.endswith(UNKNOWN):
+        remove(place, draw)
+    elif names:
+        name = draw.one(names)
+        node[key] = name if name.startswith(value.removesuffix(UNKNOWN)) else value.replace(UNKNOWN, name)
+        if key == "do" and name in ARGUMENTS:
+            node["with"] = dict(ARGUMENTS[name])
+    elif key == "do":
+        remove(place, draw)
+
+
+def write_valid(draw: Draw, file: pathlib.Path) -> Map | None:
+    """Writes the system, repaired. Returns None if the repairs do not end."""
+    system = without_holes(draw.scenario())
+    for _ in range(16):
+        file.write_text(json.dumps(system, indent=1), encoding="utf-8")
+        places = list(places_by_line(system))
+        found = json.loads(draw.declared.output("validate", "--json", str(file)))
+        mistakes = {one["line"]: one for one in found}
+        if not mistakes:
+            return system
+        for line, mistake in mistakes.items():
+            if places[line - 1]:
+                mend(places[line - 1], mistake, draw)
+        system = without_holes(system)
+    return None
