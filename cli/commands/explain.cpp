@@ -62,7 +62,7 @@ int explain_scenario(const ExplainArguments& arguments) {
       declaration_of<ScenarioKeys>().info(), without(root, {"lesson"}), *scenario.tree.names);
   // A component that sets the timeout of its callers takes the place of their default.
   if (std::ranges::any_of(lines, [](const ExplainedLine& line) {
-        return line.path.ends_with(".publisher.timeout");
+        return line.path.ends_with(".publisher.timeout") || line.path.ends_with(".client.timeout");
       })) {
     std::erase_if(lines, [](const ExplainedLine& line) {
       return line.origin == "default" && line.path.ends_with(".timeout");

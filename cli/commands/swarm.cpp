@@ -23,6 +23,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/terminal_text.h"
+#include "sim/scenario/with_products.h"
 #include "sim/swarm/recovery.h"
 #include "sim/swarm/repeat_command.h"
 #include "sim/swarm/shrink.h"
@@ -150,7 +151,11 @@ void shrink_failure(const Search& search,
                     const SwarmArguments& arguments,
                     const std::function<bool()>& go_on) {
   const std::string& broken = failure.broken.front();
-  const SmallScenario smallest = search.shrink(failure, go_on);
+  SmallScenario smallest = search.shrink(failure, go_on);
+  // The file names its products, so it needs none of their values.
+  smallest.scenario.root =
+      with_removals(smallest.scenario.root,
+                    [](const std::string&, const std::string&) { return std::vector<Node>(); });
   const std::string stem = fs::path(arguments.scenario.file).stem().string();
   const fs::path path =
       fs::path(arguments.folder) / fmt::format("{}-{}.yaml", reports::slug(stem), failure.seed);
@@ -243,7 +248,7 @@ int swarm(const SwarmArguments& arguments) {
 Command swarm_command() {
   const auto arguments = std::make_shared<SwarmArguments>();
   Command command{.name = "swarm",
-                  .about = "Search for faults that break a promise, or stop a recovery",
+                  .about = "Search for faults that break promises or recovery",
                   .run = [arguments] { return swarm(*arguments); },
                   .footer = kSwarmFooter};
   add_scenario_options(command, arguments->scenario);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/common/client/callee.h"
+
 namespace napkin::components {
 
 namespace {
@@ -92,6 +94,10 @@ void Dns::connect(const Directory& directory) {
         &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean();
     const double weight =
         options_.weights.empty() ? 1 : static_cast<double>(options_.weights[place]);
+    if (auto* const callee = dynamic_cast<Callee*>(target.component)) {
+      const bool evades = options_.check.fail_open_below <= 0.01;
+      callee->note_caller(evades, evades);
+    }
     const std::vector<Endpoint*>& servers = target.component->endpoints();
     for (Endpoint* const server : servers) {
       addresses_.push_back({.server = server,
@@ -156,6 +162,9 @@ Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
     has_distant_callers_ = true;
     return nullptr;
   }
+  if (addresses_.empty()) {
+    return nullptr;
+  }
   Resolver& resolver = resolvers_[request.user % resolvers_.size()];
   const Time now = kernel().now();
   if (now >= resolver.expires) {
@@ -170,6 +179,9 @@ Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
 }
 
 void Dns::report_warnings(std::vector<std::string>& warnings) const {
+  if (addresses_.empty()) {
+    warnings.push_back(name() + " has no address, so all calls fail; name servers in its key to");
+  }
   if (has_distant_callers_) {
     warnings.push_back(name() +
                        " has callers in other regions, which get no answer; list these "

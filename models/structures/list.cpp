@@ -96,7 +96,7 @@ Reply found_reply(Status status, std::uint64_t key) {
 
 const List& missing_keys(const Reply& reply) {
   static const List kNone;
-  return reply.content.empty() ? kNone : reply.content.as<Items>().missing;
+  return reply.content.holds<Items>() ? reply.content.as<Items>().missing : kNone;
 }
 
 }  // namespace napkin::structures

@@ -130,9 +130,8 @@ Findings findings_of(const planning::SurvivalReport& report) {
                   effort_text(report.effort)));
   if (std::ranges::any_of(report.cases, suffers_from_silence)) {
     answer.note(
-        "Callers keep calling a silent part until a health check removes it: the check of a "
-        "balancer, or the readiness of a service. napkin has no such check for the servers of a "
-        "cache, a key_value or a queue, so their real clients may do better.");
+        "Callers keep calling a silent part until they count its timeouts or check it. If yours "
+        "do, write such as client: {timeouts: 3} in the component; see napkin help client.");
   }
   return answer;
 }

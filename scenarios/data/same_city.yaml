@@ -5,10 +5,9 @@
 #
 #   users -> balancer -> site -> orders       two balancers, four servers and the database are spread over both
 #
-# Estimate: all writes fail until the replica has taken over, 3.2 s after the line broke. Every second attempt of a user
-# reaches the live balancer and waits for 1 s, so the last one comes after 2 s. Earlier requests fail: 1k/s x (3.2 s - 2 s)
-# = 1,200. The balancer needs about 3.6 s to eject both dead servers, and until then half of the last attempts go there:
-# 1k/s x 0.4 s / 2 = 200 more. No order is lost, because the replica has each one before its buyer gets an answer.
+# Estimate: all writes fail until the replica has taken over, 3.2 s after the line broke. The users leave out the dead
+# balancer. Each of their attempts at the other one waits for up to 1 s, so six attempts outlast the outage, and no
+# request fails. No order is lost, because the replica has each one before its buyer gets an answer.
 # Afterwards, half of the servers do all the work.
 #
 # The price is the way to the other data centre and back, for each write. In one city it is small. Data centres that are
@@ -30,7 +29,7 @@ components:
     calls: front.buy
     users: 100k
     timeout: 1s
-    retry: {retries: 5, backoff: immediate, jitter: none}     # until it finds a balancer that is up
+    retry: {retries: 5, backoff: immediate, jitter: none}     # enough to outlast the fail-over
   front: {kind: balancer, replicas: 2, to: [site.buy], check: {every: 1s}}
   site:
     kind: service
@@ -60,7 +59,7 @@ expect:
 
 claims:
   - {says: no write is lost with a data centre, from: "our claim: a write waits for both", measure: lost(orders), value: 0}
-  - {says: 1400 requests fail, from: "our estimate: 1k/s x (1.2 s + 0.2 s)", measure: failed(buy), value: 1400, within: 30%}
+  - {says: no request fails, from: "our estimate: 6 attempts x 1 s outlast 3.2 s", measure: failed(buy), value: 0}
   - {says: half of the servers do all the work, from: 1k/s x 2 ms / 4 cores,
      measure: "utilisation(site, 30s..60s)", value: 50%}
 
@@ -80,10 +79,10 @@ questions:
       - set: [params.distance=50ms]
         shows: {"mean(orders.write, 0s..20s)": 101ms}
   - ask: Is it better to take over after 1 s?
-    answer: Fewer requests fail, but any short disturbance has the same effect.
+    answer: The slowest percent of the requests waits 2 s instead of nearly 4 s, but any short disturbance has the same effect.
     runs:
       - set: [params.fail_over_after=1s]
-        shows: {failed(buy): 364}
+        shows: {p99(buy): 2.04s}
   - ask: What if the replica is silent for 10 s, and users give up after 50 ms?
     answer: >-
       The database goes on alone after 1 s. Each user has sent six requests by then, not one. The servers

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../napkin.schema.json
 napkin: 1
 name: Example of a client
-about: One server dies and one hangs. Each caller finds that out by itself, and no later request fails.
+about: One server dies and one hangs. Each caller finds that out itself.
 components:
   users: {kind: clients, arrivals: {poisson: 100/s}, calls: web.page}
   web: {kind: service, replicas: 2, on: {page: [{call: api.get}]}}

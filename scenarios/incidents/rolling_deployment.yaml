@@ -9,7 +9,7 @@ about: Each old pod refuses its share of the requests until the proxy learns tha
 
 components:
   users: {kind: clients, arrivals: {poisson: 200/s}, calls: front.page}
-  front: {kind: balancer, to: [web.page], learns_after: 3s, eject_for: 0s}
+  front: {kind: balancer, to: [web.page], learns_after: 3s, eject_for: 0s, next_server: false}
   web:
     kind: service
     replicas: 4
@@ -32,4 +32,9 @@ questions:
     answer: Yes. The proxy has learned by then, and no request fails.
     runs:
       - set: [web.pre_stop=5s]
+        shows: {failed(page): 0}
+  - ask: Does it help if the proxy tries the next pod after a refused connection?
+    answer: Yes. The refused request has not run, so it is safe to send it again.
+    runs:
+      - set: [front.next_server=true]
         shows: {failed(page): 0}

@@ -51,10 +51,15 @@ class Content {
 
   [[nodiscard]] bool empty() const { return box_ == nullptr; }
 
+  template <class T>
+  [[nodiscard]] bool holds() const {
+    return box_ != nullptr && box_->type == &kType<T>;
+  }
+
   /// Requires: it was made from a `T`.
   template <class T>
   [[nodiscard]] const T& as() const {
-    NAPKIN_ASSERT(box_ != nullptr && box_->type == &kType<T>);
+    NAPKIN_ASSERT(holds<T>());
     return static_cast<const BoxOf<T>*>(box_)->value;
   }
 

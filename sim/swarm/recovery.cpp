@@ -1,6 +1,7 @@
 #include "sim/swarm/recovery.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include <fmt/format.h>
@@ -37,8 +38,12 @@ Duration percent_of(Duration duration, std::int64_t percent) {
   return duration / 100 * percent / 1ms * 1ms;
 }
 
-/// Why a real system would not recover either; empty if napkin knows no reason.
-std::string reason_to_stay_down(const Trial& trial, const RunResult& result) {
+/// Why a real system would not recover either; empty if napkin knows no reason. The components
+/// `hit` have lost hosts for good, and a measure differs by `difference`.
+std::string reason_to_stay_down(const Trial& trial,
+                                const RunResult& result,
+                                const std::vector<std::string>& hit,
+                                double difference) {
   const Duration after = percent_of(result.duration, kComparedFrom);
   for (const ComponentDecision& decision : result.decisions) {
     const bool is_recent = std::max(decision.time, decision.last_time) >= after;
@@ -53,6 +58,16 @@ std::string reason_to_stay_down(const Trial& trial, const RunResult& result) {
   for (const Overload& overload : result.overloads) {
     if (overload.resource == "cores" && overload.load >= 1 && overload.waiting > 0) {
       return overload.address + " stays overloaded";
+    }
+  }
+  for (const ComponentResult& component : result.components) {
+    std::int64_t rejected = 0;
+    for (const auto& [kind, count] : component.caused) {
+      rejected += kind == "overloaded" || kind == "rate_limited" ? count : 0;
+    }
+    if (std::ranges::count(hit, component.name) > 0 &&
+        static_cast<double>(rejected) >= difference) {
+      return fmt::format("the rest of {} has too little capacity", component.name);
     }
   }
   const bool loses_disk = std::ranges::any_of(trial.events, [](const TrialEvent& event) {
@@ -76,6 +91,7 @@ RecoveryTrials::RecoveryTrials(const ScenarioTree& scenario, TrialSource::Prepar
     if (entry.kind->traits.is_planned) {
       planned_.push_back(entry.text());
       shrinks_ = shrinks_ || entry.kind->name() == "remove";
+      moves_ = moves_ || entry.kind->name() == "do";
     }
   }
   plan_ = plan_scenario(base_, diagnostics);
@@ -97,8 +113,11 @@ Trial RecoveryTrials::draw(std::uint64_t seed, std::vector<std::string>& hit) co
     RandomStream random(seed, "swarm", "recovery", attempt);
     Trial trial{.seed = seed};
     hit.clear();
-    if (!faults_->losses().empty() && !shrinks_ && random.chance(kLastingShare)) {
-      std::vector<RecoveryFaults::Loss> losses = faults_->losses();
+    std::vector<RecoveryFaults::Loss> losses = faults_->losses();
+    std::erase_if(losses, [this](const RecoveryFaults::Loss& loss) {
+      return shrinks_ || (moves_ && loss.is_zone);
+    });
+    if (!losses.empty() && random.chance(kLastingShare)) {
       // A system has few zones, and many hosts.
       if (random.chance(0.5) && std::ranges::any_of(losses, &RecoveryFaults::Loss::is_zone)) {
         std::erase_if(losses, [](const RecoveryFaults::Loss& loss) { return !loss.is_zone; });
@@ -174,7 +193,8 @@ RecoveryTrials::Finding RecoveryTrials::compare(Trial trial,
                     is_low ? ">=" : "<=",
                     one.value_text(is_low ? one.lowest(usual) : one.highest(usual))));
     if (outcome.broken.empty()) {
-      const std::string reason = reason_to_stay_down(trial, faulty.result);
+      const std::string reason =
+          reason_to_stay_down(trial, faulty.result, hit, std::abs(found - usual));
       outcome.explanation = fmt::format("It is {}, and {} without faults.{}",
                                         one.value_text(found),
                                         one.value_text(usual),

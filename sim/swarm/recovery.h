@@ -61,6 +61,7 @@ class RecoveryTrials {
   ScenarioPlan plan_;  // of the base
   std::vector<std::string> planned_;
   bool shrinks_ = false;  // the timeline removes instances, which may be the spare ones
+  bool moves_ = false;    // its actions may start instances in other zones
   std::optional<RecoveryFaults> faults_;
   std::vector<RecoveryMeasure> measures_;
   TrialSource::Prepare prepare_;

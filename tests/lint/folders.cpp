@@ -46,6 +46,7 @@ constexpr std::string_view kFolders[] = {
     "teaching/lessons",
     "models/algorithms",
     "models/structures",
+    "models/common/client",
     "models/common/servers",
     "models/common/calls",
     "models/common/caching",

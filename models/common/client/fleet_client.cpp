@@ -55,22 +55,24 @@ void FleetClient::start() {
   }
   follow(time);
   update_rotation(time);
-  if (balance == "round_robin" || balance == "smooth_weighted_round_robin") {
-    take_own_turn();
-  }
+  take_own_turn();
   advance(time);
 }
 
-/// Clients that all began with the first instance would send it their first requests together. So
-/// only the first client of a component does.
+/// Clients that all began a new list at the same place would send their next requests to one
+/// instance. So only the first client of a component does.
 void FleetClient::take_own_turn() {
   constexpr std::size_t kTurnsMax = 1000;
   const std::string& name = host().name();
   const bool is_first = (name.ends_with("[0]") || !name.ends_with(']')) && view() == 0;
-  if (is_first || available_ < 2) {
+  const bool takes_turns = keys().balance.value_or("round_robin").ends_with("round_robin");
+  if (is_first || !takes_turns || available_ < 2) {
     return;
   }
-  RandomStream random(host().region().seed(), name, "turn at " + component().name(), view());
+  RandomStream random(host().region().seed(),
+                      name,
+                      "turn " + std::to_string(backends_.size()) + " at " + component().name(),
+                      view());
   for (std::uint64_t turns = random.below(std::min(available_, kTurnsMax)); turns > 0; --turns) {
     static_cast<void>(balancer_->pick(backends_, {}));
   }
@@ -144,9 +146,17 @@ Endpoint* FleetClient::choose(const Request& request, const Endpoint* avoid, Tim
   if (!is_started()) [[unlikely]] {
     start();
   }
+  if (in_use_ == 0) [[unlikely]] {
+    renewed_ = now;  // an empty list is a failure, too
+  }
   if (roster_ ? roster_->has_news(now) : component().instances_in_use() != in_use_) [[unlikely]] {
     if (!roster_ || roster_->has_news(horizon(now))) {
+      const std::size_t known = backends_.size();
       follow(now);
+      if (backends_.size() > known) {
+        update_rotation(now);
+        take_own_turn();
+      }
     }
   }
   if (version_ != health().version()) [[unlikely]] {

@@ -26,12 +26,12 @@ void CallerView::Shard::follow(std::uint32_t member, bool accepts) {
   primary = member;
   is_known = accepts;
   tried = 0;
-  silent_until = Time{0};
+  is_silent = false;
 }
 
 std::size_t CallerView::choose_primary(std::size_t shard, Time now) {
   Shard& known = shards_[shard];
-  if (now >= known.silent_until || now < known.next_try || count_ == 1) [[likely]] {
+  if (!known.is_silent || now < known.next_try || count_ == 1) [[likely]] {
     return known.primary;
   }
   known.next_try = now + kTryEvery;
@@ -75,7 +75,7 @@ void CallerView::on_outcome(
   if (status == Status::kUnavailable) [[unlikely]] {
     on_rejection(shard, number, reply.value, now);
   } else if (members_->on_result(shard * count_ + member, status, now, now - latency).has_failed) {
-    on_failure(shards_[shard], number, status == Status::kTimeout, now);
+    on_failure(shards_[shard], number, status == Status::kTimeout);
   } else if (is_answer(status)) {
     on_answer(shards_[shard], number);
   }
@@ -99,18 +99,18 @@ void CallerView::on_rejection(std::size_t shard,
       name != 0 && name != name_of(member) &&
       !members_->avoids(shard * count_ + static_cast<std::size_t>(name - 1), now);
   if (!names_another) {
-    on_failure(known, member, false, now);
+    on_failure(known, member, false);
   } else if (name != name_of(known.primary)) {
     known.follow(static_cast<std::uint32_t>(name - 1), false);
   }
 }
 
-void CallerView::on_failure(Shard& shard, std::uint32_t member, bool is_silent, Time now) const {
+void CallerView::on_failure(Shard& shard, std::uint32_t member, bool is_silent) const {
   if (member != shard.primary) {
     return;
   }
   if (is_silent && shard.is_known) {
-    shard.silent_until = now + kAvoidFor;
+    shard.is_silent = true;
   } else {
     shard.follow((member + 1) % count_, false);
   }

@@ -42,7 +42,7 @@ class CallerView {
 
   /// True until a primary has accepted a call, and while it seems to be silent.
   [[nodiscard]] bool is_searching(std::size_t shard) const {
-    return !shards_[shard].is_known || shards_[shard].silent_until > Time{0};
+    return !shards_[shard].is_known || shards_[shard].is_silent;
   }
 
   /// A random replica that answers; the primary if there is none. `near` has a bit for each member
@@ -69,7 +69,7 @@ class CallerView {
     std::uint32_t last_tried = 0;  // the member that got the last call of an attempt
     std::uint32_t tried = 0;       // bit n: such a call to member n has no answer yet
     bool is_known = true;          // the primary has accepted a call
-    Time silent_until{0};          // until then, the primary is believed to be silent
+    bool is_silent = false;        // the primary has not answered since a timeout
     Time next_try{0};
 
     void follow(std::uint32_t member, bool accepts);
@@ -77,7 +77,7 @@ class CallerView {
 
   void on_answer(Shard& shard, std::uint32_t member) const;
   void on_rejection(std::size_t shard, std::uint32_t member, std::uint64_t name, Time now);
-  void on_failure(Shard& shard, std::uint32_t member, bool is_silent, Time now) const;
+  void on_failure(Shard& shard, std::uint32_t member, bool is_silent) const;
 
   std::uint32_t count_;
   std::vector<Shard> shards_;

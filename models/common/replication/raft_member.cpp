@@ -33,12 +33,14 @@ void thin_out(Times& times, Time now) {
   times.erase(kept + 1, exact);
 }
 
-/// As in the paper: timeouts from one to two times the shortest, and two heartbeats in that time.
+/// As in the paper and in etcd: timeouts from one to two times the shortest, and two heartbeats in
+/// that time. A candidate asks for votes once in each timeout.
 algorithms::RaftOptions raft_options(const ReplicationKeys& keys) {
   algorithms::RaftOptions options;
   options.election_timeout_min = std::max<Duration>(keys.fail_over_after / 2, 1ms);
   options.election_timeout_max = 2 * options.election_timeout_min;
   options.heartbeat_period = keys.heartbeat_every.value_or(options.election_timeout_min / 2);
+  options.repeats_requests = false;
   return options;
 }
 

@@ -105,7 +105,7 @@ structures::List StepNumber::items(const StepFrame& frame, Time now, RandomStrea
   if (is_lone(StepSlot::Place::kReplyMissing)) {
     return structures::missing_keys(reply);
   }
-  if (!reply.content.empty() && reply.content.as<structures::Items>().list) {
+  if (reply.content.holds<structures::Items>() && reply.content.as<structures::Items>().list) {
     return *reply.content.as<structures::Items>().list;
   }
   return reply.ok() ? structures::List{reply.value} : structures::List{};

@@ -43,7 +43,8 @@ WriteOutcome outcome_of_write(Status status, bool is_repeated) {
 }
 
 std::optional<checking::Numbers> list_in(const Reply& reply) {
-  return reply.content.empty() ? std::nullopt : reply.content.as<structures::Items>().list;
+  using structures::Items;
+  return reply.content.holds<Items>() ? reply.content.as<Items>().list : std::nullopt;
 }
 
 /// The lists that an operation of a structure returns at the start of the run.

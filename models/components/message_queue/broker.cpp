@@ -174,7 +174,7 @@ std::optional<Message> MessageQueue::Broker::store(Partition& partition, const R
   const Options& options = queue_.options_;
   const Time now = host().kernel().now();
   Message message{.request = request, .published = now};
-  if (!request.content.empty()) {
+  if (request.content.holds<RequestNumber>()) {
     message.number = request.content.as<RequestNumber>().value;
   }
   if (options.idempotent && partition.log.has_number(message.number, now)) {

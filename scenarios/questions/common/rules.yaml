@@ -7,7 +7,7 @@ regions: {city: {zones: 3}}
 
 kinds:
   service: {}
-  balancer: {sets: {cost: 50us}, defaults: {avoided_for: 1s}}
+  balancer: {sets: {cost: 50us}}
   cache: {sets: {get: 50us, put: 50us}}
   queue: {sets: {publish: 200us, deliver: 100us, disk: flash}}
   sql:

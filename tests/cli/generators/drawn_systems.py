@@ -16,7 +16,7 @@ Node = Map | list["Node"] | str | int | float | bool | None
 
 UNKNOWN = "zzzzzzzzzzzz"  # an operation or action; the repair draws one of those that exist
 VALUES = {
-    "duration": ["1ms", "20ms", "300ms", "1s", "3s"], "law_of_duration": ["100us", "2ms", {"exponential": "1ms"}],
+    "duration": ["200ms", "500ms", "1s", "3s"], "law_of_duration": ["100us", "2ms", {"exponential": "1ms"}],
     "count": [1, 2, 3, 5, 20], "law_of_count": [1, 3], "ratio": ["5%", "50%", "100%"], "rate": ["50/s", "500/s"],
     "size": ["100B", "10kB", "1MB"], "law_of_size": ["100B", "10kB"], "bandwidth": ["100Mbps"], "number": [1, 2],
 }
@@ -24,6 +24,11 @@ VALUES = {
 GIVEN = {"replicas": [1, 2, 3, 3], "shards": [1, 1, 2], "nodes": [3, 4], "brokers": [1, 3, 3], "partitions": [1, 4],
          "cpu_limit": ["500m", 2], "belongs_to": ["provider"], "machine": ["box"], "region": ["west"],
          "regions": [["east", "west"], {"east": 2, "west": 1}, {"east": 2, "west": 2}]}
+COSTS = ("open", "open_work", "ship", "flush")
+# With a delay near the latency, the number of second requests would depend on the zone of a primary.
+HEDGES = ("hedge_after", "speculate_after")
+LIMITS = ("limit", "requests", "queue", "max_connections", "memory", "length", "concurrency")
+RATES = ["10/s", "10/s", "10/s", "0.3/s"]
 SIZES = ("replicas", "shards", "nodes", "brokers", "partitions")
 # Keys that name an operation which the part calls.
 CALLS = ("call", "to", "push", "deliver", "on_connect", "write")
@@ -31,6 +36,7 @@ PROBES = ("check", "readiness", "liveness")
 # Sections that make the main use of a kind, or of a call.
 USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "check")
 NOT_CALLED = ("checker", "clients", "controller")
+REPAIRS_MAX = 10
 ARGUMENTS = {"reshard": {"shards": 3, "step": "300ms"}}
 
 
@@ -82,6 +88,15 @@ class Draw:
         plain = self.declared.resolved(schema)
         if not path and key in GIVEN:
             return self.one(GIVEN[key])
+        is_short = key in COSTS or re.fullmatch(r"\d{1,2}[mu]s", str(schema.get("default")))
+        if plain.get("quantity") == "duration" and is_short:
+            return self.one(["1ms", "10ms"])
+        if key in HEDGES:
+            return self.one(["100us", "100ms"])
+        if key == "timeout":  # of a step, it is a law
+            return self.one(VALUES["duration"])
+        if key in LIMITS and "quantity" in plain:
+            return {"count": self.one([20, 200]), "size": "1GB"}.get(plain["quantity"])
         if "quantity" in plain:
             return self.one(VALUES[plain["quantity"]])
         if "enum" in plain:
@@ -104,14 +119,13 @@ class Draw:
         """The required keys, some others, and small numbers in place of large defaults."""
         drawn: Map = {}
         for key, schema in schemas.items():
-            is_count = self.declared.resolved(schema).get("quantity") == "count"
-            if is_count and re.fullmatch(r"\d+[kM]", str(schema.get("default"))):
-                drawn[key] = self.one([50, 200])
+            if large := re.fullmatch(r"(?:\d\d+k|\d+Mi?)(B?)", str(schema.get("default"))):
+                drawn[key] = "10kB" if large[1] else self.one([50, 200])
                 continue
             share = 0.9 if not path and key in SIZES else 0.5 if key in USUAL else 0.25 if path else self.key_chance
             if key in ("region", "regions") and not path:
                 share = 0.3 * self.has_west
-            if key in required or self.chance(share):
+            if key in (*required, "concurrency") or self.chance(share):
                 drawn[key] = self.value(key, schema, path)
         return {key: value for key, value in drawn.items() if value is not None}
 
@@ -122,7 +136,8 @@ class Draw:
         given = given or {}
         schemas = {key: schema for key, schema in self.declared.keys_of(kind).items()
                    if key not in ("kind", "like", *given)}
-        keys = {"kind": kind} | self.keys(schemas, self.declared.definitions[f"kind_{kind}"].get("required", [])) | given
+        required = self.declared.definitions[f"kind_{kind}"].get("required", [])
+        keys = {"kind": kind} | self.keys(schemas, required) | given
         products = [one for one, its_kind in self.declared.products.items() if its_kind == kind]
         if products and (product or self.chance(0.3)):
             keys["like"] = product or self.one(products)
@@ -145,19 +160,23 @@ class Draw:
     def step(self, callee: str) -> Map:
         """One of the ways of sending."""
         call: Map = {"call": f"{callee}.{UNKNOWN}"} | self.policy()
-        return self.one([call, call, call, call | {"ignore_failure": True}, call | {"keys": ["key", "key + 1", "key + 2"]},
+        return self.one([call, call, call, call | {"ignore_failure": True}, call | {"keys": ["key", "key + 1"]},
                          call | {"shards": "all"}, call | {"shards": "all", "first": 1},
                          {"parallel": [call, {"call": call["call"]}]}, {"repeat": 2, "steps": [call]},
                          {"publish": call["call"]}, {"publish": call["call"], "client": {"retry": {"retries": 2}}}])
 
-    def front(self, web: str) -> str:
-        """The component that users call: the service, or parts that forward to it."""
+    def front(self, web: str) -> dict[str, str]:
+        """For each operation, the component that users call: the service, or parts that forward to it."""
         forwarding = [kind for kind in self.declared.called if "to" in self.declared.keys_of(kind)]
-        entry = web
+        entries = {"get": web, "put": web}
         for _ in range(self.one([0, 0, 1, 1, 2])):
-            kind = self.one([*forwarding, "balancer", "balancer"])
-            entry = self.component(kind, given={"to": [f"{entry}.get", f"{entry}.put"]})
-        return entry
+            if self.chance(0.6) and entries["get"] == entries["put"]:
+                calls: list[Node] = [f"{entry}.{name}" for name, entry in entries.items()]
+                entries = dict.fromkeys(entries, self.component("balancer", given={"to": calls}))
+            else:
+                name = self.one(list(entries))
+                entries[name] = self.component(self.one(forwarding), given={"to": [f"{entries[name]}.{name}"]})
+        return entries
 
     def timeline(self) -> list[Node]:
         """Planned changes. They happen with and without the faults."""
@@ -180,14 +199,16 @@ class Draw:
         handlers: Map = {name: [{"work": "200us"}, *(self.step(one) for one in callees if self.chance(0.8))]
                          for name in ("get", "put")}
         web = self.component("service", given={"on": handlers})
-        entry = self.front(web)
+        entries = self.front(web)
         timeline = self.timeline()
         if declared.products.get(product) == "controller" or self.chance(0.1):
             self.component("controller", product * (declared.products.get(product) == "controller"),
-                           {"watch": f"utilisation({web})", "keep": "60%", "change": f"{web}.replicas", "from": 2, "to": 4})
+                           {"watch": f"utilisation({web})", "keep": "60%", "change": f"{web}.replicas",
+                            "from": 2, "to": 4})
         for name in handlers:
             self.parts[name] = {"kind": "clients", "users": 20, "key": {"uniform": {"low": 1, "high": 40}},
-                                "arrivals": {"poisson": "10/s"}, "calls": f"{entry}.{name}"} | self.policy()
+                                "arrivals": {"poisson": self.one(RATES)},
+                                "calls": f"{entries[name]}.{name}"} | self.policy()
         if self.chance(0.1):
             self.parts["truth"] = {"kind": "checker", "promise": "latest", "writes": ["put.put"], "reads": ["get.get"]}
         system: Map = {"napkin": 1, "name": "Drawn", "regions": {"east": {"zones": self.one([1, 3, 3])}}}
@@ -215,7 +236,7 @@ def remove(place: tuple, draw: Draw) -> None:
         node, key = place[1]
     elif len(place) == 2 or key == "kind":
         node = place[1][0][place[1][1]]
-        key = draw.one([one for one in node if one not in ("kind", "on", "to")] or [UNKNOWN])
+        key = draw.one([one for one in node if one not in ("kind", "on", "to", "calls", "arrivals")] or [UNKNOWN])
     if isinstance(node, dict):
         node.pop(key, None)
     else:
@@ -231,7 +252,8 @@ def without_holes(node: Node) -> Node:
 def mend(place: tuple, mistake: dict, draw: Draw) -> None:
     node, key = place[-1]
     value = node.get(key) if isinstance(node, dict) else node[key]
-    names = [name for name in mistake.get("hint", "").removeprefix("one of: ").split(", ") if re.fullmatch(r"[\w.]+", name)]
+    offered = mistake.get("hint", "").removeprefix("one of: ").split(", ")
+    names = [name for name in offered if re.fullmatch(r"[\w.]+", name)]
     if not isinstance(value, str) or not value.endswith(UNKNOWN):
         remove(place, draw)
     elif names:
@@ -243,18 +265,24 @@ def mend(place: tuple, mistake: dict, draw: Draw) -> None:
         remove(place, draw)
 
 
-def write_valid(draw: Draw, file: pathlib.Path) -> Map | None:
-    """Writes the system, repaired. Returns None if the repairs do not end."""
-    system = without_holes(draw.scenario())
-    for _ in range(16):
-        file.write_text(json.dumps(system, indent=1), encoding="utf-8")
-        places = list(places_by_line(system))
-        found = json.loads(draw.declared.output("validate", "--json", str(file)))
-        mistakes = {one["line"]: one for one in found}
-        if not mistakes:
-            return system
-        for line, mistake in mistakes.items():
-            if places[line - 1]:
-                mend(places[line - 1], mistake, draw)
-        system = without_holes(system)
-    return None
+def write_valid(draws: dict[pathlib.Path, Draw], declared: Declarations) -> dict[pathlib.Path, Map]:
+    """Writes the systems, repaired. Those whose repairs do not end are left out."""
+    pending = {file: without_holes(draw.scenario()) for file, draw in draws.items()}
+    valid = {}
+    for _ in range(REPAIRS_MAX):
+        if not pending:
+            break
+        for file, system in pending.items():
+            file.write_text(json.dumps(system, indent=1), encoding="utf-8")
+        found = json.loads(declared.output("validate", "--json", *map(str, pending)))
+        for file, system in list(pending.items()):
+            mistakes = {one["line"]: one for one in found if one["file"] == str(file)}
+            if not mistakes:
+                valid[file] = pending.pop(file)
+                continue
+            places = list(places_by_line(system))
+            for line, mistake in mistakes.items():
+                if places[line - 1]:
+                    mend(places[line - 1], mistake, draws[file])
+            pending[file] = without_holes(system)
+    return valid

@@ -1,7 +1,8 @@
 """Generated systems at a low load recover from random faults.
 
-Usage: recovery.py NAPKIN SYSTEMS [FIRST_SEED [FOLDER]]. Each system gets one seed of `napkin swarm --recovery`. A system
-that does not recover needs a reason that napkin names, and at most 5% may have one. FOLDER gets the scenarios that fail.
+Usage: recovery.py NAPKIN SYSTEMS [FIRST_SEED [FOLDER]]. Each system gets one seed of `napkin swarm --recovery`.
+A system that does not recover needs a reason that napkin names, and at most 5% may have one. FOLDER gets the scenarios
+that fail.
 """
 
 import collections
@@ -20,6 +21,8 @@ import tempfile
 from drawn_systems import Declarations, Draw, write_valid
 
 EXCEPTIONS_MAX = 0.05
+DRAWS_MAX = 100
+BATCH = 25
 BUSY_MAX = 0.3  # of each resource, without faults
 WAITING_MAX = 20  # requests at the end, without faults
 # With these, a system without faults does not keep up with its load.
@@ -39,13 +42,14 @@ class Outcome:
         return found[1] if found and self.status == 1 else ""
 
 
-def call(folder: pathlib.Path, *arguments: str) -> subprocess.CompletedProcess:
-    return subprocess.run([declared.napkin, *arguments], cwd=folder, capture_output=True, text=True, check=False)
+def call(command: str, file: pathlib.Path, *arguments: str) -> subprocess.CompletedProcess:
+    return subprocess.run([declared.napkin, command, file.name, "-j", "1", *arguments], cwd=file.parent,
+                          capture_output=True, text=True, check=False)
 
 
-def has_low_load(folder: pathlib.Path) -> bool:
+def has_low_load(file: pathlib.Path) -> bool:
     """A defect of napkin counts as a low load, so that the swarm reports it."""
-    ended = call(folder, "run", "it.yaml", "--json", "-j", "1", "--max-events", "300k")
+    ended = call("run", file, "--json", "--set", "run.trace=false", "--max-events", "300k")
     if ended.returncode not in (0, 1, 3):
         return ended.returncode not in (2, 4)
     result = json.loads(ended.stdout)
@@ -55,22 +59,32 @@ def has_low_load(folder: pathlib.Path) -> bool:
     failures = [failure for one in counts for failure in one["failed"]]
     failures += [drop for component in result["components"] for drop in component.get("one_way", {}).get("dropped", [])]
     return (not any(failure["kind"] in SIGNS_OF_LOAD for failure in failures)
+            and all(operation["requests"]["completed"] > 0 for operation in result["operations"])
             and all(one["in_flight"] < WAITING_MAX for one in counts)
             and all(resource["utilisation"] < BUSY_MAX for instance in instances for resource in instance["resources"]))
 
 
-def outcome_of(seed: int) -> Outcome:
+def outcome_of(seed: int, system: dict, file: pathlib.Path) -> Outcome:
+    ended = call("swarm", file, "--recovery", "--seeds", "1", "--seed", str(seed), "--out", ".")
+    if ended.returncode != 0 and kept:
+        shutil.copytree(file.parent, kept / str(seed), dirs_exist_ok=True)
+    return Outcome(seed, system, ended.returncode, ended.stdout + ended.stderr)
+
+
+def outcomes_of(seeds: range) -> list[Outcome]:
+    """Each seed draws systems until one is valid and has a low load. One start of the program checks many files."""
+    found = []
     with tempfile.TemporaryDirectory() as scratch:
-        folder = pathlib.Path(scratch)
-        for attempt in itertools.count():
-            assert attempt < 100, f"seed {seed} gives no system at a low load"
-            system = write_valid(Draw(declared, f"{seed} {attempt}", seed), folder / "it.yaml")
-            if system and has_low_load(folder):
-                break
-        ended = call(folder, "swarm", "it.yaml", "--recovery", "--seeds", "1", "--seed", str(seed), "-j", "1")
-        if ended.returncode != 0 and kept:
-            shutil.copytree(folder, kept / str(seed), dirs_exist_ok=True)
-        return Outcome(seed, system, ended.returncode, ended.stdout + ended.stderr)
+        pending = {pathlib.Path(scratch, str(seed), "system.yaml"): seed for seed in seeds}
+        for file in pending:
+            file.parent.mkdir()
+        for attempt in range(DRAWS_MAX):
+            draws = {file: Draw(declared, f"{seed} {attempt}", seed) for file, seed in pending.items()}
+            for file, system in write_valid(draws, declared).items():
+                if has_low_load(file):
+                    found.append(outcome_of(pending.pop(file), system, file))
+    assert not pending, f"the seeds {list(pending.values())} give no system at a low load"
+    return sorted(found, key=lambda outcome: outcome.seed)
 
 
 declared = Declarations(str(pathlib.Path(sys.argv[1]).resolve()))
@@ -78,7 +92,9 @@ count = int(sys.argv[2])
 first_seed = int(sys.argv[3]) if len(sys.argv) > 3 else 1
 kept = pathlib.Path(sys.argv[4]) if len(sys.argv) > 4 else None
 with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("NAPKIN_TEST_JOBS", "1"))) as pool:
-    outcomes = list(pool.map(outcome_of, range(first_seed, first_seed + count)))
+    all_seeds = range(first_seed, first_seed + count)
+    batches = pool.map(outcomes_of, (all_seeds[start:start + BATCH] for start in range(0, count, BATCH)))
+    outcomes = list(itertools.chain.from_iterable(batches))
 
 exceptions = [one for one in outcomes if one.reason]
 failures = [one for one in outcomes if one.status != 0 and not one.reason]

@@ -30,6 +30,8 @@ RUNS = [
     ("help/sql.yaml", [  # a hot key
         "components.users.key=7", "components.rows.shards=4", "components.rows.cores=1", "timeline=[]",
         "components.rows.read=5ms"]),
+    ("help/client.yaml", [  # one-way messages are handled, wait, and are dropped
+        "components.web.on.page=[{publish: api.get}]", "components.api.on.get=[{wait: 1s}]", "expect=[]"]),
     ("help/run.yaml", ["run.until=p99(page) within 5%"]),
     ("help/run.yaml", ["run.warm_up=auto", "run.duration=200ms"]),  # too short
     ("help/run.yaml", ["run.budget.events=2k"]),

@@ -175,7 +175,7 @@ class Life(unittest.TestCase):
 
 
 class Roll(unittest.TestCase):
-    def roll(self, keys, front="learns_after: 3s, eject_for: 0s", measures=()):
+    def roll(self, keys, front="learns_after: 3s, eject_for: 0s, next_server: false", measures=()):
         return Run("replicas: 4, " + WORK, "constant: 200/s", 50, ["failed(get) == 0", *measures], calls="front.get",
                    more=f"front: {{kind: balancer, to: [web.get], {front}}}",
                    top=timeline(f"at: 1s, do: web.roll, with: {{start_up: 5s, {keys}}}"))

@@ -7,15 +7,20 @@ using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-/// 20 requests per second go through a balancer to servers that need 20 ms.
+/// 20 requests per second go through a balancer to servers that need 20 ms. Only `keys` make it
+/// repeat a request, and requests end its ejections.
 std::string balanced(const std::string& keys, const std::string& timeline, int servers = 4) {
   return R"(
 components:
   users: {kind: clients, arrivals: {constant: 20/s}, calls: front.page, timeout: 10s}
   front: {kind: balancer, to: [web.page], timeout: 1s, )" +
          keys + R"(}
-  web: {kind: service, on: {page: [{wait: 20ms}], ill: [{fail: unavailable}]}, replicas: )" +
-         std::to_string(servers) + "}\nrun: {duration: 60s, warm_up: 0s}\ntimeline: [" + timeline +
+  web:
+    kind: service
+    client: {next_server: false, probe: requests}
+    on: {page: [{wait: 20ms}], ill: [{fail: unavailable}]}
+    replicas: )" +
+         std::to_string(servers) + "\nrun: {duration: 60s, warm_up: 0s}\ntimeline: [" + timeline +
          "]\n";
 }
 

@@ -96,9 +96,8 @@ components:
 run: {duration: 10s}
 timeline: [{at: 4.999s, kill: "api[1]"}]
 )");
-  // Once a second it is tried again, as a health check would.
-  EXPECT_LE(outcome.failed("send"), 5);
-  EXPECT_GE(outcome.failed("send"), 4);
+  EXPECT_EQ(outcome.failed("send"), 0);
+  EXPECT_EQ(outcome.decisions(DecisionType::kEjected), 1);
 }
 
 TEST(Service, ADeadDatabaseDoesNotMakeItLookDead) {
@@ -206,7 +205,7 @@ TEST(Balancer, SaysUnavailableForADeadInstanceAndPassesItOver) {
   const Outcome outcome = run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: front.send}
-  front: {kind: balancer, to: [api.send], eject_for: 20s}
+  front: {kind: balancer, to: [api.send], eject_for: 20s, next_server: false}
   api: {kind: service, replicas: 3, on: {send: [{work: 1ms}]}}
 run: {duration: 10s}
 timeline: [{at: 5s, kill: "api[1]"}]

@@ -59,6 +59,7 @@ RunResult full_result() {
   RunResult result = example_result();
   result.components = {result.components.at(1)};
   result.components.at(0).instances.at(0).notes = {"slow"};
+  result.components.at(0).one_way = {.arrived = 1, .failed = {{"refused", 1}}};
   result.components.at(0).calls = {{"archive", "read"}};
   result.operations.at(0).estimates = {{"p99", "ns", {.value = 1.0, .withheld = "too few"}}};
   result.replicated = {{0, "0123456789abcdef", 10, {{"p99(send_message)", 1.0, "ns"}}}};

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/client/probe.h"
 #include "sim/net/packet.h"
 #include "tests/scenario_run.h"
 #include "tests/sim/run/replay.h"
@@ -21,6 +22,10 @@ class PacketReplay {
   [[nodiscard]] static const Request& request(const Packet& packet) { return packet.request_; }
 
   [[nodiscard]] static const Reply& reply(const Packet& packet) { return packet.reply_; }
+
+  [[nodiscard]] static bool is_probe(const Packet& packet) {
+    return dynamic_cast<const components::LivenessPort*>(packet.to_.server) != nullptr;
+  }
 
   /// The server of a request that is routed on arrival is not known yet.
   [[nodiscard]] static const Host* receiver(const Packet& packet) {
@@ -67,6 +72,7 @@ struct Received {
   Request request;
   CallId call;
   Time arrival{0};
+  bool is_probe = false;
 };
 
 struct Journal {
@@ -118,8 +124,11 @@ class Recorder final : public Tap {
       return false;
     }
     if (PacketReplay::is_request(packet)) {
-      journal_.received.push_back(
-          {packet.caller().name(), PacketReplay::request(packet), call, arrival});
+      journal_.received.push_back({packet.caller().name(),
+                                   PacketReplay::request(packet),
+                                   call,
+                                   arrival,
+                                   PacketReplay::is_probe(packet)});
     } else if (const auto asked = calls_.find(key); asked != calls_.end()) {
       Sent& sent = journal_.sent[asked->second];
       sent.is_answered = true;
@@ -224,9 +233,11 @@ long replay(const std::string& scenario, const std::string& address) {
     ADD_FAILURE() << "there is no " << address;
     return -1;
   }
+  LivenessPort port(*node);
   for (const Received& message : journal.received) {
     Host& caller = find_host(alone.world(), message.caller);
-    PacketReplay::deliver(caller, message.request, message.call, *node, message.arrival);
+    Endpoint& server = message.is_probe ? port : *node;
+    PacketReplay::deliver(caller, message.request, message.call, server, message.arrival);
   }
   alone.simulate();
   EXPECT_EQ(player.difference(), "") << address << " knows more than its messages told it";

@@ -86,8 +86,8 @@ std::vector<Trouble> storms() {
 std::vector<Trouble> storms_of_users() {
   return {
       {"UsersWithoutPauseAskADeadService",
-       users("population: 3, calls: a.get") + service("a", "{work: 1ms}") + kTightRun +
-           "timeline: [{at: 1s, kill: a, for: 30s}]\n",
+       users("population: 3, calls: a.get, client: {probe: requests}") +
+           service("a", "{work: 1ms}") + kTightRun + "timeline: [{at: 1s, kill: a, for: 30s}]\n",
        "event storm",
        "users"},
       {"UsersWithoutPauseAndWorkWithoutCost",

@@ -155,8 +155,9 @@ TEST(Connections, StayWithTheirInstancesUntilTheirMaximumAge) {
   EXPECT_THAT(stuck.result.warnings,
               Contains(HasSubstr("2 of the 4 instances of api get no calls from web")));
   const Outcome renewed = multiplexed(", max_age: 60s", growth);
+  // Each of the 100 callers chooses by itself: 25 connections, with a standard deviation of 4.3.
   for (const char* const instance : {"api[0]", "api[1]", "api[2]", "api[3]"}) {
-    EXPECT_NEAR(static_cast<double>(renewed.arrived_at(instance, "get")), 1090 / 4.0, 5);
+    EXPECT_NEAR(static_cast<double>(renewed.arrived_at(instance, "get")) / 10.9, 25, 3 * 4.3);
   }
   EXPECT_EQ(renewed.decisions(DecisionType::kRetiredConnection), 100);
   EXPECT_EQ(renewed.failed("page"), 0);

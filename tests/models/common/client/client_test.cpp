@@ -36,7 +36,7 @@ const std::vector<std::string> kCallers{
     "{kind: limiter, to: [api.get], limit: 1000, timeout: 200ms}",
     "{kind: cache, ttl: 1ms, behind: {call: api.get, timeout: 200ms}}"};
 
-double late_failures(const Outcome& outcome) {
+double first_objective(const Outcome& outcome) {
   return outcome.result.expectations.front().value.value_or(-1);
 }
 
@@ -49,10 +49,10 @@ TEST(Client, ARefusedRequestGoesToTheNextServer) {
 TEST(Client, ASilentServerStaysInTheListUnlessTimeoutsOrChecksCount) {
   for (const std::string fault :
        {"pause: 'api[0]'", "isolate: 'api[0]'", "kill: 'api[0]', power_fails: true"}) {
-    EXPECT_NEAR(late_failures(run_with(kCaller, "", fault)), 250, 1) << fault;
+    EXPECT_NEAR(first_objective(run_with(kCaller, "", fault)), 250, 1) << fault;
     for (const std::string& front : kCallers) {
       for (const std::string keys : {"client: {timeouts: 2}", "client: {check: {every: 1s}}"}) {
-        EXPECT_EQ(late_failures(run_with(front, keys, fault)), 0) << front << keys << fault;
+        EXPECT_EQ(first_objective(run_with(front, keys, fault)), 0) << front << keys << fault;
       }
     }
   }
@@ -63,14 +63,15 @@ TEST(Client, AServerThatIsBackGetsItsShareAgain) {
     for (const std::string fault : {"kill: 'api[0]', for: 2s", "isolate: 'api[0]', for: 2s"}) {
       // It has a quarter of the requests, apart from its 2 s and the next probes.
       const Outcome outcome = run_with(front, "client: {timeouts: 1}", fault);
-      EXPECT_NEAR(outcome.arrived_at("api[0]", "get"), 425, 30) << front << fault;
+      EXPECT_NEAR(static_cast<double>(outcome.arrived_at("api[0]", "get")), 425, 30)
+          << front << fault;
     }
   }
 }
 
 TEST(Client, AScenarioCanAskForOneThatLearnsNothing) {
   const auto failures = [](const std::string& keys) {
-    return late_failures(run_with(kCaller, "client: {next_server: false" + keys + "}", kKill));
+    return first_objective(run_with(kCaller, "client: {next_server: false" + keys + "}", kKill));
   };
   EXPECT_NEAR(failures(", eject_for: 0s"), 250, 1);
   EXPECT_NEAR(failures(", probe: requests"), 10, 1);  // one after each ejection of 1 s
@@ -114,7 +115,8 @@ TEST(Client, ItsTimeoutAndRetryApplyToCallsWithoutTheirOwn) {
 
 TEST(Client, LearnsOfANewServerByItsRule) {
   const auto share_of_new = [](const std::string& keys) {
-    return run_with(kCaller, keys, "add: {to: api, replicas: 1}").arrived_at("api[4]", "get");
+    const Outcome outcome = run_with(kCaller, keys, "add: {to: api, replicas: 1}");
+    return static_cast<double>(outcome.arrived_at("api[4]", "get"));
   };
   EXPECT_NEAR(share_of_new(""), 18 * 20, 2);
   EXPECT_NEAR(share_of_new("client: {learns_after: 8s}"), 10 * 20, 2);
@@ -125,20 +127,18 @@ TEST(Client, LearnsOfANewServerByItsRule) {
 
 TEST(Client, CancelsItsCallWhenItsOwnCallerHasLeft) {
   const auto in_progress = [](const std::string& keys) {
-    return run(R"(
+    return first_objective(run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: web.get, timeout: 100ms}
   web: {kind: service, on: {get: [{call: api.get, timeout: 1min)" +
-               keys + R"(}]}}
+                               keys + R"(}]}}
   api: {kind: service, on: {get: [{wait: 2s}]}}
 run: {duration: 10s}
-)")
-        .instance("web[0]")
-        .operations.front()
-        .latency.max();
+expect: ["in_progress(web, after 5s) > 0"]
+)"));
   };
-  EXPECT_NEAR(static_cast<double>(in_progress("")) / 1e6, 2000, 1);
-  EXPECT_NEAR(static_cast<double>(in_progress(", client: {cancels: true}")) / 1e6, 100, 1);
+  EXPECT_NEAR(in_progress(""), 10 * 2, 0.1);
+  EXPECT_NEAR(in_progress(", client: {cancels: true}"), 10 * 0.1, 0.1);
 }
 
 // With a counter of its own, each of 30 callers looks random to a server: M/M/1 at 80% load has a
@@ -194,7 +194,7 @@ TEST(Client, AKeyWithoutAnEffectIsAMistake) {
 
 TEST(OneWayMessages, ARefusedOneGoesToTheNextServer) {
   const Outcome outcome = run_with(kSender, "", kKill);
-  EXPECT_NEAR(outcome.component("api").one_way.completed, 2000, 1);
+  EXPECT_EQ(outcome.component("api").one_way.completed, outcome.completed("get"));
   EXPECT_EQ(outcome.component("api").one_way.failed_total(), 0);
 }
 
@@ -230,7 +230,7 @@ run: {duration: 30s}
 timeline: [{at: 2s, kill: "log[0]", for: 3s}]
 expect: ["dropped(log, after 3s) == 0"]
 )");
-  EXPECT_EQ(late_failures(outcome), 0);
+  EXPECT_EQ(first_objective(outcome), 0);
   // A third of the messages has no leader for 500 ms.
   EXPECT_NEAR(static_cast<double>(outcome.component("log").one_way.failed_total()), 17, 10);
 }
@@ -251,6 +251,48 @@ timeline: [{at: 5020ms, kill: "us.zone[0]"}]
   };
   EXPECT_NEAR(static_cast<double>(failures("")), 100, 1);
   EXPECT_EQ(failures(", belongs_to: provider"), 0);
+}
+
+TEST(Client, RenewsAnEmptyList) {
+  const Outcome outcome =
+      run_with(kCaller, "start_up: 1s, client: {learns: failure}", "crash: api");
+  EXPECT_EQ(first_objective(outcome), 0);
+}
+
+TEST(Client, FindsTheNewPrimaryAlsoWithRareRequests) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 0.1/s}, calls: db.write}
+  db: {kind: sql, replicas: 3, fail_over_after: 1s}
+run: {duration: 200s}
+timeline: [{at: 12s, pause: "db.shard[0].primary"}]
+)");
+  EXPECT_EQ(outcome.failed("write"), 1);
+}
+
+TEST(Client, ABalancerPassesTheArgumentsOfAStepToAQueue) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: web.get}
+  web: {kind: service, on: {get: [{call: front.publish, first: 1}]}}
+  front: {kind: balancer, to: [log.publish]}
+  log: {kind: queue}
+run: {duration: 1.05s}
+)");
+  EXPECT_EQ(outcome.completed("get"), 10);
+}
+
+TEST(Client, ANameWithoutAnAddressFailsEachCall) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: outer.get}
+  outer: {kind: dns, to: [inner.get]}
+  inner: {kind: dns, to: [web.get]}
+  web: {kind: service, on: {get: [{work: 1ms}]}}
+run: {duration: 1.05s}
+)");
+  EXPECT_EQ(outcome.failed("get", "unavailable"), 10);
+  EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("has no address")));
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ expect: ["hit_ratio(cache, 15s..20s) > 0%", "hit_ratio(cache, 20s..21s) > 0%",
 TEST(Cache, TheNextServerTakesTheKeysOfADeadOne) {
   const Outcome outcome = read_through("replicas: 3, capacity: 1k, eject_for: 60s",
                                        "[{at: 10.003s, kill: \"cache[1]\"}]");
-  EXPECT_EQ(outcome.failed("get"), 1);  // the request that detected the fault
+  EXPECT_EQ(outcome.failed("get"), 0);  // also the request that detected the fault
   const double others = outcome.value("cache[0]", "objects") + outcome.value("cache[2]", "objects");
   EXPECT_EQ(others, 100);
 }

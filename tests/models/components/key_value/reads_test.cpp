@@ -88,7 +88,7 @@ TEST(CallersOfAStore, DoNotShareWhatTheyKnowOfDeadServers) {
 components:
   users: {{kind: clients, arrivals: {{constant: 100/s}}, calls: api.get}}
   api: {{kind: service, replicas: 4, on: {{get: [{{call: store.get}}]}}}}
-  store: {{kind: {}, eject_for: 60s}}
+  store: {{kind: {}, eject_for: 60s, client: {{next_server: false}}}}
 run: {{duration: 5s}}
 timeline: [{{at: 1.005s, kill: "store[0]"}}]
 )",
