@@ -115,6 +115,11 @@ Findings findings_of(const planning::SurvivalReport& report) {
   Findings answer;
   answer.say(survival_headline(report));
   answer.say(outage_text(report.cases));
+  if (std::ranges::any_of(report.cases, suffers_from_silence)) {
+    answer.say(
+        "Callers keep calling a silent part until they count its timeouts or check it. If yours "
+        "do, write such as client: {timeouts: 3} in the component; see napkin help client.");
+  }
   answer.add(table_of(report.cases));
   for (const InstanceSample& sample : report.samples) {
     answer.note(fmt::format(
@@ -128,11 +133,6 @@ Findings findings_of(const planning::SurvivalReport& report) {
                   "is silent, as after a power failure. The worse trial counts. {}.",
                   exact_duration(report.failure_time.count()),
                   effort_text(report.effort)));
-  if (std::ranges::any_of(report.cases, suffers_from_silence)) {
-    answer.note(
-        "Callers keep calling a silent part until they count its timeouts or check it. If yours "
-        "do, write such as client: {timeouts: 3} in the component; see napkin help client.");
-  }
   return answer;
 }
 

@@ -62,8 +62,10 @@ std::string reason_to_stay_down(const Trial& trial,
   }
   for (const ComponentResult& component : result.components) {
     std::int64_t rejected = 0;
-    for (const auto& [kind, count] : component.caused) {
-      rejected += kind == "overloaded" || kind == "rate_limited" ? count : 0;
+    for (const FailureCounts* const failures : {&component.caused, &component.one_way.failed}) {
+      for (const auto& [kind, count] : *failures) {
+        rejected += kind == "overloaded" || kind == "rate_limited" ? count : 0;
+      }
     }
     if (std::ranges::count(hit, component.name) > 0 &&
         static_cast<double>(rejected) >= difference) {

@@ -45,7 +45,7 @@ void declare(Declaration<AdaptiveThrottle::Options>& keys) {
   keys.number("k", &AdaptiveThrottle::Options::k)
       .at_least(1)
       .otherwise("2")
-      .help("requests sent for each accepted one");
+      .help("requests sent for each accepted one; with 1, the load does not return after a fault");
   keys.duration("window", &AdaptiveThrottle::Options::window)
       .more_than("0s")
       .otherwise("120s")

@@ -64,6 +64,11 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (numbered != nullptr && (policy_.retry || policy_.hedge_after)) {
     next_number_ = (numbered->add_caller() << NumberedRequests::kSequenceBits) + 1;
   }
+  auto* const callee = dynamic_cast<Callee*>(target.component);
+  if (callee != nullptr && policy_.hedge_after) {
+    // The second request ends the first before its timeout, so only checks find a silent server.
+    callee->note_caller(true, client_.keys->check.has_value());
+  }
   if (policy_.retry && policy_.retry->budget) {
     budget_.emplace(algorithms::RetryBudget::Options{.ratio = *policy_.retry->budget});
   }

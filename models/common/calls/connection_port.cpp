@@ -108,9 +108,12 @@ void Dialler::on_news(Endpoint& chosen, const Reply& reply, Duration latency) {
 
 void Dialler::on_outcome(Host& caller, Endpoint& chosen, const Reply& reply, Duration latency) {
   // A connection to a server of a store does not show that this server has the key.
-  const Status status = reply.ok() && callee_.places_requests() ? Status::kRejected : reply.status;
-  client_.on_outcome(
-      caller, static_cast<ConnectionPort&>(chosen).server(), {.status = status}, latency);
+  Reply news{.status = reply.status};
+  if (reply.ok() && callee_.places_requests()) {
+    news.status = Status::kRejected;
+    news.was_forwarded = true;
+  }
+  client_.on_outcome(caller, static_cast<ConnectionPort&>(chosen).server(), news, latency);
 }
 
 ConnectionPort& Dialler::port_of(Endpoint& server) {

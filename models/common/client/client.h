@@ -51,6 +51,12 @@ class Client : public Target {
   /// Runs in the region of the host.
   void report(Endpoint& server, const Reply& reply, Duration latency);
 
+  /// For a call without a choice. Requires: the client chooses in the region of its host.
+  [[nodiscard]] bool avoids(const Endpoint& server) {
+    advance(now());
+    return health_.avoids(server.index(), now());
+  }
+
   [[nodiscard]] Region& region() const final { return callee_.region(); }
 
   [[nodiscard]] Region& entrance(Region&) const final { return entrance_; }

@@ -146,9 +146,6 @@ Endpoint* FleetClient::choose(const Request& request, const Endpoint* avoid, Tim
   if (!is_started()) [[unlikely]] {
     start();
   }
-  if (in_use_ == 0) [[unlikely]] {
-    renewed_ = now;  // an empty list is a failure, too
-  }
   if (roster_ ? roster_->has_news(now) : component().instances_in_use() != in_use_) [[unlikely]] {
     if (!roster_ || roster_->has_news(horizon(now))) {
       const std::size_t known = backends_.size();
@@ -223,6 +220,7 @@ Endpoint* FleetClient::pick(const Request& request, Time now) {
     chosen = balancer_->pick(backends_, {.random = random_word, .hash = hash, .now = now});
   }
   if (!chosen) {
+    renewed_ = keys().learns == ClientKeys::Learns::kAfterFailure ? now : renewed_;
     return nullptr;
   }
   balancer_->on_start(backends_[*chosen]);

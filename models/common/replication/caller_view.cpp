@@ -1,5 +1,7 @@
 #include "models/common/replication/caller_view.h"
 
+#include <utility>
+
 namespace napkin::components {
 
 namespace {
@@ -27,13 +29,18 @@ void CallerView::Shard::follow(std::uint32_t member, bool accepts) {
   is_known = accepts;
   tried = 0;
   is_silent = false;
+  is_primary_next = false;
 }
 
 std::size_t CallerView::choose_primary(std::size_t shard, Time now) {
   Shard& known = shards_[shard];
-  if (!known.is_silent || now < known.next_try || count_ == 1) [[likely]] {
+  if (!known.is_silent || count_ == 1) [[likely]] {
     return known.primary;
   }
+  if (std::exchange(known.is_primary_next, false) || now < known.next_try) {
+    return known.primary;
+  }
+  known.is_primary_next = true;
   known.next_try = now + kTryEvery;
   do {
     known.last_tried = (known.last_tried + 1) % count_;
@@ -74,6 +81,14 @@ void CallerView::on_outcome(
   const auto number = static_cast<std::uint32_t>(member);
   if (status == Status::kUnavailable) [[unlikely]] {
     on_rejection(shard, number, reply.value, now);
+  } else if (status == Status::kRejected && reply.was_forwarded) [[unlikely]] {
+    // Only a connection was opened, so the call that needs it makes this attempt.
+    Shard& known = shards_[shard];
+    known.is_primary_next = number == known.primary;
+    if (known.is_silent && number == known.last_tried) {
+      known.next_try = now;
+      known.last_tried = (number + count_ - 1) % count_;
+    }
   } else if (members_->on_result(shard * count_ + member, status, now, now - latency).has_failed) {
     on_failure(shards_[shard], number, status == Status::kTimeout);
   } else if (is_answer(status)) {
@@ -110,6 +125,7 @@ void CallerView::on_failure(Shard& shard, std::uint32_t member, bool is_silent) 
     return;
   }
   if (is_silent && shard.is_known) {
+    shard.is_primary_next = shard.is_primary_next && shard.is_silent;
     shard.is_silent = true;
   } else {
     shard.follow((member + 1) % count_, false);

@@ -70,6 +70,7 @@ class CallerView {
     std::uint32_t tried = 0;       // bit n: such a call to member n has no answer yet
     bool is_known = true;          // the primary has accepted a call
     bool is_silent = false;        // the primary has not answered since a timeout
+    bool is_primary_next = false;  // it may have been only slow, so it gets every second call
     Time next_try{0};
 
     void follow(std::uint32_t member, bool accepts);

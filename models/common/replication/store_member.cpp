@@ -66,7 +66,7 @@ Task<Reply> StoreMember::serve_when_open(const Request& request, Packet& packet)
 
 Task<Reply> StoreMember::execute(const Request& request, Packet& packet) {
   if (has_keys(request)) {
-    return rules_.separates_keys ? handle_each(request) : execute_together(request, packet);
+    return rules_.separates_keys ? handle_each(request, packet) : execute_together(request, packet);
   }
   if (storage_) {
     return execute_on_disk(request, packet);

@@ -14,22 +14,6 @@ namespace napkin::components {
 
 namespace {
 
-/// A request of one process, which needs no answer by message.
-class OwnPacket {
- public:
-  OwnPacket(Host& host, const Request& request) : packet_(*Packet::make(host, request)) {}
-
-  ~OwnPacket() { packet_.drop(); }
-
-  OwnPacket(const OwnPacket&) = delete;
-  OwnPacket& operator=(const OwnPacket&) = delete;
-
-  [[nodiscard]] Packet& packet() { return packet_; }
-
- private:
-  Packet& packet_;
-};
-
 /// A rejection carries the version of the shard map to the caller.
 Reply reply_for(Host& host,
                 std::span<const std::uint64_t> keys,
@@ -59,43 +43,108 @@ bool KeyedServer::names_keys(const Request& request) {
   return request.content.as<structures::Arguments>().keys.has_value();
 }
 
-Task<Reply> KeyedServer::handle_each(const Request& request, std::uint64_t Request::* place) {
+/// A request for several keys in progress.
+struct KeyedServer::Round {
+  KeyedServer& server;
+  Packet& packet;
+  const structures::List& keys;
+  std::vector<Reply> replies;
+  Parts parts;
+  std::size_t unanswered = keys.size();
+  bool has_early_reply = false;
+
+  [[nodiscard]] Reply reply() const {
+    return reply_for(server.host(), keys, replies, server.returns_lists());
+  }
+};
+
+/// The request for one key, which needs no answer by message.
+class KeyedServer::OwnPacket {
+ public:
+  OwnPacket(Round& round, std::size_t number, const Request& request)
+      : round_(round), number_(number), packet_(*Packet::make(round.server.host(), request)) {
+    round_.server.own_packets_.emplace(&packet_, this);
+  }
+
+  ~OwnPacket() {
+    round_.server.own_packets_.erase(&packet_);
+    packet_.drop();
+  }
+
+  OwnPacket(const OwnPacket&) = delete;
+  OwnPacket& operator=(const OwnPacket&) = delete;
+
+  [[nodiscard]] Packet& packet() { return packet_; }
+
+  /// Only the first answer counts. The caller need not wait for work that follows an early one.
+  void answer(const Reply& reply, bool is_early) {
+    if (std::exchange(is_answered_, true)) {
+      return;
+    }
+    round_.replies[number_] = reply;
+    round_.has_early_reply = round_.has_early_reply || is_early;
+    if (--round_.unanswered == 0 && round_.has_early_reply) {
+      round_.packet.reply_early(round_.reply());
+    }
+  }
+
+ private:
+  Round& round_;
+  std::size_t number_;
+  Packet& packet_;
+  bool is_answered_ = false;
+};
+
+void KeyedServer::reply_early(Packet& packet, const Reply& reply) {
+  const auto own = own_packets_.empty() ? own_packets_.end() : own_packets_.find(&packet);
+  if (own == own_packets_.end()) [[likely]] {
+    packet.reply_early(reply);
+  } else {
+    own->second->answer(reply, true);
+  }
+}
+
+Task<Reply> KeyedServer::handle_each(const Request& request,
+                                     Packet& packet,
+                                     std::uint64_t Request::* place) {
   const Content content = request.content;
   const structures::List& keys = *content.as<structures::Arguments>().keys;
   const Time since = host().kernel().now();
   if (history() != nullptr) [[unlikely]] {
     history()->divide(request);
   }
-  std::vector<Reply> replies(keys.size());
-  Parts parts(host().kernel(), keys.size());
+  Round round{.server = *this,
+              .packet = packet,
+              .keys = keys,
+              .replies = std::vector<Reply>(keys.size()),
+              .parts = Parts(host().kernel(), keys.size())};
   for (std::size_t number = 0; number < keys.size(); ++number) {
     Request one = request;
     one.content = Content();
     one.*place = keys[number];
-    parts.start(handle_one(std::move(one), number, replies[number], parts));
+    round.parts.start(handle_one(std::move(one), number, round));
   }
-  co_await parts;
+  co_await round.parts;
   for (std::size_t further = 1; further < keys.size(); ++further) {  // results count keys
-    count_background(request.operation, replies[further].status, host().kernel().now() - since);
+    count_background(
+        request.operation, round.replies[further].status, host().kernel().now() - since);
   }
-  co_return reply_for(host(), keys, replies, returns_lists());
+  co_return round.reply();
 }
 
-Task<void> KeyedServer::handle_one(Request request,
-                                   std::size_t number,
-                                   Reply& reply,
-                                   Parts& parts) {
+Task<void> KeyedServer::handle_one(Request request, std::size_t number, Round& round) {
   try {
     co_await host().sleep(Duration::zero());
-    OwnPacket own(host(), request);
+    OwnPacket own(round, number, request);
     StoreHistory* const history = this->history();
     const std::size_t call =
         history == nullptr ? 0 : history->begin(host(), own.packet().request());
-    reply = co_await handle(own.packet().request(), own.packet());
+    const Reply reply = co_await handle(own.packet().request(), own.packet());
+    own.answer(reply, false);
     if (history != nullptr) [[unlikely]] {
       history->end(call, reply, host().kernel().now());
     }
-    parts.finish(number, Status::kOk);
+    round.parts.finish(number, Status::kOk);
   } catch (...) {
     host().kernel().fail(std::current_exception());
   }

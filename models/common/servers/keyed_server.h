@@ -2,6 +2,7 @@
 
 #include <cstddef>  // size_t
 #include <cstdint>  // uint64_t
+#include <unordered_map>
 
 #include "models/common/servers/parts.h"
 #include "sim/history/store_history.h"
@@ -14,7 +15,7 @@ namespace napkin::components {
 ///
 ///     Task<Reply> Server::handle(const Request& request, Packet& packet) {
 ///       if (has_keys(request)) {
-///         return handle_each(request);
+///         return handle_each(request, packet);
 ///       }
 ///       ...
 class KeyedServer : public Endpoint {
@@ -26,10 +27,14 @@ class KeyedServer : public Endpoint {
   }
 
   /// Calls `handle` for each key, which takes the place of `place` in the request. Returns the list
-  /// of the keys that exist, and those that are missing. An early reply to one of them has no
-  /// effect. If `returns_lists`, a reply that is a list replaces its key.
+  /// of the keys that exist, and those that are missing. If `returns_lists`, a reply that is a
+  /// list replaces its key.
   [[nodiscard]] Task<Reply> handle_each(const Request& request,
+                                        Packet& packet,
                                         std::uint64_t Request::* place = &Request::key);
+
+  /// As `Packet::reply_early`, also for one of several keys.
+  void reply_early(Packet& packet, const Reply& reply);
 
   /// False if replies may have other content than structures::Items.
   [[nodiscard]] virtual bool returns_lists() const { return false; }
@@ -38,11 +43,13 @@ class KeyedServer : public Endpoint {
   [[nodiscard]] virtual StoreHistory* history() const { return nullptr; }
 
  private:
+  struct Round;
+  class OwnPacket;
+
   [[nodiscard]] static bool names_keys(const Request& request);
-  [[nodiscard]] Task<void> handle_one(Request request,
-                                      std::size_t number,
-                                      Reply& reply,
-                                      Parts& parts);
+  [[nodiscard]] Task<void> handle_one(Request request, std::size_t number, Round& round);
+
+  std::unordered_map<const Packet*, OwnPacket*> own_packets_;  // never iterated
 };
 
 }  // namespace napkin::components

@@ -72,7 +72,7 @@ Cache::~Cache() = default;
 void Cache::add_server() {
   Host& host = add_host(options_.host.host(
       fmt::format("{}[{}]", name(), servers_.size()), region(), servers_.size()));
-  servers_.push_back(std::make_unique<CacheServer>(host, options_, map_));
+  servers_.push_back(std::make_unique<CacheServer>(host, options_, map_, *this));
   map_.servers.push_back(servers_.back().get());
   options_.host.limit(*servers_.back());
   add_endpoint(*servers_.back());

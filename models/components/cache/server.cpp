@@ -21,10 +21,14 @@ std::optional<algorithms::FillLeases> make_leases(const CacheOptions& options) {
 
 }  // namespace
 
-CacheServer::CacheServer(Host& host, const CacheOptions& options, const CacheMap& map)
+CacheServer::CacheServer(Host& host,
+                         const CacheOptions& options,
+                         const CacheMap& map,
+                         Callee& cache)
     : KeyedServer(host, host.name()),
       options_(options),
       map_(map),
+      cache_(cache),
       get_(host.region().world().operations().id("get")),
       put_(host.region().world().operations().id("put")),
       copy_(host.region().world().operations().id("copy")),
@@ -62,12 +66,12 @@ void CacheServer::restart_counts() {
   memory_.restart_counts();
 }
 
-Task<Reply> CacheServer::handle(const Request& request, Packet&) {
+Task<Reply> CacheServer::handle(const Request& request, Packet& packet) {
   if (request.operation == copy_) {  // it has other content than requests
     return take_copy(request);
   }
   if (has_keys(request)) {
-    return handle_each(request);
+    return handle_each(request, packet);
   }
   if (request.operation == get_) {
     return get(request);

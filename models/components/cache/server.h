@@ -25,7 +25,7 @@ class CacheServer final : public KeyedServer, private HostListener {
   };
 
   /// `options` and `map` must outlive it.
-  CacheServer(Host& host, const CacheOptions& options, const CacheMap& map);
+  CacheServer(Host& host, const CacheOptions& options, const CacheMap& map, Callee& cache);
 
   void connect(const Directory& directory);
 
@@ -98,6 +98,7 @@ class CacheServer final : public KeyedServer, private HostListener {
 
   const CacheOptions& options_;
   const CacheMap& map_;
+  Callee& cache_;  // has the client with which it asks other servers
   OperationId get_;
   OperationId put_;
   OperationId copy_;  // from another server that keeps the object

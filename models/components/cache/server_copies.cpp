@@ -62,10 +62,16 @@ Endpoint* CacheServer::other_keeper(std::uint64_t key) const {
 /// read the store.
 Task<std::optional<Reply>> CacheServer::ask(Endpoint& keeper, Request request) {
   const bool is_first = &CacheMap::Keepers(map_, request.key)[0] == &keeper;
+  Client& client = cache_.client_of(host());
+  if (client.avoids(keeper)) {
+    co_return std::nullopt;
+  }
+  const Time since = now();
   request.operation = ask_;
   request.bytes = kMessageBytes;
   constexpr Duration kAskTimeout = 10s;  // without it, a silent server would keep the process
   const Reply reply = co_await Call(host(), keeper, request, add_checked(now(), kAskTimeout));
+  client.report(keeper, reply, now() - since);
   if (reply.content.empty()) {
     co_return is_first&& is_answer(reply.status) ? std::optional(reply) : std::nullopt;
   }

@@ -60,7 +60,7 @@ Task<Reply> KeyValueNode::handle(const Request& request, Packet& packet) {
     return move_keys(request.value);
   }
   if (has_keys(request)) {
-    return handle_each(request);
+    return handle_each(request, packet);
   }
   return request.operation == operations.get ? get(request) : put(request, packet);
 }

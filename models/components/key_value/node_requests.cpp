@@ -113,7 +113,7 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
     write.acknowledge();
   }
   if (counted.under_way() > 0 || round.others) {
-    packet.reply_early(reply);
+    reply_early(packet, reply);
   }
   co_await (packet.expects_reply() ? counted.until_all_known(round.deadline)
                                    : counted.until_all_ended(round.deadline));

@@ -102,7 +102,12 @@ bool KeyValue::outlives(const HostLoss& loss) const {
   const bool reads_evade = options_.read_from == Options::ReadFrom::kAll ||
                            options_.speculate_after ||
                            options_.membership != MembershipMethod::kCalls;
-  return has_quorums && (!loss.is_silent || reads_evade) && callers_evade(loss);
+  // Such a read succeeds only if fewer than R copies lack its version.
+  const bool repairs_too_many = options_.read_from == Options::ReadFrom::kAll &&
+                                options_.read_repair == Options::ReadRepair::kBeforeAnswer &&
+                                left <= options_.total_copies() - options_.r.copies;
+  return has_quorums && !repairs_too_many && (!loss.is_silent || reads_evade) &&
+         callers_evade(loss);
 }
 
 }  // namespace napkin::components

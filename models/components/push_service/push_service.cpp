@@ -93,9 +93,9 @@ class PushService::Server final : public KeyedServer, private HostListener {
     host.add_listener(*this);
   }
 
-  Task<Reply> handle(const Request& request, Packet&) override {
+  Task<Reply> handle(const Request& request, Packet& packet) override {
     if (request.operation == service_.push_) {
-      return has_keys(request) ? handle_each(request, &Request::user) : push(request);
+      return has_keys(request) ? handle_each(request, packet, &Request::user) : push(request);
     }
     return request.operation == service_.connect_ ? accept(request) : disconnect(request);
   }

@@ -83,7 +83,8 @@ class Suggestions final : public StructureOf<Suggestions> {
   Reply add(const Command& command) {
     rebuild_if_due(command.now);
     const std::uint64_t query = whole_query(command.key);
-    digest_ += algorithms::mix64(query, ++added_[query]);
+    ++added_[query];
+    digest_ += algorithms::mix64(query, 1);  // each copy rebuilds at its own time
     if (rebuild_every_ == Duration::zero()) {
       rebuild();
     }

@@ -18,7 +18,7 @@ UNKNOWN = "zzzzzzzzzzzz"  # an operation or action; the repair draws one of thos
 VALUES = {
     "duration": ["200ms", "500ms", "1s", "3s"], "law_of_duration": ["100us", "2ms", {"exponential": "1ms"}],
     "count": [1, 2, 3, 5, 20], "law_of_count": [1, 3], "ratio": ["5%", "50%", "100%"], "rate": ["50/s", "500/s"],
-    "size": ["100B", "10kB", "1MB"], "law_of_size": ["100B", "10kB"], "bandwidth": ["100Mbps"], "number": [1, 2],
+    "size": ["100B", "10kB", "1MB"], "law_of_size": ["100B", "10kB"], "bandwidth": ["100Mbps"], "number": [1.5, 3],
 }
 # Keys that say how many servers there are, and values that no type tells.
 GIVEN = {"replicas": [1, 2, 3, 3], "shards": [1, 1, 2], "nodes": [3, 4], "brokers": [1, 3, 3], "partitions": [1, 4],
@@ -92,7 +92,7 @@ class Draw:
         if plain.get("quantity") == "duration" and is_short:
             return self.one(["1ms", "10ms"])
         if key in HEDGES:
-            return self.one(["100us", "100ms"])
+            return self.one(["50ms", "100ms"])
         if key == "timeout":  # of a step, it is a law
             return self.one(VALUES["duration"])
         if key in LIMITS and "quantity" in plain:

@@ -270,6 +270,17 @@ timeline: [{at: 12s, pause: "db.shard[0].primary"}]
   EXPECT_EQ(outcome.failed("write"), 1);
 }
 
+TEST(Client, ReturnsToAPrimaryThatWasOnlySlow) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 0.1/s}, calls: db.write}
+  db: {kind: sql, replicas: 2, replication: semi_sync, acknowledge_timeout: 5s, fail_over_after: 1s}
+run: {duration: 200s}
+timeline: [{at: 12s, pause: "db.shard[0].node[1]"}]
+)");
+  EXPECT_EQ(outcome.failed("write"), 2);  // one waits for the replica, and one tries it
+}
+
 TEST(Client, ABalancerPassesTheArgumentsOfAStepToAQueue) {
   const Outcome outcome = run(R"(
 components:
@@ -293,6 +304,43 @@ run: {duration: 1.05s}
 )");
   EXPECT_EQ(outcome.failed("get", "unavailable"), 10);
   EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("has no address")));
+}
+
+TEST(Client, FindsTheNewPrimaryAlsoIfEachCallOpensAConnection) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 2/s}, calls: db.write, connections: {max_age: 100ms}}
+  db: {kind: sql, replicas: 3, fail_over_after: 1s}
+run: {duration: 60s}
+timeline: [{at: 2s, pause: "db.shard[0].primary"}]
+expect: ["failed(write, after 10s) == 0"]
+)");
+  EXPECT_EQ(first_objective(outcome), 0);
+}
+
+TEST(Client, AServerOfACacheLeavesOutASilentCopy) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: hot.get}
+  hot: {kind: cache, replicas: 3, copies: 2, client: {timeouts: 1}}
+run: {duration: 60s}
+timeline: [{at: 2s, pause: "hot[0]"}]
+expect: ["failed(get, after 20s) == 0"]
+)");
+  EXPECT_EQ(first_objective(outcome), 0);
+}
+
+TEST(Client, AWriteOfSeveralKeysWaitsOnlyForTheirQuorums) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 1/s}, calls: web.put}
+  web: {kind: service, on: {put: [{call: db.put, keys: [key, key + 1]}]}}
+  db: {kind: key_value, client: {check: {every: 100ms, timeout: 100ms}}}
+run: {duration: 30s}
+timeline: [{at: 1500ms, pause: "db[0]"}]
+)");
+  EXPECT_EQ(outcome.failed("put"), 0);
+  EXPECT_LT(outcome.max_ms("put"), 10);
 }
 
 }  // namespace
