@@ -57,7 +57,7 @@ std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
   return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;
 }
 
-/// What a component did, by the kind of failure.
+/// The behaviour of a component, by the kind of failure.
 std::string_view words_for_failure(std::string_view kind) {
   static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
       {"time_out", "did not answer in time"},

@@ -95,14 +95,16 @@ Search search_for_recovery(const ScenarioTree& scenario, const Simulation::Optio
 }
 
 /// "17 of 2,000 seeds broke a promise".
-void print_verdict(const SwarmReport& report, std::uint64_t wanted) {
+void print_verdict(const SwarmReport& report, std::uint64_t wanted, bool is_recovery) {
   const std::uint64_t finished = report.seeds - report.stopped;
   if (report.failed > 0) {
     fmt::print("BROKEN  {} of {} seeds broke a promise.\n",
                reports::grouped(report.failed),
                reports::grouped(report.seeds));
   } else if (finished == wanted) {
-    fmt::print("KEPT  No promise was broken with {} seeds.\n", reports::grouped(finished));
+    fmt::print("KEPT  {} with {} seeds.\n",
+               is_recovery ? "The system recovered" : "No promise was broken",
+               reports::grouped(finished));
   } else {
     fmt::print("STOPPED  {} of {} seeds ran to their end{}.\n",
                reports::grouped(finished),
@@ -230,7 +232,7 @@ int swarm(const SwarmArguments& arguments) {
     report = run_swarm(search.run, options);
   }
   const std::uint64_t wanted = report.effort >= options.effort ? report.seeds : options.seeds;
-  print_verdict(report, wanted);
+  print_verdict(report, wanted, arguments.recovery);
   print_report(report);
   std::fflush(stdout);
   if (const std::optional<StopCause> cause = spent(budget, supervised.use());

@@ -8,10 +8,8 @@ components:
     arrivals: {poisson: 200/s}
     requests: [{call: shop.view, share: 90%}, {call: shop.buy, share: 10%}]
   clerks:                           # closed loop: request, reply, pause
-    kind: clients
-    population: 50
-    think_time: {exponential: 2s}
-    requests: [{call: shop.view, as: clerk_view}]
+    {kind: clients, population: 50, think_time: {exponential: 2s},
+     requests: [{call: shop.view, as: clerk_view}]}
   shop: {kind: service, on: {view: [{work: {exponential: 3ms}}],
                              buy: [{work: {exponential: 8ms}}]}}
 run: {seed: 1, duration: 10s}

@@ -302,7 +302,7 @@ void declare(Declaration<PartKeys>& keys) {
   keys.text("machine", &PartKeys::machine)
       .help("its entry of machines; by default a machine of its own");
   keys.text("belongs_to", &PartKeys::belongs_to)
-      .help("users, provider or test: no part of zones, bills, limits and pictures");
+      .help("users, provider or test: outside of zones, bills and limits");
 }
 
 }  // namespace napkin

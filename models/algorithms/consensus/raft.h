@@ -51,6 +51,8 @@ struct RaftOptions {
   /// The value is the ratio by which the speeds of two clocks may differ, 0 to 1 (1e-4: 100 ppm).
   /// If clocks differ by more, reads may be outdated. Has to be the same on all servers.
   std::optional<double> lease_drift_max{};
+  /// False: with `repeats_requests`, candidates only repeat a divided election early.
+  bool asks_again = true;
 };
 
 enum class RaftRole : std::uint8_t { kFollower, kCandidate, kLeader };

@@ -105,7 +105,7 @@ void BasicRaft<Command, Image>::campaign(Campaign kind, Messages* out) {
 template <class Command, class Image>
 void BasicRaft<Command, Image>::ask_for_votes(Messages* out) {
   asks_again_at_ =
-      options_.repeats_requests
+      options_.repeats_requests && options_.asks_again
           ? add_saturating(now_, std::max<Duration>(options_.election_timeout_min / 8, 1ns))
           : kNever;
   const RaftVoteRequest request{state_.log.last_index(),

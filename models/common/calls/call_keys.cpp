@@ -213,7 +213,7 @@ void declare(Declaration<PolicyKeys>& keys) {
       .help("connection pool; a call keeps one for all its attempts");
   keys.object("tcp", &PolicyKeys::tcp).help("a request that the program writes in several parts");
   keys.key("client", &PolicyKeys::client, client_value())
-      .help("a client of its own; these keys override the section client of the callee");
+      .help("a client of its own, over the section client of the callee");
   keys.go_with({"tied"}, {"hedge_after"});
   keys.check([](const PolicyKeys& options, const KeyPlaces& places) {
     if (options.tied && !options.hedge_after) {

@@ -40,7 +40,7 @@ algorithms::RaftOptions raft_options(const ReplicationKeys& keys) {
   options.election_timeout_min = std::max<Duration>(keys.fail_over_after / 2, 1ms);
   options.election_timeout_max = 2 * options.election_timeout_min;
   options.heartbeat_period = keys.heartbeat_every.value_or(options.election_timeout_min / 2);
-  options.repeats_requests = false;
+  options.asks_again = false;
   return options;
 }
 

@@ -164,7 +164,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
  private:
   class ShardClient;
 
-  /// What the clients share whose requests one region routes.
+  /// The shared state of the clients whose requests one region routes.
   struct Entrance {
     RandomStream routing;      ///< chooses between equal servers
     std::uint32_t near = ~0U;  ///< see CallerView::choose_replica

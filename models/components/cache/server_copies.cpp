@@ -70,7 +70,9 @@ Task<std::optional<Reply>> CacheServer::ask(Endpoint& keeper, Request request) {
   request.operation = ask_;
   request.bytes = kMessageBytes;
   constexpr Duration kAskTimeout = 10s;  // without it, a silent server would keep the process
-  const Reply reply = co_await Call(host(), keeper, request, add_checked(now(), kAskTimeout));
+  Call call(host(), keeper, request, add_checked(now(), kAskTimeout));
+  call.blame_no_one();
+  const Reply reply = co_await call;
   client.report(keeper, reply, now() - since);
   if (reply.content.empty()) {
     co_return is_first&& is_answer(reply.status) ? std::optional(reply) : std::nullopt;

@@ -76,7 +76,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
 
   class RingClient;
 
-  /// What the clients in one region share.
+  /// The shared state of the clients in one region.
   struct View {
     Content ring;  ///< the newest one that a client has seen; a new client begins with it
     RandomStream random;

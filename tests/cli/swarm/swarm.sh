@@ -43,3 +43,17 @@ for example in limits registry counters record groups; do
   ends 0 swarm "$source/scenarios/help/$example.yaml" --seeds 1 --seed 900000 --quiet
 done
 ends 0 swarm "$source/scenarios/help/group.yaml" --seeds 20 --seed 900000 --quiet
+
+# --recovery names its reason, and its scenario repeats the failure, also with a product.
+cat >storm.yaml <<'YAML'
+napkin: 1
+name: Storm
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: web.get, timeout: 500ms, retry: {backoff: immediate}}
+  web: {kind: service, cores: 1, queue: 200, on: {get: [{work: 25ms}, {call: db.read}]}}
+  db: {kind: sql, like: postgresql, rows: 100}
+run: {seed: 1, duration: 10s}
+YAML
+ends 1 swarm storm.yaml --recovery --seeds 100 --quiet && says 'Reason: web[0] stays overloaded'
+ends 1 run results/swarm/storm-*.yaml --quiet
+ends 0 swarm storm.yaml --recovery --seeds 20 --set users.retry.retries=0 --quiet && says 'The system recovered'

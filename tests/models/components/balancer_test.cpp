@@ -203,7 +203,7 @@ TEST(BalancerKeys, ThoseThatCannotActAreReported) {
               HasSubstr("expected an operation of \"web\""));
   EXPECT_THAT(mistakes_in(balanced("check: {call: web.health}", "")), HasSubstr("health"));
   std::string scenario = balanced("cost: 0s", "");
-  scenario.insert(scenario.find("replicas:"), "balance: random, ");
+  scenario.insert(scenario.find("replicas:"), "balance: random\n    ");
   EXPECT_THAT(run(scenario).result.warnings, Contains(HasSubstr("web.balance has no effect")));
 }
 

@@ -50,7 +50,7 @@ TEST_F(ContentTest, IsCopiedOnTheWayToAnotherRegion) {
 }
 
 TEST(Content, OfAnotherTypeIsADefect) {
-  EXPECT_DEATH(static_cast<void>(Content::of(Numbers{1}).as<int>()), "type");
+  EXPECT_DEATH(static_cast<void>(Content::of(Numbers{1}).as<int>()), "holds");
 }
 
 }  // namespace

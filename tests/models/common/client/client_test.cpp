@@ -1,4 +1,4 @@
-// What a caller does about dead servers, with every way of sending.
+// Callers of dead servers, with every way of sending.
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
@@ -224,7 +224,8 @@ TEST(OneWayMessages, FindTheNewLeaderOfAPartition) {
 components:
   users: {kind: clients, arrivals: {constant: 100/s}, calls: web.order}
   web: {kind: service, on: {order: [{publish: log.publish}]}}
-  log: {kind: queue, brokers: 3, partitions: 3, replicas: 3, fail_over_after: 500ms, consumers: [{call: worker.handle}]}
+  log: {kind: queue, brokers: 3, partitions: 3, replicas: 3, fail_over_after: 500ms,
+        consumers: [{call: worker.handle}]}
   worker: {kind: service, on: {handle: [{work: 1ms}]}}
 run: {duration: 30s}
 timeline: [{at: 2s, kill: "log[0]", for: 3s}]
