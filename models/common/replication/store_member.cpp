@@ -128,6 +128,10 @@ Duration StoreMember::work_to_ship(std::size_t replicas) {
 }
 
 void StoreMember::note_acknowledged(Position position, Packet& packet) {
+  const bool is_part = !packet.expects_reply();  // or a one-way message, which is never abandoned
+  if (is_part && is_abandoned(packet)) {
+    return;
+  }
   if (packet.acknowledges({.scope = acknowledged_.size() - 1, .number = position.records})) {
     acknowledged_.back().add(position, host().kernel().now());
   }

@@ -76,6 +76,8 @@ class KeyedServer::OwnPacket {
 
   [[nodiscard]] Packet& packet() { return packet_; }
 
+  [[nodiscard]] const Packet& whole() const { return round_.packet; }
+
   /// Only the first answer counts. The caller need not wait for work that follows an early one.
   void answer(const Reply& reply, bool is_early) {
     if (std::exchange(is_answered_, true)) {
@@ -94,6 +96,11 @@ class KeyedServer::OwnPacket {
   Packet& packet_;
   bool is_answered_ = false;
 };
+
+bool KeyedServer::is_abandoned(const Packet& packet) const {
+  const auto own = own_packets_.empty() ? own_packets_.end() : own_packets_.find(&packet);
+  return (own == own_packets_.end() ? packet : own->second->whole()).is_abandoned();
+}
 
 void KeyedServer::reply_early(Packet& packet, const Reply& reply) {
   const auto own = own_packets_.empty() ? own_packets_.end() : own_packets_.find(&packet);

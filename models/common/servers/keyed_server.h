@@ -36,6 +36,9 @@ class KeyedServer : public Endpoint {
   /// As `Packet::reply_early`, also for one of several keys.
   void reply_early(Packet& packet, const Reply& reply);
 
+  /// As `Packet::is_abandoned`, also for one of several keys.
+  [[nodiscard]] bool is_abandoned(const Packet& packet) const;
+
   /// False if replies may have other content than structures::Items.
   [[nodiscard]] virtual bool returns_lists() const { return false; }
 

@@ -76,7 +76,7 @@ Task<Reply> CacheServer::handle(const Request& request, Packet& packet) {
   if (request.operation == get_) {
     return get(request);
   }
-  return request.operation == ask_ ? answer(request) : change(request);
+  return request.operation == ask_ ? answer(request) : change(request, packet);
 }
 
 const CachedObject* CacheServer::find(std::uint64_t key) {
@@ -246,7 +246,8 @@ bool CacheServer::end_lease(std::uint64_t key, Lease lease) {
 
 void CacheServer::host_crashed(DiskFate) {
   memory_.clear();
-  counts_.lost += static_cast<std::int64_t>(unwritten_.size());
+  counts_.lost += std::ranges::count_if(
+      unwritten_, [](const auto& entry) { return entry.second.is_acknowledged; });
   unwritten_.clear();
   leases_ = make_leases(options_);
 }

@@ -51,8 +51,9 @@ class CacheServer final : public KeyedServer, private HostListener {
   /// A value that the store does not have yet.
   struct Unwritten {
     CachedObject object;
-    Content content;           ///< of the put
-    bool has_changed = false;  ///< since the last write to the store began
+    Content content;               ///< of the put
+    bool has_changed = false;      ///< since the last write to the store began
+    bool is_acknowledged = false;  ///< the caller of one of its puts was still waiting
   };
 
   [[nodiscard]] Time now() const { return host().kernel().now(); }
@@ -84,8 +85,8 @@ class CacheServer final : public KeyedServer, private HostListener {
   Task<Reply> answer(const Request& request);
 
   [[nodiscard]] static CachedObject object_of(const Request& put);
-  Task<Reply> change(const Request& request);
-  void put(const Request& request);
+  Task<Reply> change(const Request& request, const Packet& packet);
+  void put(const Request& request, bool is_awaited);
   Task<Reply> write_through(const Request& request);
   Task<void> write_back(Request request);
 

@@ -3,7 +3,7 @@
 
 namespace napkin::components {
 
-Task<Reply> CacheServer::change(const Request& request) {
+Task<Reply> CacheServer::change(const Request& request, const Packet& packet) {
   const Duration cost = options_.put.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
   if (outcome != ServiceOutcome::kServed) {
@@ -16,7 +16,7 @@ Task<Reply> CacheServer::change(const Request& request) {
     leases_->on_delete(request.key);
   }
   if (request.operation == put_) {
-    put(request);
+    put(request, !is_abandoned(packet));
   } else {
     remove(request.key);
   }
@@ -28,12 +28,15 @@ CachedObject CacheServer::object_of(const Request& put) {
   return {.reply = reply_after_put(put.value, put.bytes, put.content)};
 }
 
-void CacheServer::put(const Request& request) {
+void CacheServer::put(const Request& request, bool is_awaited) {
   const CachedObject object = object_of(request);
   keep(request.key, object);
   if (writer_) {
     const auto [unwritten, is_first] = unwritten_.try_emplace(request.key);
-    unwritten->second = {.object = object, .content = request.content, .has_changed = true};
+    unwritten->second = {.object = object,
+                         .content = request.content,
+                         .has_changed = true,
+                         .is_acknowledged = is_awaited || unwritten->second.is_acknowledged};
     if (is_first) {
       host().tasks().spawn(write_back(request));
     }

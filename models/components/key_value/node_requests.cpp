@@ -109,7 +109,7 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
                     .value = request.value,
                     .version = written.version,
                     .content = round.is_owner ? Content() : ring_};
-  if (reached_quorum && !packet.is_abandoned()) {
+  if (reached_quorum && !is_abandoned(packet)) {
     write.acknowledge();
   }
   if (counted.under_way() > 0 || round.others) {

@@ -27,7 +27,18 @@ SLOW = "timeline=[{at: 1s, slow: TARGET, speed: 0.01%, for: 1s}]"
 KILLED = "timeline=[{at: 1s, kill: TARGET, for: 1s}]"
 SCALED = [".every=100ms", ".takes=100ms", ".cool_down=0s",
           "components.users.arrivals={poisson: null, ramp: {from: 600/s, to: 9/s, over: 3s}}"]
+ONE_DIES = 'timeline=[{at: 1s, kill: "NAME[0]", for: 2s}]'
 CIRCUMSTANCES = {
+    r"service\.client\.retry\.conflicts": [".on.order=[{return: conflict}]", "timeline=[]"],
+    r"service\.client\.cancels": ["components.web={kind: service, on: {go: [{call: NAME.order}]}}", "timeline=[]",
+                                  "components.users={calls: web.go, timeout: 5ms}"],
+    r"service\.client\.learns": ["timeline=[{at: 1s, add: {to: NAME, replicas: 1}}]"],
+    r"client\.connect_timeout": ["timeline=[{at: 1s, isolate: TARGET, for: 1s}, {at: 3s, isolate: NAME, for: 1s}]"],
+    r"clients\.client\.(next_server|timeouts)": [
+        "components.shop.replicas=2", 'timeline=[{at: 1s, kill: "shop[0]", for: 1s}, {at: 3s, pause: "shop[0]"}]'],
+    r"clients\.client\.check\.successes": ["PARENT.every=100ms", KILLED],
+    r"client\.check\.successes": ["PARENT.every=100ms", ONE_DIES],
+    r"client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
     r"\.overflow": [".queue=1", ".cores=1"],
     r"\.acknowledgements": [".replicas=3"],
     r"\.empty_primary": [".replicas=2",
@@ -197,6 +208,8 @@ silent, count, of_structures = [], 0, set()
 for kind in sorted(kinds, key=lambda kind: kind != "counters"):
     properties = definitions[f"kind_{kind}"]["properties"]
     keys = [key for key in keys_of(properties) if kind in wanted or f"{kind}.{key[0]}" in wanted]
+    if kind not in ("service", "clients"):  # all kinds and all calls share one client; only Raft has an entry
+        keys = [key for key in keys if "client." not in key[0] or (kind, key[0]) == ("sql", "client.entry")]
     if "persist" in properties:  # all structures share one implementation of their servers
         keys = [key for key in keys if key[0] not in of_structures]
         of_structures |= {path for path, _ in keys if kind == "counters" and path not in ("start", "by")}

@@ -18,7 +18,7 @@ components: {feeds: {shards: 1, replicas: 1, replication: async, acknowledge_tim
 components: {feeds: {replication: async, acknowledge_timeout: null}}
 --- # too expensive: loses budget: largest item is feeds
 components: {feeds: {cores: 8}}
---- # pushes the posts of celebrities: loses hot_key: overloaded|lacks the item
+--- # pushes the posts of celebrities: loses hot_key: overloaded|waiting for feeds|lacks the item
 components: {fan_out: {on: {spread: [{call: graph.followers, as: followers}, {call: feeds.add, keys: followers}]}}}
 --- # pulls from all authors: loses day: waiting for own_posts
 components:
