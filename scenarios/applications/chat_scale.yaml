@@ -132,7 +132,7 @@ questions:
     answer: Some users see an error, although a part of these texts has arrived, and only the answer was lost.
     runs:
       - set: ['phones.on.write[1].retry.retries=0']
-        shows: {error_rate(write): 5.18%}
+        shows: {error_rate(write): 5.34%}
   - ask: How often must a phone wait for an earlier text?
     answer: In a busy channel, a lost text is overtaken before it is sent again. Then the phone asks the history.
     runs:

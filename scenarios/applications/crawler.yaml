@@ -102,7 +102,7 @@ expect:
   - rate(web.fetch, after 70s) > 33/s
   - rate(dns.resolve) < 25/s                            # fewer than pages
   - repeated(frontier) < 50                             # mostly pages that the dead crawler had taken
-  - changed(frontier) > 150                             # revisits that found a new text
+  - changed(frontier) > 200                             # revisits that found a new text
 
 claims:
   - {says: a billion pages a month are 400 a second, from: rule of thumb, estimate: page average, value: 400/s}
@@ -139,27 +139,27 @@ questions:
       of its pages are invented.
     runs:
       - set: [components.web.traps=50%, 'expect=[invented(web) == 0]']
-        shows: {invented(web): 118}
+        shows: {invented(web): 127}
       - set: [components.web.traps=50%, 'expect=[invented(web) == 0]', components.frontier.longest_url=1GB]
         shows: {invented(web): 149}
   - ask: What if a page is given out again after 2 s?
     answer: Slow sites are visited twice.
     runs:
       - set: ['expect=[repeated(frontier) == 0]']
-        shows: {repeated(frontier): 17}
+        shows: {repeated(frontier): 14}
       - set: ['expect=[repeated(frontier) == 0]', components.frontier.timeout=2s]
-        shows: {repeated(frontier): 77}
+        shows: {repeated(frontier): 80}
   - ask: What if the crawler returned to each page at the same interval?
     answer: With as many visits, it would find half as many changes.
     runs:
       - set: ['expect=[changed(frontier) == 0, unchanged(frontier) == 0]']
-        shows: {changed(frontier): 235, unchanged(frontier): 266}
+        shows: {changed(frontier): 235, unchanged(frontier): 296}
       - set: ['expect=[changed(frontier) == 0, unchanged(frontier) == 0]', components.frontier.revisit=fixed]
-        shows: {changed(frontier): 117, unchanged(frontier): 411}
+        shows: {changed(frontier): 130, unchanged(frontier): 430}
   - ask: What if pages were fetched in the order in which they were found?
     answer: Then a quarter as many are from the thousandth of the hosts with the best PageRank.
     runs:
       - set: ['expect=[important(frontier) > 150]']
         shows: {important(frontier): 312}
       - set: ['expect=[important(frontier) > 150]', components.frontier.priority=none]
-        shows: {important(frontier): 83}
+        shows: {important(frontier): 87}

@@ -158,7 +158,7 @@ questions:
       it starts.
     runs:
       - set: ['timeline[1]={at: 2.1s, kill: "web[0]", for: 10ms}', components.web.eject_for=0s, 'claims=[]']
-        shows: {wrong_answers(post_ids): 1844}
+        shows: {wrong_answers(post_ids): 2059}
   - ask: Do two ticket servers help, one for even and one for odd numbers?
     answer: Yes, the second one takes over. But the numbers are no longer in the order of time.
     runs:

@@ -82,7 +82,7 @@ questions:
       - set: ['expect=["rate(ring_rows.read, 30s..31s) < 100/s"]']
         shows: {"rate(ring_rows.read, 30s..31s)": 271/s}
       - set: [components.ring.copies=2, 'expect=["rate(ring_rows.read, 30s..31s) < 100/s"]']
-        shows: {"rate(ring_rows.read, 30s..31s)": 13.4/s}
+        shows: {"rate(ring_rows.read, 30s..31s)": 12.2/s}
   - ask: What if a server leaves at 15 s, instead of joining?
     answer: >-
       It is the same: four of five keys move with the modulo, and only those of the server on the ring.

@@ -88,7 +88,7 @@ questions:
     answer: The candidate writes its new term, and the others write their votes.
     runs:
       - set: [components.servers.flush=50ms]
-        shows: {fail_over_time(servers): 296ms}
+        shows: {fail_over_time(servers): 263ms}
   - ask: Is a busy group faster?
     answer: No. Each write is as good as a heartbeat, so the last one is never 37 ms ago.
     runs:

@@ -102,4 +102,4 @@ questions:
       - set:
           - components.proxy.replicas=2
           - timeline[1].kill=proxy[0]
-        shows: {"error_rate(proxied, 6.1s..8s)": 0.211%}
+        shows: {"error_rate(proxied, 6.1s..8s)": 0%}

@@ -81,8 +81,8 @@ questions:
   - ask: Is it better to take over after 1 s?
     answer: The slowest percent of the requests waits 2 s instead of nearly 4 s, but any short disturbance has the same effect.
     runs:
-      - set: [params.fail_over_after=1s]
-        shows: {p99(buy): 2.04s}
+      - set: [params.fail_over_after=1s, 'expect=[p99(buy) < 3s]']
+        shows: {p99(buy): 2.01s}
   - ask: What if the replica is silent for 10 s, and users give up after 50 ms?
     answer: >-
       The database goes on alone after 1 s. Each user has sent six requests by then, not one. The servers

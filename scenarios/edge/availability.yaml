@@ -55,7 +55,8 @@ claims:
 
 fails_without:
   the second server: [params.spares=1]
-  the retry on the other server: [components.users.retry.retries=0]
+  the retry on the other server: &stays
+    [components.users.retry.retries=0, "components.spare.client={next_server: false, eject_for: 0s}"]
 
 questions:
   - ask: How many servers do four nines need?
@@ -73,5 +74,5 @@ questions:
   - ask: What if the callers of the pair do not try the other server?
     answer: Then the second one is useless.
     runs:
-      - set: [components.users.retry.retries=0]
+      - set: *stays
         shows: {availability(pair): 89.9%}

@@ -5,8 +5,8 @@
 #
 # A balancer learns of a dead server in two ways:
 #
-#   passive   a request fails at once, because the machine refuses the connection. The balancer then
-#             avoids the server for a second, and tries it again.
+#   passive   the machine refuses a connection. The balancer sends that request to the next server, and
+#             avoids the dead one until it answers a probe.
 #   active    the balancer asks each server once a second whether it is well. After three failures in a
 #             row, no request goes there until it answers again.
 #
@@ -49,10 +49,10 @@ fails_without:
 
 questions:
   - ask: And if only the process dies, and its machine refuses connections?
-    answer: The first failure is enough.
+    answer: The first refusal is enough, and its request goes to the next server.
     runs:
       - set: [params.power_fails=false]
-        shows: {"error_rate(page, 11s..13s)": 0.25%}
+        shows: {"error_rate(page, 11s..13s)": 0%}
   - ask: Why not check every 10 s?
     answer: Three failures then take half a minute.
     runs:

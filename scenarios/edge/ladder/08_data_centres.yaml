@@ -28,4 +28,4 @@ questions:
         set: ['timeline=[{at: 10s, kill: "home.zone[0]"}]']
         shows: {error_rate(page): 67%}
       - set: ['timeline=[{at: 10s, kill: "home.zone[0]"}]']
-        shows: {error_rate(page): 1.04%}
+        shows: {error_rate(page): 0%}

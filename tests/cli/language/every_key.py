@@ -38,7 +38,7 @@ CIRCUMSTANCES = {
         "components.shop.replicas=2", 'timeline=[{at: 1s, kill: "shop[0]", for: 1s}, {at: 3s, pause: "shop[0]"}]'],
     r"clients\.client\.check\.successes": ["PARENT.every=100ms", KILLED],
     r"client\.check\.successes": ["PARENT.every=100ms", ONE_DIES],
-    r"client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
+    r"sql\.client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
     r"\.overflow": [".queue=1", ".cores=1"],
     r"\.acknowledgements": [".replicas=3"],
     r"\.empty_primary": [".replicas=2",

@@ -14,6 +14,8 @@ import yaml
 
 napkin = sys.argv[1]
 FAULTS_WANTED = 400
+# These systems fail only while two faults overlap, which one fault in six does.
+REDUNDANT = {"balanced": 6, "quorum": 6}
 
 # For each system: its text, and for each name in planning.faults the hosts, their number, mtbf and mttr in seconds.
 SYSTEMS = {
@@ -65,7 +67,7 @@ def compare(name, folder):
     predicted = 1 - summed["operations"][0]["availability"]
 
     per_second = sum(count / (mtbf + mttr) for _, count, mtbf, mttr in faults.values())
-    scenario["run"]["duration"] = f"{round(FAULTS_WANTED / per_second)}s"
+    scenario["run"]["duration"] = f"{round(FAULTS_WANTED * REDUNDANT.get(name, 1) / per_second)}s"
     scenario["timeline"] = [{"kill": hosts, "mtbf": {"exponential": f"{mtbf}s"}, "mttr": f"{mttr}s"}
                             for hosts, _, mtbf, mttr in faults.values()]
     result = answer_of(scenario, folder, "run", "--force")

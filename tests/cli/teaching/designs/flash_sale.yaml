@@ -24,7 +24,7 @@ components: {orders: {cores: 16}}
 components: {shop: {on: {buy: [{call: sold.publish}]}}}
 --- # is sold out at once: loses answers: of its stock is left
 components: {stock: {start: 10}}
---- # divides the stock among its servers: loses answers: of its stock is left
+--- # divides the stock among its servers: loses answers or parts: of its stock is left
 components: {stock: null, shop: {replicas: 4, holds: {stock: {kind: counters, start: 250}}}}
 --- # writes the burst into a small database: loses peak: p99
 components: {sold: null, shop: {on: {buy: [{call: stock.take, key: 0, on: {conflict: [{return: conflict}]}}, {call: orders.write}]}}}
