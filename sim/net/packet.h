@@ -184,7 +184,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// Reports the outcome of a request that was routed on arrival. True if it goes on to another
   /// server.
   [[nodiscard]] bool is_routed_again(const Reply& reply);
-  /// Tells the client of a silence that no waiting call reports.
+  /// Reports a silence to the client, if no waiting call does.
   void report_silence(Region& here, bool is_held);
   void bring_news();
 
