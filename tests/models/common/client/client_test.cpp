@@ -347,19 +347,19 @@ timeline: [{at: 1500ms, pause: "db[0]"}]
 // The server answers after a pause of 2 s, and dies before its data has a second place.
 TEST(Client, AWriteWhoseCallerHasLeftIsNotLost) {
   const auto lost = [](const std::string& call, const std::string& timeout) {
-    return run(R"(
+    return first_objective(run(R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: web.put, timeout: 1min}
   web: {kind: service, on: {put: [{)" +
-               call + ", timeout: " + timeout + R"(}]}}
+                               call + ", timeout: " + timeout + R"(}]}}
   db: {kind: cache, behind: {call: rows.read, write: rows.write, write_back: 1min}}
   rows: {kind: sql}
 run: {duration: 3s}
 timeline:
   - {at: 0s, pause: db, for: 2050ms}
   - {at: 2060ms, kill: db}
-)")
-        .value("lost(db)");
+expect: [lost(db) == 0]
+)"));
   };
   EXPECT_EQ(lost("call: db.put", "5s"), 20);
   EXPECT_EQ(lost("call: db.put", "10ms"), 0);
