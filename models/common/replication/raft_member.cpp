@@ -6,6 +6,7 @@
 #include "models/common/replication/caller_view.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/packet.h"
 
 namespace napkin::components {
 
