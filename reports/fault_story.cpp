@@ -1,6 +1,7 @@
 #include "reports/fault_story.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -75,18 +76,19 @@ std::string default_text(const RunResult& result,
   return text.empty() ? text : text + ")";
 }
 
-/// A sentence for each of the `count` most important decisions from `since` on, in the order of
+/// A sentence for each of the `count` most important decisions between two times, in the order of
 /// time.
 std::vector<std::string> decision_lines(const RunResult& result,
                                         std::chrono::nanoseconds since,
+                                        std::chrono::nanoseconds until,
                                         std::size_t count) {
   std::map<std::size_t, const Telling*> chosen;  // by the index of the decision
   for (const Telling& telling : kTellings) {
     std::set<std::string> told;
     for (std::size_t index = 0; index < result.decisions.size(); ++index) {
       const ComponentDecision& decision = result.decisions[index];
-      if (decision.type == telling.type && decision.time >= since && chosen.size() < count &&
-          told.insert(decision.component).second) {
+      if (decision.type == telling.type && decision.time >= since && decision.time < until &&
+          chosen.size() < count && told.insert(decision.component).second) {
         chosen.emplace(index, &telling);
       }
     }
@@ -128,16 +130,19 @@ std::string decision_defaults(const RunResult& result, const ComponentDecision& 
 
 std::vector<std::string> fault_story(const RunResult& result) {
   constexpr std::size_t kLinesMax = 5;
-  const TimelineEvent* fault = nullptr;
+  constexpr std::size_t kFaultsMax = 3;
+  std::map<std::chrono::nanoseconds, const TimelineEvent*> faults;  // the first one of each moment
   for (const TimelineEvent& event : result.timeline) {
     // Events without a target are notes, such as those of a controller.
-    if (event.happened && !event.verb.is_planned && !event.target.empty() &&
-        (fault == nullptr || event.since < fault->since)) {
-      fault = &event;
+    if (event.happened && !event.verb.is_planned && !event.target.empty()) {
+      faults.emplace(event.since, &event);
     }
   }
-  if (fault == nullptr) {
+  if (faults.empty()) {
     return {};
+  }
+  if (faults.size() > kFaultsMax) {  // the story of the first one stands for all
+    faults.erase(std::next(faults.begin()), faults.end());
   }
   std::string losses;
   for (const ComponentResult& component : result.components) {
@@ -150,14 +155,18 @@ std::vector<std::string> fault_story(const RunResult& result) {
                            result.replications > 1 ? " in a run" : "");
     }
   }
-  std::vector<std::string> lines{
-      fmt::format("At {}, {}.", moment_text(fault->since), event_text(*fault))};
-  lines = napkin::joined(
-      std::move(lines), decision_lines(result, fault->since, kLinesMax - (losses.empty() ? 1 : 2)));
+  const std::size_t each = (kLinesMax - (losses.empty() ? 1 : 2)) / faults.size();
+  std::vector<std::string> lines;
+  for (const auto& [since, fault] : faults) {
+    const auto next = faults.upper_bound(since);
+    const auto until = next == faults.end() ? std::chrono::nanoseconds::max() : next->first;
+    lines.push_back(fmt::format("At {}, {}.", moment_text(since), event_text(*fault)));
+    lines = napkin::joined(std::move(lines), decision_lines(result, since, until, each));
+  }
   if (!losses.empty()) {
     lines.push_back(losses);
   }
-  return lines.size() > 1 ? lines : std::vector<std::string>();
+  return lines.size() > faults.size() ? lines : std::vector<std::string>();
 }
 
 }  // namespace napkin::reports

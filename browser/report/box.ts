@@ -111,7 +111,7 @@ export class Box {
     return {text: text || (busiest && busiest.name !== 'cores' ? `busiest: ${busiest.name}` : ''), isBad: false};
   }
 
-  show(moment: Moment, isOpen: boolean): void {
+  show(moment: Moment, view: string): void {
     let busiest: Load | undefined;
     let [present, out] = [0, 0];
     const drawn = {calm: '', warm: '', full: '', cross: ''};
@@ -139,6 +139,6 @@ export class Box {
     setAttribute(this.status, 'class', isBad ? 'status bad' : 'status');
     const state = out > 0 && out === present ? ' dead' : isBad ? ' hurt' : '';
     setAttribute(this.element, 'class', `box ${heat}${state}`);
-    setAttribute(this.element, 'aria-pressed', String(isOpen));
+    setAttribute(this.element, 'aria-pressed', String(this.component.name === view));
   }
 }

@@ -3,7 +3,9 @@ import dagre from '@dagrejs/dagre';
 import {Box} from './box';
 import type {Call, ReplayData} from './data';
 import {html, setAttribute, setText, svg} from './dom';
+import {foldableRegions, folded, foldedAtFirst} from './folding';
 import type {Moment} from './moment';
+import {RegionBox} from './region_box';
 import {shortened, withUnit} from './units';
 
 interface Point {
@@ -64,7 +66,8 @@ class Arrow {
   private readonly sent = svg('text', {'text-anchor': 'middle'});
   private readonly failed = svg('text', {'text-anchor': 'middle', class: 'bad'});
 
-  constructor(readonly call: Call, title: string) {
+  /** An arrow of a folded region is hidden while it is idle. */
+  constructor(readonly call: Call, title: string, private readonly isFolded: boolean) {
     this.line.append(svg('title', {}, title), this.flow, this.dots, this.head);
     this.label.append(this.sent, this.failed);
   }
@@ -88,6 +91,9 @@ class Arrow {
     const {sent, failed} = rates ?? {sent: 0, failed: 0};
     const state = failed > 0.3 * sent ? 'failing' : failed > 0.01 * sent ? 'ailing' : sent > 0 ? '' : 'idle';
     setAttribute(this.line, 'class', `arrow ${state}`);
+    for (const part of this.isFolded ? [this.line, this.label] : []) {
+      setAttribute(part, 'visibility', state === 'idle' ? 'hidden' : 'visible');
+    }
     setAttribute(this.flow, 'stroke-width', sent > 0 ? Math.min(12, 4 + 1.6 * Math.log10(1 + sent)).toFixed(1) : 1.5);
     setText(this.sent, rates && this.call.sent.length > 0 ? rateText(sent) : '');
     // Failures lag behind their calls, so the two rates differ by chance even if all calls fail.
@@ -100,19 +106,35 @@ export class Diagram {
   readonly element = html('div', {class: 'diagram'});
   private readonly picture = svg('svg', {role: 'group', 'aria-label': 'Components and their calls'});
   private readonly regions = svg('g');
-  private readonly boxes: Box[];
-  private readonly arrows: Arrow[];
   private readonly layouts = new Map<boolean, Layout>();
+  private readonly foldedRegions: Set<string>;
+  private boxes: (Box | RegionBox)[] = [];
+  private arrows: Arrow[] = [];
   private shown?: Layout;
 
   constructor(private readonly data: ReplayData) {
-    const nameOf = (index: number) => data.components[index].name;
-    this.boxes = data.components.map(component => new Box(component));
-    this.arrows = callsToDraw(data.calls)
-      .map(call => new Arrow(call, `${nameOf(call.from)} calls ${nameOf(call.to)}`));
-    this.picture.append(this.regions, ...this.arrows.map(arrow => arrow.line), ...this.boxes.map(box => box.element),
-      ...this.arrows.map(arrow => arrow.label));
+    this.foldedRegions = foldedAtFirst(data);
+    this.build();
     this.element.append(this.picture);
+  }
+
+  private build(): void {
+    const {nodes, calls} = folded(this.data, this.foldedRegions);
+    this.boxes = nodes.map(({name, isFolded, components}) =>
+      (isFolded ? new RegionBox(name, components) : new Box(components[0])));
+    this.arrows = callsToDraw(calls).map(call => new Arrow(call, `${nodes[call.from].name} calls ${nodes[call.to].name}`,
+      nodes[call.from].isFolded || nodes[call.to].isFolded));
+    this.picture.replaceChildren(this.regions, ...this.arrows.map(arrow => arrow.line),
+      ...this.boxes.map(box => box.element), ...this.arrows.map(arrow => arrow.label));
+    this.layouts.clear();
+  }
+
+  /** Folds a region into one box, or unfolds it. */
+  toggle(region: string, width: number): void {
+    if (!this.foldedRegions.delete(region)) this.foldedRegions.add(region);
+    this.build();
+    this.fit(width);
+    [...this.picture.querySelectorAll<SVGElement>('[data-fold]')].find(one => one.dataset.fold === region)?.focus();
   }
 
   private layOut(isAcross: boolean, regions: string[]): Layout {
@@ -120,9 +142,9 @@ export class Diagram {
     graph.setGraph({rankdir: isAcross ? 'LR' : 'TB', nodesep: isAcross ? 26 : 14, edgesep: 14,
       ranksep: isAcross ? 16 : 30, marginx: 4, marginy: 22});
     regions.forEach((_, index) => graph.setNode(`region ${index}`, {}));
-    this.boxes.forEach(({width, height, component}, index) => {
-      graph.setNode(`box ${index}`, {width, height});
-      const region = regions.indexOf(component.region);
+    this.boxes.forEach((box, index) => {
+      graph.setNode(`box ${index}`, {width: box.width, height: box.height});
+      const region = box instanceof Box ? regions.indexOf(box.component.region) : -1;
       if (region >= 0) graph.setParent(`box ${index}`, `region ${region}`);
     });
     const calls = this.arrows.map(arrow => arrow.call);
@@ -140,7 +162,8 @@ export class Diagram {
     const {components} = this.data;
     const all = new Set(components.flatMap(one => [one.region, ...one.instances.map(each => each.region)])
       .filter(Boolean));
-    const framed = all.size > 1 ? [...new Set(components.map(one => one.region).filter(Boolean))] : [];
+    const framed = all.size > 1 ? [...new Set(components.map(one => one.region))]
+      .filter(name => name && !this.foldedRegions.has(name)) : [];
     if (!this.layouts.has(isAcross)) {
       try {
         this.layouts.set(isAcross, this.layOut(isAcross, framed));
@@ -164,14 +187,17 @@ export class Diagram {
     layout.boxes.forEach(({x, y, ...size}, index) =>
       this.boxes[index].element.setAttribute('transform', `translate(${x - size.width / 2} ${y - size.height / 2})`));
     layout.calls.forEach((route, index) => this.arrows[index].place(layout, route));
+    const foldable = foldableRegions(this.data);
     this.regions.replaceChildren(...layout.regions.map(([name, {x, y, width: across, height}]) =>
       svg('g', {class: 'region', transform: `translate(${x - across / 2} ${y - height / 2})`},
         svg('rect', {width: across, height, rx: 12}),
-        svg('text', {x: across - 12, y: 4, 'text-anchor': 'end'}, shortened(name, 24)))));
+        svg('text', {x: across - 12, y: 4, 'text-anchor': 'end',
+          ...foldable.includes(name) && {tabindex: 0, role: 'button', 'data-fold': name, 'aria-expanded': 'true'}},
+        (foldable.includes(name) ? '▾ ' : '') + shortened(name, 24)))));
   }
 
   show(moment: Moment, view: string): void {
-    this.boxes.forEach(box => box.show(moment, box.component.name === view));
+    this.boxes.forEach(box => box.show(moment, view));
     this.arrows.forEach(arrow => arrow.show(moment));
   }
 }

@@ -128,7 +128,11 @@ export class Replay {
   private choose(target: Element): void {
     const server = target.closest('[data-address]');
     const address = server?.getAttribute('data-address');
-    if (server && address && this.actions.length > 0) {
+    const region = target.closest('[data-fold]')?.getAttribute('data-fold');
+    if (region) {
+      this.diagram.toggle(region, this.width);
+      this.show();
+    } else if (server && address && this.actions.length > 0) {
       const t = this.now;
       const owner = this.data.components.find(one => one.instances.some(each => each.address === address));
       openMenu(server, `${address} at ${momentText(t, 2)}`, this.actions, ({id}) =>

@@ -16,6 +16,7 @@ namespace {
 /// The topics of the shipped scenarios, by folder, in an order to read them. Others come last.
 constexpr std::pair<std::string_view, std::string_view> kTopics[] = {
     {"first", "First steps"},
+    {"whole", "The whole system"},
     {"applications", "Applications, as in interviews"},
     {"chat", "A chat in full size"},
     {"data", "Databases and caches"},

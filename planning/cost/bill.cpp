@@ -12,6 +12,7 @@
 #include "planning/cost/transfer_rates.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/model/traffic.h"
 #include "sim/spec/part_owner.h"
 
 namespace napkin::planning {
@@ -36,6 +37,7 @@ class BillWriter {
   Bill write() && {
     add_machines();
     add_storage();
+    add_requests();
     add_replies();
     add_borders("between zones", "transfer.zone", &TransferRate::to_zones);
     add_borders("between regions", "transfer.region", &TransferRate::to_regions);
@@ -104,9 +106,20 @@ class BillWriter {
   }
 
   /// A disk with a size is paid whole. Small records of the workload lie in the database, unless
-  /// `planning.data` describes that. Files are in an object storage.
+  /// `planning.data` describes that. Files are in an object storage, unless an `object_store` has
+  /// `objects`.
   void add_storage() {
     bool has_disks = false;
+    bool has_objects = false;
+    for (const ScenarioPlan::Part& part : plan_.parts) {
+      const std::optional<Profile::Charges>& charges = part.plan.profile.charges;
+      if (charges && charges->stored_bytes > 0 && is_in_system(part)) {
+        has_objects = true;
+        const std::int64_t regions = std::max<std::int64_t>(std::ssize(part.spread), 1);
+        add_stored(
+            part.name, charges->stored_bytes * month_.workload, regions, charges->storage_item);
+      }
+    }
     for (const StoredData& data : stored_data(plan_, month_.data)) {
       if (!data.keys.is_in_memory) {
         has_disks = true;
@@ -123,9 +136,10 @@ class BillWriter {
     const bool has_one_store = std::ranges::count_if(model_.components(), is_store) == 1;
     for (const auto& [name, operation] : workload_.operations()) {
       const double stored = workload_.kept_bytes(operation) * month_.workload;
-      if (stored > 0 && operation.stored_bytes >= kFileBytes) {
+      const bool is_file = operation.stored_bytes >= kFileBytes;
+      if (stored > 0 && is_file && !has_objects) {
         add_stored(name, stored, 1, "object.storage");
-      } else if (stored > 0 && !has_disks) {
+      } else if (stored > 0 && !is_file && !has_disks) {
         add_stored(name,
                    stored,
                    has_one_store && operation.copies == 1 ? store->copies.value : 1,
@@ -139,6 +153,43 @@ class BillWriter {
     }
     if (bill_.storage_dollars == 0 && store != model_.components().end()) {
       bill_.left_out.emplace_back("disks (planning.data gives their sizes)");
+    }
+  }
+
+  /// Requests per second, as the run has counted them, or else by arithmetic.
+  [[nodiscard]] double rate_of(const Traffic::Operation& operation) const {
+    if (month_.run == nullptr) {
+      return operation.requests;
+    }
+    std::int64_t requests = 0;
+    for (const InstanceResult& instance :
+         find_in(month_.run->components, operation.part->name, &ComponentResult::name)->instances) {
+      const auto* const own =
+          find_in(instance.operations, operation.profile->name, &InstanceOperation::name);
+      requests += own == nullptr ? 0 : own->tally.arrived;
+    }
+    return month_.run->per_second(requests);
+  }
+
+  /// Services that are paid by use.
+  void add_requests() {
+    const Traffic traffic(plan_);
+    for (const Traffic::Operation& operation : traffic.operations()) {
+      const std::optional<Profile::Charges>& charges = operation.part->plan.profile.charges;
+      const auto* const charge = charges && is_in_system(*operation.part)
+                                     ? find_in(charges->requests,
+                                               operation.profile->name,
+                                               &Profile::Charges::Requests::operation)
+                                     : nullptr;
+      const double millions = charge == nullptr ? 0 : in_a_month(rate_of(operation)) / 1e6;
+      if (millions > 0) {
+        const double each = prices_.dollars(charge->item);
+        bill_.transfer_dollars += add(
+            operation.part->name,
+            charge->operation + " requests",
+            millions * each,
+            fmt::format("{} a month × {} a million", amount(1e6 * millions, ""), price_text(each)));
+      }
     }
   }
 

@@ -41,7 +41,8 @@ double share_across_zones(std::int64_t callers, std::int64_t callees, std::int64
 }
 
 bool is_in_data_centre(const ScenarioPlan::Part& part) {
-  return !part.plan.profile.instance_steps.empty() && is_in_system(part);
+  const Profile& profile = part.plan.profile;
+  return (!profile.instance_steps.empty() || profile.charges) && is_in_system(part);
 }
 
 void add_call_transfers(const SystemModel& model,

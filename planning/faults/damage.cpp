@@ -112,7 +112,7 @@ Damage DamageTrials::measure(const std::vector<Fault>& faults) {
   constexpr double kRepetitionsMax = 8;
   const auto [since, until] = overlap_of(faults);
   const Duration patience = std::min(patience_of(plan_), 4 * affordable());
-  const bool is_total = plan_.regions.size() == 1 && faults[0].target == plan_.regions[0].name;
+  const bool is_total = plan_.data_centre_names() == std::vector{faults[0].target};
   Schedule schedule{faults, std::min(until - since, kFirstHold), kFirstRecovery};
   Damage damage = observe(schedule);
   const Duration longer = std::min(until - since, patience);

@@ -151,7 +151,7 @@ std::vector<std::string> addresses_of(const ScenarioPlan& plan,
     return zones;
   }
   if (name == "region") {
-    return plan.region_names();
+    return plan.data_centre_names();
   }
   Parsed<Address> parsed = parse_address(name);
   const std::optional<Mistake> mistake =

@@ -94,6 +94,9 @@ void add_place_faults(const ScenarioPlan& plan,
   const auto* const zones = find_in(written, "zone", &WrittenFaults::value_type::first);
   const auto* const regions = find_in(written, "region", &WrittenFaults::value_type::first);
   for (const ScenarioPlan::Region& region : plan.regions) {
+    if (region.is_place()) {
+      continue;
+    }
     // A region with one zone is that zone.
     for (const std::string& name :
          region.keys.zones == 1 ? std::vector{region.name} : zones_of(region)) {

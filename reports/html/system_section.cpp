@@ -17,7 +17,7 @@ namespace napkin::reports::html {
 
 namespace {
 
-constexpr std::size_t kComponentsMax = 40;
+constexpr std::size_t kComponentsMax = 60;
 
 /// Requests per second that a component receives from others, or that its users send.
 double rate_of(const RunView& view, const ComponentResult& component) {

@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t kLabel = 16;  // columns for the row labels
 constexpr std::size_t kWindowsMin = 4;
 constexpr std::size_t kWindowsMax = 40;
-constexpr std::size_t kEventsMax = 3;
+constexpr std::size_t kEventsMax = 4;
 
 using Windows = std::vector<OperationWindow>;
 

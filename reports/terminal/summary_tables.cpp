@@ -277,9 +277,27 @@ Table components_table(const RunResult& result) {
                {"max", kRight, 5},
                {"caused", kRight},
                {"errors", kRight}});
+  constexpr std::size_t kUnfoldedMax = 14;
+  const auto load_of = [](const ComponentResult& component) {
+    const std::optional<BusiestInstance> busiest = busiest_instance(component);
+    return busiest ? busiest->resource->utilisation : 0;
+  };
+  bool is_folded = false;
   for (const ComponentResult& component : result.components) {
+    const auto is_busier_copy = [&](const ComponentResult& other) {
+      return !other.common_name.empty() && other.common_name == component.common_name &&
+             std::pair(load_of(other), &component) > std::pair(load_of(component), &other);
+    };
+    if (result.components.size() > kUnfoldedMax &&
+        std::ranges::any_of(result.components, is_busier_copy)) {
+      is_folded = true;
+      continue;
+    }
     table.add_row(component_row(component));
     add_instance_notes(table, component);
+  }
+  if (is_folded) {
+    table.add_note("of the copies in several regions, only the busiest; components.csv has all");
   }
   return table;
 }

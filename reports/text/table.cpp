@@ -1,6 +1,7 @@
 #include "reports/text/table.h"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <stdexcept>
 #include <utility>
@@ -34,6 +35,14 @@ void shrink(std::vector<std::size_t>& widths,
     }
     --widths[widest];
   }
+}
+
+// True if two different names would look the same in a column of this width.
+bool are_confused(const std::vector<std::string>& names, std::size_t width) {
+  std::map<std::string, std::string> whole;
+  return std::ranges::any_of(names, [&](const std::string& name) {
+    return whole.try_emplace(shorten_middle(name, width), name).first->second != name;
+  });
 }
 
 // Omits notes that consist only of spaces.
@@ -104,10 +113,21 @@ std::string Table::render(const Options& options) const {
   const bool has_headings =
       std::ranges::any_of(columns_, [](const Column& column) { return !column.heading.empty(); });
   std::string result = has_headings ? line(headings, column_widths, options) : "";
+  std::vector<std::string> names;
+  for (const Row& row : rows_) {
+    names.push_back(row.cells.empty() ? "" : row.cells.front().text);
+  }
+  const bool has_own_lines = are_confused(names, column_widths.front());
   std::ptrdiff_t lines = 0;
   for (auto row = rows_.begin(); row != rows_.end(); ++row) {
-    const std::string text = row->cells.empty() ? note_line(row->note, options)
-                                                : line(row->cells, column_widths, options);
+    std::vector<Cell> cells = row->cells;
+    std::string text;
+    if (has_own_lines && !cells.empty() && columns_of(cells.front().text) > column_widths.front()) {
+      text = std::string(options.indent, ' ') +
+             shorten_middle(std::exchange(cells.front().text, ""), options.width - options.indent) +
+             "\n";
+    }
+    text += cells.empty() ? note_line(row->note, options) : line(cells, column_widths, options);
     lines += std::ranges::count(text, '\n');
     if (options.lines_max > 0 && lines > static_cast<std::ptrdiff_t>(options.lines_max)) {
       const auto left_out =

@@ -15,7 +15,7 @@
 # Estimate: 50M users with 17 texts a day write 10,000 texts a second. A text needs about ten messages. A
 # push server with a twelfth of the users handles 830 texts a second.
 #
-# The run has a tenth of the texts, and only 500 busy channels, in which texts overtake each other.
+# A tenth of the texts is in 500 busy channels, in which texts overtake each other.
 #
 #   all the time    phones lose 1% of all messages
 #   2 s to 7 s      one of 10 chat servers is down; the discovery soon stops naming it
@@ -27,14 +27,14 @@ napkin: 1
 name: Chat at scale
 about: Chat servers and push servers die. Each text is shown once, and in the order of its channel.
 
-params: {users: 500, texts: 1k/s, servers: 10}
+params: {users: 50M, texts: 10k/s, servers: 10}
 
 components:
   phones:
     kind: clients
     users: "{users}"
     access: {p50: 20ms, p99: 100ms}
-    arrivals: {constant: "{texts}"}
+    arrivals: {constant: "{0.9 * texts}"}
     calls: phones.write
     timeout: 30s
     holds:                                          # on each phone
@@ -73,6 +73,7 @@ components:
                   steps: [{call: shown.add, key: 0}, {call: phones.show, value: last + 1}]
                 - steps: []
       show: []                                      # the screen
+  talkers: {kind: clients, users: "{texts * 50ms}", arrivals: {constant: "{0.1 * texts}"}, calls: phones.write}
 
   discovery: {kind: registry, timeout: 1s}
   clocks: {kind: clients, users: "{servers}", arrivals: {each_user: 250ms}, calls: chat.beat}
@@ -93,7 +94,7 @@ components:
     brokers: 4
     partitions: 64
     consumers:
-      - {call: push.deliver, workers: 1k, in_order: false, attempts: 1000, retry_delay: 500ms}
+      - {call: push.deliver, workers: "{texts * 1s}", in_order: false, attempts: 1000, retry_delay: 500ms}
   push:                                             # each server has the connections of its users
     kind: service
     replicas: 12
@@ -102,7 +103,7 @@ components:
 
   screens:
     {kind: checker, promise: once, in_order: true, stale_for: 8s,
-     writes: [phones.write], write_value: reply, reads: [phones.show]}
+     writes: [phones.write, talkers.write], write_value: reply, reads: [phones.show]}
 
 run: {seed: 1, duration: 20s}
 
@@ -111,6 +112,7 @@ timeline:
   - {at: 2s, kill: "chat[0]", for: 5s}
   - {at: 5s, kill: "push[0]", for: 3s}
   - {at: 8s, set: phones.rate, to: 0/s}
+  - {at: 8s, set: talkers.rate, to: 0/s}
 
 expect:
   - wrong_answers(screens) == 0

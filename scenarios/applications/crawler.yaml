@@ -12,7 +12,7 @@
 # Some hosts invent links without end. The limit for the length of a URL is low here, so that it acts within the run.
 #
 # Estimate: 1G / 30 days = 386 pages a second, 500 kB each: 500 TB a month, and 30 PB in five years. A page takes
-# 0.6 s, so 386 x 0.6 = 232 threads are needed; with the pages that robots.txt excludes, 240. This file has a tenth.
+# 0.6 s, so 386 x 0.6 = 232 threads are needed; with the pages that robots.txt excludes, 240.
 #
 # A crawler that dies has taken pages from the frontier. The frontier gives them out again after 30 s. A crawler
 # stores the text of a page after it has added the links. Otherwise a crash in between would lose the links:
@@ -24,9 +24,11 @@
 # Source: rule of thumb; Heydon and Najork, "Mercator", 1999.
 napkin: 1
 name: Web crawler
-about: 24 threads follow links for two minutes. A crawler and a part of the frontier die.
+about: 240 threads follow links for two minutes. A crawler and a part of the frontier die.
 
-params: {threads: 24}
+params:
+  threads: 240
+  part: "{threads / 24}"                                # scales the hosts and the objectives
 
 workload:
   page: {average: "{1G / 30d}", peak: 2, stored: 500kB, kept_for: 5y}
@@ -36,7 +38,7 @@ components:
     kind: clients
     population: "{threads}"
     calls: crawlers.crawl
-    key: {zipf: {n: 10k, s: 0}}                         # a host to begin with
+    key: {zipf: {n: "{10k * part}", s: 0}}                         # a host to begin with
     timeout: 20s
   crawlers:
     kind: service
@@ -62,7 +64,7 @@ components:
         - {wait: {p50: 500ms, p99: 2s}}                 # the site and its network
         - {work: 5ms}                                   # find the links
         - branch:
-            - when: key < 20G
+            - when: "key < {20G * part}"
               steps: [{call: frontier.revisit, value: page.version, retry: {retries: 20, cap: 500ms}}]
             - steps: []
         - {call: texts.contains, key: page.version, on: {ok: [{return: ok}]}}
@@ -73,7 +75,7 @@ components:
   frontier:
     kind: frontier
     of: web
-    hosts: 60                                           # on each shard
+    hosts: "{60 * part}"                                        # on each shard
     longest_url: 60B
     revisit_after: 10s
     shards: 2
@@ -83,7 +85,7 @@ components:
   dns: {kind: service, on: {resolve: [{wait: {p50: 30ms, p99: 200ms}}]}}
   texts: {kind: members, shards: 2}
   storage: {kind: key_value, nodes: 3}
-  web: {kind: web, hosts: 10k, pages: 20, copies: 20%, traps: 5%, changing: 30%, change_every: 5s, work: 0s, bandwidth: 1Tbps}
+  web: {kind: web, hosts: "{10k * part}", pages: 20, copies: 20%, traps: 5%, changing: 30%, change_every: 5s, work: 0s, bandwidth: 1Tbps}
   archive: {kind: journal, belongs_to: test}            # the texts that were stored
 
 run: {seed: 1, duration: 2min}
@@ -96,13 +98,13 @@ expect:
   - too_early(web) == 0                                 # no host is asked twice within a second
   - excluded(web) == 0
   - lost(frontier) == 0
-  - booked_twice(archive) < 10                          # only if two threads find a text at the same time
+  - booked_twice(archive) < {10 * part}                    # only if two threads find a text at the same time
   - too_long(frontier) > 0                              # links of traps
-  - important(frontier) > 150                           # pages of the ten best hosts
-  - rate(web.fetch, after 70s) > 33/s
-  - rate(dns.resolve) < 25/s                            # fewer than pages
-  - repeated(frontier) < 50                             # mostly pages that the dead crawler had taken
-  - changed(frontier) > 200                             # revisits that found a new text
+  - important(frontier) > {150 * part}                  # pages of the best thousandth of the hosts
+  - rate(web.fetch, after 70s) > {33/s * part}
+  - rate(dns.resolve) < {25/s * part}                   # fewer than pages
+  - repeated(frontier) < {50 * part}                    # mostly pages that the dead crawler had taken
+  - changed(frontier) > {200 * part}                    # revisits that found a new text
 
 claims:
   - {says: a billion pages a month are 400 a second, from: rule of thumb, estimate: page average, value: 400/s}

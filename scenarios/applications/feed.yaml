@@ -8,8 +8,8 @@
 # Estimate: 10M users write 231 posts a second at the peak, and read 2,310 feeds. With 200 followers each,
 # the posts are 46,000 writes a second to inboxes.
 #
-# The run has a tenth of the users. A celebrity posts every five seconds. From 8 s to 10 s a server with
-# inboxes is down.
+# A celebrity posts every five seconds. From 8 s to 10 s a server with inboxes is down. feed_changes.yaml
+# shows how a post leaves the feeds again.
 #
 # Source: rule of thumb.
 napkin: 1
@@ -19,7 +19,7 @@ about: >-
   dies.
 
 params:
-  users: 1M
+  users: 10M
   followers: {mean: 200, cv: 10}
   celebrity: "{users / 20}"         # followers that make a celebrity: 500k of 10M users
 

@@ -52,7 +52,7 @@ components:
     on:
       here:
         - {call: online.beat, as: is_back}
-        - branch: [{when: is_back == 1, steps: [{publish: changes.publish}]}, {steps: []}]      # push
+        - branch: [{when: is_back == 1, steps: [{publish: notices.appear, user: key, value: key * 1G + now / 1ms}]}, {steps: []}]
         - {call: graph.following, as: friends}
         - {call: online.online, keys: friends, as: present}                                     # pull
         - {return: ok, value: present}
@@ -64,10 +64,22 @@ components:
   changes:                                          # publish and subscribe: a channel for each user
     kind: channel_service
     channels: "{2 * users}"
-    members: "{friends}"
-    users: 1M
+    members: 0
     push: notices.send
-  notices: {kind: service, on: {send: []}}
+  notices:                                          # the open connections of all users
+    kind: clients
+    population: 1
+    calls: notices.open
+    on:
+      open:                                         # each user subscribes to the channels of the friends
+        - for_each: "{2 * users}"
+          as: reader
+          at_once: 100
+          steps:
+            - {call: graph.following, key: reader, as: friends}
+            - {for_each_of: friends, steps: [{call: changes.subscribe, key: item, user: reader}]}
+      appear: [{call: changes.publish}]             # push
+      send: []
 
   visitors:                                         # look at all users, at random
     kind: clients
@@ -78,15 +90,22 @@ components:
   friend_lists:                                     # each friend who has reported in the last minute
     {kind: checker, promise: items, via: graph.following, write_value: key, lasts: 60s, stale_for: 100ms,
      writes: [east_phones.ask, west_phones.ask], reads: [east_phones.ask, west_phones.ask]}
+  notice_lists:                                     # each friend gets each notice once
+    {kind: checker, promise: once, via: graph.followers, stale_for: 1s, write_key: user, read_key: user,
+     writes: [notices.appear], reads: [notices.send]}
 
 run: {seed: 1, duration: 140s}
 
 timeline:
+  - {at: 1ms, set: notices.population, to: 0}       # it subscribes only once
+  - {at: 0s, set: east_phones.rate_factor, to: 0, for: 1s}
+  - {at: 0s, set: west_phones.rate_factor, to: 0, for: 1s}
   - {at: 0s, degrade: [centre, east], loss: 10%}
   - {at: 40s, partition: [centre, west], for: 90s}
 
 expect:
   - wrong_answers(friend_lists) == 0
+  - wrong_answers(notice_lists) == 0
   - completed(status.is_offline, 61s..89s) == 0     # no false alarm
 
 claims:
@@ -101,7 +120,8 @@ claims:
 fails_without:
   the pull: ['status.on.here[4]={return: not_found}']
   the timeout: [params.offline_after=1h]
-  the subscriptions of the friends: [changes.members=1]
+  the subscriptions of the friends: ['notices.on.open=[{wait: 1s}]']
+  the channel of each user: ['notices.on.appear[0].key=0']
 
 questions:
   - ask: Why not 15 s instead of 60 s?

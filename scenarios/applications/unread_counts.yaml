@@ -1,25 +1,25 @@
 # yaml-language-server: $schema=../napkin.schema.json
-# A notice for all 10,000 users appears. How does the app know how many notices a user has not read?
+# A notice for all 100,000 users appears. How does the app know how many notices a user has not read?
 #
 #   counters    one number for each user; a new notice raises all of them
 #   last read   one list of notices, and for each user the last one that they have read. A red dot shows if
 #               the newest notice is later than the user's last click.
 #   snapshot    for the posts of a feed: a count for each author, and for each reader the counts at the last look
 #
-# Estimate: a notice costs 10,000 writes with counters, and one write with the last read id. A user who never
+# Estimate: a notice costs 100,000 writes with counters, and one write with the last read id. A user who never
 # opens the page costs nothing. A post is one write, however many followers its author has.
 #
 # Each phone adds up the numbers that it has shown. The sum must be the number of all notices or posts.
 #
-# Notices appear at 5 s, 10 s and 15 s. At 6 s, while the app raises 10,000 counters, their server is away
+# Notices appear at 5 s, 10 s and 15 s. At 6 s, while the app raises 100,000 counters, their servers are away
 # for half a second.
 #
 # Source: rule of thumb.
 napkin: 1
 name: Unread notices
-about: A notice to all users is one write or 10,000 writes.
+about: A notice to all users is one write or 100,000 writes.
 
-params: {users: 10k, feed_users: 500}
+params: {users: 100k, feed_users: 500}
 
 components:
   readers:
@@ -62,7 +62,7 @@ components:
       notify:
         - {call: notices.publish}                   # last read: nothing else to do
         - for_each: "{users}"
-          at_once: 50
+          at_once: "{users / 200}"
           steps: [{call: unread.add, key: item, value: 1, ignore_failure: true}]
       open_counter: [{call: unread.read, as: new}, {call: unread.take, value: new}, {return: ok, value: new}]
       open_last:
@@ -76,7 +76,7 @@ components:
         - {call: posts.follow, value: followed}
         - {call: posts.open, as: new}
         - {return: ok, value: new}
-  unread: {kind: counters, by: value, cores: 1, work: 150us}
+  unread: {kind: counters, by: value, shards: "{users / 10k}", shard_by: modulo, cores: 1, work: 150us}
   notices: {kind: notices, users: "{users}"}
   posts: {kind: unread_posts}
   graph: {kind: graph, users: "{feed_users}", followers: 20}
@@ -104,8 +104,8 @@ expect:
   - completed(notices.publish) == 3                 # one write tells all users
 
 claims:
-  - {says: with counters the last user learns of a notice only after 1.5 s, from: "our estimate: 10,000 x 150 us",
-     measure: max(notify), is: at_least, value: "{users * 150us}"}
+  - {says: with counters the last user learns of a notice only after 1.5 s, from: "our estimate: 10,000 x 150 us on each shard",
+     measure: max(notify), is: at_least, value: 1.5s}
 
 fails_without:
   a right count: ['app.on.open_last=[{return: ok, value: 999}]']

@@ -12,7 +12,7 @@
 # standby with the confirmed payments. Estimate: 2 x 1 s x 100/s = 200 payments are refused.
 #
 # Source: rule of thumb: a cascade is simple, but stops the writes; a second group of cache servers keeps the cache warm.
-# double_write.yaml moves data without a stop.
+# double_write.yaml moves data to another kind of store; it also stops the writes for a moment.
 napkin: 1
 name: Migration by a cascade
 about: A cascade of replicas moves a database and brings it back. Writes stop for a second, and the new cache is warm.

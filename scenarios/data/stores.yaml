@@ -8,6 +8,8 @@
 #   log       10,000/s     a disk-based NoSQL store appends its changes: one access writes 100 of them
 #   memory    400,000/s    no access; the processor is the limit: 4 cores / 10 us
 #
+# All callers wait for their replies and then ask again, so each store shows its limit.
+#
 # At 20 s the database of the shop restarts. Its memory is empty, so it is as slow as its disk until it has read the
 # pages again: 900 pages / 100/s = 9 s.
 #
@@ -41,29 +43,30 @@ components:
   writers: {kind: clients, population: 200, think_time: 1us, requests: [{call: log.add, as: append}]}
   log: {kind: lists, length: 1, disk: hard_disk}
 
-  callers:                                           # in the last half second, because they are many
-    kind: clients
-    arrivals: {poisson: 350k/s, spikes: [{at: 0s, for: 39.5s, times: 0}]}
-    requests: [{call: memory.read, as: lookup}]
+  callers: {kind: clients, population: 1, requests: [{call: memory.read, as: lookup}]}
   memory: {kind: counters, cores: 4, work: 10us}
 
 run: {seed: 1, duration: 40s}
 
 timeline:
+  - {at: 0s, set: callers.population, to: 0}
   - {at: 20s, kill: shop, for: 100ms}
+  - {at: 39.5s, set: callers.population, to: 500}    # only for half a second, because they are so fast
 
 expect:
   - rate(access) > 90/s
   - rate(access) < 110/s
   - "rate(query, 10s..20s) > 800/s"
   - rate(append) > 8k/s
-  - "rate(lookup, 39.5s..40s) > 300k/s"
+  - "rate(lookup, 39.5s..40s) > 390k/s"
+  - "rate(lookup, 39.5s..40s) < 410k/s"
 
 claims:
   - {says: "after a restart, the SQL database is nearly as slow as its disk",
      from: "our limit: twice its 100 accesses a second", measure: "rate(query, 21s..23s)", is: at_most, value: 200/s}
 
 fails_without:
+  the cores of the memory store: [components.memory.cores=1]
   the pages in memory: [params.pool=1MiB]
   shared accesses to the log: [components.writers.population=1]
 

@@ -5,7 +5,8 @@
 #   gateway   users -> gateway -> shop -> stock
 #   mesh      users -> shop -> side-car -> side-car -> stock
 #
-# The gateway checks the key of each caller, refuses blocked users, and limits the requests of each user. It
+# The gateway refuses unknown keys and blocked users, and limits the requests of each user. Only the users on an
+# allow list get the report for the staff. A refusal has the status rate_limited, whatever its reason. The gateway
 # also changes the protocol: 4 kB of JSON become 1 kB of a binary format, and the reply goes the other way. We
 # assume 50 us for a kilobyte of JSON. At 20 s an operator blocks a robot. The services behind the gateway need
 # no checks of their own. A side-car is a proxy on the machine of its service. A call crosses
@@ -43,6 +44,14 @@ components:
     arrivals: {constant: 300/s}
     requests: [{call: gateway.page, as: robot}]
   operator: {kind: clients, region: front, users: 1, arrivals: {every: 20s}, calls: gateway.block}
+  strangers:                                        # guess keys
+    kind: clients
+    region: front
+    arrivals: {constant: 20/s}
+    requests: [{call: gateway.page, as: stranger, key: {uniform: {low: 1M, high: 1G}}}]
+  curious: {kind: clients, region: front, users: 40, arrivals: {each_user: 1s}, calls: gateway.report}
+  accounts: {kind: sql, region: front, rows: 1M}    # the keys of the users
+  staff: {kind: sql, region: front, rows: 10}       # the first ten of them
 
   gateway:
     kind: service
@@ -50,15 +59,23 @@ components:
     holds:
       limits: {kind: limits, limit: 10}             # requests of each user in a second
       blocked: {kind: members}
+      keys: {kind: members, of: accounts}           # copies in its memory
+      allowed: {kind: members, of: staff}
     on:
       page:
-        - {work: 100us}                             # checks the key of the caller
+        - steps: &check                             # of the caller's key
+            - {work: 100us}
+            - {call: keys.contains, not_found: [{return: rate_limited}]}
         - {call: blocked.contains, key: user, on: {ok: [{return: rate_limited}]}}
         - {call: limits.take, key: user}
         - {work: bytes / 160Mbps}                   # reads JSON
         - {call: shop.direct, bytes: bytes / 4, as: page}
         - {work: page.bytes * 4 / 160Mbps}          # writes JSON
         - {return: ok, bytes: page.bytes * 4}
+      report:
+        - steps: *check
+        - {call: allowed.contains, key: user, not_found: [{return: rate_limited}]}
+        - {call: shop.direct}
       block: [{call: blocked.add, key: user}]
 
   shop:
@@ -77,6 +94,9 @@ expect:
   - error_rate(gateway) < 0.1%
   - "error_rate(robot, 1s..20s) > 95%"
   - "completed(robot, 21s..30s) == 0"
+  - completed(stranger) == 0
+  - error_rate(report) > 73%                        # 30 of 40 users are not on the list
+  - error_rate(report) < 77%
   - mean(direct) < 3.1ms                            # two services and two messages there and back
   - mean(gateway) > 3.9ms                           # 0.5 ms of messages, 0.1 ms of checks, 0.4 ms of JSON
   - mean(gateway) < 4.2ms
@@ -84,6 +104,8 @@ expect:
   - mean(mesh) < 3.6ms
 
 fails_without:
+  the check of the keys: ['components.gateway.on.page[0]={work: 100us}']
+  the allow list: ['components.gateway.on.report[1]={wait: 0s}']
   the limit: [components.gateway.holds.limits.limit=1k]
   the block list: ['components.gateway.on.block=[{wait: 0s}]']
   the change of the protocol: ['components.gateway.on.page[3].work=0s', 'components.gateway.on.page[5].work=0s']

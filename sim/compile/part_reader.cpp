@@ -1,6 +1,7 @@
 #include "sim/compile/part_reader.h"
 
 #include <algorithm>
+#include <memory>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,6 +11,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/machine_placement.h"
+#include "sim/compile/places.h"
 #include "sim/compile/reference_checks.h"
 #include "sim/compile/region_spread.h"
 #include "sim/compile/written_component.h"
@@ -49,6 +51,7 @@ class PartReader {
     for (ScenarioPlan::Part& part : plan_.parts) {
       read_keys(part);
     }
+    settle_parts(plan_, diagnostics());
     add_machines(plan_, diagnostics());
     check_references(plan_, diagnostics());
   }
@@ -124,6 +127,9 @@ class PartReader {
       read_spread(entry, kind, copy);
       return;
     }
+    if (kind != nullptr && add_in_places(entry, *kind, copy)) {
+      return;
+    }
     const std::size_t region = read_region(entry.value, copy);
     if (kind != nullptr && kind->spans_regions && !kind->is_copied_by_list &&
         entry.value.find("copies") != nullptr) {
@@ -133,6 +139,25 @@ class PartReader {
     if (kind != nullptr) {
       add_part(copy.prefix + entry.key, copy, *kind, region, entry.value);
     }
+  }
+
+  /// Users and their devices are in all places, unless the scenario gives them a region.
+  bool add_in_places(const NodeEntry& entry, const ComponentKind& kind, const Copy& copy) {
+    const Node owner = entry.value.at("belongs_to");
+    const bool is_device = owner && owner.is_scalar() && unquoted(owner) == "users";
+    if (plan_.keys.places.empty() || copy.region || entry.value.at("region") ||
+        (kind.site != Site::kPlaces && !is_device)) {
+      return false;
+    }
+    const auto population = std::make_shared<Population>(Population{copy.prefix + entry.key, {}});
+    for (std::size_t index = 0; index < plan_.regions.size(); ++index) {
+      if (const ScenarioPlan::Region& place = plan_.regions[index]; place.is_place()) {
+        population->shares.push_back(*place.share);
+        add_part(population->name + "." + place.name, copy, kind, index, entry.value);
+        plan_.parts.back().population = kind.site == Site::kPlaces ? population : nullptr;
+      }
+    }
+    return true;
   }
 
   /// `spread` are the regions of its instances in turn, if there are several.
@@ -244,7 +269,10 @@ class PartReader {
       add(unquoted(item), item, 1);
     }
     Node node = entry.value;
-    if (regions.is_map()) {
+    if (regions.is_map() && count_key(kind).empty()) {
+      diagnostics().error(
+          regions, "this kind has no number of instances", "write a list of regions");
+    } else if (regions.is_map()) {
       std::int64_t total = 0;
       for (const NodeEntry& item : regions.entries()) {
         const auto count = parse_quantity(unquoted(item.value), QuantityKind::kCount);

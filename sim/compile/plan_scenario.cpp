@@ -8,6 +8,7 @@
 #include "sim/compile/connection_checks.h"
 #include "sim/compile/measure_targets.h"
 #include "sim/compile/part_reader.h"
+#include "sim/compile/places.h"
 #include "sim/compile/plan_checks.h"
 #include "sim/model/forecast.h"
 #include "sim/scenario/product.h"
@@ -81,6 +82,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
   if (plan.regions.empty()) {
     plan.regions.push_back({"region", RegionKeys{}});
   }
+  add_places(plan, diagnostics);
   const std::size_t mistakes_before = diagnostics.count();
   read_parts(plan, context);
   const bool parts_are_sound = diagnostics.count() == mistakes_before;

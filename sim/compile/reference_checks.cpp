@@ -22,9 +22,6 @@ class ReferenceChecker {
     for (const CallReference* const reference : part.plan.profile.references()) {
       check_reference(part, *reference);
     }
-    for (const CallReference& callee : part.plan.profile.local_callees) {
-      check_region(part, callee);
-    }
     for (const Profile::Operation& operation : part.plan.profile.operations) {
       for (const Profile::Call& call : operation.calls) {
         check_keys(part, call);
@@ -96,22 +93,6 @@ class ReferenceChecker {
     const std::optional<std::size_t> number =
         index_.resolve(reference.component, plan_.scope_of(part));
     return number ? &plan_.parts[*number] : nullptr;
-  }
-
-  void check_region(const ScenarioPlan::Part& part, const CallReference& reference) {
-    const ScenarioPlan::Part* const callee = find_callee(part, reference);
-    if (callee != nullptr && callee->region != part.region) {
-      const auto& regions = plan_.regions;
-      diagnostics_.error(
-          reference.node,
-          fmt::format("\"{}\" is in the region {}, but \"{}\" ({}) is in {}",
-                      callee->name,
-                      regions[callee->region].name,
-                      part.name,
-                      part.kind,
-                      regions[part.region].name),
-          fmt::format("write the same region for both, or add a {} to each region", part.kind));
-    }
   }
 
   void check_reference(const ScenarioPlan::Part& part, const CallReference& reference) {

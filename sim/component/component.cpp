@@ -25,7 +25,8 @@ Component::Component(const ComponentContext& context)
       address_(parse_address(context.name).value_or(Address({{context.name, {}}}))),
       kind_(context.kind),
       machines_(context.machines),
-      is_outside_(context.is_outside) {
+      is_outside_(context.is_outside),
+      population_(context.population) {
   set_serial(context.world.take_serial());
 }
 

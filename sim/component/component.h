@@ -21,6 +21,7 @@ namespace napkin {
 
 class Directory;
 class Machines;
+struct Population;
 
 /// Arguments to build a component: its name and its location.
 struct ComponentContext {
@@ -34,7 +35,8 @@ struct ComponentContext {
   /// The machines for its hosts, one entry for each region; empty: each host is a machine of its
   /// own.
   std::vector<const Machines*> machines{};
-  bool is_outside = false;  ///< of the zones of the system, as a payment provider is
+  bool is_outside = false;                 ///< of the zones of the system, as a payment provider is
+  const Population* population = nullptr;  ///< set if it has the users of one place
 };
 
 /// Hosts that never return.
@@ -125,6 +127,9 @@ class Component : public Target {
   /// True if the faults of zones and regions do not hit it.
   [[nodiscard]] bool is_outside() const { return is_outside_; }
 
+  /// Null unless it has the users of one place.
+  [[nodiscard]] const Population* population() const { return population_; }
+
   /// Called at the end of the warm-up: resets the statistics and keeps the state. Overrides must
   /// call it.
   virtual void restart_statistics();
@@ -195,6 +200,7 @@ class Component : public Target {
   std::string kind_;
   std::vector<const Machines*> machines_;
   bool is_outside_;
+  const Population* population_;
   std::vector<Host*> hosts_;
   std::vector<Endpoint*> endpoints_;
   std::vector<std::unique_ptr<OperationRecorder>> recorders_;

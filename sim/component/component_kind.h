@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>      // uint8_t
 #include <functional>   // function
 #include <memory>       // make_unique, unique_ptr
 #include <string>       // string
@@ -15,10 +16,33 @@
 
 namespace napkin {
 
+/// Another component, as one that calls it sees it before the run.
+struct Neighbour {
+  std::string name;
+  const Profile* profile = nullptr;
+  double distance = 0;  ///< the mean latency in nanoseconds; 0 within a region
+};
+
+/// The other components of a scenario.
+struct Neighbours {
+  /// The copies of a component in all regions; empty if there is none of this name.
+  std::function<std::vector<Neighbour>(std::string_view name)> find_all;
+  Diagnostics& diagnostics;
+};
+
+/// Where the components of a kind are, unless the scenario names a region.
+enum class Site : std::uint8_t {
+  kDataCentre,   ///< in the first region
+  kPlaces,       ///< users: in all places, or without places in the first region
+  kNearCallers,  ///< one copy in each place, and in each region with callers
+};
+
 /// A component as the scenario describes it: read and checked, not yet built.
 struct ComponentPlan {
   Profile profile;
   std::function<std::unique_ptr<Component>(const ComponentContext&)> build;
+  /// Returns the final plan, if that depends on other components; else empty.
+  std::function<ComponentPlan(const Neighbours&)> complete{};
 };
 
 /// A kind of component, such as `cache`: its keys, and how a scenario's entry becomes a plan.
@@ -30,6 +54,7 @@ struct ComponentKind {
   bool is_copied_by_list = false;
   /// Its measures exist also where another component holds it.
   bool is_measured_when_held = false;
+  Site site = Site::kDataCentre;
   /// Common terms for it, and products without a file; in lower case and separated by spaces.
   std::string_view synonyms{};
   const DeclarationInfo& (*keys)() = nullptr;
@@ -66,8 +91,10 @@ class ComponentKinds {
 /// - `void declare(Actions<Part>&)` beside it, for what a timeline can do with it;
 /// - `static constexpr bool kSpansRegions`, if one component may have instances in several regions;
 /// - `static constexpr bool kIsCopiedByList`, if only a map of regions has this meaning;
-/// - `static constexpr bool kIsMeasuredWhenHeld` and `std::string_view kSynonyms`, see
-/// ComponentKind.
+/// - `static constexpr bool kIsMeasuredWhenHeld`, `Site kSite` and `std::string_view kSynonyms`,
+/// see
+///   ComponentKind;
+/// - `static Options completed(Options, const Neighbours&)`, if it depends on other components.
 template <class Part>
 class ComponentRegistration {
   static constexpr bool kDoesSpanRegions = requires { Part::kSpansRegions; };
@@ -81,6 +108,7 @@ class ComponentRegistration {
         .spans_regions = kDoesSpanRegions,
         .is_copied_by_list = kDoesCopyByList,
         .is_measured_when_held = kDoesMeasureWhenHeld,
+        .site = site(),
         .synonyms = synonyms(),
         .keys = +[]() -> const DeclarationInfo& {
           return declaration_of<typename Part::Options>().info();
@@ -106,11 +134,28 @@ class ComponentRegistration {
     return {};
   }
 
+  static constexpr Site site() {
+    if constexpr (requires { Part::kSite; }) {
+      return Part::kSite;
+    }
+    return Site::kDataCentre;
+  }
+
   static ComponentPlan read(const Node& node,
                             const ReadContext& context,
                             const std::vector<std::string>& other_keys) {
     const typename Part::Options options =
         declaration_of<typename Part::Options>().read(node, context, other_keys);
+    ComponentPlan plan = plan_of(options);
+    if constexpr (requires { &Part::completed; }) {
+      plan.complete = [options](const Neighbours& others) {
+        return plan_of(Part::completed(options, others));
+      };
+    }
+    return plan;
+  }
+
+  static ComponentPlan plan_of(const typename Part::Options& options) {
     return {.profile = Part::profile(options),
             .build = [options](const ComponentContext& place) -> std::unique_ptr<Component> {
               auto part = std::make_unique<Part>(place, options);

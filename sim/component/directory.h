@@ -27,9 +27,9 @@ class Directory {
   explicit Directory(OperationTable& operations) : operations_(operations) {}
 
   /// Both must outlive it.
-  void add(Component& component, const Profile& profile) {
+  void add(Component& component, const Profile& profile, std::string group = {}) {
     parts_->index.add(component.name(), component.region().name());
-    parts_->components.push_back({&component, &profile});
+    parts_->components.push_back({&component, &profile, std::move(group)});
   }
 
   /// The same directory, not a copy, for a component in `scope`.
@@ -41,6 +41,21 @@ class Directory {
 
   /// Null when there is none.
   [[nodiscard]] Component* find(std::string_view name) const { return entry(name).component; }
+
+  /// The directory of the component `name`. Requires: there is one.
+  [[nodiscard]] Directory seen_by(std::string_view name) const {
+    const Entry found = entry(name);
+    return seen_from({found.group, found.component->region().name()});
+  }
+
+  /// The copies of a component in all regions, in the order of the scenario.
+  [[nodiscard]] std::vector<Component*> find_all(std::string_view name) const {
+    std::vector<Component*> all;
+    for (const std::size_t number : parts_->index.find_all(name, scope_)) {
+      all.push_back(parts_->components[number].component);
+    }
+    return all;
+  }
 
   /// The description of a component. Requires: there is one of this name.
   [[nodiscard]] const Profile& profile(std::string_view name) const {
@@ -61,6 +76,7 @@ class Directory {
   struct Entry {
     Component* component = nullptr;
     const Profile* profile = nullptr;
+    std::string group{};
   };
 
   struct Parts {

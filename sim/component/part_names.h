@@ -5,6 +5,7 @@
 #include <optional>     // optional
 #include <string>       // string
 #include <string_view>  // string_view
+#include <vector>       // vector
 
 #include "sim/schema/address.h"
 
@@ -15,6 +16,10 @@ struct PartScope {
   std::string group;  ///< "cell[1]."; empty outside of groups
   std::string region;
 };
+
+/// The name of a component without the step for its region: "web" for "web.east", and "site.web"
+/// for "site.east.web".
+[[nodiscard]] std::string without_region(const std::string& name, std::string_view region);
 
 /// The full names of all components, numbered in the order of the scenario.
 class PartIndex {
@@ -28,9 +33,19 @@ class PartIndex {
   [[nodiscard]] std::optional<std::size_t> resolve(std::string_view name,
                                                    const PartScope& scope) const;
 
+  /// The same, but returns the parts in all regions, unless `name` has a region.
+  [[nodiscard]] std::vector<std::size_t> find_all(std::string_view name,
+                                                  const PartScope& scope) const;
+
  private:
+  struct Copy {
+    std::size_t number;
+    std::string region;
+  };
+
   std::map<std::string, std::size_t, std::less<>> numbers_;
-  std::map<std::string, std::size_t, std::less<>> spread_;  // "api" for "api.east" and "api.west"
+  std::map<std::string, std::vector<Copy>, std::less<>> copies_;  // by the name without the region
+  std::map<std::string, std::string, std::less<>> groups_;        // "site." for "site.east."
   std::size_t count_ = 0;
 };
 

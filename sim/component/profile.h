@@ -165,6 +165,18 @@ struct Profile {
     std::optional<Limit> pool{};  ///< that its connections come from
   };
 
+  /// The items of the price list that a provider charges.
+  struct Charges {
+    struct Requests {
+      std::string operation;
+      std::string item;  ///< for a million requests
+    };
+
+    std::vector<Requests> requests{};
+    double stored_bytes = 0;  ///< in each of its regions
+    std::string storage_item{};
+  };
+
   std::vector<Operation> operations{};
   std::vector<NumberUse> number_uses{};
   std::vector<Source> sources{};
@@ -177,9 +189,8 @@ struct Profile {
   /// All resources besides the cores and those of single calls. Forecasts, objectives and the model
   /// know a resource from its entry here.
   std::vector<Limit> limits{};
-  std::optional<LoadShape> load{};  ///< of users
-  /// Callees that must be in its own region.
-  std::vector<CallReference> local_callees{};
+  std::optional<LoadShape> load{};   ///< of users
+  std::optional<Charges> charges{};  ///< of a service that is paid by use, and not by its machines
   /// The keys below this number exist from the start.
   std::uint64_t rows = 0;
   /// Components whose rows its data refers to from the start.

@@ -26,14 +26,23 @@ class Callees {
   }
 
   /// A caller in `region` reaches the servers there, if there are some.
-  [[nodiscard]] std::optional<std::size_t> find(const ScenarioPlan::Part& caller,
-                                                std::size_t region,
-                                                const CallReference& to) const {
+  /// Each operation comes with its share of the calls.
+  [[nodiscard]] std::map<std::size_t, double> find(const ScenarioPlan::Part& caller,
+                                                   std::size_t region,
+                                                   const CallReference& to) const {
     const PartScope scope{caller.group, plan_.regions[region].name};
     const std::optional<std::size_t> part = parts_.resolve(to.component, scope);
-    const auto found =
-        part ? indices_.find(std::pair(*part, std::string_view(to.operation))) : indices_.end();
-    return found == indices_.end() ? std::nullopt : std::optional(found->second);
+    std::map<std::size_t, double> shares;
+    if (!part) {
+      return shares;
+    }
+    for (const auto& [receiver, share] : plan_.receivers(*part, region)) {
+      const auto found = indices_.find(std::pair(receiver, std::string_view(to.operation)));
+      if (found != indices_.end()) {
+        shares.emplace(found->second, share);
+      }
+    }
+    return shares;
   }
 
  private:
@@ -53,9 +62,10 @@ void add_callees(const Callees& known, Traffic::Operation& operation) {
   for (std::size_t call = 0; call < operation.profile->calls.size(); ++call) {
     std::map<std::size_t, Traffic::Callee> found;
     for (const std::size_t region : regions) {
-      if (const auto callee = known.find(part, region, operation.profile->calls[call].to)) {
-        found.try_emplace(*callee, Traffic::Callee{call, *callee, region}).first->second.share +=
-            share_in(part, region);
+      for (const auto& [callee, share] :
+           known.find(part, region, operation.profile->calls[call].to)) {
+        found.try_emplace(callee, Traffic::Callee{call, callee, region}).first->second.share +=
+            share * share_in(part, region);
       }
     }
     for (const auto& [number, callee] : found) {
@@ -183,9 +193,9 @@ Traffic::Traffic(const ScenarioPlan& plan) : plan_(plan) {
   }
   for (const ScenarioPlan::Part& part : plan.parts) {
     for (const Profile::Source& source : part.plan.profile.sources) {
-      if (const auto callee = callees.find(part, part.region, source.to)) {
-        sources_.push_back({&part, *callee, source.per_second});
-        operations_[*callee].from_sources += source.per_second;
+      for (const auto& [callee, share] : callees.find(part, part.region, source.to)) {
+        sources_.push_back({&part, callee, share * source.per_second});
+        operations_[callee].from_sources += share * source.per_second;
       }
     }
   }

@@ -99,11 +99,11 @@ void post(Host& sender, Endpoint& receiver, const Request& request) {
 bool post(Host& sender, Target& receiver, const Request& request) {
   Region& region = sender.region();
   Packet::Destination to{.target = &receiver.client_for(sender, request)};
-  ++region.one_way().of(receiver.serial()).sent;
+  ++region.one_way().of(to.target->serial()).sent;
   if (&to.target->entrance(region) == &region) {
     to.server = to.target->route(request, sender, nullptr);
     if (to.server == nullptr) {
-      region.one_way().end(receiver.serial(), Status::kUnavailable);
+      region.one_way().end(to.target->serial(), Status::kUnavailable);
       return false;
     }
   }

@@ -263,10 +263,20 @@ void add_calls(const ScenarioPlan& plan, std::vector<ComponentResult>& component
   const PartIndex parts = plan.part_index();
   for (std::size_t index = 0; index < components.size(); ++index) {
     const ScenarioPlan::Part& caller = plan.parts[index];
+    components[index].common_name = plan.common_name(caller);
+    components[index].region = caller.spread.empty() ? plan.regions[caller.region].name : "";
+    std::set<std::size_t> regions(caller.spread.begin(), caller.spread.end());
+    regions.insert(caller.region);
     for (const CallReference* const reference : caller.plan.profile.references()) {
-      const auto called = parts.resolve(reference->component, plan.scope_of(caller));
-      if (called && *called != index) {
-        components[index].calls.emplace(plan.parts[*called].name, reference->operation);
+      for (const std::size_t region : regions) {
+        const auto called =
+            parts.resolve(reference->component, {caller.group, plan.regions[region].name});
+        if (!called || *called == index) {
+          continue;
+        }
+        for (const ScenarioPlan::Receiver& receiver : plan.receivers(*called, region)) {
+          components[index].calls.emplace(plan.parts[receiver.part].name, reference->operation);
+        }
       }
     }
   }

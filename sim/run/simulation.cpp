@@ -141,6 +141,7 @@ void Simulation::build_component(std::size_t index) {
   const ScenarioPlan::Part& part = plan_.parts[index];
   ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
   context.is_outside = owner_of(part) != PartOwner::kSystem;
+  context.population = part.population.get();
   for (const std::size_t region : part.spread) {
     context.regions.push_back(world_.regions().at(region).get());
   }
@@ -157,7 +158,8 @@ void Simulation::build_components() {
     build_component(index);
   }
   for (std::size_t index = 0; index < components_.size(); ++index) {
-    directory_.add(*components_[index], plan_.parts[index].plan.profile);
+    const ScenarioPlan::Part& part = plan_.parts[index];
+    directory_.add(*components_[index], part.plan.profile, part.group);
   }
   for (std::size_t index = 0; index < components_.size(); ++index) {
     components_[index]->connect(directory_.seen_from(plan_.scope_of(plan_.parts[index])));

@@ -156,17 +156,20 @@ ControllerKeys keys_of(const ScenarioPlan::Part& part, const ReadContext& contex
 class ControllerReader {
  public:
   ControllerReader(const ScenarioPlan::Part& part, const TimelineCheck& check)
-      : part_(part), check_(check), keys_(keys_of(part, check.context())) {}
+      : part_(part), check_(check), keys_(keys_of(part, check.context())) {
+    keys_.change.component = own_copy(keys_.change.component);
+  }
 
   [[nodiscard]] std::optional<Control> read() {
     if (!keys_.watch || keys_.change.component.empty()) {
       return std::nullopt;
     }
-    const std::optional<Measure> measure = read_measure(keys_.watch, check_.context().diagnostics);
+    std::optional<Measure> measure = read_measure(keys_.watch, check_.context().diagnostics);
     const std::optional<QuantityKind> unit = unit_of_change();
     if (!measure || !unit) {
       return std::nullopt;
     }
+    measure->target = own_copy(measure->target);
     const Pooling pooling = measure->info.pooling;
     if (pooling == Pooling::kHighest || pooling == Pooling::kLowest) {
       check_.error(keys_.watch,
@@ -207,6 +210,21 @@ class ControllerReader {
   }
 
  private:
+  /// A controller in a group knows the short names, and one in each region has the copy there.
+  [[nodiscard]] Address own_copy(const Address& written) const {
+    const ScenarioPlan& plan = check_.plan();
+    const auto number = plan.part_index().resolve(written.text(), plan.scope_of(part_));
+    if (!number) {
+      return written;
+    }
+    const ScenarioPlan::Part& found = plan.parts[*number];
+    const bool is_copy = plan.common_name(part_) != part_.name;
+    const bool names_copy =
+        found.name == written.text() || found.name == part_.group + written.text();
+    return parse_address(is_copy || names_copy ? found.name : plan.common_name(found))
+        .value_or(written);
+  }
+
   void check_scaling() const {
     if (const Node after = part_.node.at("replace_after"); after && !is_size_) {
       check_.error(after, "replace_after needs a number of instances", "remove replace_after");

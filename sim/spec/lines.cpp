@@ -30,7 +30,17 @@ LinkOptions line_between(const ScenarioPlan& plan, std::size_t one, std::size_t 
   const auto link = std::ranges::find_if(plan.keys.links, [&](const LinkKeys& keys) {
     return connects(keys, one) && connects(keys, other);
   });
-  const LinkKeys keys = link == plan.keys.links.end() ? LinkKeys{} : *link;
+  LinkKeys keys = link == plan.keys.links.end() ? LinkKeys{} : *link;
+  // Places follow the regions.
+  const std::string& place = plan.regions[std::max(one, other)].name;
+  const std::string& region = plan.regions[std::min(one, other)].name;
+  for (const auto& [name, own] : plan.keys.places) {
+    for (const auto& [to, latency] : own.latency) {
+      if (name == place && to == region && !keys.line.latency) {
+        keys.line.latency = latency;
+      }
+    }
+  }
   return line_options(keys.line, options_of(keys.distance));
 }
 

@@ -126,6 +126,14 @@ void declare(Declaration<LinkKeys>& keys) {
   keys.include(&LinkKeys::line);
 }
 
+void declare(Declaration<PlaceKeys>& keys) {
+  keys.about("A place where users live, outside of all data centres");
+  keys.ratio("share", &PlaceKeys::share)
+      .help("its share of the users of all clients; default: an equal share of the rest");
+  keys.map_of("latency", &PlaceKeys::latency, values::law())
+      .help("one-way latency to each region, such as {east: 10ms, west: 35ms}; default: 50ms");
+}
+
 namespace {
 
 Value<WarmUpKey> warm_up_value() {
@@ -257,6 +265,9 @@ void declare(Declaration<ScenarioKeys>& keys) {
       .help("number of users and their actions; determines the request rates");
   keys.map_of("regions", &ScenarioKeys::regions, values::object<RegionKeys>())
       .help("geographic regions; by default one region with one zone");
+  keys.map_of("places", &ScenarioKeys::places, values::object<PlaceKeys>())
+      .at_most(100)
+      .help("where users live; by default they are inside the first region");
   keys.list_of("links", &ScenarioKeys::links, values::object<LinkKeys>())
       .help("network lines between regions; by default national");
   keys.map_of("machines", &ScenarioKeys::machines, values::object<MachineKeys>())
@@ -294,7 +305,8 @@ void declare(Declaration<ScenarioKeys>& keys) {
 void declare(Declaration<PartKeys>& keys) {
   keys.about("Keys of every component");
   keys.text("like", &PartKeys::like).help("a product that sets the keys; see napkin list products");
-  keys.text("region", &PartKeys::region).help("region of the component; by default the first one");
+  keys.text("region", &PartKeys::region)
+      .help("region of the component; by default the first one, or for clients all places");
   keys.node("regions", &PartKeys::regions)
       .help(
           "one in each region: [east, west], or {east: 3, west: 1} instances; a key_value or queue "

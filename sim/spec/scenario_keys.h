@@ -49,6 +49,14 @@ struct LinkKeys {
 
 void declare(Declaration<LinkKeys>& keys);
 
+/// An entry of `places`: where some of the users live.
+struct PlaceKeys {
+  std::optional<double> share;
+  std::vector<std::pair<std::string, Law>> latency;  ///< by region
+};
+
+void declare(Declaration<PlaceKeys>& keys);
+
 /// The length of the warm-up: a time, or `auto` to detect it.
 struct WarmUpKey {
   Duration length{0};
@@ -89,6 +97,7 @@ struct ScenarioKeys {
   Node params;    ///< read by the loader
   Node workload;  ///< read by the loader
   std::vector<std::pair<std::string, RegionKeys>> regions;
+  std::vector<std::pair<std::string, PlaceKeys>> places;
   std::vector<LinkKeys> links;
   std::vector<std::pair<std::string, MachineKeys>> machines;
   std::vector<std::pair<std::string, GroupKeys>> groups;

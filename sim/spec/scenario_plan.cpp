@@ -43,6 +43,30 @@ std::vector<std::string> ScenarioPlan::region_names() const {
   return collected(regions, &Region::name);
 }
 
+std::vector<std::string> ScenarioPlan::data_centre_names() const {
+  std::vector<std::string> names;
+  for (const Region& region : regions) {
+    if (!region.is_place()) {
+      names.push_back(region.name);
+    }
+  }
+  return names;
+}
+
+std::vector<ScenarioPlan::Receiver> ScenarioPlan::receivers(std::size_t callee,
+                                                            std::size_t region) const {
+  if (!parts[callee].population || parts[callee].region == region) {
+    return {{.part = callee}};
+  }
+  std::vector<Receiver> found;
+  for (std::size_t index = 0; index < parts.size(); ++index) {
+    if (parts[index].population == parts[callee].population) {
+      found.push_back({index, *regions[parts[index].region].share});
+    }
+  }
+  return found;
+}
+
 PartIndex ScenarioPlan::part_index() const {
   PartIndex index;
   for (const Part& part : parts) {

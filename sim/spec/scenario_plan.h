@@ -1,5 +1,6 @@
 #pragma once
 
+#include <memory>    // shared_ptr
 #include <optional>  // optional
 #include <string>    // string
 #include <utility>   // pair
@@ -7,6 +8,7 @@
 
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
+#include "sim/component/population.h"
 #include "sim/measure/expectation.h"
 #include "sim/net/region.h"
 #include "sim/scenario/scenario_tree.h"
@@ -21,6 +23,9 @@ struct ScenarioPlan {
   struct Region {
     std::string name;
     RegionKeys keys;
+    std::optional<double> share{};  ///< of the users, for an entry of `places`
+
+    [[nodiscard]] bool is_place() const { return share.has_value(); }
   };
 
   struct Part {
@@ -36,10 +41,17 @@ struct ScenarioPlan {
     /// The parts that are the machines of its hosts, one for each region; indices into `parts`.
     std::vector<std::size_t> machines{};
     std::string path{};  ///< of its entry: "components.web", "groups.cell.components.web"
+    std::shared_ptr<const Population> population{};  ///< set if it has the users of one place
+  };
+
+  /// A part that gets some of the calls to a component.
+  struct Receiver {
+    std::size_t part = 0;
+    double share = 1;
   };
 
   ScenarioKeys keys;
-  std::vector<Region> regions;  ///< at least one
+  std::vector<Region> regions;  ///< at least one; the places come last
   std::vector<Part> parts;      ///< in the order of the scenario; machines come last
   std::vector<Expectation> expectations;
   std::vector<Claim> claims;
@@ -61,6 +73,18 @@ struct ScenarioPlan {
   /// The full names of all parts.
   [[nodiscard]] std::vector<std::string> part_names() const;
   [[nodiscard]] std::vector<std::string> region_names() const;
+
+  /// The names of the regions that are no places.
+  [[nodiscard]] std::vector<std::string> data_centre_names() const;
+
+  /// The name that the copies of a part in several regions share.
+  [[nodiscard]] std::string common_name(const Part& part) const {
+    return without_region(part.name, regions[part.region].name);
+  }
+
+  /// The parts that get the calls from `region` to the part `callee`. A server reaches the users of
+  /// a population in all places.
+  [[nodiscard]] std::vector<Receiver> receivers(std::size_t callee, std::size_t region) const;
 
   /// Finds parts by the names that other parts use for them.
   [[nodiscard]] PartIndex part_index() const;

@@ -23,6 +23,8 @@ class TimelineCheck {
 
   [[nodiscard]] const ReadContext& context() const { return context_; }
 
+  [[nodiscard]] const ScenarioPlan& plan() const { return plan_; }
+
   void error(const Node& at, std::string message, std::string hint = {}) const;
 
   /// Checks an address, and adds steps that were omitted because there is only one instance.

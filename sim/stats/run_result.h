@@ -180,9 +180,11 @@ struct ComponentResult {
   std::set<std::pair<std::string, std::string>> calls{};  // component and operation that it calls
   std::vector<NamedSeries> series{};
   std::map<std::string, std::int64_t>
-      sent{};             // requests of its users by operation; in no result file
-  Transfers transfers{};  // since the warm-up; in no result file
-  Tally one_way{};        // messages that were sent to it; `failed` are the dropped ones
+      sent{};                 // requests of its users by operation; in no result file
+  Transfers transfers{};      // since the warm-up; in no result file
+  Tally one_way{};            // messages that were sent to it; `failed` are the dropped ones
+  std::string common_name{};  // of its copies in all regions; in no result file
+  std::string region{};       // or its place; empty if it spans regions; in no result file
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };

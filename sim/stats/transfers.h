@@ -24,6 +24,7 @@ enum class Party : std::uint8_t {
   kServer,
   kUser,
   kNeither,  ///< a control group, a backup, test equipment
+  kEdge,     ///< of a CDN: only the data that it sends to users has a price
 };
 
 }  // namespace napkin

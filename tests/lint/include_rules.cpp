@@ -28,7 +28,7 @@ const std::vector<Package>& packages() {
       {"mpi.h", {"cli/mpi"}},
       {"fmt/", {"sim", "planning", "teaching", "models", "reports", "import", "cli"}},
       {"nlohmann/", {"sim/table", "reports", "cli"}},
-      {"zlib.h", {"sim/table", "reports"}},
+      {"zlib.h", {"sim/table", "models/structures", "reports"}},
       {"openssl/", {"models/algorithms", "reports", "cli"}},
       {"gtest/", {}},
       {"gmock/", {}},

@@ -46,7 +46,7 @@ void add_cache_measures(Measures<Part>& measures, Read read) {
              [read](const Part& part, std::size_t instance) {
                return Reading(read(part, instance).objects);
              })
-      .help("objects in a cache");
+      .help("objects in a cache or an object store, with all copies");
   measures
       .total("evicted",
              "objects",

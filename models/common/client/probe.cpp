@@ -112,8 +112,12 @@ HealthChecker::HealthChecker(Host& host,
     : setup_{.rules = rules, .operation = operation, .from = &host},
       phases_(host.region().seed(), host.name(), "checks") {}
 
-void HealthChecker::watch(Endpoint& server, const Probe::Report& report) {
-  Probe& probe = *probes_.emplace_back(std::make_unique<Probe>(server, setup_, phases_, report));
+void HealthChecker::watch(Endpoint& server,
+                          const Probe::Report& report,
+                          std::optional<OperationId> operation) {
+  Probe::Setup own = setup_;
+  own.operation = operation ? operation : own.operation;
+  Probe& probe = *probes_.emplace_back(std::make_unique<Probe>(server, own, phases_, report));
   setup_.from->run_in_background([&probe, report] { return begin_checks(probe, report); });
 }
 

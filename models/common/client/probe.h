@@ -80,7 +80,10 @@ class HealthChecker {
   HealthChecker(Host& host, const CheckRules& rules, std::optional<OperationId> operation);
 
   /// A server is up until its checks fail, and again after each restart of the host.
-  void watch(Endpoint& server, const Probe::Report& report);
+  /// `operation` takes the place of that of the checker.
+  void watch(Endpoint& server,
+             const Probe::Report& report,
+             std::optional<OperationId> operation = {});
 
  private:
   Probe::Setup setup_;

@@ -21,7 +21,7 @@ class CacheServer;
 ///
 /// Without `behind`, a miss returns "not found", and the caller reads the store and puts the value
 /// (cache-aside). With `behind`, the cache reads the store itself and keeps the value.
-class Cache final : public WithClients<>, public ShowsInside {
+class Cache : public WithClients<>, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "cache";
   static constexpr std::string_view kSynonyms = "memcache valkey elasticache varnish";
@@ -49,6 +49,9 @@ class Cache final : public WithClients<>, public ShowsInside {
 
   /// Removes the objects of all servers.
   void clear();
+
+ protected:
+  [[nodiscard]] const CacheServer& server(std::size_t index) const { return *servers_[index]; }
 
  private:
   friend void declare(Measures<Cache>& measures);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <unordered_map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -181,8 +182,8 @@ class OncePromise final : public Promise {
     return message.acknowledged < progress.before_read;
   }
 
-  std::map<std::uint64_t, Reader> readers_;  // by key
-  std::deque<Awaited> awaited_;              // by the time of the acknowledgement
+  std::unordered_map<std::uint64_t, Reader> readers_;  // by key; never iterated
+  std::deque<Awaited> awaited_;                        // by the time of the acknowledgement
   std::uint64_t reads_ = 1;
 };
 

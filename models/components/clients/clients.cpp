@@ -8,6 +8,7 @@
 #include "models/common/calls/ring_note.h"
 #include "models/components/clients/devices.h"
 #include "models/components/clients/request_kind.h"
+#include "sim/component/population.h"
 #include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
@@ -49,7 +50,7 @@ std::vector<SettingInfo> settings_of(const Clients::Options& options) {
 class Clients::Source final : public Event {
  public:
   Source(Clients& clients, const ArrivalKeys& keys)
-      : clients_(clients), arrivals_(keys, clients.random("arrivals")) {}
+      : clients_(clients), arrivals_(keys, clients.common_random("arrivals")) {}
 
   ~Source() { clients_.kernel().cancel(*this); }
 
@@ -77,11 +78,12 @@ class Clients::Source final : public Event {
   void run() override {
     const Recording::Request* const recorded = arrivals_.entry();
     schedule();
-    if (!clients_.host_.up()) {
+    const auto user = clients_.places_.empty() ? std::nullopt : std::optional(clients_.next_user());
+    if (!clients_.host_.up() || (user && !clients_.lives_here(*user))) {
       return;
     }
     const Kind& kind = recorded != nullptr ? clients_.kind_of(*recorded) : clients_.choose();
-    Request request = clients_.draw(kind);
+    Request request = clients_.draw(kind, user);
     if (recorded != nullptr) {
       // An address in a log is only a guess at the key, so the key of the scenario wins.
       const Options& options = clients_.options_;
@@ -161,7 +163,8 @@ Clients::Clients(const ComponentContext& context, const Options& options)
       choices_(random("choice")),
       keys_(random("key")),
       sizes_(random("bytes")),
-      thinking_(random("think")) {
+      thinking_(random("think")),
+      ids_(common_random("users")) {
   host_.add_listener(*this);
   devices_ = std::make_unique<Devices>(*this);
   add_endpoint(*devices_);
@@ -192,6 +195,9 @@ Clients::Clients(const ComponentContext& context, const Options& options)
 Clients::~Clients() = default;
 
 void Clients::connect(const Directory& directory) {
+  if (population() != nullptr) {
+    places_ = directory.seen_from({}).find_all(population()->name);
+  }
   devices_->connect(directory);
   const auto held_by = [](const Component& clients, std::size_t) -> const Held& {
     return static_cast<const Clients&>(clients).devices_->held();
@@ -221,7 +227,8 @@ void Clients::start() {
   if (source_) {
     source_->schedule();
   }
-  population_ = options_.population.value_or(0);
+  members_ = options_.population.value_or(0);
+  population_ = own_part_of(members_);
   start_users(options_.ramp_up);
 }
 
@@ -243,19 +250,23 @@ bool Clients::varies() const {
 }
 
 void Clients::report_assumptions(std::vector<std::string>& assumptions) const {
+  if (!places_.empty() && places_.front() != this) {
+    return;
+  }
+  const std::string& all = places_.empty() ? name() : population()->name;
   if (options_.population) {
     assumptions.push_back(fmt::format(
         "{}: closed loop; each of the {} users waits for a reply before the next request",
-        name(),
+        all,
         *options_.population));
   } else if (options_.arrivals) {
     assumptions.push_back(
-        fmt::format("{}: open loop; requests arrive independently of earlier replies", name()));
+        fmt::format("{}: open loop; requests arrive independently of earlier replies", all));
     if (const auto& trace = options_.arrivals->trace; trace && trace->spread_over > 0) {
       assumptions.push_back(
           fmt::format("{}: the recorded times are rounded to {}; the requests arrive at random "
                       "within that time",
-                      name(),
+                      all,
                       format_quantity(Duration{trace->spread_over})));
     }
   }
@@ -280,11 +291,12 @@ std::optional<double> Clients::set(std::string_view key, double value) {
     return std::nullopt;
   }
   if (key == "population") {
-    const std::int64_t before = population_;
-    population_ = within_limit(host_,
-                               static_cast<std::int64_t>(value),
-                               kPopulationMax,
-                               "a population has at most 1M users; write several clients");
+    const std::int64_t before = members_;
+    members_ = within_limit(host_,
+                            static_cast<std::int64_t>(value),
+                            kPopulationMax,
+                            "a population has at most 1M users; write several clients");
+    population_ = own_part_of(members_);
     if (host_.up()) {
       start_users(Duration::zero());
     }
@@ -297,6 +309,10 @@ std::optional<double> Clients::set(std::string_view key, double value) {
     return source_->set_factor(value);
   }
   return key == "rate" ? source_->set_rate(value) : std::nullopt;
+}
+
+Target& Clients::client_for(Host&, const Request& request) {
+  return places_.empty() ? *this : *places_[population()->place_of(request.user)];
 }
 
 Endpoint* Clients::route(const Request&, Host&, const Endpoint*) {
@@ -320,14 +336,44 @@ const Clients::Kind& Clients::choose() {
   return kinds_[index];
 }
 
-Request Clients::draw(const Kind& kind) {
+/// The same stream in all places.
+RandomStream Clients::common_random(std::string_view purpose) const {
+  return {region().seed(), population() == nullptr ? name() : population()->name, purpose};
+}
+
+bool Clients::lives_here(std::uint64_t user) const {
+  return places_.empty() || places_[population()->place_of(user)] == this;
+}
+
+/// The members of a closed loop live where the first user ids do.
+std::int64_t Clients::own_part_of(std::int64_t members) const {
+  std::int64_t own = places_.empty() ? members : 0;
+  for (std::int64_t member = 0; !places_.empty() && member < members; ++member) {
+    own += lives_here(static_cast<std::uint64_t>(member % options_.users)) ? 1 : 0;
+  }
+  return own;
+}
+
+/// A user of any place.
+std::uint64_t Clients::next_user() {
+  const auto users = static_cast<std::uint64_t>(options_.users);
+  return options_.arrivals && options_.arrivals->each_user ? turns_++ % users : ids_.below(users);
+}
+
+Request Clients::draw(const Kind& kind, std::optional<std::uint64_t> user) {
   Request request;
   const double bytes = std::clamp(kind.keys.bytes.sample(sizes_), 0.0, kKeyMax);
   request.bytes = message_bytes(host_, static_cast<std::uint64_t>(bytes));
   request.priority = static_cast<std::uint16_t>(kind.keys.priority);
   const auto users = static_cast<std::uint64_t>(options_.users);
   const bool takes_turns = options_.arrivals && options_.arrivals->each_user;
-  request.user = takes_turns ? asked_ % users : keys_.below(users);
+  if (user) {
+    request.user = *user;
+  } else {
+    do {
+      request.user = takes_turns ? asked_ % users : keys_.below(users);
+    } while (!lives_here(request.user));
+  }
   const std::optional<Law>& law = kind.keys.key ? kind.keys.key : options_.key;
   request.key =
       law ? static_cast<std::uint64_t>(std::clamp(law->sample(keys_), 0.0, kKeyMax)) : request.user;
@@ -368,7 +414,7 @@ Task<void> Clients::think_and_ask(Duration start) {
       co_await host_.sleep(pause);
     }
     const Kind& kind = choose();
-    const Request request = draw(kind);
+    const Request request = draw(kind, std::nullopt);
     co_await ask(kind, request);
     if (!options_.think && kernel().now() == request.intended) {
       co_await host_.sleep(Duration::zero());  // rejected at once: let other processes run

@@ -39,10 +39,14 @@ void declare(Declaration<RequestKeys>& keys);
 ///
 /// With `on`, operations run on the device of the user that a request belongs to. Users and steps
 /// on devices call them without network, timeout and queue.
+///
+/// With places, each has a component for its users. All draw the same arrivals, and each sends the
+/// requests of its own users, so that together they send exactly the load of the scenario.
 class Clients final : public Component, public WatchedUsers, private HostListener {
  public:
   static constexpr std::string_view kKind = "clients";
   static constexpr std::string_view kSynonyms = "user users customers browser traffic";
+  static constexpr Site kSite = Site::kPlaces;
   static constexpr std::int64_t kPopulationMax = 1000000;
 
   struct Options {
@@ -78,6 +82,11 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   [[nodiscard]] bool varies() const override;
   void report_assumptions(std::vector<std::string>& assumptions) const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
+
+  /// There is nothing to choose, so a sender in any region addresses the devices itself.
+  [[nodiscard]] Region& entrance(Region& from) const override { return from; }
+
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   void restart_statistics() override;
   void add_watcher(const std::string& operation, OperationWatcher& watcher) override;
@@ -91,7 +100,11 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   struct Kind;
 
   [[nodiscard]] Caller::Counts calls() const;
-  [[nodiscard]] Request draw(const Kind& kind);
+  [[nodiscard]] RandomStream common_random(std::string_view purpose) const;
+  [[nodiscard]] bool lives_here(std::uint64_t user) const;
+  [[nodiscard]] std::int64_t own_part_of(std::int64_t members) const;
+  [[nodiscard]] std::uint64_t next_user();
+  [[nodiscard]] Request draw(const Kind& kind, std::optional<std::uint64_t> user);
   [[nodiscard]] const Kind& choose();
   [[nodiscard]] const Kind& kind_of(const Recording::Request& recorded);
   Task<void> ask(const Kind& kind, Request request);
@@ -110,13 +123,17 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   RandomStream keys_;
   RandomStream sizes_;
   RandomStream thinking_;
+  RandomStream ids_;                // of users in places
+  std::vector<Component*> places_;  // the users of each place, also these; empty without places
   std::vector<Kind> kinds_;
   std::vector<std::size_t> recorded_kinds_;  // by operation of the trace; empty: drawn by share
   std::unique_ptr<Devices> devices_;
   std::vector<PartMeasure> measures_;  // of the kind, and of the caches on the devices
   std::unique_ptr<Source> source_;
   std::uint64_t asked_ = 0;
-  std::int64_t population_ = 0;  // wanted number
+  std::uint64_t turns_ = 0;      // arrivals in all places
+  std::int64_t members_ = 0;     // of the closed loop, in all places
+  std::int64_t population_ = 0;  // wanted number here
   std::int64_t users_ = 0;       // current number
 };
 

@@ -1,12 +1,12 @@
 #include "models/components/push_service/push_service.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
-#include "models/common/servers/keyed_server.h"
+#include "models/components/push_service/push_server.h"
 #include "sim/component/directory.h"
-#include "sim/net/call.h"
 
 namespace napkin::components {
 
@@ -17,8 +17,7 @@ const ComponentRegistration<PushService> registration;
 /// The time resolution for finding idle connections.
 constexpr Duration kTick = 1s;
 
-ConnectionMap connections_of(const PushService::Options& options) {
-  const auto connected = static_cast<std::uint64_t>(options.connected);
+ConnectionMap connections_of(const PushService::Options& options, std::uint64_t connected) {
   return options.idle_after
              ? ConnectionMap(connected,
                              {.idle_limit_ticks =
@@ -47,10 +46,10 @@ void declare(Declaration<PushService::Options>& keys) {
       .scales_as(Scaling::kAmount)
       .at_most(4000000000)
       .otherwise("100k")
-      .help("users who are connected at the start");
+      .help("users who are connected at the start; with one name, in all regions together");
   keys.key("deliver", &Options::deliver, values::call_reference())
       .required()
-      .help("operation that receives the messages, such as phones.deliver; in the same region");
+      .help("operation that receives the messages, such as phones.deliver");
   keys.key("on_connect", &Options::on_connect, values::call_reference())
       .help(
           "operation that runs when a user has connected, such as phones.fetch, to get the "
@@ -81,102 +80,6 @@ void declare(Declaration<PushService::Options>& keys) {
     }
   });
 }
-
-/// A push server, with the connections of its users.
-class PushService::Server final : public KeyedServer, private HostListener {
- public:
-  Server(PushService& service, std::uint32_t number, Host& host)
-      : KeyedServer(host, host.name()),
-        service_(service),
-        number_(number),
-        costs_(host.region().seed(), host.name(), "cost") {
-    host.add_listener(*this);
-  }
-
-  Task<Reply> handle(const Request& request, Packet& packet) override {
-    if (request.operation == service_.push_) {
-      return has_keys(request) ? handle_each(request, packet, &Request::user) : push(request);
-    }
-    return request.operation == service_.connect_ ? accept(request) : disconnect(request);
-  }
-
-  [[nodiscard]] std::uint32_t number() const { return number_; }
-
-  /// The user is no longer in the map. With long polling, the user gets a reply and asks again.
-  void end_connection(std::uint64_t user) {
-    --connections;
-    if (service_.polling_ && host().up()) {
-      post(host(), *service_.polling_, {.operation = service_.connect_, .key = user, .user = user});
-    }
-  }
-
-  std::int64_t connections = 0;
-  std::int64_t wasted = 0;  // pushes to users who were offline
-
- private:
-  Task<Reply> push(const Request& request) {
-    service_.connections_.prefetch(request.user);
-    const Duration cost = service_.options_.push.sample_duration(costs_);
-    const ServiceOutcome outcome = co_await host().work(cost, request.trace);
-    if (outcome != ServiceOutcome::kServed) {
-      co_return Reply::failed(Status::kOverloaded);
-    }
-    if (service_.connections_.server_of(request.user) != number_) {
-      ++wasted;
-      co_return Reply::failed(Status::kNotFound);
-    }
-    send(service_.deliver_, request);
-    if (service_.polling_) {
-      service_.connections_.disconnect(request.user, number_);
-      end_connection(request.user);
-    } else if (service_.options_.idle_after) {
-      service_.connections_.touch(request.user, service_.tick());
-    }
-    co_return Reply{};
-  }
-
-  Task<Reply> accept(const Request& request) {
-    const Duration cost = service_.options_.connect.sample_duration(costs_);
-    const ServiceOutcome outcome = co_await host().work(cost, request.trace);
-    if (outcome != ServiceOutcome::kServed) {
-      co_return Reply::failed(Status::kOverloaded);
-    }
-    const auto before = service_.connections_.connect(request.user, number_, service_.tick());
-    if (before) {
-      --service_.servers_[*before]->connections;
-    }
-    ++connections;
-    if (service_.on_connect_) {
-      send(*service_.on_connect_, request);
-    }
-    co_return Reply{};
-  }
-
-  void send(const CallTarget& target, Request message) {
-    message.operation = target.operation;
-    message.deadline = kTimeMax;  // the sender of the push does not wait for the device
-    post(host(), *target.component, message);
-  }
-
-  Task<Reply> disconnect(const Request& request) {
-    if (service_.connections_.disconnect(request.user, number_)) {
-      --connections;
-    }
-    return work_then_reply(host(), Duration::zero(), request.trace, Reply{});
-  }
-
-  void host_crashed(DiskFate) override { service_.on_server_crash(*this); }
-
-  /// Restarts empty; users who have not reconnected elsewhere are offline.
-  void host_restarted() override {
-    service_.connections_.disconnect_all(number_);
-    connections = 0;
-  }
-
-  PushService& service_;
-  std::uint32_t number_;
-  RandomStream costs_;
-};
 
 /// Closes idle connections once per tick.
 class PushService::IdleCheck final : public Event {
@@ -212,35 +115,22 @@ Profile PushService::profile(const Options& options) {
        .precision = Profile::Precision::kLowerBound,
        .shard_key = Profile::ShardKey::kUser},
       {.name = "connect", .works = {{options.connect}}},
-      {.name = "disconnect"}};
+      {.name = "disconnect", .shard_key = Profile::ShardKey::kUser}};
   if (options.on_connect) {
     profile.operations[1].calls = {{*options.on_connect, 1, false}};
   }
-  // Disconnected users reconnect from the region of the phones, directly and not by message.
-  profile.local_callees = {options.deliver};
   profile.memory_needs.push_back({"connected", connected * kConnectionBytes});
   return profile;
 }
 
 PushService::PushService(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options), connections_(connections_of(options)) {
+    : Component(context), options_(options) {
   for (std::int64_t index = 0; index < options_.replicas; ++index) {
     Host& host = add_host(options_.host.host(
         fmt::format("{}[{}]", name(), index), region(), static_cast<std::size_t>(index)));
     servers_.push_back(std::make_unique<Server>(*this, static_cast<std::uint32_t>(index), host));
     options_.host.limit(*servers_.back());
     add_endpoint(*servers_.back());
-  }
-  for (std::int64_t index = 0; index < options_.connected; ++index) {
-    const std::uint64_t user = static_cast<std::uint64_t>(index) *
-                               static_cast<std::uint64_t>(options_.users) /
-                               static_cast<std::uint64_t>(options_.connected);
-    Server& server = *servers_[static_cast<std::size_t>(index) % servers_.size()];
-    // Their last messages are spread over the time until they are idle.
-    const double age = static_cast<double>(index + 1) / static_cast<double>(options_.connected);
-    connections_.connect(
-        user, server.number(), static_cast<ConnectionMap::Tick>(age * static_cast<double>(tick())));
-    ++server.connections;
   }
 }
 
@@ -249,23 +139,42 @@ PushService::~PushService() = default;
 void PushService::connect(const Directory& directory) {
   push_ = directory.operations().id("push");
   connect_ = directory.operations().id("connect");
+  disconnect_ = directory.operations().id("disconnect");
+  relay_ = directory.operations().id("relay");
   deliver_ = directory.resolve(options_.deliver);
   if (options_.on_connect) {
     on_connect_ = directory.resolve(*options_.on_connect);
   }
-  if (options_.long_polling) {
-    polling_ = std::make_unique<PollingDevices>(way_to_connect());
-  }
+  const Population* const population = deliver_.component->population();
+  users_ = population == nullptr ? std::vector{deliver_.component}
+                                 : directory.seen_from({}).find_all(population->name);
 }
 
 void PushService::start() {
+  find_peers();
+  find_ways();
+  add_first_connections();
   if (options_.idle_after) {
     idle_check_ = std::make_unique<IdleCheck>(*this);
   }
 }
 
-PushConnect PushService::way_to_connect() {
-  return {.phones = *deliver_.component->hosts().front(), .service = *this, .operation = connect_};
+void PushService::add_first_connections() {
+  const auto connected = static_cast<std::uint64_t>(options_.connected);
+  connections_ = connections_of(options_, connected / peers_.size());
+  std::size_t own = 0;
+  for (std::uint64_t index = 0; index < connected; ++index) {
+    const std::uint64_t user = homes_->connected_user(index);
+    if (peers_.size() > 1 && homes_->first_home(user) != number_) {
+      continue;
+    }
+    Server& server = *servers_[own++ % servers_.size()];
+    // Their last messages are spread over the time until they are idle.
+    const double age = static_cast<double>(index + 1) / static_cast<double>(connected);
+    connections_.connect(
+        user, server.number(), static_cast<ConnectionMap::Tick>(age * static_cast<double>(tick())));
+    ++server.connections;
+  }
 }
 
 ConnectionMap::Tick PushService::tick() const {
@@ -285,7 +194,17 @@ Endpoint* PushService::route(const Request& request, Host&, const Endpoint*) {
     return &server_for_new_connection();
   }
   const std::optional<std::uint32_t> server = connections_.server_of(request.user);
-  return server ? servers_[*server].get() : servers_[request.user % servers_.size()].get();
+  if (server) {
+    return servers_[*server].get();
+  }
+  // Any server that is up can pass a push on to a peer.
+  std::size_t index = request.user % servers_.size();
+  for (std::size_t left = peers_.size() > 1 ? servers_.size() : 0;
+       left > 0 && !servers_[index]->host().up();
+       --left) {
+    index = (index + 1) % servers_.size();
+  }
+  return servers_[index].get();
 }
 
 void PushService::prefetch_route(const Request& request) const {
@@ -305,15 +224,23 @@ PushService::Server& PushService::server_for_new_connection() {
 }
 
 void PushService::on_server_crash(Server& server) {
-  RandomStream waits(
-      region().seed(), server.address(), fmt::format("reconnect {}", returns_.size()));
-  std::vector<UserReturns::Return> returns;
-  returns.reserve(static_cast<std::size_t>(server.connections));
+  RandomStream waits(region().seed(), server.address(), fmt::format("reconnect {}", crashes_++));
+  std::vector<std::vector<UserReturns::Return>> by_place(devices_.size());
   connections_.for_each_on(server.number(), [&](std::uint64_t user) {
     const Duration wait = options_.reconnect_after.sample_duration(waits);
-    returns.push_back({add_checked(kernel().now(), wait), user});
+    by_place[homes_->place_of(user)].push_back({add_checked(kernel().now(), wait), user});
   });
-  returns_.push_back(std::make_unique<UserReturns>(way_to_connect(), std::move(returns)));
+  for (std::size_t place = 0; place < devices_.size(); ++place) {
+    Devices& devices = devices_[place];
+    auto begin = [&devices, returns = std::move(by_place[place])]() mutable {
+      devices.returns.push_back(std::make_unique<UserReturns>(devices.way, std::move(returns)));
+    };
+    if (Region& there = devices.way.phones.region(); &there == &region()) {
+      begin();
+    } else {
+      region().notify(there, Duration::zero(), std::move(begin));
+    }
+  }
 }
 
 void PushService::restart_statistics() {

@@ -5,8 +5,10 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/common/calls/reached_by_name.h"
 #include "models/common/servers/host_keys.h"
 #include "models/components/push_service/connection_map.h"
+#include "models/components/push_service/user_homes.h"
 #include "models/components/push_service/user_returns.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"
@@ -22,7 +24,10 @@ namespace napkin::components {
 /// pushes to them fail.
 ///
 /// With long polling, a message is the reply to a request for messages, and the user asks again.
-class PushService final : public Component {
+///
+/// Services in several regions that one name leads to are peers: they share their users, who
+/// connect through the name. A push to a user of another region is passed on to that region.
+class PushService final : public Component, public ReachedByName {
  public:
   static constexpr std::string_view kKind = "push_service";
   static constexpr std::string_view kSynonyms = "websocket websockets socket sockets sse";
@@ -55,6 +60,8 @@ class PushService final : public Component {
 
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
+  void report_warnings(std::vector<std::string>& warnings) const override;
+  void reach_by(const Name& name) override;
 
  private:
   friend void declare(Measures<PushService>& measures);
@@ -62,9 +69,27 @@ class PushService final : public Component {
   class Server;
   class IdleCheck;
 
+  /// The devices of the users of one place. Only the region of that place changes `returns`.
+  struct Devices {
+    PushConnect way;
+    std::unique_ptr<PollingDevices> polling{};
+    std::vector<std::unique_ptr<UserReturns>> returns{};
+  };
+
+  void find_peers();
+  void find_ways();
+  void add_first_connections();
+
+  [[nodiscard]] Devices& devices_of(std::uint64_t user) { return devices_[homes_->place_of(user)]; }
+
+  /// The peer that has the connection of `user`; null if it is this one, or if there is none.
+  [[nodiscard]] PushService* other_home(std::uint64_t user) const;
+  /// Sends the peers the news that a user has come or gone. False if that is no news.
+  bool announce(std::uint64_t user, bool is_here);
+  void learn(std::uint64_t user, std::size_t from, bool is_there);
+
   [[nodiscard]] Server& server_for_new_connection();
   void on_server_crash(Server& server);
-  [[nodiscard]] PushConnect way_to_connect();
   /// In seconds; the first connections are older than the run.
   [[nodiscard]] ConnectionMap::Tick tick() const;
   void close_idle();
@@ -72,13 +97,24 @@ class PushService final : public Component {
   Options options_;
   OperationId push_{};
   OperationId connect_{};
+  OperationId disconnect_{};
+  OperationId relay_{};  // a push from a peer
   CallTarget deliver_;
   std::optional<CallTarget> on_connect_;
-  ConnectionMap connections_;
+  ConnectionMap connections_{0, 0};
   std::vector<std::unique_ptr<Server>> servers_;
-  std::vector<std::unique_ptr<UserReturns>> returns_;
-  std::unique_ptr<PollingDevices> polling_;
   std::unique_ptr<IdleCheck> idle_check_;
+  std::int64_t crashes_ = 0;
+
+  std::vector<Component*> users_;  // by place
+  std::vector<Devices> devices_;   // likewise
+  std::vector<Name> names_;
+  std::vector<PushService*> peers_;  // with this one
+  std::size_t number_ = 0;           // among the peers
+  Duration news_delay_{0};           // the longest latency between peers
+  std::optional<UserHomes> homes_;
+  bool has_strangers_ = false;
+  bool lacks_name_ = false;
 };
 
 void declare(Declaration<PushService::Options>& keys);

@@ -38,7 +38,9 @@ UserReturns::~UserReturns() {
 void UserReturns::run() {
   const std::uint64_t user = returns_[next_++].user;
   schedule();
-  connect_.phones.tasks().start(connect_.connect(user));
+  if (connect_.phones.up()) {
+    connect_.phones.tasks().start(connect_.connect(user));
+  }
 }
 
 std::string UserReturns::describe() const {
@@ -47,7 +49,8 @@ std::string UserReturns::describe() const {
 
 void UserReturns::schedule() {
   if (next_ < returns_.size()) {
-    connect_.phones.kernel().schedule_at(returns_[next_].at, *this);
+    Kernel& kernel = connect_.phones.kernel();
+    kernel.schedule_at(std::max(returns_[next_].at, kernel.now()), *this);
   } else {
     returns_ = {};
   }

@@ -5,8 +5,12 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <set>
 #include <span>
 #include <unordered_map>
+#include <utility>
+
+#include <zlib.h>
 
 #include "models/algorithms/hash/digest.h"
 #include "models/algorithms/hash/mix.h"
@@ -16,6 +20,8 @@
 #include "models/structures/media/edited_file.h"
 #include "models/structures/media/named_blocks.h"
 #include "models/structures/structure_kind.h"
+#include "sim/base/ranges.h"
+#include "sim/random/math.h"
 
 namespace napkin::structures {
 
@@ -33,9 +39,12 @@ class Documents final : public StructureOf<Documents> {
     bool inserts = true;
     std::size_t block = 1;
     bool splits_by_content = false;
+    double entropy = 1;
   };
 
-  Documents(const Options& options, const CopyInfo& /*info*/) : options_(options) {}
+  Documents(const Options& options, const CopyInfo& /*info*/)
+      : options_(options),
+        letters_(static_cast<unsigned>(std::lround(math::pow(256, options.entropy)))) {}
 
   Reply edit(const Command& command) {
     EditedFile& file = changed(command).present;
@@ -62,19 +71,30 @@ class Documents final : public StructureOf<Documents> {
 
   Reply blocks(const Command& command) {
     const Document document = document_of(command.key);
-    const std::vector<std::byte> bytes = document.present.bytes();
-    const auto chunks =
-        options_.splits_by_content
-            ? algorithms::ContentChunker({.bytes_average = options_.block}).split(bytes)
-            : algorithms::split_into_blocks(bytes.size(), options_.block);
+    const std::vector<std::byte> bytes = document.present.bytes(letters_);
     std::vector<algorithms::BlockName> names;
-    names.reserve(chunks.size());
-    for (const auto& [offset, length] : chunks) {
-      names.push_back(
-          {.hash = algorithms::sha256(text_of(std::span(bytes).subspan(offset, length))),
-           .bytes = length});
+    for (const std::string_view block : blocks_of(bytes)) {
+      names.push_back({.hash = algorithms::sha256(block), .bytes = block.size()});
     }
     return reply_with_blocks(names, document.version);
+  }
+
+  /// Each block is compressed alone, so that the server can keep it alone.
+  Reply compress(const Command& command) {
+    const auto name_of = [](const auto& hash) {  // a list has only the first eight bytes
+      return std::pair(algorithms::digest_word(hash, 0), algorithms::digest_word(hash, 4));
+    };
+    std::set<std::pair<std::uint32_t, std::uint32_t>> wanted;
+    for (const algorithms::BlockName& block : blocks_in(command)) {
+      wanted.insert(name_of(block.hash));
+    }
+    const std::vector<std::byte> bytes = document_of(command.key).present.bytes(letters_);
+    std::uint64_t sum = 0;
+    for (const std::string_view block : blocks_of(bytes)) {
+      const bool is_wanted = wanted.erase(name_of(algorithms::sha256(block))) > 0;
+      sum += is_wanted ? compressed_size(block) : 0;
+    }
+    return {.value = sum};
   }
 
   /// The blocks of the signature have the square root of the size, as in rsync.
@@ -84,11 +104,11 @@ class Documents final : public StructureOf<Documents> {
       return algorithms::xxh64(text_of(bytes));
     };
     const Document document = document_of(command.key);
-    const std::vector<std::byte> saved = document.saved.bytes();
+    const std::vector<std::byte> saved = document.saved.bytes(letters_);
     const auto root = static_cast<std::uint32_t>(std::sqrt(static_cast<double>(saved.size())));
     const algorithms::BlockSignature signature(saved, std::max(root, kBlockMin), hash);
     const algorithms::Delta delta =
-        algorithms::make_delta(document.present.bytes(), signature, hash);
+        algorithms::make_delta(document.present.bytes(letters_), signature, hash);
     return {.value = delta.wire_bytes(), .version = signature.wire_bytes()};
   }
 
@@ -105,6 +125,27 @@ class Documents final : public StructureOf<Documents> {
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
   }
 
+  [[nodiscard]] std::vector<std::string_view> blocks_of(std::span<const std::byte> bytes) const {
+    const auto chunks =
+        options_.splits_by_content
+            ? algorithms::ContentChunker({.bytes_average = options_.block}).split(bytes)
+            : algorithms::split_into_blocks(bytes.size(), options_.block);
+    return collected(chunks, [bytes](const auto& chunk) {
+      const auto& [offset, length] = chunk;
+      return text_of(bytes.subspan(offset, length));
+    });
+  }
+
+  /// A block that would grow is sent as it is.
+  static std::size_t compressed_size(std::string_view block) {
+    const auto size = static_cast<uLong>(block.size());
+    uLongf length = compressBound(size);
+    std::vector<Bytef> packed(length);
+    const int status =
+        ::compress(packed.data(), &length, reinterpret_cast<const Bytef*>(block.data()), size);
+    return status == Z_OK ? std::min(length, size) : size;
+  }
+
   [[nodiscard]] Document document_of(std::uint64_t key) const {
     const auto known = changed_.find(key);
     const EditedFile first(key, options_.size);
@@ -116,6 +157,7 @@ class Documents final : public StructureOf<Documents> {
   }
 
   Options options_;
+  unsigned letters_;
   std::unordered_map<std::uint64_t, Document> changed_;  // never iterated
   std::uint64_t digest_ = 0;
 };
@@ -145,6 +187,10 @@ void declare(Declaration<Documents::Options>& keys) {
       .at_most("64MiB")
       .otherwise("4MiB")
       .help("size of a block; with split: content, the usual size, which is a power of two");
+  keys.ratio("entropy", &Options::entropy)
+      .at_least("10%")
+      .otherwise("100%")
+      .help("share of each byte that is information; no compression reaches a smaller size");
   keys.check([](const Options& options, const KeyPlaces& places) {
     if (options.splits_by_content && !std::has_single_bit(options.block)) {
       places.error("block",
@@ -165,6 +211,11 @@ void declare(Operations<Documents>& operations) {
       .unlogged()
       .returns(Result::kList)
       .help("returns the hashes of its blocks, for a block_store; .version is that of save, or 0");
+  operations.add("compress", &Documents::compress)
+      .unlogged()
+      .returns(Result::kNumber)
+      .help(
+          "returns the bytes that zlib makes of the blocks in the value, such as the missing ones");
   operations.add("delta", &Documents::delta)
       .unlogged()
       .returns(Result::kNumber)

@@ -18,7 +18,7 @@ void EditedFile::apply(const Edit& edit) {
   size_ = size_ - edit.removed + edit.added;
 }
 
-std::vector<std::byte> EditedFile::bytes() const {
+std::vector<std::byte> EditedFile::bytes(unsigned letters) const {
   constexpr std::size_t kWord = sizeof(std::uint64_t);
   std::vector<std::byte> bytes(size_);
   std::byte* out = bytes.data();
@@ -32,6 +32,9 @@ std::vector<std::byte> EditedFile::bytes() const {
       out += count;
       at += count;
     }
+  }
+  for (std::size_t index = 0; letters < 256 && index < bytes.size(); ++index) {
+    bytes[index] = static_cast<std::byte>(std::to_integer<unsigned>(bytes[index]) * letters >> 8U);
   }
   return bytes;
 }

@@ -26,8 +26,8 @@ class EditedFile {
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  /// O(size).
-  [[nodiscard]] std::vector<std::byte> bytes() const;
+  /// O(size). Each byte is one of `letters` values, so fewer than 256 can be compressed.
+  [[nodiscard]] std::vector<std::byte> bytes(unsigned letters = 256) const;
 
  private:
   struct Piece {

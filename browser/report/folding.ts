@@ -1,0 +1,55 @@
+// Which components of the diagram share a box, and the calls between the boxes.
+import type {Call, Component, ReplayData} from './data';
+
+/** A diagram with more components begins with folded regions. */
+const UNFOLDED_MAX = 14;
+
+/** One component, or all those of a folded region. */
+export interface Node {
+  name: string;
+  isFolded: boolean;
+  components: Component[];
+}
+
+/** The regions that have several components, if the system has several regions. */
+export function foldableRegions({components}: ReplayData): string[] {
+  const regions = [...new Set(components.map(one => one.region).filter(Boolean))];
+  return regions.length < 2 ? [] : regions.filter(name => components.filter(one => one.region === name).length > 1);
+}
+
+export const foldedAtFirst = (data: ReplayData) =>
+  new Set(data.components.length > UNFOLDED_MAX ? foldableRegions(data) : []);
+
+const sumOf = (one: number[], other: number[]) =>
+  (one.length < other.length ? other : one).map((_, frame) => (one[frame] ?? 0) + (other[frame] ?? 0));
+
+const totalOf = (call?: Call) => call?.sent.reduce((sum, step) => sum + step, 0) ?? 0;
+
+/**
+ * Between a folded region and another box, only the direction with more requests has an arrow. The health checks of a
+ * name server have none, and neither have the messages between the copies of one component.
+ */
+export function folded({components, calls}: ReplayData, regions: Set<string>): {nodes: Node[]; calls: Call[]} {
+  const nodes: Node[] = [];
+  const numbers = components.map(component => {
+    const isFolded = regions.has(component.region);
+    const known = isFolded ? nodes.findIndex(node => node.isFolded && node.name === component.region) : -1;
+    if (known >= 0) nodes[known].components.push(component);
+    else nodes.push({name: isFolded ? component.region : component.name, isFolded, components: [component]});
+    return known >= 0 ? known : nodes.length - 1;
+  });
+  const touchesFolded = ({from, to}: Call) => nodes[from].isFolded || nodes[to].isFolded;
+  const stemOf = ({name, region}: Component) => name.split('.').filter(step => step !== region).join('.');
+  const joined = new Map<string, Call>();
+  for (const call of calls) {
+    const own = {...call, from: numbers[call.from], to: numbers[call.to]};
+    const [caller, called] = [components[call.from], components[call.to]];
+    const isHidden = own.from === own.to || own.sent.length === 0 || caller.kind === 'dns' ||
+      stemOf(caller) === stemOf(called);
+    if (touchesFolded(own) && isHidden) continue;
+    const {sent, failed} = joined.get(`${own.from} ${own.to}`) ?? {sent: [], failed: []};
+    joined.set(`${own.from} ${own.to}`, {...own, sent: sumOf(sent, own.sent), failed: sumOf(failed, own.failed)});
+  }
+  const isMain = (call: Call) => totalOf(call) >= totalOf(joined.get(`${call.to} ${call.from}`));
+  return {nodes, calls: [...joined.values()].filter(call => !touchesFolded(call) || isMain(call))};
+}

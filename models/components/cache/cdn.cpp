@@ -1,0 +1,93 @@
+#include "models/components/cache/cdn.h"
+
+#include "models/components/cache/server.h"
+
+namespace napkin::components {
+
+namespace {
+
+const ComponentRegistration<Cdn> registration;
+
+CacheOptions edge_of(const Cdn::Options& options) {
+  constexpr std::int64_t kRequestBytes = 200;
+  CacheOptions edge;
+  edge.shard_by = "modulo";
+  edge.memory.policy = "lru";
+  edge.memory.memory = options.memory;
+  edge.memory.ttl = options.ttl;
+  edge.warm = options.warm;
+  edge.behind.emplace();
+  edge.behind->call = options.origin;
+  edge.behind->bytes = kRequestBytes;
+  edge.behind->timeout = options.timeout;
+  edge.lease = options.timeout.time;  // one request for an object goes to the origin at a time
+  edge.host.cores = Station::kUnbounded;
+  edge.host.bandwidth = options.bandwidth.value_or(0);
+  return edge;
+}
+
+ComponentContext outside(ComponentContext context) {
+  context.is_outside = true;
+  return context;
+}
+
+}  // namespace
+
+void declare(Declaration<Cdn::Options>& keys) {
+  using Options = Cdn::Options;
+  keys.about("A content delivery network: a cache near the users of each place, paid by use");
+  keys.key("origin", &Options::origin, values::call_reference())
+      .required()
+      .help("operation that an edge calls for an object that it lacks, such as pictures.get");
+  keys.key("timeout", &Options::timeout, call_timeout_value())
+      .more_than("0s")
+      .otherwise("30s")
+      .role(KeyRole::kTimeout)
+      .help("how long an edge waits for the origin");
+  keys.bytes("memory", &Options::memory)
+      .at_least("1B")
+      .otherwise("1TB")
+      .help("bytes that each edge keeps; the least recently used objects go first");
+  keys.duration("ttl", &Options::ttl)
+      .more_than("0s")
+      .otherwise("24h")
+      .role(KeyRole::kLifetime)
+      .help("how long an edge keeps an object");
+  keys.object("warm", &Options::warm)
+      .help("objects that each edge has from the start; default: it is empty");
+  keys.bandwidth("bandwidth", &Options::bandwidth)
+      .more_than("0bps")
+      .help("of each edge; default: unlimited");
+  keys.money("transfer_price", &Options::transfer_price)
+      .otherwise("$0.085")
+      .role(KeyRole::kTransferPrice)
+      .help("price of a GB that users get; the data from the origin is free");
+}
+
+Profile Cdn::profile(const Options& options) {
+  const Profile cache = Cache::profile(edge_of(options));
+  Profile profile;
+  profile.operations = {cache.operations.front()};
+  profile.operations.front().works.clear();
+  profile.operations.front().forwards_reply = true;
+  profile.limits = cache.limits;
+  profile.memory_needs = cache.memory_needs;
+  profile.charges = {.requests = {{"get", "cdn.requests"}}};
+  return profile;
+}
+
+Cdn::Cdn(const ComponentContext& context, const Options& options)
+    : Cache(outside(context), edge_of(options)) {
+  hosts().front()->set_party(Party::kEdge);
+}
+
+void declare(Actions<Cdn>& actions) {
+  actions.add("clear", &Cdn::clear).help("all edges lose their objects, as after a purge");
+}
+
+void declare(Measures<Cdn>& measures) {
+  add_cache_measures(
+      measures, [](const Cdn& cdn, std::size_t edge) { return cdn.server(edge).cache_counts(); });
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,187 @@
+#include "models/components/dns/dns.h"
+
+#include <algorithm>
+
+#include "models/common/calls/reached_by_name.h"
+#include "models/common/client/callee.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::components {
+
+namespace {
+
+const ComponentRegistration<Dns> registration;
+
+}  // namespace
+
+Dns::Dns(const ComponentContext& context, const Options& options)
+    : Component(context), options_(options), random_(random("answers")) {
+  Host::Options host;
+  host.name = name();
+  host.in_data_centre = false;
+  add_host(host);
+}
+
+Dns::~Dns() = default;
+
+void Dns::connect(const Directory& directory) {
+  const Directory by_full_name = directory.seen_from({});
+  checker_ =
+      std::make_unique<HealthChecker>(*hosts().front(), options_.check.rules(), std::nullopt);
+  for (std::size_t index = 0; index < options_.destinations.size(); ++index) {
+    add_addresses(index, by_full_name);
+  }
+  for (const std::string& operation : by_full_name.profile(name()).operation_names()) {
+    const auto [entry, is_new] = records_.try_emplace(options_.having(operation));
+    if (is_new) {
+      fill(entry->second, entry->first, by_full_name);
+    }
+    record_of_[directory.operations().id(operation)] = &entry->second;
+  }
+}
+
+void Dns::add_addresses(std::size_t destination, const Directory& directory) {
+  const Destination& own = options_.destinations[destination];
+  Component* const component = directory.find(own.component.name);
+  if (auto* const callee = dynamic_cast<Callee*>(component)) {
+    const bool evades = options_.check.fail_open_below <= 0.01;
+    callee->note_caller(evades, evades);
+  }
+  const std::vector<Endpoint*>& servers = component->endpoints();
+  for (Endpoint* const server : servers) {
+    const Region& there = server->host().region();  // a component may span regions
+    Address& address = addresses_.emplace_back(Address{
+        .component = component,
+        .server = server,
+        .destination = destination,
+        .distance = &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean(),
+        .weight = own.weight / static_cast<double>(servers.size())});
+    checker_->watch(
+        *server,
+        [this, &address](bool is_up) { on_check(address, is_up); },
+        own.has_check_call ? options_.check.operation(directory) : std::nullopt);
+  }
+}
+
+void Dns::fill(Record& record,
+               const std::vector<std::size_t>& destinations,
+               const Directory& directory) {
+  record.resolvers.resize(static_cast<std::size_t>(options_.resolvers));
+  for (Address& address : addresses_) {
+    if (std::ranges::count(destinations, address.destination) > 0) {
+      record.addresses.push_back(&address);
+    }
+  }
+  const ReachedByName::Name own{
+      .server = this,
+      .targets = collected(destinations,
+                           [&](std::size_t index) {
+                             return directory.find(options_.destinations[index].component.name);
+                           }),
+      .shares = options_.shares_of(destinations)};
+  const auto keeping =
+      collected(own.targets, [](Component* one) { return dynamic_cast<ReachedByName*>(one); });
+  record.keeps_connections = std::ranges::count(keeping, nullptr) == 0;
+  for (ReachedByName* const target :
+       record.keeps_connections ? keeping : std::vector<ReachedByName*>()) {
+    target->reach_by(own);
+  }
+}
+
+void Dns::on_check(Address& address, bool is_up) {
+  if (address.is_up == is_up) {
+    return;
+  }
+  const std::ptrdiff_t open_before = open_records();
+  address.is_up = is_up;
+  record_decision(
+      region(), is_up ? DecisionType::kReturned : DecisionType::kEjected, address.server->host());
+  if (open_records() > open_before) {
+    record_decision(region(), DecisionType::kFailedOpen, *hosts().front());
+  }
+}
+
+std::ptrdiff_t Dns::open_records() const {
+  return std::ranges::count_if(records_,
+                               [this](const auto& one) { return fails_open(one.second); });
+}
+
+/// If no address passes its checks, the checks are probably at fault.
+bool Dns::fails_open(const Record& record) const {
+  const auto up = static_cast<double>(std::ranges::count_if(record.addresses, &Address::is_up));
+  return up == 0 ||
+         up / static_cast<double>(record.addresses.size()) < options_.check.fail_open_below;
+}
+
+/// The answer of the name server: an address that passes its checks, or any if it fails open.
+Dns::Address& Dns::choose(const Record& record) {
+  std::vector<Address*> known = record.addresses;
+  if (!fails_open(record)) {
+    std::erase_if(known, [](const Address* one) { return !one->is_up; });
+  }
+  if (options_.answer == Answer::kNearest) {
+    const double nearest = (*std::ranges::min_element(known, {}, &Address::distance))->distance;
+    std::erase_if(known, [nearest](const Address* one) { return one->distance > nearest; });
+  }
+  double weights = 0;
+  for (const Address* const one : known) {
+    weights += one->weight;
+  }
+  double rest = random_.uniform() * weights;
+  auto chosen = known.begin();
+  while (rest >= (*chosen)->weight && *chosen != known.back()) {
+    rest -= (*chosen)->weight;
+    ++chosen;
+  }
+  return **chosen;
+}
+
+Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
+  Resolver& resolver = record.resolvers[user % record.resolvers.size()];
+  const Time now = kernel().now();
+  if (now >= resolver.expires) {
+    // Other callers have asked before the start of the run, so the first answer expires earlier.
+    const double left = resolver.answer == nullptr ? random_.uniform() : 1;
+    resolver.answer = &choose(record);
+    resolver.expires =
+        add_checked(now, Law::to_duration(left * static_cast<double>(options_.ttl.count())));
+    ++lookups_;
+  }
+  return *resolver.answer;
+}
+
+Target& Dns::client_for(Host& caller, const Request& request) {
+  Record& record = *record_of_.at(request.operation);
+  if (record.keeps_connections && &caller.region() == &region()) {
+    return *look_up(record, request.user).component;
+  }
+  return *this;
+}
+
+Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
+  if (&caller.region() != &region()) {
+    has_distant_callers_ = true;
+    return nullptr;
+  }
+  Record& record = *record_of_.at(request.operation);
+  return record.addresses.empty() ? nullptr : look_up(record, request.user).server;
+}
+
+void Dns::report_warnings(std::vector<std::string>& warnings) const {
+  if (addresses_.empty()) {
+    warnings.push_back(name() + " has no address, so all calls fail; name servers in its key to");
+  }
+  if (has_distant_callers_) {
+    warnings.push_back(name() +
+                       " has callers in other regions, which get no answer; call the name without "
+                       "a region");
+  }
+}
+
+void declare(Measures<Dns>& measures) {
+  measures.total("lookups", "lookups", [](const Dns& dns) { return Reading(dns.lookups_); })
+      .of_run()
+      .help("questions of resolvers whose answer had expired");
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,113 @@
+#pragma once
+
+#include <cstdint>  // int64_t, uint64_t
+#include <deque>    // deque
+#include <map>      // map
+#include <memory>   // unique_ptr
+#include <string>   // string
+#include <vector>   // vector
+
+#include "models/common/client/probe.h"
+#include "models/common/servers/health_check.h"
+#include "sim/component/component_kind.h"
+#include "sim/component/directory.h"
+
+namespace napkin::components {
+
+/// A name with addresses in several regions. Callers send their requests straight to the address
+/// that their resolver has cached.
+///
+/// The name server is in no data centre. It checks the addresses from where its callers are. A
+/// resolver keeps its answer for the time to live, so a caller goes on calling a dead address until
+/// this time is over. A lookup takes no time.
+class Dns final : public Component {
+ public:
+  static constexpr std::string_view kKind = "dns";
+  static constexpr Site kSite = Site::kNearCallers;
+
+  enum class Answer : std::uint8_t { kNearest, kWeighted };
+
+  /// A component that the name leads to.
+  struct Destination {
+    PartReference component;
+    std::vector<std::string> operations{};
+    double weight = 1;
+    double distance = 0;  ///< mean latency from here, in nanoseconds
+    bool has_check_call = false;
+  };
+
+  struct Options {
+    std::vector<PartReference> to;
+    Answer answer = Answer::kNearest;
+    std::vector<std::int64_t> weights;
+    Duration ttl{0};
+    std::int64_t resolvers = 1;
+    HealthCheckKeys check;
+    std::vector<Destination> destinations;  ///< of `to`, once all components are known
+
+    /// The indices of the destinations that have an operation.
+    [[nodiscard]] std::vector<std::size_t> having(const std::string& operation) const;
+
+    /// The share of the answers for each of these destinations, while all are healthy.
+    [[nodiscard]] std::vector<double> shares_of(const std::vector<std::size_t>& indices) const;
+  };
+
+  [[nodiscard]] static Options completed(Options options, const Neighbours& others);
+  [[nodiscard]] static Profile profile(const Options& options);
+
+  Dns(const ComponentContext& context, const Options& options);
+  ~Dns() override;
+
+  void connect(const Directory& directory) override;
+  [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
+  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
+  void report_warnings(std::vector<std::string>& warnings) const override;
+
+ private:
+  friend void declare(Measures<Dns>& measures);
+
+  struct Address {
+    Component* component = nullptr;
+    Endpoint* server = nullptr;
+    std::size_t destination = 0;
+    double distance = 0;
+    double weight = 1;  ///< its share of the weight of its destination
+    bool is_up = true;  ///< by its health checks
+  };
+
+  struct Resolver {
+    Address* answer = nullptr;  ///< null: it was never asked
+    Time expires{0};
+  };
+
+  /// The addresses of all operations that have the same destinations. A user has one answer for
+  /// them.
+  struct Record {
+    std::vector<Address*> addresses{};
+    std::vector<Resolver> resolvers{};
+    bool keeps_connections = false;  ///< see ReachedByName
+  };
+
+  void add_addresses(std::size_t destination, const Directory& directory);
+  void fill(Record& record,
+            const std::vector<std::size_t>& destinations,
+            const Directory& directory);
+  [[nodiscard]] Address& look_up(Record& record, std::uint64_t user);
+  [[nodiscard]] Address& choose(const Record& record);
+  [[nodiscard]] bool fails_open(const Record& record) const;
+  [[nodiscard]] std::ptrdiff_t open_records() const;
+  void on_check(Address& address, bool is_up);
+
+  Options options_;
+  RandomStream random_;
+  std::deque<Address> addresses_;
+  std::map<std::vector<std::size_t>, Record> records_;  // by their destinations
+  std::map<OperationId, Record*> record_of_;
+  std::unique_ptr<HealthChecker> checker_;
+  std::int64_t lookups_ = 0;
+  bool has_distant_callers_ = false;
+};
+
+void declare(Declaration<Dns::Options>& keys);
+
+}  // namespace napkin::components

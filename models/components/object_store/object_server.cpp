@@ -1,0 +1,141 @@
+#include "models/components/object_store/object_server.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/net/call.h"
+#include "sim/net/world.h"
+
+namespace napkin::components {
+
+namespace {
+
+constexpr Duration kPeerTimeout = 5s;  // besides the time for the bytes
+
+}  // namespace
+
+ObjectServer::ObjectServer(Host& host, Bucket& bucket, const ObjectStore::Options& options)
+    : Endpoint(host, host.name()),
+      bucket_(bucket),
+      options_(options),
+      random_(host.region().seed(), host.name(), "latency"),
+      get_(host.region().world().operations().id("get")),
+      delete_(host.region().world().operations().id("delete")),
+      copy_(host.region().world().operations().id("copy")),
+      ask_(host.region().world().operations().id("ask")) {
+  for (Bucket::Peer& peer : bucket.peers) {
+    host.run_in_background([this, &peer] { return repeat_copies(peer); });
+  }
+}
+
+Task<Reply> ObjectServer::handle(const Request& request, Packet&) {
+  return request.operation == get_ || request.operation == ask_ ? get(request) : write(request);
+}
+
+Duration ObjectServer::time_for(std::uint32_t bytes) {
+  return add_saturating(options_.latency.sample_duration(random_),
+                        Law::to_duration(8e9 * bytes / options_.bandwidth));
+}
+
+/// A key that is unknown here may be on its way from another region. If that one does not answer,
+/// the object may still exist, so the read fails.
+Task<Reply> ObjectServer::get(const Request& request) {
+  const std::optional<StoredObject> object = bucket_.find(request.key);
+  const bool exists = object && !object->is_deleted;
+  const Time since = now();
+  co_await host().sleep(time_for(exists ? object->bytes : 0));
+  host().note(request.trace, TimeCause::kWork, since);
+  if (exists) {
+    co_return Reply{.bytes = object->bytes, .value = object->value};
+  }
+  Status status = Status::kNotFound;
+  for (Bucket::Peer& peer : bucket_.peers) {
+    if (object || request.operation == ask_) {
+      break;
+    }
+    Request question{.operation = ask_,
+                     .key = request.key,
+                     .deadline = request.deadline,
+                     .trace = request.trace};
+    const Reply reply = co_await ask(peer, std::move(question));
+    if (reply.ok()) {
+      co_return reply;
+    }
+    status = is_answer(reply.status) ? status : Status::kUnavailable;
+  }
+  Reply failure = Reply::failed(status);
+  failure.inherited = status == Status::kUnavailable;
+  co_return failure;
+}
+
+Task<Reply> ObjectServer::write(const Request& request) {
+  const bool is_delete = request.operation == delete_;
+  const Time since = now();
+  co_await host().sleep(time_for(is_delete ? 0 : request.bytes));
+  host().note(request.trace, TimeCause::kWork, since);
+  if (request.operation == copy_) {
+    bucket_.store(request.key, request.content.as<StoredObject>());
+    co_return Reply{};
+  }
+  bucket_.store(request.key,
+                {.value = request.value,
+                 .bytes = is_delete ? 0 : request.bytes,
+                 .is_deleted = is_delete,
+                 .written = now(),
+                 .writer = bucket_.number()});
+  for (Bucket::Peer& peer : bucket_.peers) {
+    peer.unsent[request.key] = now();
+    host().tasks().spawn(start_copy(peer, request.key));
+  }
+  co_return Reply{};
+}
+
+/// Calls the entrances of another region, one after the other, until one of them answers.
+Task<Reply> ObjectServer::ask(Bucket::Peer& peer, Request request) {
+  const Duration wait =
+      add_saturating(kPeerTimeout, Law::to_duration(8e9 * request.bytes / options_.bandwidth));
+  Reply reply = Reply::failed(Status::kUnavailable);
+  for (std::size_t turn = 0; turn < peer.servers.size() && !is_answer(reply.status); ++turn) {
+    Endpoint& server = *peer.servers[(host().zone() + turn) % peer.servers.size()];
+    reply = co_await Call(host(), server, request, add_saturating(now(), wait));
+  }
+  co_return reply;
+}
+
+Task<bool> ObjectServer::copy(Bucket::Peer& peer, std::uint64_t key) {
+  const StoredObject object = *bucket_.find(key);
+  Request request{.operation = copy_, .bytes = object.bytes, .key = key};
+  request.content = Content::of(object);
+  const Reply reply = co_await ask(peer, std::move(request));
+  if (reply.ok() && object.replaces(*bucket_.find(key))) {
+    peer.unsent.erase(key);
+  }
+  co_return reply.ok();
+}
+
+Task<void> ObjectServer::start_copy(Bucket::Peer& peer, std::uint64_t key) {
+  static_cast<void>(co_await copy(peer, key));
+}
+
+/// Tries one late copy from time to time, and all others when the region answers again.
+Task<void> ObjectServer::repeat_copies(Bucket::Peer& peer) {
+  while (true) {
+    co_await host().sleep(kPeerTimeout);
+    const Time late = now() - kPeerTimeout;
+    const auto first =
+        std::ranges::find_if(peer.unsent, [late](const auto& one) { return one.second < late; });
+    if (first == peer.unsent.end()) {
+      continue;
+    }
+    first->second = now();
+    const bool has_answered = co_await copy(peer, first->first);
+    for (auto& [key, attempt] : peer.unsent) {
+      if (has_answered && attempt < late) {
+        attempt = now();
+        host().tasks().spawn(start_copy(peer, key));
+      }
+    }
+  }
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,112 @@
+#include "models/components/push_service/push_server.h"
+
+#include <optional>
+
+#include "sim/net/call.h"
+
+namespace napkin::components {
+
+PushService::Server::Server(PushService& service, std::uint32_t number, Host& host)
+    : KeyedServer(host, host.name()),
+      service_(service),
+      number_(number),
+      costs_(host.region().seed(), host.name(), "cost") {
+  host.add_listener(*this);
+}
+
+Task<Reply> PushService::Server::handle(const Request& request, Packet& packet) {
+  if (request.operation == service_.connect_) {
+    return accept(request);
+  }
+  if (has_keys(request)) {
+    return handle_each(request, packet, &Request::user);
+  }
+  return request.operation == service_.disconnect_ ? disconnect(request) : push(request);
+}
+
+void PushService::Server::end_connection(std::uint64_t user) {
+  --connections;
+  if (!service_.options_.long_polling) {
+    service_.announce(user, false);
+  } else if (host().up()) {
+    post(host(),
+         *service_.devices_of(user).polling,
+         {.operation = service_.connect_, .key = user, .user = user});
+  }
+}
+
+Task<Reply> PushService::Server::push(const Request& request) {
+  service_.connections_.prefetch(request.user);
+  const Duration cost = service_.options_.push.sample_duration(costs_);
+  const ServiceOutcome outcome = co_await host().work(cost, request.trace);
+  if (outcome != ServiceOutcome::kServed) {
+    co_return Reply::failed(Status::kOverloaded);
+  }
+  if (service_.connections_.server_of(request.user) != number_) {
+    PushService* const home = service_.other_home(request.user);
+    if (home != nullptr && request.operation != service_.relay_) {
+      co_return co_await relay(request, *home);
+    }
+    ++wasted;
+    co_return Reply::failed(Status::kNotFound);
+  }
+  send(service_.deliver_, request);
+  if (service_.options_.long_polling) {
+    service_.connections_.disconnect(request.user, number_);
+    end_connection(request.user);
+  } else if (service_.options_.idle_after) {
+    service_.connections_.touch(request.user, service_.tick());
+  }
+  co_return Reply{};
+}
+
+Task<Reply> PushService::Server::relay(Request request, PushService& home) {
+  constexpr Duration kTimeout = 1s;
+  request.operation = service_.relay_;
+  co_return co_await Call(host(), home, request, add_checked(host().kernel().now(), kTimeout));
+}
+
+/// Messages to a user who has moved go astray until all regions know of it. So the device fetches
+/// the missed ones only after that time.
+Task<Reply> PushService::Server::accept(const Request& request) {
+  const Duration cost = service_.options_.connect.sample_duration(costs_);
+  const ServiceOutcome outcome = co_await host().work(cost, request.trace);
+  if (outcome != ServiceOutcome::kServed) {
+    co_return Reply::failed(Status::kOverloaded);
+  }
+  if (const auto before = service_.connections_.connect(request.user, number_, service_.tick())) {
+    --service_.servers_[*before]->connections;
+  }
+  ++connections;
+  if (service_.announce(request.user, true)) {
+    const Time since = host().kernel().now();
+    co_await host().sleep(service_.news_delay_);
+    host().note(request.trace, TimeCause::kWaiting, since);
+  }
+  if (service_.on_connect_) {
+    send(*service_.on_connect_, request);
+  }
+  co_return Reply{};
+}
+
+Task<Reply> PushService::Server::disconnect(const Request& request) {
+  if (service_.connections_.disconnect(request.user, number_)) {
+    --connections;
+    service_.announce(request.user, false);
+  }
+  return work_then_reply(host(), Duration::zero(), request.trace, Reply{});
+}
+
+void PushService::Server::send(const CallTarget& target, Request message) {
+  message.operation = target.operation;
+  message.deadline = kTimeMax;  // the sender of the push does not wait for the device
+  post(host(), *target.component, message);
+}
+
+/// Restarts empty; users who have not reconnected elsewhere are offline.
+void PushService::Server::host_restarted() {
+  service_.connections_.disconnect_all(number_);
+  connections = 0;
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,54 @@
+# yaml-language-server: $schema=../napkin.schema.json
+# Eight shards become nine. Who gives the new shard its rows, and what do their users notice?
+#
+#   slots   360 slots, and each shard has one arc of them. The new shard takes slots from two neighbours.
+#   ring    each shard has 1,000 points on a ring. The new shard takes a little from all eight.
+#
+# Both databases copy at the same speed, and are 50% busy before. Estimate: 10 MB/s of rows with 1 kB are 10,000 rows
+# a second. At 80 us for each, that is 0.8 cores: 40% more for each of two donors, or 10% more for each of eight.
+#
+# Source: rule of thumb; DeCandia and others, "Dynamo", 2007, section 4.2.
+napkin: 1
+name: Donors of a new shard
+about: Without virtual nodes, two shards serve the whole move, and their users wait.
+
+params: {copy: 10MB/s}
+
+components:
+  slot_users: {kind: clients, users: 3M, arrivals: {poisson: 1k/s}, requests: [{call: slots.read, as: by_slots}]}
+  ring_users: {kind: clients, users: 3M, arrivals: {poisson: 1k/s}, requests: [{call: ring.read, as: by_ring}]}
+  slots: {kind: sql, shards: 8, shard_by: slot_ring, cores: 1, rows: 3M, row_bytes: 1kB, read: {exponential: 4ms}}
+  ring:
+    {kind: sql, shards: 8, shard_by: ring, virtual_nodes: 1000, cores: 1, rows: 3M, row_bytes: 1kB,
+     read: {exponential: 4ms}}
+
+run: {seed: 1, duration: 30s}
+
+timeline:
+  - {at: 10s, do: slots.reshard, with: &move {shards: 9, copy: "{copy}", row_work: 80us}}
+  - {at: 10s, do: ring.reshard, with: *move}
+
+expect:
+  - p99(by_slots, 0s..10s) < 50ms
+  - p99(by_ring, 11s..30s) < 50ms
+  - p99(slots.shard[3], 11s..30s) > 60ms            # the users of a donor
+  - "utilisation(slots.shard[3], 11s..30s) > 80%"
+  - "utilisation(slots.shard[4], 11s..30s) < 55%"   # no neighbour of the new shard
+  - "utilisation(ring.shard[0], 11s..30s) < 68%"
+  - "utilisation(ring.shard[4], 11s..30s) > 55%"
+
+fails_without:
+  virtual nodes: [components.ring.shard_by=slot_ring]
+  the move: ['timeline=[]']
+
+questions:
+  - ask: What does the move cost the users?
+    answer: With slots, a quarter of them wait much longer. With virtual nodes, all wait a little longer.
+    runs:
+      - set: []
+        shows: {"p99(by_slots, 0s..10s)": 1ms, "p99(by_slots, 11s..30s)": 1ms, "p99(by_ring, 11s..30s)": 1ms}
+  - ask: Does a slower copy help the slots?
+    answer: Yes. At a quarter of the speed, each donor has the load that virtual nodes give it, for four times as long.
+    runs:
+      - set: [params.copy=2.5MB/s]
+        shows: {"p99(by_slots, 11s..30s)": 1ms}

@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../napkin.schema.json
+# A hundredth of chat.yaml: the same tiers, timeline and objectives, with a hundredth of the users and of the servers.
+# Each tier keeps its three regions, and each server has the load that it has in the whole system.
+napkin: 1
+extends: chat.yaml
+name: The whole system, as a slice
+about: A chat with every tier goes through a peak, a failover, a resharding and the loss of a region.
+
+params: {daily_users: 1M, servers: 1}
+
+fails_without:
+  the health checks of DNS: [groups.edge.components.names.check.every=1h]
+  the balancers: ['groups.edge.components.names.to=[web.api, push.sockets]']
+  the autoscaler: [groups.web.components.scaler.every=1h]
+  the CDN: ['groups.users.components.phones.requests[2].call=media.pictures.get']
+  the copies of the object store: ['groups.media.components.pictures.regions=[east]']
+  the caches: ['groups.cache.components.profiles.memory=1kB']
+  the replicas of the database: ['groups.sql.components.inboxes.regions={east: 3, west: 0, south: 0}']
+  the quorum: ['groups.store.components.texts.w=3']
+  the copies of the queue: [groups.queue.components.outbox.replicas=1, groups.queue.components.outbox.in_sync_min=1]
+  the workers: ['groups.queue.components.workers.on.wake=[]']
+  the reconnection of the phones: [groups.push.components.sockets.reconnect_after=1h]
+  the memory of the phones: ['groups.users.components.phones.on.wake[5].value=ids']
