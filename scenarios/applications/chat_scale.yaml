@@ -27,7 +27,7 @@ napkin: 1
 name: Chat at scale
 about: Chat servers and push servers die. Each text is shown once, and in the order of its channel.
 
-params: {users: 50M, texts: 10k/s, servers: 10}
+params: {users: 50M, texts: 10k/s, talkers: 500, servers: 10}
 
 components:
   phones:
@@ -73,7 +73,7 @@ components:
                   steps: [{call: shown.add, key: 0}, {call: phones.show, value: last + 1}]
                 - steps: []
       show: []                                      # the screen
-  talkers: {kind: clients, users: "{texts * 50ms}", arrivals: {constant: "{0.1 * texts}"}, calls: phones.write}
+  talkers: {kind: clients, users: "{talkers}", arrivals: {constant: "{0.1 * texts}"}, calls: phones.write}
 
   discovery: {kind: registry, timeout: 1s}
   clocks: {kind: clients, users: "{servers}", arrivals: {each_user: 250ms}, calls: chat.beat}
@@ -94,7 +94,7 @@ components:
     brokers: 4
     partitions: 64
     consumers:
-      - {call: push.deliver, workers: "{texts * 1s}", in_order: false, attempts: 1000, retry_delay: 500ms}
+      - {call: push.deliver, workers: 10k, in_order: false, attempts: 1000, retry_delay: 500ms}
   push:                                             # each server has the connections of its users
     kind: service
     replicas: 12
@@ -134,12 +134,12 @@ questions:
     answer: Some users see an error, although a part of these texts has arrived, and only the answer was lost.
     runs:
       - set: ['phones.on.write[1].retry.retries=0']
-        shows: {error_rate(write): 5.34%}
+        shows: {error_rate(write): 5.15%}
   - ask: How often must a phone wait for an earlier text?
     answer: In a busy channel, a lost text is overtaken before it is sent again. Then the phone asks the history.
     runs:
       - set: ['expect=[completed(chat.fetch) == 0]']
-        shows: {completed(chat.fetch): 885}
+        shows: {completed(chat.fetch): 789}
   - ask: Why do the phones not ask every five seconds for new texts?
     answer: 50M users would ask 10M times a second, for 10,000 texts. Here 50,000 users ask 10,000 times.
     runs:

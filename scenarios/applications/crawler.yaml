@@ -26,9 +26,7 @@ napkin: 1
 name: Web crawler
 about: 240 threads follow links for two minutes. A crawler and a part of the frontier die.
 
-params:
-  threads: 240
-  part: "{threads / 24}"                                # scales the hosts and the objectives
+params: {threads: 240}                                  # the hosts and the objectives grow with them
 
 workload:
   page: {average: "{1G / 30d}", peak: 2, stored: 500kB, kept_for: 5y}
@@ -38,7 +36,7 @@ components:
     kind: clients
     population: "{threads}"
     calls: crawlers.crawl
-    key: {zipf: {n: "{10k * part}", s: 0}}                         # a host to begin with
+    key: {zipf: {n: "{400 * threads}", s: 0}}           # a host to begin with
     timeout: 20s
   crawlers:
     kind: service
@@ -64,7 +62,7 @@ components:
         - {wait: {p50: 500ms, p99: 2s}}                 # the site and its network
         - {work: 5ms}                                   # find the links
         - branch:
-            - when: "key < {20G * part}"
+            - when: "key < {threads * 1G}"
               steps: [{call: frontier.revisit, value: page.version, retry: {retries: 20, cap: 500ms}}]
             - steps: []
         - {call: texts.contains, key: page.version, on: {ok: [{return: ok}]}}
@@ -75,7 +73,7 @@ components:
   frontier:
     kind: frontier
     of: web
-    hosts: "{60 * part}"                                        # on each shard
+    hosts: "{3 * threads}"                              # on each shard
     longest_url: 60B
     revisit_after: 10s
     shards: 2
@@ -85,7 +83,9 @@ components:
   dns: {kind: service, on: {resolve: [{wait: {p50: 30ms, p99: 200ms}}]}}
   texts: {kind: members, shards: 2}
   storage: {kind: key_value, nodes: 3}
-  web: {kind: web, hosts: "{10k * part}", pages: 20, copies: 20%, traps: 5%, changing: 30%, change_every: 5s, work: 0s, bandwidth: 1Tbps}
+  web:
+    {kind: web, hosts: "{400 * threads}", pages: 20, copies: 20%, traps: 5%, changing: 30%, change_every: 5s,
+     work: 0s, bandwidth: 1Tbps}
   archive: {kind: journal, belongs_to: test}            # the texts that were stored
 
 run: {seed: 1, duration: 2min}
@@ -98,13 +98,13 @@ expect:
   - too_early(web) == 0                                 # no host is asked twice within a second
   - excluded(web) == 0
   - lost(frontier) == 0
-  - booked_twice(archive) < {10 * part}                    # only if two threads find a text at the same time
+  - booked_twice(archive) < 10                          # only if two threads find a text at the same time
   - too_long(frontier) > 0                              # links of traps
-  - important(frontier) > {150 * part}                  # pages of the best thousandth of the hosts
-  - rate(web.fetch, after 70s) > {33/s * part}
-  - rate(dns.resolve) < {25/s * part}                   # fewer than pages
-  - repeated(frontier) < {50 * part}                    # mostly pages that the dead crawler had taken
-  - changed(frontier) > {200 * part}                    # revisits that found a new text
+  - important(frontier) > {6 * threads}                 # pages of the best thousandth of the hosts
+  - rate(web.fetch, after 70s) > {threads * 1.375/s}
+  - rate(dns.resolve) < {threads * 1/s}                 # fewer than pages
+  - repeated(frontier) < {2 * threads}                  # mostly pages that the dead crawler had taken
+  - changed(frontier) > {8 * threads}                   # revisits that found a new text
 
 claims:
   - {says: a billion pages a month are 400 a second, from: rule of thumb, estimate: page average, value: 400/s}
@@ -121,11 +121,10 @@ fails_without:
 
 questions:
   - ask: The peak is 800 pages a second. How many threads does it need?
-    answer: A little more than twenty times as many as in this file, and as many more hosts in progress.
+    answer: A little more than twice as many as in this file, and as many more hosts in progress.
     runs:
       - set:
           - params.threads=520
-          - components.frontier.hosts=1300
           - timeline=[]
           - run.duration=30s
           - expect=["rate(web.fetch, after 10s) > 700/s"]
@@ -134,34 +133,34 @@ questions:
     answer: Some sites would complain.
     runs:
       - set: [components.frontier.delay=0s, 'expect=[too_early(web) == 0]']
-        shows: {too_early(web): 7}
+        shows: {too_early(web): 68}
   - ask: What if every second host invented links without end?
     answer: >-
       The frontier takes turns between hosts, so the crawl goes on. But without the limit for URLs, more and more
       of its pages are invented.
     runs:
       - set: [components.web.traps=50%, 'expect=[invented(web) == 0]']
-        shows: {invented(web): 127}
+        shows: {invented(web): "1,340"}
       - set: [components.web.traps=50%, 'expect=[invented(web) == 0]', components.frontier.longest_url=1GB]
-        shows: {invented(web): 149}
+        shows: {invented(web): "1,546"}
   - ask: What if a page is given out again after 2 s?
     answer: Slow sites are visited twice.
     runs:
       - set: ['expect=[repeated(frontier) == 0]']
-        shows: {repeated(frontier): 14}
+        shows: {repeated(frontier): 131}
       - set: ['expect=[repeated(frontier) == 0]', components.frontier.timeout=2s]
-        shows: {repeated(frontier): 80}
+        shows: {repeated(frontier): 810}
   - ask: What if the crawler returned to each page at the same interval?
     answer: With as many visits, it would find half as many changes.
     runs:
       - set: ['expect=[changed(frontier) == 0, unchanged(frontier) == 0]']
-        shows: {changed(frontier): 235, unchanged(frontier): 296}
+        shows: {changed(frontier): "2,656", unchanged(frontier): "2,651"}
       - set: ['expect=[changed(frontier) == 0, unchanged(frontier) == 0]', components.frontier.revisit=fixed]
-        shows: {changed(frontier): 130, unchanged(frontier): 430}
+        shows: {changed(frontier): "1,504", unchanged(frontier): "4,104"}
   - ask: What if pages were fetched in the order in which they were found?
-    answer: Then a quarter as many are from the thousandth of the hosts with the best PageRank.
+    answer: Then less than half as many are from the thousandth of the hosts with the best PageRank.
     runs:
       - set: ['expect=[important(frontier) > 150]']
-        shows: {important(frontier): 312}
+        shows: {important(frontier): 2.6k}
       - set: ['expect=[important(frontier) > 150]', components.frontier.priority=none]
-        shows: {important(frontier): 87}
+        shows: {important(frontier): 1.05k}

@@ -126,7 +126,7 @@ questions:
       whose edits have moved the template as far. Edits that overwrite do no harm.
     runs:
       - set: [components.people.holds.texts.split=fixed, 'claims=[]', 'expect=[added(blocks) == 0]']
-        shows: {added(blocks): 4.71M}
+        shows: {added(blocks): 4.13M}
       - set:
           - components.people.holds.texts.split=fixed
           - components.people.holds.texts.edits=overwrite
@@ -148,4 +148,4 @@ questions:
       them, and shares nothing between files.
     runs:
       - set: ['claims=[]', 'expect=[added(rsync) == 0, added(blocks) == 0]']
-        shows: {added(rsync): 374k, added(blocks): 930k}
+        shows: {added(rsync): 374k, added(blocks): 1.02M}

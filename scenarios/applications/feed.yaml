@@ -130,24 +130,24 @@ fails_without:
 questions:
   - ask: Why are the posts of celebrities not pushed?
     answer: >-
-      One of them fills as many inboxes as thousands of others. If they are pushed, too, the inboxes get 35
+      One of them fills as many inboxes as thousands of others. If they are pushed, too, the inboxes get nine
       times as many posts.
     runs:
       - set: ['timeline=[]', 'claims=[]', run.duration=9s, 'expect=[completed(inboxes.add) == 0]']
-        shows: {completed(inboxes.add): "21,452"}
+        shows: {completed(inboxes.add): "239,794"}
       - set: ['timeline=[]', 'claims=[]', run.duration=9s, 'expect=[completed(inboxes.add) == 0]', params.celebrity=1G]
-        shows: {completed(inboxes.add): "750,417"}
+        shows: {completed(inboxes.add): "2,096,043"}
   - ask: Why push at all?
-    answer: Without inboxes, each reader needs the newest posts of 200 authors, and not of a dozen celebrities.
+    answer: Without inboxes, each reader needs the newest posts of 200 authors, and not of about one celebrity.
     runs:
       - set: ['timeline=[]', 'claims=[]', run.duration=5s, 'expect=[rate(outboxes.newest) == 0/s]']
-        shows: {rate(outboxes.newest): 3.11k/s}
+        shows: {rate(outboxes.newest): 2.23k/s}
       - set: ['timeline=[]', 'claims=[]', run.duration=5s, 'expect=[rate(outboxes.newest) == 0/s]', params.celebrity=0]
-        shows: {rate(outboxes.newest): 46.3k/s}
+        shows: {rate(outboxes.newest): 457k/s}
   - ask: What does the cache of the posts save?
     answer: A reader needs 20 posts. Without the cache, the store gets all of these reads.
     runs:
       - set: ['timeline=[]', 'claims=[]', run.duration=5s, 'expect=[rate(posts.get) == 0/s]']
-        shows: {rate(posts.get): 4/s}
+        shows: {rate(posts.get): 119/s}
       - set: ['timeline=[]', 'claims=[]', run.duration=5s, 'expect=[rate(posts.get) == 0/s]', content.capacity=1]
-        shows: {rate(posts.get): 4.53k/s}
+        shows: {rate(posts.get): 45.4k/s}

@@ -120,7 +120,7 @@ questions:
           - expect=[error_rate(unfollowing) == 0%]
         shows: {error_rate(unfollowing): 100%}
   - ask: What does a deletion cost, and what a post?
-    answer: A deletion is one write to the store. A post is one write for each follower.
+    answer: A deletion is one write to the store. Each of the 750 posts is one write for each follower.
     runs:
       - set: ['expect=[completed(posts.delete) == 0, completed(inboxes.add) == 0]']
-        shows: {completed(posts.delete): 1, completed(inboxes.add): 1}
+        shows: {completed(posts.delete): 245, completed(inboxes.add): "14,787"}

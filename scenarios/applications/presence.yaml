@@ -132,7 +132,7 @@ questions:
           - run.duration=41s
           - claims=[]
           - 'expect=["rate(status.is_offline, 21s..40s) == 0/s"]'
-        shows: {"rate(status.is_offline, 21s..40s)": 2.11/s}
+        shows: {"rate(status.is_offline, 21s..40s)": 1.84/s}
   - ask: What does pull cost on a usual day?
     answer: It reads the state of each friend with each report, although push has hardly anything to send.
     runs:

@@ -19,7 +19,7 @@ napkin: 1
 name: Unread notices
 about: A notice to all users is one write or 100,000 writes.
 
-params: {users: 100k, feed_users: 500}
+params: {users: 100k, shards: 10, feed_users: 500}
 
 components:
   readers:
@@ -62,7 +62,7 @@ components:
       notify:
         - {call: notices.publish}                   # last read: nothing else to do
         - for_each: "{users}"
-          at_once: "{users / 200}"
+          at_once: "{50 * shards}"
           steps: [{call: unread.add, key: item, value: 1, ignore_failure: true}]
       open_counter: [{call: unread.read, as: new}, {call: unread.take, value: new}, {return: ok, value: new}]
       open_last:
@@ -76,7 +76,7 @@ components:
         - {call: posts.follow, value: followed}
         - {call: posts.open, as: new}
         - {return: ok, value: new}
-  unread: {kind: counters, by: value, shards: "{users / 10k}", shard_by: modulo, cores: 1, work: 150us}
+  unread: {kind: counters, by: value, shards: "{shards}", shard_by: modulo, cores: 1, work: 150us}
   notices: {kind: notices, users: "{users}"}
   posts: {kind: unread_posts}
   graph: {kind: graph, users: "{feed_users}", followers: 20}
@@ -105,7 +105,7 @@ expect:
 
 claims:
   - {says: with counters the last user learns of a notice only after 1.5 s, from: "our estimate: 10,000 x 150 us on each shard",
-     measure: max(notify), is: at_least, value: 1.5s}
+     measure: max(notify), is: at_least, value: "{users / shards * 150us}"}
 
 fails_without:
   a right count: ['app.on.open_last=[{return: ok, value: 999}]']
@@ -118,9 +118,9 @@ questions:
     answer: The crash has cost nearly half of them the notice. Without it, all three notices reach everybody.
     runs:
       - set: ['expect=[added(unread) == 0]']
-        shows: {added(unread): "25,397"}
+        shows: {added(unread): "254,058"}
       - set: ['timeline=[]', 'expect=[added(unread) == 0]']
-        shows: {added(unread): 30k}
+        shows: {added(unread): 300k}
   - ask: Does a retry help?
     answer: >-
       Yes, all users get the notice. But if only the reply to a write were lost, the retry would count the

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../napkin.schema.json
 # Eight shards become nine. Who gives the new shard its rows, and what do their users notice?
 #
-#   slots   360 slots, and each shard has one arc of them. The new shard takes slots from two neighbours.
+#   slots   360 slots, and each shard has one arc of them. The new shard takes slots from the two largest neighbours.
 #   ring    each shard has 1,000 points on a ring. The new shard takes a little from all eight.
 #
-# Both databases copy at the same speed, and are 50% busy before. Estimate: 10 MB/s of rows with 1 kB are 10,000 rows
-# a second. At 80 us for each, that is 0.8 cores: 40% more for each of two donors, or 10% more for each of eight.
+# Both databases are 50% busy before, and may copy 10 MB/s. Estimate: that is 10,000 rows a second. At 80 us for each,
+# it needs 0.8 cores: 10% more for each of eight donors, or 40% more for each of two. These two are so busy that
+# their copy is slower, too.
 #
 # Source: rule of thumb; DeCandia and others, "Dynamo", 2007, section 4.2.
 napkin: 1
@@ -30,8 +31,8 @@ timeline:
 
 expect:
   - p99(by_slots, 0s..10s) < 50ms
-  - p99(by_ring, 11s..30s) < 50ms
-  - p99(slots.shard[3], 11s..30s) > 60ms            # the users of a donor
+  - "mean(slots.shard[3], 11s..30s) > 14ms"         # the users of a donor
+  - "mean(ring.shard[3], 11s..30s) < 14ms"
   - "utilisation(slots.shard[3], 11s..30s) > 80%"
   - "utilisation(slots.shard[4], 11s..30s) < 55%"   # no neighbour of the new shard
   - "utilisation(ring.shard[0], 11s..30s) < 68%"
@@ -43,12 +44,15 @@ fails_without:
 
 questions:
   - ask: What does the move cost the users?
-    answer: With slots, a quarter of them wait much longer. With virtual nodes, all wait a little longer.
+    answer: With slots, the users of two shards pay for all. With virtual nodes, each user pays a little.
     runs:
-      - set: []
-        shows: {"p99(by_slots, 0s..10s)": 1ms, "p99(by_slots, 11s..30s)": 1ms, "p99(by_ring, 11s..30s)": 1ms}
+      - set:
+          - >-
+            expect=["p99(slots.shard[3], 0s..10s) < 1s", "p99(slots.shard[3], 11s..30s) < 1s",
+            "p99(ring.shard[3], 11s..30s) < 1s"]
+        shows: {"p99(slots.shard[3], 0s..10s)": 39.2ms, "p99(slots.shard[3], 11s..30s)": 63.6ms, "p99(ring.shard[3], 11s..30s)": 51ms}
   - ask: Does a slower copy help the slots?
-    answer: Yes. At a quarter of the speed, each donor has the load that virtual nodes give it, for four times as long.
+    answer: Yes. At a quarter of the speed, each donor gets as much more as with virtual nodes, for four times as long.
     runs:
       - set: [params.copy=2.5MB/s]
-        shows: {"p99(by_slots, 11s..30s)": 1ms}
+        shows: {"utilisation(slots.shard[3], 11s..30s)": 68%}

@@ -13,6 +13,7 @@ from pathlib import Path
 from .clients import FAILURES
 from .lab import DrillError, Lab
 from .load import Counts, Load, Outage
+from .name_server import Gdnsd
 from .proxies import Haproxy, Nginx
 from .redis_drills import Cluster, Sentinel
 from .stores import Etcd, PostgresStandby
@@ -30,6 +31,8 @@ DRILLS: dict[str, Drill] = {
     "haproxy_kill": Haproxy(Load(50, timeout=5), Outage(25)),
     "haproxy_kill_redispatch": Haproxy(Load(50, timeout=5), Outage(25), setting="option redispatch"),
     "haproxy_pause": Haproxy(Load(50, timeout=5), Outage(25, pauses=True)),
+    "gdnsd_kill": Gdnsd(Load(45, rate=40), Outage(25)),
+    "gdnsd_pause": Gdnsd(Load(45, rate=40), Outage(25, pauses=True)),
     "redis_kill": Sentinel(Load(30), Outage()),
     "redis_cut_off": Sentinel(Load(55), Outage(20, pauses=True), target="link"),
     "redis_empty_restart": Sentinel(Load(30), Outage(1)),

@@ -29,8 +29,8 @@ async def until_ready(attempt: Callable[[], Awaitable[object]]) -> None:
     raise DrillError("the servers did not become ready")
 
 
-async def http(port: int, method: str = "GET", path: str = "/", body: str = "") -> bytes:
-    reader, writer = await asyncio.open_connection(HOST, port)
+async def http(port: int, method: str = "GET", path: str = "/", body: str = "", host: str = HOST) -> bytes:
+    reader, writer = await asyncio.open_connection(host, port)
     with contextlib.closing(writer):
         writer.write(f"{method} {path} HTTP/1.0\r\nHost: drill\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
         reply = await reader.read()

@@ -1,4 +1,4 @@
-"""The processes, ports and files of one drill. All servers listen on the loopback address."""
+"""The processes, ports and files of one drill. All servers listen on loopback addresses."""
 
 import asyncio
 import contextlib

@@ -2,6 +2,8 @@
 
   stand_in.py web PORT SECONDS WORKERS   an HTTP server whose requests take this time; /health answers at once
   stand_in.py relay PORT TO              forwards TCP connections to another port
+
+PORT may begin with a loopback address and a colon.
 """
 
 import asyncio
@@ -34,7 +36,8 @@ async def main(mode: str, port: str, *settings: str) -> None:
         with contextlib.closing(writer), contextlib.suppress(OSError, EOFError):
             await (answer if mode == "web" else relay)(reader, writer)
 
-    server = await asyncio.start_server(serve, HOST, int(port), backlog=2048)
+    host, _, number = port.rpartition(":")
+    server = await asyncio.start_server(serve, host or HOST, int(number), backlog=2048)
     await server.serve_forever()
 
 

@@ -34,6 +34,18 @@ async function pressOn(selector, key) {
   await page.keyboard.press(key);
 }
 
+test('the whole system has a box for each region, which unfolds and folds again', async () => {
+  await open('slice', 't=60');
+  assert.equal(await page.locator('.box.folded').count(), 6);
+  assert.match(await text('.box.folded.dead'), /east.*lost/);
+  await pressOn('[data-view="web.api.south"]', 'Enter');
+  assert.equal(await text('.inside h3'), 'web.api.south');
+  await pressOn('[data-fold=south]', 'Enter');
+  assert.match(await text('.box[data-view="web.api.south"] .kind'), /^service × /);
+  await pressOn('[data-fold=south]', 'Enter');
+  assert.equal(await page.locator('.box.folded').count(), 6);
+});
+
 test('the promotion of first/failover is found with the keyboard', async () => {
   const {decisions} = JSON.parse(readFileSync(join(folder, 'failover/result.json')));
   const promoted = decisions.find(decision => decision.type === 'promoted').time_ns / 1e9;

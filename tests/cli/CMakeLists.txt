@@ -156,14 +156,15 @@ add_test(NAME Scenario.EndsWithTheReportedFix/some COMMAND ${variations} answers
 
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}/scenarios"
   "${PROJECT_SOURCE_DIR}/scenarios/*.yaml")
-list(FILTER scenarios EXCLUDE REGEX "^parts/")  # they have no load; other scenarios import them
+list(FILTER scenarios EXCLUDE REGEX "^(parts|whole/tiers)/")  # other scenarios import them
 list(FILTER scenarios EXCLUDE REGEX "^questions/")  # the tests Judge.* have them
 foreach(scenario IN LISTS scenarios)
   # The tables in `field` also have values that napkin misses, see `napkin trust`. The learner solves the lessons.
-  if(NOT scenario MATCHES "^(field|theory/tables|lessons)/")
+  # whole/slice.yaml stands for whole/chat.yaml.
+  if(NOT scenario MATCHES "^(field/|theory/tables/|lessons/|whole/chat)")
     napkin_add_cli_test(Scenario.RunsAsPromised/${scenario} scenarios/runs_as_promised.sh ${scenario})
   endif()
-  if(scenario MATCHES "^(applications|data|edge|incidents)/")
+  if(scenario MATCHES "^(applications/|data/|edge/|incidents/|whole/slice)")
     add_test(NAME Scenario.AnswersItsQuestions/${scenario} COMMAND ${variations} answers ${scenario})
     add_test(NAME Scenario.FailsWithoutItsMechanisms/${scenario} COMMAND ${variations} fails ${scenario})
     napkin_set_tier(gate Scenario.FailsWithoutItsMechanisms/${scenario})
@@ -179,9 +180,14 @@ foreach(scenario
     applications/drive_sync applications/shortener_hash applications/unread_counts data/anti_entropy data/backup
     data/engines data/placement data/quorum data/quorum_promise data/resharding data/ring_changes data/stores
     edge/ladder/09_queue edge/ladder/10_sharding edge/tied_requests
-    data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration)
+    data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration whole/slice)
   napkin_set_tier(gate Scenario.RunsAsPromised/${scenario}.yaml)
 endforeach()
 napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml whole)
 napkin_set_tier(gate Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml Verdicts.DoNotDependOnLuck
   CommandLine.SurvivesHostileScenarios)
+foreach(scenario chat_scale crawler feed unread_counts)
+  set(test Scenario.RunsAsPromisedAtFullSize/applications/${scenario}.yaml)
+  napkin_add_cli_test(${test} scenarios/runs_as_promised.sh applications/${scenario}.yaml whole)
+  napkin_set_tier(long ${test})
+endforeach()

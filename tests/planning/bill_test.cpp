@@ -41,5 +41,25 @@ TEST(Bill, FindsThePriceOfEachProductInThePriceList) {
   }
 }
 
+TEST(Bill, HasTheUseOfACdnAndOfAnObjectStore) {
+  const auto source = std::make_shared<Source>(Source{.name = "bill.yaml", .text = R"(
+napkin: 1
+name: bill
+regions: {east: {}, west: {}}
+places: {boston: {}, paris: {}}
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s},
+          requests: [{call: edge.get, share: 90%}, {call: files.put, share: 10%}]}
+  edge: {kind: cdn, origin: files.get}
+  files: {kind: object_store, regions: [east, west], objects: 1024, bytes: 1MiB}
+)"});
+  const Bill bill = monthly_bill(compile_scenario({.source = source}), PriceBook());
+  const double seconds = kSecondsPerDay * kDaysPerMonth;
+  EXPECT_NEAR(bill.storage_dollars, 2 * 0.023, 1e-9);
+  EXPECT_NEAR(
+      bill.transfer_dollars, seconds * (90 * (1e-6 + 1048576e-9 * 0.085) + 10 * 5e-6), 0.01);
+  EXPECT_EQ(bill.machine_dollars, 0);
+}
+
 }  // namespace
 }  // namespace napkin::planning

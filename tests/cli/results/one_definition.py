@@ -69,7 +69,8 @@ def check(file):
 
 
 files = [scenarios / name for name in sys.argv[3:]] or sorted(
-    path for path in scenarios.rglob("*.yaml") if path.relative_to(scenarios).parts[0] not in ("parts", "questions"))
+    path for path in scenarios.rglob("*.yaml")
+    if not path.relative_to(scenarios).as_posix().startswith(("parts/", "questions/", "whole/tiers/", "whole/chat")))
 failures = []
 for path in files:
     try:

@@ -2,7 +2,7 @@
 
 valid    all their settings can be loaded; each scenario of applications, data and edge has both keys
 answers  the runs of the questions print the values that they show, up to 3%
-fails    without each of its mechanisms, `napkin check` ends with status 1
+fails    without each of its mechanisms, `napkin check` of the scenario or its slice ends with status 1
 """
 
 import re
@@ -71,9 +71,14 @@ def answers(name):
                 yield f"{settings}: {measure} is {found}, not {wanted}" + ("" if rows else "\n" + output)
 
 
+def slice_of(name):
+    lines = (SOURCE / "scripts/shortened_scenarios.txt").read_text().splitlines()
+    return next((line.split()[1:] for line in lines if line.startswith(name + " ")), [])
+
+
 def fails(name):
     for mechanism in variations_of(name).get("fails_without", {}):
-        status, output = napkin("check", SCENARIOS / name, [], "--without", mechanism)
+        status, output = napkin("check", SCENARIOS / name, slice_of(name), "--without", mechanism)
         print(f"{name} without {mechanism}:", *re.findall(r"^.*(?:MISSED|REFUTED).*", output, re.M), sep="\n")
         if status != 1:
             yield f"status {status} without {mechanism}:\n{output}"

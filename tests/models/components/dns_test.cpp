@@ -59,15 +59,41 @@ TEST(Dns, ChoosesPlacesByWeight) {
   EXPECT_NEAR(static_cast<double>(outcome.arrived_at("site.south[0]", "get")), 7500, 250);
 }
 
-TEST(Dns, WarnsOfCallersInOtherRegions) {
+TEST(Dns, AnswersCallersInOtherRegions) {
   const Outcome outcome = run_dns("ttl: 5s", R"(
   others:
     {kind: clients, region: west, arrivals: {constant: 1/s}, requests: [{call: names.get, as: far}]}
 run: {duration: 5.5s}
 )");
-  EXPECT_EQ(outcome.completed("far"), 0);
-  EXPECT_THAT(outcome.result.warnings,
-              testing::Contains(testing::HasSubstr("names has callers in other regions")));
+  EXPECT_EQ(outcome.completed("far"), 5);
+  EXPECT_NEAR(outcome.mean_ms("far"), 1 + kHop, 0.1);
+}
+
+TEST(Dns, OutlivesTheRegionAndTheZoneOfItsUsers) {
+  for (const std::string target : {"east", "\"east.zone[0]\""}) {
+    const Outcome outcome = run(R"(regions: {east: {zones: 2}, west: {}}
+components:
+  users: {kind: clients, regions: [east, west], arrivals: {constant: 50/s}, calls: names.get}
+  names: {kind: dns, regions: [east, west], to: [site.east.get, site.west.get], ttl: 4s, check: {every: 1s}}
+  site: {kind: service, regions: {east: 2, west: 2}, on: {get: []}}
+run: {duration: 25s}
+timeline: [{at: 5s, kill: )" + target +
+                                "}]\n");
+    EXPECT_GT(outcome.failed("get"), 50) << target;
+    EXPECT_EQ(outcome.operation("get").failures.total(14s, 25s), 0) << target;
+  }
+}
+
+TEST(Dns, GivesAUserOneAnswerForAllOperations) {
+  const Outcome outcome = run(R"(components:
+  users: {kind: clients, users: 1, arrivals: {constant: 100/s},
+          requests: [{call: names.get, share: 50%}, {call: names.put, share: 50%}]}
+  names: {kind: dns, to: [site], ttl: 1y}
+  site: {kind: service, replicas: 50, on: {get: [], put: []}}
+run: {duration: 1.005s}
+)");
+  EXPECT_EQ(outcome.value("lookups(names)"), 1);
+  EXPECT_EQ(outcome.completed("get") + outcome.completed("put"), 100);
 }
 
 TEST(Dns, ReportsInvalidKeys) {
@@ -76,8 +102,11 @@ components:
   names: {kind: dns, to: [site.get, site.put], weights: [1]}
   site: {kind: service, on: {get: [{work: 1ms}], put: [{work: 1ms}]}}
 )");
-  EXPECT_THAT(mistakes, testing::HasSubstr("expected one weight for each place"));
-  EXPECT_THAT(mistakes, testing::HasSubstr("expected the same operation in each place"));
+  EXPECT_THAT(mistakes, testing::HasSubstr("expected one weight for each entry"));
+  EXPECT_THAT(mistakes_in("components: {names: {kind: dns, to: [keys]}, keys: {kind: cache}}"),
+              testing::HasSubstr("name a balancer or a service in front of it"));
+  EXPECT_THAT(mistakes_in("components: {names: {kind: dns, to: [kyes]}, keys: {kind: cache}}"),
+              testing::HasSubstr("there is no component \"kyes\""));
   EXPECT_THAT(mistakes_in("components: {names: {kind: dns}}"), testing::HasSubstr("to"));
 }
 

@@ -49,7 +49,8 @@ std::vector<fs::path> shipped_scenarios() {
   std::vector<fs::path> files;
   for (const auto& entry : fs::recursive_directory_iterator(source_folder() / "scenarios")) {
     const fs::path topic = *entry.path().lexically_relative(source_folder() / "scenarios").begin();
-    if (entry.path().extension() == ".yaml" && topic != "questions") {
+    if (entry.path().extension() == ".yaml" && topic != "questions" &&
+        entry.path().parent_path().filename() != "tiers") {
       files.push_back(entry.path());
     }
   }

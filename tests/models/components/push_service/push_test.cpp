@@ -129,15 +129,16 @@ TEST(PushService, UsersOfLongPollingAskAgainWithoutMessages) {
   EXPECT_EQ(outcome.value("push[0]", "connections"), 10);
 }
 
-TEST(PushService, StandsInTheRegionOfItsPhones) {
-  const std::string mistakes = mistakes_in(R"(regions: {east: {}, west: {}}
+TEST(PushService, ReconnectsThePhonesOfAnotherRegion) {
+  const Outcome outcome = run(R"(regions: {east: {}, west: {}}
 components:
-  phones: {kind: clients, region: west, arrivals: {constant: 1/s}, calls: push.push}
-  push: {kind: push_service, region: east, deliver: phones.deliver}
+  phones: {kind: clients, region: west, users: 100, arrivals: {constant: 10/s}, calls: push.push}
+  push: {kind: push_service, region: east, replicas: 2, users: 100, connected: 100, deliver: phones.deliver}
+run: {duration: 15s}
+timeline: [{at: 1s, kill: "push[0]"}]
 )");
-  EXPECT_THAT(mistakes,
-              HasSubstr("test.yaml:6:53: error: \"phones\" is in the region west, but \"push\" "
-                        "(push_service) is in east"));
+  EXPECT_NEAR(outcome.mean_ms("deliver"), 100, 0.2);
+  EXPECT_EQ(outcome.value("push[1]", "connections"), 100);
 }
 
 /// A message to a group ten times a second.
