@@ -3,7 +3,7 @@ napkin: 1
 name: gdnsd, the near site is killed
 about: >-
   gdnsd 3.8 with simplefo, a check every 2 s, down after three failures, and a fixed TTL of 10 s; 20 resolvers.
-  In real runs, REAL requests failed.
+  In real runs, 367, 417 and 444 requests failed.
 regions: {near: {}, far: {}}
 places: {city: {latency: {near: 100us, far: 200us}}}
 components:
@@ -14,5 +14,5 @@ run: {seed: 1, duration: 45s}
 timeline:
   - {at: 10s, kill: near, for: 25s}
 expect:
-  - failed(page, 5s..45s) >= 1
-  - failed(page, 5s..45s) <= 1000
+  - failed(page, 5s..45s) >= 287
+  - failed(page, 5s..45s) <= 532

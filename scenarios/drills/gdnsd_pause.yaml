@@ -3,7 +3,7 @@ napkin: 1
 name: gdnsd, the near site hangs
 about: >-
   gdnsd 3.8 with simplefo, a check every 2 s, down after three failures, and a fixed TTL of 10 s; 20 resolvers.
-  In real runs, REAL requests failed.
+  In real runs, 526, 426 and 460 requests failed.
 regions: {near: {}, far: {}}
 places: {city: {latency: {near: 100us, far: 200us}}}
 components:
@@ -14,5 +14,5 @@ run: {seed: 1, duration: 45s}
 timeline:
   - {at: 10s, pause: near, for: 25s}
 expect:
-  - failed(page, 5s..45s) >= 1
-  - failed(page, 5s..45s) <= 1000
+  - failed(page, 5s..45s) >= 330
+  - failed(page, 5s..45s) <= 611
