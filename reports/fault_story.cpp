@@ -76,12 +76,14 @@ std::string default_text(const RunResult& result,
   return text.empty() ? text : text + ")";
 }
 
-/// A sentence for each of the `count` most important decisions between two times, in the order of
-/// time.
-std::vector<std::string> decision_lines(const RunResult& result,
-                                        std::chrono::nanoseconds since,
-                                        std::chrono::nanoseconds until,
-                                        std::size_t count) {
+using Lines = std::multimap<std::chrono::nanoseconds, std::string>;
+
+/// Adds a sentence for each of the `count` most important decisions between two times.
+void add_decisions(const RunResult& result,
+                   std::chrono::nanoseconds since,
+                   std::chrono::nanoseconds until,
+                   std::size_t count,
+                   Lines& lines) {
   std::map<std::size_t, const Telling*> chosen;  // by the index of the decision
   for (const Telling& telling : kTellings) {
     std::set<std::string> told;
@@ -93,13 +95,20 @@ std::vector<std::string> decision_lines(const RunResult& result,
       }
     }
   }
-  return collected(chosen, [&](const auto& one) {
-    const ComponentDecision& decision = result.decisions[one.first];
-    return fmt::format("At {}, {}{}.",
-                       moment_text(decision.time),
-                       decision_text(decision),
-                       decision_defaults(result, decision));
+  for (const auto& [index, telling] : chosen) {
+    const ComponentDecision& decision = result.decisions[index];
+    lines.emplace(decision.time, decision_text(decision) + decision_defaults(result, decision));
+  }
+}
+
+/// Adds the first planned change, such as a resharding.
+void add_change(const RunResult& result, Lines& lines) {
+  const auto change = std::ranges::find_if(result.timeline, [](const TimelineEvent& event) {
+    return event.happened && event.verb.is_planned && !event.target.empty();
   });
+  if (change != result.timeline.end()) {
+    lines.emplace(change->since, event_text(*change));
+  }
 }
 
 }  // namespace
@@ -156,13 +165,21 @@ std::vector<std::string> fault_story(const RunResult& result) {
     }
   }
   const std::size_t each = (kLinesMax - (losses.empty() ? 1 : 2)) / faults.size();
-  std::vector<std::string> lines;
+  Lines told;
   for (const auto& [since, fault] : faults) {
     const auto next = faults.upper_bound(since);
     const auto until = next == faults.end() ? std::chrono::nanoseconds::max() : next->first;
-    lines.push_back(fmt::format("At {}, {}.", moment_text(since), event_text(*fault)));
-    lines = napkin::joined(std::move(lines), decision_lines(result, since, until, each));
+    const bool tells_end = faults.size() > 1 && fault->until && *fault->until < result.duration;
+    told.emplace(since,
+                 event_text(*fault) + (tells_end ? ", until " + moment_text(*fault->until) : ""));
+    add_decisions(result, since, until, each, told);
   }
+  if (faults.size() > 1 && told.size() > faults.size()) {
+    add_change(result, told);
+  }
+  std::vector<std::string> lines = collected(told, [](const auto& one) {
+    return fmt::format("At {}, {}.", moment_text(one.first), one.second);
+  });
   if (!losses.empty()) {
     lines.push_back(losses);
   }

@@ -3,7 +3,7 @@ import dagre from '@dagrejs/dagre';
 import {Box} from './box';
 import type {Call, ReplayData} from './data';
 import {html, setAttribute, setText, svg} from './dom';
-import {foldableRegions, folded, foldedAtFirst} from './folding';
+import {callsBack, foldableRegions, folded, foldedAtFirst} from './folding';
 import type {Moment} from './moment';
 import {RegionBox} from './region_box';
 import {shortened, withUnit} from './units';
@@ -110,6 +110,7 @@ export class Diagram {
   private readonly foldedRegions: Set<string>;
   private boxes: (Box | RegionBox)[] = [];
   private arrows: Arrow[] = [];
+  private reversed = new Set<Call>();
   private shown?: Layout;
 
   constructor(private readonly data: ReplayData) {
@@ -124,6 +125,7 @@ export class Diagram {
       (isFolded ? new RegionBox(name, components) : new Box(components[0])));
     this.arrows = callsToDraw(calls).map(call => new Arrow(call, `${nodes[call.from].name} calls ${nodes[call.to].name}`,
       nodes[call.from].isFolded || nodes[call.to].isFolded));
+    this.reversed = callsBack(nodes, this.arrows.map(arrow => arrow.call));
     this.picture.replaceChildren(this.regions, ...this.arrows.map(arrow => arrow.line),
       ...this.boxes.map(box => box.element), ...this.arrows.map(arrow => arrow.label));
     this.layouts.clear();
@@ -148,14 +150,20 @@ export class Diagram {
       if (region >= 0) graph.setParent(`box ${index}`, `region ${region}`);
     });
     const calls = this.arrows.map(arrow => arrow.call);
-    calls.forEach(({from, to, failed}) => graph.setEdge(`box ${from}`, `box ${to}`,
-      {width: failed.length > 0 ? 72 : 48, height: failed.length > 0 ? 36 : 22, labelpos: 'c'}));
+    const endsOf = (call: Call): [string, string] =>
+      (this.reversed.has(call) ? [`box ${call.to}`, `box ${call.from}`] : [`box ${call.from}`, `box ${call.to}`]);
+    calls.forEach(call => graph.setEdge(...endsOf(call),
+      {width: call.failed.length > 0 ? 72 : 48, height: call.failed.length > 0 ? 36 : 22, labelpos: 'c'}));
     dagre.layout(graph);
+    const routeOf = (call: Call) => {
+      const route = graph.edge(...endsOf(call)) as Layout['calls'][number];
+      return this.reversed.has(call) ? {...route, points: [...route.points].reverse()} : route;
+    };
     const {width = 0, height = 0} = graph.graph();
     return {isAcross, width, height,
       boxes: this.boxes.map((_, index) => graph.node(`box ${index}`) as Place),
       regions: regions.map((name, index) => [name, graph.node(`region ${index}`) as Place]),
-      calls: calls.map(({from, to}) => graph.edge(`box ${from}`, `box ${to}`) as Layout['calls'][number])};
+      calls: calls.map(routeOf)};
   }
 
   private layoutOf(isAcross: boolean): Layout {

@@ -53,3 +53,15 @@ export function folded({components, calls}: ReplayData, regions: Set<string>): {
   const isMain = (call: Call) => totalOf(call) >= totalOf(joined.get(`${call.to} ${call.from}`));
   return {nodes, calls: [...joined.values()].filter(call => !touchesFolded(call) || isMain(call))};
 }
+
+/**
+ * The calls of folded regions that lead back towards the users, such as the deliveries of a queue. The layout reverses
+ * them, so that regions with the same parts stand side by side.
+ */
+export function callsBack(nodes: Node[], calls: Call[]): Set<Call> {
+  const depths = nodes.map(node => (node.components.some(one => one.kind === 'clients') ? 0 : Infinity));
+  for (let round = 0; round < nodes.length; ++round) {
+    for (const {from, to} of calls) depths[to] = Math.min(depths[to], depths[from] + 1);
+  }
+  return new Set(calls.filter(({from, to}) => nodes[to].isFolded && depths[from] > depths[to]));
+}

@@ -37,7 +37,8 @@ class Row {
     const loads = instances.flatMap(one => moment.loads(one)).map(load => load.busy);
     const busy = Math.max(0, ...loads);
     const main = series.find(one => one.unit !== 'ns' && moment.reading(one) !== undefined);
-    const usual = loads.length > 0 ? loadText(busy) : main ? withUnit(moment.reading(main) ?? 0, main.unit) : '';
+    const reading = main ? `${main.name.split(/[ _]/)[0]} ${withUnit(moment.reading(main) ?? 0, main.unit)}` : '';
+    const usual = loads.length > 0 ? loadText(busy) : reading;
     setAttribute(this.level, 'width', (busy * BAR).toFixed(1));
     setAttribute(this.level, 'class', `over ${heatOf(busy, moment.data)}`);
     setText(this.text, out.length === 0 ? usual : out.length === conditions.length ? out[0] : `−${out.length}`);

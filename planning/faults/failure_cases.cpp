@@ -29,8 +29,8 @@ struct Candidate {
   std::string address;
 };
 
-/// Removes "any 2 of" from the front and returns the number; 1 without it. Nothing if it is not
-/// valid.
+/// Removes "any" or "any 2 of" from the front and returns the number; 1 without it. Nothing if it
+/// is not valid.
 std::optional<std::size_t> take_count(std::string_view& text) {
   constexpr std::string_view kAny = "any ";
   constexpr std::string_view kOf = " of ";
@@ -40,6 +40,9 @@ std::optional<std::size_t> take_count(std::string_view& text) {
   text = trimmed(text.substr(kAny.size()));
   std::size_t count = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+  if (error == std::errc::invalid_argument) {
+    return 1;
+  }
   text.remove_prefix(static_cast<std::size_t>(end - text.data()));
   if (error != std::errc() || count == 0 || !text.starts_with(kOf)) {
     return std::nullopt;

@@ -89,7 +89,8 @@ Json marks_json(const RunView& view) {
     };
     const bool is_fault = !event.verb.is_planned && !event.target.empty();
     add(event.since, is_fault ? "fault" : "event", event_clause(result, event));
-    if (event.until && *event.until > event.since) {
+    // An event without a target is the setting of a controller, which ends with its next one.
+    if (event.until && *event.until > event.since && !event.target.empty()) {
       add(*event.until, "event", fmt::format("The end of \"{}\"", event.text));
     }
   }

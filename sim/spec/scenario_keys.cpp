@@ -306,7 +306,7 @@ void declare(Declaration<PartKeys>& keys) {
   keys.about("Keys of every component");
   keys.text("like", &PartKeys::like).help("a product that sets the keys; see napkin list products");
   keys.text("region", &PartKeys::region)
-      .help("region of the component; by default the first one, or for clients all places");
+      .help("its region; default: the first, or for clients all places");
   keys.node("regions", &PartKeys::regions)
       .help(
           "one in each region: [east, west], or {east: 3, west: 1} instances; a key_value or queue "

@@ -10,14 +10,16 @@ import {launch} from './chromium.mjs';
 const [folder, output, ...names] = process.argv.slice(2);
 const browser = await launch();
 const page = await browser.newPage({viewport: {width: 1280, height: 700}});
-const open = name => page.goto(pathToFileURL(join(folder, name, 'report.html')).href);
+const open = (name, link = '') => page.goto(pathToFileURL(join(folder, name, 'report.html')).href + link);
 const bottomOf = selector => page.$eval(selector, element => element.getBoundingClientRect().bottom + scrollY);
 
 for (const name of names) {
-  await open(name);
+  const isWhole = name === 'slice';  // its picture has only the replay, while a region is lost
+  await open(name, isWhole ? '#t=48' : '');
   const path = join(folder, `${name}.png`);
-  const height = Math.min(1500, await bottomOf('.inside') + 16);
-  await page.screenshot({path, fullPage: true, clip: {x: 40, y: 0, width: 1200, height}});
+  const y = isWhole ? await page.$eval('.strip', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
+  const height = Math.min(1500, await bottomOf(isWhole ? '.diagram' : '.inside') + 16 - y);
+  await page.screenshot({path, fullPage: true, clip: {x: 40, y, width: 1200, height}});
   execFileSync('cwebp', ['-quiet', '-q', '75', path, '-o', join(output, `${name}.webp`)]);
 }
 

@@ -39,7 +39,9 @@ test('the whole system has a box for each region, which unfolds and folds again'
   assert.equal(await page.locator('.box.folded').count(), 6);
   assert.match(await text('.box.folded.dead'), /east.*lost/);
   await pressOn('[data-view="web.api.south"]', 'Enter');
-  assert.equal(await text('.inside h3'), 'web.api.south');
+  assert.equal(await text('.inside h3'), 'Inside web.api.south, at 60s');
+  const columnOf = async region => Math.round((await page.locator(`[data-fold=${region}]`).boundingBox()).x);
+  assert.equal(await columnOf('west'), await columnOf('south'));
   await pressOn('[data-fold=south]', 'Enter');
   assert.match(await text('.box[data-view="web.api.south"] .kind'), /^service × /);
   await pressOn('[data-fold=south]', 'Enter');

@@ -22,6 +22,9 @@ constexpr Duration kRetryAfter = 20ms;
 /// How often a shard that has all changes asks for further ones.
 constexpr Duration kFollowEvery = 50ms;
 
+/// A shard with more sources asks each one less often, unless a request waits for it.
+constexpr std::size_t kFollowedAtOnce = 8;
+
 /// Requests of clients go first, where the cores serve by priority.
 constexpr int kLowPriority = -1;
 
@@ -35,6 +38,7 @@ std::optional<std::uint64_t> key_after(const structures::Movable& data, std::uin
 /// How much a shard has copied, and which map it knows.
 struct KeyFetch {
   Content map;
+  KeyFlow flow;
   CopyProgress progress;
 };
 
@@ -47,7 +51,7 @@ void KeyMover::begin_copies() {
   health_.clear();
   view_ = CallerView(map().shards(), setup_.movers.front().size(), health_);
   sources_.clear();
-  for (const KeyFlow& flow : map().flows) {
+  for (const KeyFlow& flow : *map().flows) {
     if (flow.to == shard()) {
       const CopyProgress& copied = copied_[flow.from];
       sources_[flow.from].progress =
@@ -96,7 +100,9 @@ Task<void> KeyMover::copy(KeyFlow flow) {
       changed_.notify();
     }
     const Time next = add_checked(since, pause_after(flow, batch));
-    if (!source.is_wanted && next > host().kernel().now()) {
+    const std::uint64_t epoch = map().epoch;
+    while (job_ == job && map().epoch == epoch && !sources_[flow.from].is_wanted &&
+           next > host().kernel().now()) {
       co_await wanted_.wait(host().tasks(), next);
     }
   }
@@ -110,14 +116,18 @@ Task<void> KeyMover::copy(KeyFlow flow) {
 /// time.
 std::uint64_t KeyMover::digest_of(const KeyFlow& flow) {
   const structures::Movable& data = member_.movable();
-  const auto& digests = dynamic_cast<const structures::Digested&>(data);
-  std::uint64_t sum = 0;
-  for (std::optional<std::uint64_t> key = data.next_key(0); key; key = key_after(data, *key)) {
-    if (map().current->owner(*key) == flow.from && map().next->owner(*key) == flow.to) {
-      sum += algorithms::mix64(*key, digests.digest_of(*key));
+  const Job job = present_job();
+  if (!digests_ || digests_->job != job || digests_->applied != member_.log().applied) {
+    digests_ = Digests{.job = job, .applied = member_.log().applied};
+    const auto& rows = dynamic_cast<const structures::Digested&>(data);
+    for (std::optional<std::uint64_t> key = data.next_key(0); key; key = key_after(data, *key)) {
+      if (map().moves(*key)) {
+        digests_->sums[{map().current->owner(*key), map().next->owner(*key)}] +=
+            algorithms::mix64(*key, rows.digest_of(*key));
+      }
     }
   }
-  return sum;
+  return digests_->sums[{flow.from, flow.to}];
 }
 
 /// Asks the primary of the other shard, as far as it is known.
@@ -125,11 +135,10 @@ Task<Reply> KeyMover::fetch(KeyFlow flow) {
   const Job job = job_;
   const Time sent = host().kernel().now();
   const std::size_t member = view_.choose_primary(flow.from, sent);
-  const Request request{
-      .operation = setup_.fetch,
-      .key = shard(),
-      .deadline = add_checked(sent, kCopyTimeout),
-      .content = Content::of(KeyFetch{.map = map_, .progress = sources_[flow.from].progress})};
+  const Request request{.operation = setup_.fetch,
+                        .key = shard(),
+                        .deadline = add_checked(sent, kCopyTimeout),
+                        .content = Content::of(KeyFetch{map_, flow, sources_[flow.from].progress})};
   const Reply reply = co_await Call(host(), *setup_.movers[flow.from][member], request);
   const Time now = host().kernel().now();
   if (reply.status == Status::kConflict) {
@@ -185,21 +194,18 @@ Task<Reply> KeyMover::send_keys(Request request) {
     }
   }
   const structures::Movable& data = member_.movable();
-  const auto flow = std::find_if(map().flows.begin(), map().flows.end(), [&](const KeyFlow& one) {
-    return one.from == shard() && one.to == request.key;
-  });
   KeyBatch batch{.progress = fetch.progress, .is_complete = true};
   if (!map().plan.splits) {
     if (fed_in_ != present_job()) {
       fed_in_ = present_job();
       feed_.begin(static_cast<std::uint64_t>(host().kernel().now().count()));
     }
-    batch = feed_.next_batch(data, map(), *flow, fetch.progress);
+    batch = feed_.next_batch(data, map(), fetch.flow, fetch.progress);
   }
   batch.term = member_.term();
   batch.end = member_.log().applied;
   batch.is_final = batch.is_complete && has_stopped();
-  batch.digest = batch.is_final ? digest_of(*flow) : 0;
+  batch.digest = batch.is_final ? digest_of(fetch.flow) : 0;
   for (KeyData& moved : batch.data) {
     moved.version = member_.version_of(moved.key);
   }
@@ -286,11 +292,12 @@ Task<bool> KeyMover::import(std::size_t from, CopyProgress progress, std::vector
 /// Limits the copy to its share of the bandwidth. The limit does not apply once the copy is
 /// complete, or while writes wait for it.
 Duration KeyMover::pause_after(const KeyFlow& flow, const KeyBatch& batch) const {
-  if (batch.is_complete) {
-    return kFollowEvery;
-  }
-  const double rate = map().plan.bytes_per_second * flow.share / map().moved();
   const bool is_urgent = map().stage == ShardMap::Stage::kStop;
+  if (batch.is_complete) {
+    const std::size_t turns = is_urgent ? 1 : 1 + sources_.size() / (kFollowedAtOnce + 1);
+    return kFollowEvery * static_cast<std::int64_t>(turns);
+  }
+  const double rate = map().plan.bytes_per_second * flow.share / map().last_moved;
   return is_urgent ? Duration::zero()
                    : Law::to_duration(batch.rows * map().plan.row_bytes * 1e9 / rate);
 }

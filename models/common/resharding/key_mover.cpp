@@ -143,6 +143,7 @@ Task<std::optional<Reply>> KeyMover::admit(Request request, bool changes) {
 }
 
 void KeyMover::applied(const structures::Command& command) {
+  digests_.reset();
   if (command.operation == structures::kSetData) {
     copied_[command.key] = {.copies = command.user, .rows = static_cast<double>(command.value)};
     return;
@@ -224,6 +225,7 @@ void KeyMover::host_crashed(DiskFate disk) {
     copied_.clear();
     known_in_ = 0;
   }
+  digests_.reset();
   fed_in_ = {};
   sources_.clear();
   job_ = {};

@@ -5,6 +5,7 @@
 #include <deque>     // deque
 #include <map>       // map
 #include <optional>  // optional
+#include <utility>   // pair
 #include <vector>    // vector
 
 #include "models/common/replication/caller_view.h"
@@ -103,6 +104,13 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
     friend bool operator==(const Job&, const Job&) = default;
   };
 
+  /// The digests of all flows. A shard may have hundreds of flows, so one pass serves all of them.
+  struct Digests {
+    Job job;
+    algorithms::LogPosition applied{};
+    std::map<std::pair<std::size_t, std::size_t>, std::uint64_t> sums{};  // by both shards
+  };
+
   [[nodiscard]] Job present_job() const { return {map().copies, member_.term()}; }
 
   [[nodiscard]] Task<void> work();
@@ -150,6 +158,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   CallerView view_;  // of the other shards
   Signal changed_;   // its map, its role, or the progress of a copy
   Signal wanted_;
+  std::optional<Digests> digests_;
   std::int64_t differences_ = 0;
   double fetched_ = 0;
 

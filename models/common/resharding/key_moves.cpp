@@ -54,8 +54,9 @@ void KeyMoves::on_rejection(const StoreMember& member) {
 
 std::int64_t KeyMoves::misplaced() const {
   std::int64_t keys = 0;
+  const ShardMap& newest = map();
   for (const auto& mover : movers_) {
-    keys += mover->count_foreign_keys(map());
+    keys += mover->count_foreign_keys(newest);
   }
   return keys;
 }

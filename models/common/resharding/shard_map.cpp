@@ -31,6 +31,13 @@ ShardMap settled(const ShardMap& map, const std::shared_ptr<const KeyPlacement>&
   return next;
 }
 
+std::shared_ptr<const std::vector<KeyFlow>> reversed(std::vector<KeyFlow> flows) {
+  for (KeyFlow& flow : flows) {
+    std::swap(flow.from, flow.to);
+  }
+  return std::make_shared<std::vector<KeyFlow>>(std::move(flows));
+}
+
 }  // namespace
 
 /// Exact for methods with segments. For the others, the sample is so large that it has keys of each
@@ -69,20 +76,15 @@ Duration ShardMap::pause() const {
   return stage == Stage::kRead ? plan.step : stage == Stage::kKeep ? plan.keep : Duration::zero();
 }
 
-double ShardMap::moved() const {
-  double share = 0;
-  for (const KeyFlow& flow : flows) {
-    share += flow.share;
-  }
-  return share;
-}
-
 ShardMap begin_move(const ShardMap& map, std::shared_ptr<const KeyPlacement> next, MovePlan plan) {
   NAPKIN_ASSERT(map.stage == ShardMap::Stage::kSettled);
   ShardMap begun = next_epoch(map);
-  begun.flows = flows_between(*map.current, *next);
+  begun.flows = std::make_shared<std::vector<KeyFlow>>(flows_between(*map.current, *next));
   begun.next = std::move(next);
-  begun.last_moved = begun.moved();
+  begun.last_moved = 0;
+  for (const KeyFlow& flow : *begun.flows) {
+    begun.last_moved += flow.share;
+  }
   begun.stage = ShardMap::Stage::kCopy;
   begun.copies = begun.epoch;
   begun.plan = std::move(plan);
@@ -106,9 +108,7 @@ ShardMap advance(const ShardMap& map) {
         return settled(map, map.next);
       }
       std::swap(next.current, next.next);
-      for (KeyFlow& flow : next.flows) {
-        std::swap(flow.from, flow.to);
-      }
+      next.flows = reversed(*map.flows);
       next.stage = Stage::kKeep;
       next.copies = next.epoch;
       return next;

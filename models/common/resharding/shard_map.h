@@ -69,16 +69,15 @@ struct ShardMap {
   /// The number of shards in use.
   [[nodiscard]] std::size_t shards() const;
 
-  /// The share of the keys that move.
-  [[nodiscard]] double moved() const;
-
   /// The time between the end of the work for a stage and the next one.
   [[nodiscard]] Duration pause() const;
 
   std::uint64_t epoch = 1;
   std::shared_ptr<const KeyPlacement> current;
   std::shared_ptr<const KeyPlacement> next{};  ///< null in stage kSettled
-  std::vector<KeyFlow> flows{};                ///< from owners in `current` to those in `next`
+  /// From owners in `current` to those in `next`. Each pair of shards may have one, so the copies
+  /// of a map share them.
+  std::shared_ptr<const std::vector<KeyFlow>> flows = std::make_shared<std::vector<KeyFlow>>();
   Stage stage = Stage::kSettled;
   std::uint64_t copies = 0;  ///< the epoch in which the present direction of the copy began
   std::size_t step = 0;      ///< index of the present share in `plan.reads`

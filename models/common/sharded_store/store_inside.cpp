@@ -83,7 +83,7 @@ InsideState::Move shown_move(const KeyMoves& moves) {
       .copied = moves.copied()};
   move.stage = (static_cast<std::size_t>(map.stage) + move.stages.size() - 1) % move.stages.size();
   const bool is_reversed = map.stage == ShardMap::Stage::kKeep;  // see ShardMap
-  for (const KeyFlow& flow : map.flows) {
+  for (const KeyFlow& flow : *map.flows) {
     move.share += flow.share;
     if (move.flows.size() < kShownFlowsMax) {
       move.flows.push_back(

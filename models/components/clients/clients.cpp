@@ -19,31 +19,6 @@ const ComponentRegistration<Clients> registration;
 
 constexpr double kKeyMax = 0x1p63;
 
-/// The mean rate of the open loop. Peaks and changing rates do not count.
-double mean_rate(const Clients::Options& options) {
-  const ArrivalKeys& arrivals = *options.arrivals;
-  if (arrivals.each_user) {
-    return static_cast<double>(options.users) / to_seconds(*arrivals.each_user);
-  }
-  return arrivals.times * (arrivals.every
-                               ? 1e9 / arrivals.every->mean()
-                               : arrivals.poisson.value_or(arrivals.constant.value_or(0)));
-}
-
-std::vector<SettingInfo> settings_of(const Clients::Options& options) {
-  if (options.population) {
-    return {{"population", QuantityKind::kCount}};
-  }
-  if (!options.arrivals || options.arrivals->trace) {
-    return {};
-  }
-  std::vector<SettingInfo> settings = {{"rate_factor", QuantityKind::kNumber}};
-  if (options.arrivals->poisson || options.arrivals->constant) {
-    settings.push_back({"rate", QuantityKind::kRate});
-  }
-  return settings;
-}
-
 }  // namespace
 
 /// The arrivals of the open loop: one pending event at any rate.
@@ -101,48 +76,6 @@ class Clients::Source final : public Event {
   Arrivals arrivals_;
 };
 
-Profile Clients::profile(const Options& options) {
-  constexpr double kUserBytes = 2048;  // a waiting process
-  Profile profile;
-  profile.memory_needs = {
-      {"population", static_cast<double>(options.population.value_or(0)) * kUserBytes}};
-  add_operations(options.on, options.holds, {}, 1, profile);
-  if (std::ranges::find(options.on, "deliver", &OnKeys::value_type::first) == options.on.end()) {
-    profile.operations.push_back({.name = "deliver"});
-  }
-  const double rate = options.arrivals ? mean_rate(options) : 0;
-  const bool is_poisson = options.arrivals && options.arrivals->poisson &&
-                          options.arrivals->spikes.empty() && options.policy.is_single_try();
-  const auto add = [&](const CallReference& to, const std::string& name, double share) {
-    profile.sources.push_back(
-        {to, rate * share, is_poisson, pool_of(options.policy, to.component)});
-    profile.measured.push_back(name);
-    for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
-      limit.use = Profile::Use::kUnknown;
-      profile.limits.push_back(std::move(limit));
-    }
-  };
-  if (options.calls) {
-    add(*options.calls, options.calls->operation, 1);
-  }
-  for (const RequestKeys& request : options.requests) {
-    add(request.call, request.name(), request.share);
-  }
-  for (const Profile::Operation& operation : profile.operations) {
-    profile.measured.push_back(operation.name);
-  }
-  profile.settings = settings_of(options);
-  if (options.population) {
-    const auto users = static_cast<double>(*options.population);
-    profile.load = {.is_closed = true,
-                    .scale_key = "population",
-                    .scale = make_quantity(QuantityKind::kCount, users)};
-  } else if (options.arrivals) {
-    profile.load = shape_of(*options.arrivals);
-  }
-  return profile;
-}
-
 Clients::Clients(const ComponentContext& context, const Options& options)
     : Component(context),
       options_(options),
@@ -176,7 +109,8 @@ Clients::Clients(const ComponentContext& context, const Options& options)
     options_.requests.push_back(single);
   }
   if (options_.arrivals && options_.arrivals->each_user) {
-    options_.arrivals->constant = mean_rate(options_);
+    options_.arrivals->constant =
+        static_cast<double>(options_.users) / to_seconds(*options_.arrivals->each_user);
   }
   if (options.arrivals && options.arrivals->trace && !options.arrivals->trace->is_unnamed()) {
     const LoadTrace& trace = *options.arrivals->trace;

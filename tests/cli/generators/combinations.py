@@ -22,7 +22,7 @@ definitions = json.loads(subprocess.check_output([napkin, "schema"]))["definitio
 # All combinations of these keys are tried. The other choices are drawn.
 CROSSED = ("engine", "replication", "shard_by", "tables")
 # Values of required keys, and of keys without which a choice has no effect. A pair names the kind too.
-GIVEN = {"to": ["back.get"], "push": "back.get", "deliver": "back.get", "limit": 50,
+GIVEN = {"to": ["back.get"], "push": "back.get", "deliver": "back.get", "origin": "back.get", "limit": 50,
          ("limiter", "to"): "back.get", "on": {"get": [{"call": "back.get"}]},
          "service": "1ms", "replicas": 3, "shards": 3, "nodes": 4, "brokers": 3, "rows": 50, "users": 100,
          "connected": 50, "fail_over_after": "200ms", "disk": "flash", ("push_service", "push"): "50us",

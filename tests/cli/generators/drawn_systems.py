@@ -31,7 +31,7 @@ LIMITS = ("limit", "requests", "queue", "max_connections", "memory", "length", "
 RATES = ["10/s", "10/s", "10/s", "0.3/s"]
 SIZES = ("replicas", "shards", "nodes", "brokers", "partitions")
 # Keys that name an operation which the part calls.
-CALLS = ("call", "to", "push", "deliver", "on_connect", "write")
+CALLS = ("call", "to", "push", "deliver", "on_connect", "write", "origin")
 PROBES = ("check", "readiness", "liveness")
 # Sections that make the main use of a kind, or of a call.
 USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "check")

@@ -19,7 +19,8 @@ from pathlib import Path
 napkin, source, is_long = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve(), sys.argv[3:] == ["--long"]
 
 PLACEHOLDERS = {"FILE": "shop-5.yaml", "NAME": "mine", "A": "shop-1.yaml", "B": "shop-2.yaml"}
-SLOW = re.compile(r"\b(plan|graph|trust)\b|peak|feed|field/|ladder/|tables/|10min")
+SLOW = re.compile(r"\b(plan|graph|trust)\b|peak|feed|field/|ladder/|tables/|10min|(run|check|swarm) \S*whole/")
+TOO_SLOW = "check scenarios/whole/chat.yaml"  # also for --long
 VERDICTS = {0, 1, 3}
 STOPPED = 4
 
@@ -57,6 +58,8 @@ def prepared(command, statuses):
         return command, statuses
     if command.startswith("trust"):  # `scripts/nightly trust` runs all rows
         return command + " --quick --only tables/parallel", {0}
+    if command == TOO_SLOW:
+        return "validate" + command.removeprefix("check"), statuses
     if is_long:
         return command, statuses
     return command + " --max-events 1k", VERDICTS | {STOPPED}

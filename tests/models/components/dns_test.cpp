@@ -74,7 +74,8 @@ TEST(Dns, OutlivesTheRegionAndTheZoneOfItsUsers) {
     const Outcome outcome = run(R"(regions: {east: {zones: 2}, west: {}}
 components:
   users: {kind: clients, regions: [east, west], arrivals: {constant: 50/s}, calls: names.get}
-  names: {kind: dns, regions: [east, west], to: [site.east.get, site.west.get], ttl: 4s, check: {every: 1s}}
+  names: {kind: dns, regions: [east, west], to: [site.east.get, site.west.get], ttl: 4s,
+          check: {every: 1s}}
   site: {kind: service, regions: {east: 2, west: 2}, on: {get: []}}
 run: {duration: 25s}
 timeline: [{at: 5s, kill: )" + target +

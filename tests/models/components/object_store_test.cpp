@@ -21,11 +21,12 @@ Outcome two_regions(const std::string& timeline) {
   return run(R"(regions: {east: {zones: 2}, west: {zones: 2}}
 links: [{between: [east, west], latency: 40ms}]
 components:
-  writers: {kind: clients, region: east, users: 1G, arrivals: {constant: 20/s}, calls: files.put, bytes: 1kB,
-            timeout: 3s, retry: {retries: 3}}
+  writers: {kind: clients, region: east, users: 1G, arrivals: {constant: 20/s}, calls: files.put,
+            bytes: 1kB, timeout: 3s, retry: {retries: 3}}
   readers: {kind: clients, region: west, arrivals: {constant: 50/s}, calls: files.get, timeout: 20s}
   files: {kind: object_store, regions: [east, west], latency: 10ms}
-  fresh: {kind: checker, promise: latest, pick: written, writes: [writers.put], reads: [readers.get]}
+  fresh: {kind: checker, promise: latest, pick: written, writes: [writers.put],
+          reads: [readers.get]}
 run: {duration: 50s}
 timeline: [{at: 30s, set: writers.rate, to: 0/s})" +
              timeline + "]\n");
@@ -69,7 +70,8 @@ TEST(Cdn, AsksTheOriginOnceForEachPlaceAndOutlivesIt) {
   const Outcome outcome = run(R"(regions: {east: {}}
 places: {boston: {latency: {east: 10ms}}, paris: {latency: {east: 45ms}}}
 components:
-  users: {kind: clients, arrivals: {constant: 1k/s}, calls: edge.get, key: {uniform: {low: 0, high: 20}}}
+  users: {kind: clients, arrivals: {constant: 1k/s}, calls: edge.get,
+          key: {uniform: {low: 0, high: 20}}}
   edge: {kind: cdn, origin: files.get}
   files: {kind: object_store, objects: 20, bytes: 100kB}
 run: {duration: 10s}

@@ -70,6 +70,7 @@ bool is_invented(const std::string& path) {
   static const std::vector<std::string> kMaps = {"params",
                                                  "workload",
                                                  "regions",
+                                                 "places",
                                                  "machines",
                                                  "components",
                                                  "on",

@@ -76,7 +76,8 @@ TEST(Places, LetEachControllerScaleTheCopyOfItsRegion) {
   names: {kind: dns, to: [front]}
   front: {kind: balancer, regions: [east, west], to: [web.page]}
   web: {kind: service, regions: [east, west], cores: 1, on: {page: [{work: 3ms}]}}
-  scaler: {kind: controller, regions: [east, west], every: 2s, watch: utilisation(web), keep: 32%, change: web.replicas}
+  scaler: {kind: controller, regions: [east, west], every: 2s, watch: utilisation(web), keep: 32%,
+           change: web.replicas}
 run: {duration: 20s}
 )"));
   EXPECT_EQ(outcome.component("web.east").instances.size(), 3);

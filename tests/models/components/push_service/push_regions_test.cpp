@@ -16,14 +16,18 @@ components:
   api:
     kind: service
     region: west
-    on: {send: [{call: inboxes.add}, {call: push.push, user: key, ignore_failure: true, timeout: 200ms}]}
+    on: {send: [{call: inboxes.add},
+                {call: push.push, user: key, ignore_failure: true, timeout: 200ms}]}
   inboxes: {kind: lists, region: west}
-  phones: {kind: clients, on: {wake: [{call: inboxes.take, key: user, as: new}, {return: ok, value: new}]}}
+  phones: {kind: clients,
+           on: {wake: [{call: inboxes.take, key: user, as: new}, {return: ok, value: new}]}}
   names: {kind: dns, to: [push], ttl: 2s, check: {every: 1s}}
-  push: {kind: push_service, regions: {east: 2, west: 2}, users: 200, connected: 200, deliver: phones.wake,
+  push: {kind: push_service, regions: {east: 2, west: 2}, users: 200, connected: 200,
+         deliver: phones.wake,
          on_connect: phones.wake, reconnect_after: 1s)" +
              keys + R"(}
-  screens: {kind: checker, promise: once, stale_for: 12s, writes: [senders.send], reads: [phones.wake],
+  screens: {kind: checker, promise: once, stale_for: 12s, writes: [senders.send],
+            reads: [phones.wake],
             read_key: user}
 run: {duration: 40s}
 timeline: )" +
@@ -59,7 +63,8 @@ components:
   phones: {kind: clients, on: {deliver: []}}
   senders: {kind: clients, region: west, arrivals: {constant: 100/s}, calls: push.push, users: 100}
   names: {kind: dns, to: [push]}
-  push: {kind: push_service, regions: [east, west], users: 100, connected: 25, deliver: phones.deliver,
+  push: {kind: push_service, regions: [east, west], users: 100, connected: 25,
+         deliver: phones.deliver,
          reconnect_after: 1h}
 run: {duration: 20s}
 timeline: [{at: 0s, kill: east}]

@@ -133,7 +133,8 @@ TEST(PushService, ReconnectsThePhonesOfAnotherRegion) {
   const Outcome outcome = run(R"(regions: {east: {}, west: {}}
 components:
   phones: {kind: clients, region: west, users: 100, arrivals: {constant: 10/s}, calls: push.push}
-  push: {kind: push_service, region: east, replicas: 2, users: 100, connected: 100, deliver: phones.deliver}
+  push: {kind: push_service, region: east, replicas: 2, users: 100, connected: 100,
+         deliver: phones.deliver}
 run: {duration: 15s}
 timeline: [{at: 1s, kill: "push[0]"}]
 )");
