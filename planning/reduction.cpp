@@ -53,6 +53,17 @@ std::int64_t parts_for(const ScenarioPlan& plan, double requests) {
   return parts;
 }
 
+/// The spikes with their shape, and the highest one from `since` on. Nothing if that is earlier.
+std::optional<KeyChange> delayed_spikes(const LoadShape& load, Time since) {
+  const Duration delay = since - std::ranges::max(load.spikes, {}, &LoadShape::Spike::times).at;
+  if (delay < Duration::zero()) {
+    return std::nullopt;
+  }
+  return load.with_spikes(collected(load.spikes, [delay](const LoadShape::Spike& spike) {
+    return LoadShape::Spike{spike.at + delay, spike.lasting, spike.times};
+  }));
+}
+
 /// The spikes with their times compressed into the window; nothing if they are in it. A spike keeps
 /// at least ten seconds of its length, in which queues can fill.
 std::optional<KeyChange> moved_spikes(const LoadShape& load,
@@ -71,6 +82,12 @@ std::optional<KeyChange> moved_spikes(const LoadShape& load,
   }
   if (!is_outside) {
     return std::nullopt;
+  }
+  // A controller follows a load that rises in steps, so the steps must keep their lengths.
+  if (window.since && load.spikes.size() > 1 && !plan.controls.empty()) {
+    if (std::optional<KeyChange> delayed = delayed_spikes(load, since)) {
+      return delayed;
+    }
   }
   const double scale = std::min(to_seconds(measured) / to_seconds(last), 1.0);
   const auto scaled = [scale](Duration time) {

@@ -79,6 +79,31 @@ TEST(FaultTrials, FindThatAHealthCheckRemovesASilentInstance) {
   EXPECT_GT(report.cases.at(0).outage.failed, 10);
 }
 
+TEST(FaultTrials, KeepTheStepsOfAPeakThatAnAutoscalerFollows) {
+  const auto source = std::make_shared<Source>(Source{.name = "ramp.yaml", .text = R"(
+napkin: 1
+name: ramp
+components:
+  users:
+    kind: clients
+    calls: web.page
+    arrivals:
+      poisson: 100/s
+      spikes: [{at: 4s, for: 4s, times: 2}, {at: 8s, for: 4s, times: 3.5},
+               {at: 12s, for: 9s, times: 6}]
+  web: {kind: service, replicas: 3, cores: 2, on: {page: [{work: 15ms}]}, readiness: {every: 1s}}
+  scaler: {kind: controller, every: 1s, watch: utilisation(web), keep: 30%, change: web.replicas,
+           from: 3, to: 20, takes: 1s}
+run: {duration: 25s}
+expect: [p95(page) < 100ms]
+)"});
+  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
+    return run_study(variant.plan, {.seed = 1}, effort);
+  };
+  Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
+  EXPECT_EQ(find_survival(trials, "any web[0]").verdict(), Verdict::kMet);
+}
+
 TEST(FaultTrials, WaitForAFailOverThatTakesLongerThanTheRun) {
   Trials trials = database_trials(2);
   const SurvivalReport report = find_survival(trials, "db");
