@@ -8,7 +8,7 @@ export type Shared = Start & Moment;
 const UNPACKED_BYTES_MAX = 4 << 20;
 const PATH = /^\w[\w.-]*(\/\w[\w.-]*)*$/;
 
-export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
+function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
   const letters = atob(base64);
   const bytes = new Uint8Array(letters.length);
   for (let index = 0; index < bytes.length; ++index) bytes[index] = letters.charCodeAt(index);

@@ -12,7 +12,6 @@ import {keepHelp} from './help.ts';
 import {Jobs} from './jobs.ts';
 import {Judge} from './judge.ts';
 import {Library} from './library.ts';
-import {bytesOf} from './links.ts';
 import {Mistakes} from './mistakes.ts';
 import type {Parts} from './parts.ts';
 import {keepCapacity, keepComparison, keepEstimate} from './planning.ts';
@@ -31,13 +30,15 @@ import {Teaching} from './teaching.ts';
 import {byId} from './text.ts';
 import type {OnHelp} from './text.ts';
 import './workplace.css';
+import {bytesOfZ85} from './z85.ts';
 
 function onClick(id: string, act: () => unknown): void {
   byId(id).addEventListener('click', () => void act());
 }
 
 async function loadParts(): Promise<Parts> {
-  const bytes = decompress(bytesOf(byId('module').textContent)) as Uint8Array<ArrayBuffer>;
+  const packed = byId('module');
+  const bytes = decompress(bytesOfZ85(packed.textContent, Number(packed.dataset.bytes))) as Uint8Array<ArrayBuffer>;
   const program = new Program(await WebAssembly.compile(bytes), byId('worker').textContent);
   const contents = await program.json<Contents>('--page', 'contents');
   for (const {name, start} of contents.questions) contents.files[`answers/${name}.yaml`] = start;

@@ -18,7 +18,7 @@ task('verdict and fingerprint are those of the native check', async user => {
   await user.visit();
   assert.deepEqual(await user.verdict(), native('first/three_tier'));
   for (const name of ['first/failover', 'first/shop', 'resilience/retry', 'regions/one_store', 'edge/breaker',
-    'edge/dns', 'data/quorum', 'help/ledger', 'applications/flash_sale']) {
+    'edge/dns', 'data/quorum', 'help/ledger', 'applications/flash_sale', 'whole/slice']) {
     assert.deepEqual(await user.after(() => user.choose(name)), native(name), name);
   }
 });
