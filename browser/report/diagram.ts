@@ -142,7 +142,7 @@ export class Diagram {
   private layOut(isAcross: boolean, regions: string[]): Layout {
     const graph = new dagre.graphlib.Graph({compound: regions.length > 0});
     graph.setGraph({rankdir: isAcross ? 'LR' : 'TB', nodesep: isAcross ? 26 : 14, edgesep: 14,
-      ranksep: isAcross ? 16 : 30, marginx: 4, marginy: 22});
+      ranksep: isAcross ? (this.foldedRegions.size > 0 ? 100 : 16) : 30, marginx: 4, marginy: 22});
     regions.forEach((_, index) => graph.setNode(`region ${index}`, {}));
     this.boxes.forEach((box, index) => {
       graph.setNode(`box ${index}`, {width: box.width, height: box.height});
