@@ -77,7 +77,7 @@ Profile Cdn::profile(const Options& options) {
 }
 
 Cdn::Cdn(const ComponentContext& context, const Options& options)
-    : Cache(outside(context), edge_of(options)) {
+    : Cache(outside(context), edge_of(options)), transfer_price_(options.transfer_price) {
   hosts().front()->set_party(Party::kEdge);
 }
 
@@ -88,6 +88,17 @@ void declare(Actions<Cdn>& actions) {
 void declare(Measures<Cdn>& measures) {
   add_cache_measures(
       measures, [](const Cdn& cdn, std::size_t edge) { return cdn.server(edge).cache_counts(); });
+  measures
+      .total("cost",
+             "",
+             [](const Cdn& cdn, std::size_t edge) {
+               const auto bytes = static_cast<double>(cdn.server(edge).counts().sent);
+               return Reading(cdn.transfer_price_ * bytes / 1e9);
+             })
+      .unit(QuantityKind::kMoney)
+      .direction(Direction::kLowerIsBetter)
+      .of_run(0)
+      .help("price of the data that a cache with transfer_price sent");
 }
 
 }  // namespace napkin::components

@@ -32,6 +32,8 @@ class Cdn final : public Cache {
 
  private:
   friend void declare(Measures<Cdn>& measures);
+
+  double transfer_price_;
 };
 
 void declare(Declaration<Cdn::Options>& keys);

@@ -69,6 +69,7 @@ CIRCUMSTANCES = {
     r"cache\.put": ["components.web.on.profile=[{call: profiles.put}]"],
     r"cache\.lease": ["components.NAME={lease: null}"],
     r"cache\.transfer_price": ["expect=[cost(NAME) < $1]", "components.rows={rows: 10k, row_bytes: 1kB}"],
+    r"cdn\.transfer_price": ["expect=[cost(NAME) < $1]"],
     r"key_value\.promise": ["expect=[violations(NAME) == 0]", ".r=1", ".w=1", "components.users.key=1"],
     r"key_value\.dead_after": ['timeline=[{at: 1s, kill: "NAME[0]"}, {at: 2s, add: {to: NAME, nodes: 1}}]'],
     r"queue\.idempotent": [".publisher={timeout: 20ms, retry: {retries: 3}}",

@@ -83,6 +83,7 @@ timeline: [{at: 3s, kill: east}]
   const auto sent = static_cast<double>(outcome.component("edge.boston").transfers.to_users +
                                         outcome.component("edge.paris").transfers.to_users);
   EXPECT_NEAR(sent, 1e9, 2e6);
+  EXPECT_NEAR(outcome.value("cost(edge.boston)") + outcome.value("cost(edge.paris)"), 0.085, 2e-4);
   EXPECT_EQ(outcome.component("files").transfers, Transfers());  // the way to the edges is free
 }
 

@@ -56,6 +56,26 @@ TEST(Resharding, MovesTheRowsOfEachPlacementUnderLoad) {
   }
 }
 
+// 800 pairs of shards exchange rows. A fetch of each pair every 50 ms, and at each read, would take
+// twice as many events.
+TEST(Resharding, BetweenManyShardsAsksEachSourceRarely) {
+  const Outcome outcome = run(R"(
+components:
+  readers: {kind: clients, users: 10k, arrivals: {poisson: 1k/s}, calls: db.read,
+            retry: {retries: 3}}
+  writers: {kind: clients, users: 10k, arrivals: {poisson: 200/s}, calls: db.write,
+            retry: {retries: 3}}
+  db: {kind: sql, shards: 40, shard_by: jump, rows: 10k}
+run: {duration: 10s}
+timeline: [{at: 1s, do: db.reshard, with: {shards: 60, step: 1s, keep: 2s}}]
+expect: [violations(db) == 0]
+)");
+  expect_no_harm(outcome);
+  EXPECT_GT(outcome.arrived_at("db.shard[59].node[0]", "write"), 0);
+  EXPECT_EQ(outcome.failed("read") + outcome.failed("write"), 0);
+  EXPECT_LT(outcome.result.events, 250'000U);
+}
+
 TEST(Resharding, GoesBackFromEachStage) {
   for (const char* const time : {"1010ms", "1200ms", "1500ms", "1800ms", "2100ms", "2600ms"}) {
     const Outcome outcome =
