@@ -123,8 +123,10 @@ export class Diagram {
     const {nodes, calls} = folded(this.data, this.foldedRegions);
     this.boxes = nodes.map(({name, isFolded, components}) =>
       (isFolded ? new RegionBox(name, components) : new Box(components[0])));
-    this.arrows = callsToDraw(calls).map(call => new Arrow(call, `${nodes[call.from].name} calls ${nodes[call.to].name}`,
-      nodes[call.from].isFolded || nodes[call.to].isFolded));
+    this.arrows = callsToDraw(calls).map(call => {
+      const [from, to] = [nodes[call.from], nodes[call.to]];
+      return new Arrow(call, `${from.name} calls ${to.name}`, from.isFolded || to.isFolded);
+    });
     this.reversed = callsBack(nodes, this.arrows.map(arrow => arrow.call));
     this.picture.replaceChildren(this.regions, ...this.arrows.map(arrow => arrow.line),
       ...this.boxes.map(box => box.element), ...this.arrows.map(arrow => arrow.label));

@@ -217,10 +217,10 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
 /// Sends a request whose last part waits until the server has acknowledged the first one.
 Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const Endpoint*& tried) {
   ++counts_.attempts;
-  Target& target = client().client_for(host_, request);
+  Request sent = prepare(request);
+  Target& target = client().client_for(host_, sent);
   const Region& entrance = target.entrance(host_.region());
   const Time end = end_of_attempt(request, timeout);
-  Request sent = prepare(request);
   if (&entrance != &host_.region()) {
     co_await writes_->begin(sent, entrance, end);
     co_return co_await Call(host_, target, sent, end, tried);
@@ -269,10 +269,10 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
 
 /// The same, but the server that begins first cancels the request at the other one.
 Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoint*& tried) {
-  Target& target = client().client_for(host_, request);
+  const Request sent = prepare(request);
+  Target& target = client().client_for(host_, sent);
   const Time now = host_.kernel().now();
   const Time end = end_of_attempt(request, timeout);
-  const Request sent = prepare(request);
   std::array<Endpoint*, 2> servers{target.route(sent, host_, tried)};
   if (servers[0] == nullptr) {
     co_return host_.failure_of(target.callee(), Status::kUnavailable);

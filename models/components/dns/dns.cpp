@@ -150,10 +150,12 @@ Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
   return *resolver.answer;
 }
 
+/// A caller that sets itself up asks without an operation.
 Target& Dns::client_for(Host& caller, const Request& request) {
-  Record& record = *record_of_.at(request.operation);
-  if (record.keeps_connections && &caller.region() == &region()) {
-    return *look_up(record, request.user).component;
+  const auto found = record_of_.find(request.operation);
+  if (found != record_of_.end() && found->second->keeps_connections &&
+      &caller.region() == &region()) {
+    return *look_up(*found->second, request.user).component;
   }
   return *this;
 }

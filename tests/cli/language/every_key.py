@@ -44,7 +44,7 @@ CIRCUMSTANCES = {
     r"\.empty_primary": [".replicas=2",
                          'timeline=[{at: 1s, kill: "NAME.shard[0].primary", disk_lost: true, for: 100ms}]'],
     r"(publisher|client)\.retry\.cap": ["PARENT={base: 200ms, backoff: exponential}",
-                               "timeline=[{at: 1s, kill: NAME, for: 1s}]"],
+                                        "timeline=[{at: 1s, kill: NAME, for: 1s}]"],
     r"retry\.cap": [KILLED, "GRANDPARENT.timeout=1s", "PARENT.base=200ms", "PARENT.backoff=exponential"],
     r"balancer\.learns_after": ["timeline=[{at: 1s, add: {to: TARGET, replicas: 1}}]"],
     r"balancer\.cancels": ["components.users.timeout=100ms", "timeline=[{at: 1s, pause: TARGET, for: 1s}]"],

@@ -52,6 +52,31 @@ timeline: [{at: 10s, kill: "site[1]"}]
   EXPECT_EQ(get.failures.total(14s, 30s), 0);
 }
 
+TEST(Dns, AnswersEachKindOfCaller) {
+  for (const std::string caller :
+       {"kind: service, on: {put: [{call: names.put, tcp: {writes: 2}}]}",
+        "kind: service, on: {put: [{call: names.put, hedge_after: 50ms, tied: true}]}",
+        "kind: service, on: {put: [{call: names.put, hedge_after: 50ms}]}",
+        "kind: service, on: {put: [{call: names.put, connections: {max: 5, open: 1ms}}]}",
+        "kind: service, on: {put: [{connections: {max: 5}, steps: [{call: names.put}]}]}",
+        "kind: service, on: {put: [{publish: names.put}]}",
+        "kind: balancer, to: [names.put]",
+        "kind: limiter, limit: 1k, to: [names.put]"}) {
+    const Outcome outcome = run(R"(
+components:
+  site: {kind: service, replicas: 2, on: {get: [{work: 1ms}], put: [{work: 1ms}]}}
+  names: {kind: dns, to: [site.put]}
+  users: {kind: clients, arrivals: {constant: 10/s}, calls: front.put}
+  direct: {kind: clients, arrivals: {constant: 10/s}, calls: names.put, tcp: {writes: 2}}
+  front: {)" + caller + R"(}
+run: {duration: 2s}
+)");
+    EXPECT_EQ(outcome.failed("put"), 0) << caller;
+    EXPECT_GE(outcome.arrived_at("site[0]", "put") + outcome.arrived_at("site[1]", "put"), 38)
+        << caller;
+  }
+}
+
 TEST(Dns, ChoosesPlacesByWeight) {
   const Outcome outcome =
       run_dns("answer: weighted, weights: [3, 1], resolvers: 10k", "run: {duration: 100s}");
