@@ -24,12 +24,27 @@ VALUES = {
 # Keys that act only in circumstances that the example lacks, with the settings that create them. The first pattern
 # that matches KIND.KEY counts. A setting that begins with a dot is one of the component. PARENT is the map of the key,
 # GRANDPARENT the map above it, CALL the key that names the called operation, and TARGET the called component.
+# SERVER is an instance of the component, and USERS the first clients.
 SLOW = "timeline=[{at: 1s, slow: TARGET, speed: 0.01%, for: 1s}]"
 KILLED = "timeline=[{at: 1s, kill: TARGET, for: 1s}]"
 SCALED = [".every=100ms", ".takes=100ms", ".cool_down=0s",
           "components.users.arrivals={poisson: null, ramp: {from: 600/s, to: 9/s, over: 3s}}"]
 ONE_DIES = 'timeline=[{at: 1s, kill: "NAME[0]", for: 2s}]'
+SERVERS_FAIL = [
+    "components.USERS={arrivals: {poisson: 50/s}, retry: null}", ".client.timeout=100ms",
+    'timeline=[{at: 0.5s, kill: "SERVER", for: 1.5s}, {at: 3s, isolate: "SERVER", for: 1.5s}, '
+    '{at: 5s, kill: NAME, for: 0.3s}]']
+# Kinds with a client of their own, and the settings that give it a choice of servers.
+FAILS_OVER = [".shards=1", ".replicas=3", ".fail_over_after=500ms"]
+SPARE_SERVERS = {"balancer": [".replicas=2"], "cache": [], "counters": FAILS_OVER, "key_value": [], "object_store": [],
+                 "queue": [".brokers=3", ".replicas=3", ".fail_over_after=500ms"], "sql": FAILS_OVER}
 CIRCUMSTANCES = {
+    r"(sql|counters)\.client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
+    r"(sql|counters)\.client\.check\.successes": [
+        ".replicas=3", ".replication=raft", ".client.entry=any", "PARENT.every=100ms", *SERVERS_FAIL],
+    **{rf"^{kind}\.client\.check\.": [*spare, *SERVERS_FAIL, "PARENT={every: 100ms, timeout: 50ms}"]
+       for kind, spare in SPARE_SERVERS.items()},
+    **{rf"^{kind}\.client\.": [*spare, *SERVERS_FAIL] for kind, spare in SPARE_SERVERS.items()},
     r"service\.client\.retry\.conflicts": [".on.order=[{return: conflict}]", "timeline=[]"],
     r"service\.client\.cancels": ["components.web={kind: service, on: {go: [{call: NAME.order}]}}", "timeline=[]",
                                   "components.users={calls: web.go, timeout: 5ms}"],
@@ -39,7 +54,6 @@ CIRCUMSTANCES = {
         "components.shop.replicas=2", 'timeline=[{at: 1s, kill: "shop[0]", for: 1s}, {at: 3s, pause: "shop[0]"}]'],
     r"clients\.client\.check\.successes": ["PARENT.every=100ms", KILLED],
     r"client\.check\.successes": ["PARENT.every=100ms", ONE_DIES],
-    r"sql\.client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
     r"\.overflow": [".queue=1", ".cores=1"],
     r"\.acknowledgements": [".replicas=3"],
     r"\.empty_primary": [".replicas=2",
@@ -161,6 +175,7 @@ class Example:
         self.name = next(name for name, keys in components_of(self.file).items() if keys["kind"] == kind)
         components = {name: keys for name, keys in components_of(self.file).items() if ".holds." not in name}
         self.others = [name for name, keys in components.items() if name != self.name and keys["kind"] != "clients"][:2]
+        self.users = next((name for name, keys in components.items() if keys["kind"] == "clients"), "")
 
     def run(self, *settings):
         return simulate(self.file, "100k", "run.duration=6s", "run.warm_up=0s", "run.replications=1", "expect=[]",
@@ -183,6 +198,8 @@ class Example:
         parent = f"components.NAME.{path}".rpartition(".")[0]
         words = {"GRANDPARENT": parent.rpartition(".")[0], "PARENT": parent, "TARGET": (self.others or ["NAME"])[-1],
                  "CALL": "components.NAME." + ("requests[0].call" if kind == "clients" else "behind.call")}
+        if any("SERVER" in setting for setting in settings):
+            words |= {"SERVER": self.instance_of("NAME"), "USERS": self.users}
         return [re.sub("|".join(words), lambda found: words[found[0]], re.sub(r"^\.", "components.NAME.", setting))
                 for setting in settings]
 
@@ -210,8 +227,8 @@ silent, count, of_structures = [], 0, set()
 for kind in sorted(kinds, key=lambda kind: kind != "counters"):
     properties = definitions[f"kind_{kind}"]["properties"]
     keys = [key for key in keys_of(properties) if kind in wanted or f"{kind}.{key[0]}" in wanted]
-    if kind not in ("service", "clients"):  # all kinds and all calls share one client; only Raft has an entry
-        keys = [key for key in keys if "client." not in key[0] or (kind, key[0]) == ("sql", "client.entry")]
+    if kind not in ("service", "clients"):  # each kind chooses its servers itself, but all share the code of a call
+        keys = [key for key in keys if not re.search(r"\.client\.|^client\.(cancels|retry\.(?!retries))", key[0])]
     if "persist" in properties:  # all structures share one implementation of their servers
         keys = [key for key in keys if key[0] not in of_structures]
         of_structures |= {path for path, _ in keys if kind == "counters" and path not in ("start", "by")}
