@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import availability, coverage, figures, instructions, ladder, reference, shows, transcripts, trust
+from . import availability, coverage, figures, instructions, ladder, manual, reference, shows, transcripts, trust
 from .job import ROOT, Job, RenewError
 from .record import Record, read
 
@@ -30,13 +30,15 @@ PARTS = {
     "reference": Part("docs/reference and docs/scenarios.md", reference.pages),
     "schema": Part("scenarios/napkin.schema.json", reference.schema),
     "sample": Part("the output in README.md", transcripts.sample),
+    "manual": Part("the output in the tutorial, the guides and the recipes", manual.records, files=manual.pages),
     "drills": Part("the simulated drills in scenarios/TRUST.md", trust.drills),
     "trust": Part("all of scenarios/TRUST.md", trust.records, True, trust.scenarios),
     "figures": Part("the figures on accuracy; also runs after drills and trust", figures.records),
     "ladder": Part("the tables of scenarios/edge/ladder/README.md", ladder.records, files=ladder.rungs),
     "transcripts": Part("the output of commands in the pages of scenarios", transcripts.records, True,
                         transcripts.pages),
-    "availability": Part("the table of faults in docs/guides/capacity_plan.md", availability.records, True),
+    "plans": Part("the output in the guides on planning and calibration", manual.slow_records, True, manual.slow_pages),
+    "availability": Part("the table of faults in docs/accuracy.md", availability.records, True),
     "verdicts": Part("the coverage of objectives in docs/method.md", coverage.of_objectives, True),
     "coverage": Part("the coverage of reported values in docs/method.md", coverage.of_values, True),
     "instructions": Part("tests/bench/instructions.csv; --check allows 5% more", instructions.records, True),
@@ -105,7 +107,7 @@ def main() -> int:
                "Exit status: 0 current or renewed; 1 out of date, with --check; 2 failed.")
     parser.add_argument("--check", action="store_true", help="change no file, and fail if a record is out of date")
     parser.add_argument("words", nargs="*", metavar="PART|FILE",
-                        help="a scenario, a page or their folder limits shows, ladder, trust and transcripts")
+                        help="a scenario, a page or their folder limits a part to these files")
     options = parser.parse_intermixed_args()
     try:
         chosen = chosen_parts(options.words)

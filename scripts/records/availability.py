@@ -20,4 +20,4 @@ def records(job: Job) -> Iterator[Record]:
         if not found:
             raise RenewError(f"expected the sum and the run of {name}, found:\n{output}")
         lines.append(f"| {title} | {int(found[2]):,} | {float(found[3]):.2f}% | {float(found[1]):.2f}% |")
-    yield marked_record(ROOT / "docs/guides/capacity_plan.md", {"availability": "\n".join(lines)})
+    yield marked_record(ROOT / "docs/accuracy.md", {"availability": "\n".join(lines)})

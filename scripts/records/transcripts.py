@@ -14,10 +14,10 @@ from .record import Record, marked_record, page_record, read
 TRANSCRIPT = re.compile(r"^(    \$ napkin (.*)\n)(?:\n*    (?!\$ napkin).*\n)*", re.M)
 
 
-def block(output: str) -> str:
+def block(output: str, indent: str = "    ") -> str:
     """Indents the output, and leaves out the speed of this machine."""
     output = re.sub(r"(?m)^( *Again .*), \S*/s$", r"\1", output)
-    return "".join(f"    {line}".rstrip() + "\n" for line in output.rstrip().splitlines())
+    return "".join(f"{indent}{line}".rstrip() + "\n" for line in output.rstrip().splitlines())
 
 
 def pages() -> list[Path]:

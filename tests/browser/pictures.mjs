@@ -15,7 +15,7 @@ const bottomOf = selector => page.$eval(selector, element => element.getBounding
 
 for (const name of names) {
   const isWhole = name === 'slice';  // its picture has only the replay, while a region is lost
-  await open(name, isWhole ? '#t=48' : '');
+  await open(name, {slice: '#t=48', shop: '#t=16&view=rows'}[name]);
   const path = join(folder, `${name}.png`);
   const y = isWhole ? await page.$eval('.strip', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
   const height = Math.min(1500, isWhole ? await bottomOf('.diagram') - y : await bottomOf('.inside') + 16);

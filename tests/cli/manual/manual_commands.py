@@ -2,7 +2,7 @@
 
 A command is an indented line, or a span in backticks, that begins with "napkin" or "scripts/run". The commands of a
 page run in order in one folder, which has the scenarios and the YAML files of all pages. A line must end with status 0,
-or with the status that its comment names. A span may give any verdict.
+or with the status that its comment names. A span may give any verdict. scripts/renew checks the `console` blocks.
 
 Without --long, a budget stops the slow commands early, which still checks their files and options.
 """
@@ -35,7 +35,10 @@ def manual_pages():
 
 def commands_of(page):
     """Each command with the statuses that it may have."""
-    text = re.sub(r"^```.*?^```", "", page.read_text(encoding="utf-8"), flags=re.M | re.S)
+    text = page.read_text(encoding="utf-8")
+    for command in re.findall(r"^\$ napkin (init \w+ --question \w+)$", text, re.M):
+        yield command, {0}  # later commands need its file
+    text = re.sub(r"^```.*?^```", "", text, flags=re.M | re.S)
     program = r"(?:napkin|scripts/run)"
     for found in re.finditer(rf"^    (\$ )?{program} (.*)$|`{program}\s([^`\[]+)`", text, re.M):
         prompt, line, span = found.groups()
@@ -98,6 +101,9 @@ def main():
                                   f"{done.returncode}\n{done.stdout[-1000:]}{done.stderr[-1000:]}")
     if missing := {"run", "check", "plan", "sweep", "swarm", "init"} - passed:
         faults.append(f"no page has a working example of {sorted(missing)}")
+    part = "plans" if is_long else "manual"
+    if subprocess.call([source / "scripts/renew", "--check", part], env=os.environ | {"NAPKIN": str(napkin)}):
+        faults.append(f"the manual shows other output; run scripts/renew {part}")
     if faults:
         sys.exit("FAILED:\n" + "\n".join(faults))
 

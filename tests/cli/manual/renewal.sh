@@ -13,7 +13,8 @@ renews() {
 says() { grep -qF -e "$1" out || fail "expected '$1', found: $(cat out)"; }
 
 example=tree/scenarios/help/questions.yaml page=tree/scenarios/help/page.md
-parts=(shows sample schema drills transcripts "$example" "$page")
+recipe=tree/docs/recipes/bulkhead.md
+parts=(shows sample manual schema drills transcripts "$example" "$page" "$recipe")
 printf '    $ napkin check questions.yaml\n\nThe servers suffice.\n' >$page
 show() { sed -i "s/shows: .*/shows: {$1}/" $example; }
 show 'utilisation(web): 85%'  # also the limit of the objective
@@ -25,10 +26,11 @@ show 'utilisation(web): 85%'
 sed -i 's/fingerprint [0-9a-f]*,/fingerprint 0,/; s/^- [0-9]* of/- 99 of/' tree/README.md
 sed -i '/^### gdnsd/,/^### HAProxy/{/^### HAProxy/!d}' tree/scenarios/TRUST.md
 sed -i '1a\    an old line' $page
+sed -i '/^MET/d' $recipe
 echo >>tree/scenarios/napkin.schema.json
 cp -r tree damaged
 renews 1 --check "${parts[@]}"
-for part in shows sample schema drills figures transcripts; do says "run scripts/renew $part"; done
+for part in shows sample manual schema drills figures transcripts; do says "run scripts/renew $part"; done
 says "Each core is busy for half of the time."
 says "The servers suffice."
 diff -r damaged tree || fail "--check has changed a file"
@@ -38,7 +40,10 @@ diff -r current tree || fail "the records are not restored"
 # An error does not become a record.
 show 'utilisation(nothing): 85%'
 sed -i 's/check questions/check missing/' $page
+sed -i 's/# status 1/# status 0/' $recipe
 cp -r tree broken
+renews 2 $recipe
+says "ended with status 1"
 renews 2 $example
 says "utilisation(nothing)"
 renews 2 $page
