@@ -18,6 +18,8 @@ if(TARGET napkin)
 endif()
 if(TARGET napkin)
   install(DIRECTORY scenarios DESTINATION "${CMAKE_INSTALL_DATADIR}/napkin" COMPONENT napkin)
+  # The manual, if scripts/site has built it.
+  install(DIRECTORY build/site/ DESTINATION "${CMAKE_INSTALL_DATADIR}/doc/napkin" OPTIONAL COMPONENT napkin)
 endif()
 
 if(TARGET napkin_algorithms)

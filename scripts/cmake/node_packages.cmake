@@ -1,10 +1,12 @@
 # Installs the packages of browser/package-lock.json in a folder, unless they are there:
-#   cmake -D folder=FOLDER [-D omit=dev] -P node_packages.cmake
+#   cmake -D folder=FOLDER [-D omit=dev] [-D lock_folder=INSTEAD_OF_BROWSER] -P node_packages.cmake
 # Fails with the reason if npm or its registry is missing.
-set(browser "${CMAKE_CURRENT_LIST_DIR}/../../browser")
+if(NOT lock_folder)
+  set(lock_folder "${CMAKE_CURRENT_LIST_DIR}/../../browser")
+endif()
 file(MAKE_DIRECTORY "${folder}")
 file(LOCK "${folder}" DIRECTORY)
-file(SHA256 "${browser}/package-lock.json" lock)
+file(SHA256 "${lock_folder}/package-lock.json" lock)
 set(stamp "${folder}/node_modules/installed-${lock}${omit}")
 if(EXISTS "${stamp}")
   return()
@@ -19,7 +21,7 @@ if(omit)
 else()
   set(omit "--include=dev")
 endif()
-file(COPY "${browser}/package.json" "${browser}/package-lock.json" DESTINATION "${folder}")
+file(COPY "${lock_folder}/package.json" "${lock_folder}/package-lock.json" DESTINATION "${folder}")
 execute_process(
   COMMAND "${npm}" ci ${omit} --ignore-scripts --prefer-offline --no-audit --no-fund --fetch-retries=1
     --fetch-retry-mintimeout=1000 --fetch-timeout=30000

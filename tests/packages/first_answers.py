@@ -15,7 +15,8 @@ from pathlib import Path
 NOBODY = pwd.getpwnam("nobody") if os.geteuid() == 0 else None
 SHARED_FILES = ["bash-completion/completions/napkin", "zsh/site-functions/_napkin",
                 "fish/vendor_completions.d/napkin.fish", "napkin/scenarios/first/three_tier.yaml"]
-PACKAGED_FILES = [*SHARED_FILES, "man/man1/napkin.1.gz", "doc/napkin/LICENSE", "doc/napkin/docs/tutorial.md"]
+PACKAGED_FILES = [*SHARED_FILES, "man/man1/napkin.1.gz", "doc/napkin/LICENSE", "doc/napkin/docs/tutorial.md",
+                  "doc/napkin/index.html", "doc/napkin/llms.txt", "doc/napkin/search/offline.js"]
 TUTORIAL = Path(__file__).resolve().parents[2] / "docs/tutorial.md"
 
 
