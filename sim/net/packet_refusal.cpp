@@ -67,18 +67,6 @@ void Packet::miss_server(Region& here, bool was_lost) {
   }
 }
 
-bool Packet::connect(Region& here, Duration& latency) {
-  const Duration round_trip = add_saturating(latency, latency);
-  const Duration limit = to_.target->patience().connect;
-  if (round_trip > limit) {
-    --here.messages().sent;  // the request never leaves
-    return_refused(here, limit);
-    return false;
-  }
-  latency = add_saturating(latency, round_trip);
-  return true;
-}
-
 void Packet::give_up_connecting() {
   if (!is_routed_again(Reply::failed(Status::kRefused))) {
     return_refused(to_.server->host().region(), Duration::zero());

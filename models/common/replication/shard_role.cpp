@@ -62,9 +62,6 @@ Task<void> ShardMember::send_heartbeat(Endpoint& control) {
                           .deadline = end_of_lease,
                           .content = Content::of(report())};
   const Reply reply = co_await Call(host(), control, heartbeat);
-  if (votes_ && !reply.content.empty()) {
-    votes_->learn(reply.content.as<Leadership>().voters);
-  }
   if (reply.ok()) {
     const auto& decision = reply.content.as<Leadership>();
     leader_ = &control;
@@ -98,8 +95,7 @@ MemberReport ShardMember::report() const {
           .received = log_.durable,
           .applied = log_.applied,
           .leads = is_primary_,
-          .is_ready = is_primary_ && host().kernel().now() >= opens_at_,
-          .has_votes = !votes_ || votes_->has_majority()};
+          .is_ready = is_primary_ && host().kernel().now() >= opens_at_};
 }
 
 void ShardMember::follow(const Leadership& decision) {
@@ -141,7 +137,6 @@ void ShardMember::prepare_to_serve(bool is_promoted, bool is_new_to_callers) {
   }
   if (is_new_to_callers) {
     reachable_at_ = add_saturating(opens_at_, keys.discovery_takes.sample_duration(delays_));
-    addresses_.name.point_to(number_, reachable_at_);
   }
   if (opens_at_ == now) {
     open(is_promoted);

@@ -4,7 +4,6 @@
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/client/callee.h"
-#include "models/common/servers/life/replica_set.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::components {
@@ -16,9 +15,7 @@ const ComponentRegistration<Dns> registration;
 }  // namespace
 
 Dns::Dns(const ComponentContext& context, const Options& options)
-    : WithClients(context, options.client.value_or(ClientKeys{}).over({.next_server = false}), {}),
-      options_(options),
-      random_(random("answers")) {
+    : Component(context), options_(options), random_(random("answers")) {
   Host::Options host;
   host.name = name();
   host.in_data_centre = false;
@@ -50,64 +47,19 @@ void Dns::add_addresses(std::size_t destination, const Directory& directory) {
     const bool evades = options_.check.fail_open_below <= 0.01;
     callee->note_caller(evades, evades);
   }
-  if (own.has_check_call) {
-    check_call_ = options_.check.operation(directory);
-  }
   const std::vector<Endpoint*>& servers = component->endpoints();
   for (Endpoint* const server : servers) {
-    add_address(destination, *component, *server).weight =
-        own.weight / static_cast<double>(servers.size());
-  }
-  if (auto* const replicas = dynamic_cast<ReplicaSet*>(component)) {
-    replicas->on_membership([this, destination, component](Endpoint& server, bool is_member) {
-      component->region().notify(region(), Duration::zero(), [=, this, &server] {
-        on_membership(destination, *component, server, is_member);
-      });
-    });
-  }
-}
-
-Dns::Address& Dns::add_address(std::size_t destination, Component& component, Endpoint& server) {
-  const Region& there = server.host().region();  // a component may span regions
-  numbers_.try_emplace(&server, addresses_.size());
-  Address& address = addresses_.emplace_back(Address{
-      .component = &component,
-      .server = &server,
-      .destination = destination,
-      .distance = &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean()});
-  checker_->watch(
-      server,
-      [this, &address](bool is_up) { on_check(address, is_up); },
-      options_.destinations[destination].has_check_call ? check_call_ : std::nullopt);
-  return address;
-}
-
-/// A deployment or a change of size updates the records. Resolvers keep their answers.
-void Dns::on_membership(std::size_t destination,
-                        Component& component,
-                        Endpoint& server,
-                        bool is_member) {
-  const auto known = std::ranges::find_if(addresses_, [&](const Address& one) {
-    return one.server == &server && one.destination == destination;
-  });
-  if (known == addresses_.end() ? !is_member : known->is_member == is_member) {
-    return;
-  }
-  Address& address =
-      known == addresses_.end() ? add_address(destination, component, server) : *known;
-  address.is_member = is_member;
-  for (auto& [destinations, record] : records_) {
-    std::erase(record.addresses, &address);
-    if (is_member && std::ranges::count(destinations, destination) > 0) {
-      record.addresses.push_back(&address);
-    }
-  }
-  const auto is_peer = [destination](const Address& one) {
-    return one.is_member && one.destination == destination;
-  };
-  const auto peers = static_cast<double>(std::ranges::count_if(addresses_, is_peer));
-  for (Address& one : addresses_) {
-    one.weight = is_peer(one) ? options_.destinations[destination].weight / peers : one.weight;
+    const Region& there = server->host().region();  // a component may span regions
+    Address& address = addresses_.emplace_back(Address{
+        .component = component,
+        .server = server,
+        .destination = destination,
+        .distance = &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean(),
+        .weight = own.weight / static_cast<double>(servers.size())});
+    checker_->watch(
+        *server,
+        [this, &address](bool is_up) { on_check(address, is_up); },
+        own.has_check_call ? options_.check.operation(directory) : std::nullopt);
   }
 }
 
@@ -137,7 +89,7 @@ void Dns::fill(Record& record,
 }
 
 void Dns::on_check(Address& address, bool is_up) {
-  if (address.is_up == is_up || !address.is_member) {
+  if (address.is_up == is_up) {
     return;
   }
   const std::ptrdiff_t open_before = open_records();
@@ -196,6 +148,25 @@ Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
     ++lookups_;
   }
   return *resolver.answer;
+}
+
+/// A caller that sets itself up asks without an operation.
+Target& Dns::client_for(Host& caller, const Request& request) {
+  const auto found = record_of_.find(request.operation);
+  if (found != record_of_.end() && found->second->keeps_connections &&
+      &caller.region() == &region()) {
+    return *look_up(*found->second, request.user).component;
+  }
+  return *this;
+}
+
+Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
+  if (&caller.region() != &region()) {
+    has_distant_callers_ = true;
+    return nullptr;
+  }
+  Record& record = *record_of_.at(request.operation);
+  return record.addresses.empty() ? nullptr : look_up(record, request.user).server;
 }
 
 void Dns::report_warnings(std::vector<std::string>& warnings) const {

@@ -5,10 +5,8 @@
 #include <map>      // map
 #include <memory>   // unique_ptr
 #include <string>   // string
-#include <unordered_map>
-#include <vector>  // vector
+#include <vector>   // vector
 
-#include "models/common/client/callee.h"
 #include "models/common/client/probe.h"
 #include "models/common/servers/health_check.h"
 #include "sim/component/component_kind.h"
@@ -22,7 +20,7 @@ namespace napkin::components {
 /// The name server is in no data centre. It checks the addresses from where its callers are. A
 /// resolver keeps its answer for the time to live, so a caller goes on calling a dead address until
 /// this time is over. A lookup takes no time.
-class Dns final : public WithClients<> {
+class Dns final : public Component {
  public:
   static constexpr std::string_view kKind = "dns";
   static constexpr Site kSite = Site::kNearCallers;
@@ -45,7 +43,6 @@ class Dns final : public WithClients<> {
     Duration ttl{0};
     std::int64_t resolvers = 1;
     HealthCheckKeys check;
-    std::optional<ClientKeys> client;
     std::vector<Destination> destinations;  ///< of `to`, once all components are known
 
     /// The indices of the destinations that have an operation.
@@ -62,23 +59,21 @@ class Dns final : public WithClients<> {
   ~Dns() override;
 
   void connect(const Directory& directory) override;
-
+  [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
+  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   void report_warnings(std::vector<std::string>& warnings) const override;
   [[nodiscard]] std::string lasting_draw() const override;
 
  private:
   friend void declare(Measures<Dns>& measures);
 
-  class NameClient;
-
   struct Address {
     Component* component = nullptr;
     Endpoint* server = nullptr;
     std::size_t destination = 0;
     double distance = 0;
-    double weight = 1;      ///< its share of the weight of its destination
-    bool is_up = true;      ///< by its health checks
-    bool is_member = true;  ///< false: its instance was removed
+    double weight = 1;  ///< its share of the weight of its destination
+    bool is_up = true;  ///< by its health checks
   };
 
   struct Resolver {
@@ -94,12 +89,6 @@ class Dns final : public WithClients<> {
     bool keeps_connections = false;  ///< see ReachedByName
   };
 
-  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
-  Address& add_address(std::size_t destination, Component& component, Endpoint& server);
-  void on_membership(std::size_t destination,
-                     Component& component,
-                     Endpoint& server,
-                     bool is_member);
   void add_addresses(std::size_t destination, const Directory& directory);
   void fill(Record& record,
             const std::vector<std::size_t>& destinations,
@@ -113,8 +102,6 @@ class Dns final : public WithClients<> {
   Options options_;
   RandomStream random_;
   std::deque<Address> addresses_;
-  std::unordered_map<const Endpoint*, std::size_t> numbers_;  // of the addresses; never iterated
-  std::optional<OperationId> check_call_;
   std::map<std::vector<std::size_t>, Record> records_;  // by their destinations
   std::map<OperationId, Record*> record_of_;
   std::unique_ptr<HealthChecker> checker_;

@@ -14,8 +14,7 @@ namespace {
 
 constexpr std::uint32_t kQuestionBytes = 100;
 
-/// How long a member waits at least for the answer of a broker, and before it asks again after a
-/// failure.
+/// How long a member waits for the answer of a broker, and before it asks again after a failure.
 constexpr Duration kPatience = 2s;
 constexpr Duration kRetry = 50ms;
 
@@ -136,9 +135,12 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
                                              Content content) {
   const Time sent = host().kernel().now();
   const std::uint32_t broker = client_.broker_for(partition);
-  Request question{.operation = operation, .bytes = kQuestionBytes, .content = std::move(content)};
-  PeerTimeout& timeout = timeouts_.try_emplace({partition, operation}, kPatience).first->second;
-  const Reply reply = co_await timeout.call(host(), *queue_.ports_[broker], std::move(question));
+  const Reply reply = co_await Call(host(),
+                                    *queue_.ports_[broker],
+                                    {.operation = operation,
+                                     .bytes = kQuestionBytes,
+                                     .deadline = add_checked(sent, kPatience),
+                                     .content = std::move(content)});
   client_.on_news(*queue_.endpoints()[broker], reply, host().kernel().now() - sent);
   co_return reply;
 }
@@ -346,18 +348,6 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
   Component::report_warnings(warnings);
   if (options_.has_provider) {
     warnings.push_back(control_->assumption());
-  }
-  std::int64_t unreplicated = 0;
-  for (const auto& broker : brokers_) {
-    unreplicated += broker->counts().unreplicated;
-  }
-  if (unreplicated > 0) {
-    warnings.push_back(
-        fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
-                    "sync than in_sync_min ({})",
-                    name(),
-                    unreplicated,
-                    options_.in_sync_min));
   }
   if (!order_.is_done) {
     warnings.push_back(fmt::format(

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "models/algorithms/queue/leader_epochs.h"
-#include "models/common/client/peer_timeout.h"
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/message_queue.h"
 #include "models/components/message_queue/partition_log.h"
@@ -135,7 +134,6 @@ class MessageQueue::Member final : private HostListener {
   Endpoint& instance_;
   std::uint64_t number_;
   LeaderClient& client_;
-  std::map<std::pair<std::uint32_t, OperationId>, PeerTimeout> timeouts_;  // by partition
   Pool workers_;
   std::optional<GroupPlace> first_place_;
 

@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -44,8 +43,7 @@ class Bucket {
 
   /// The bucket of another region.
   struct Peer {
-    std::vector<std::shared_ptr<Target>> clients{};  ///< by the zone that calls
-    std::size_t entrances = 0;
+    std::vector<Endpoint*> servers{};
     std::map<std::uint64_t, Time> unsent{};  ///< the keys that it may lack, with their last attempt
   };
 

@@ -1,9 +1,9 @@
-// The rolling deployment of replicas, with the limits of a Kubernetes Deployment.
+// The rolling deployment of a service, with the limits of a Kubernetes Deployment.
 #include <algorithm>
 #include <cmath>
 
-#include "models/common/servers/life/replica_set.h"
-#include "sim/base/numbers.h"
+#include "models/common/servers/life/on_demand.h"
+#include "models/components/service_replica.h"
 
 namespace napkin::components {
 
@@ -17,15 +17,23 @@ double replicas_meant(const Quantity& limit, std::int64_t replicas) {
 
 }  // namespace
 
-/// A deployment that begins during another one replaces the new replicas of that one too.
-void ReplicaSet::begin_roll(const RollKeys& keys) {
-  const LifeKeys& life = setup_.life;
-  start_up_ = keys.start_up ? keys.start_up : life.start_up;
+void declare(Actions<Service>& actions) {
+  actions.add("roll", &Service::roll).help("new replicas replace all old ones, a few at a time");
+}
 
+/// A deployment that begins during another one replaces the new replicas of that one too.
+void Service::roll(const RollKeys& keys) {
+  const LifeKeys& life = options_.life;
+  start_up_ = keys.start_up ? keys.start_up : life.start_up;
+  if (on_demand_) {
+    on_demand_->replace_all(start_up_);
+    record_roll();
+    return;
+  }
   is_supervised_ = true;
-  for (Member& replica : members_) {
-    replica.is_old = true;
-    replica.is_retired = replica.is_retired || replica.endpoint->index() >= in_use_;
+  for (const auto& replica : replicas_) {
+    replica->is_old = true;
+    replica->is_retired = replica->is_retired || replica->index() >= in_use_;
   }
   rollout_ = Rollout{.keys = keys, .surplus = rollout_ ? rollout_->surplus : 0};
   StopKeys& stop = rollout_->keys.stop;
@@ -34,7 +42,7 @@ void ReplicaSet::begin_roll(const RollKeys& keys) {
   advance_roll();
 }
 
-void ReplicaSet::advance_roll() {
+void Service::advance_roll() {
   if (!rollout_) {
     return;
   }
@@ -46,8 +54,8 @@ void ReplicaSet::advance_roll() {
       static_cast<std::int64_t>(replicas_meant(rollout.keys.unavailable, wanted)),
       surge == 0 ? 1 : 0);
   retire_old(rollout, wanted - unavailable);
-  std::vector<Member*> present = members();
-  const std::int64_t old = std::ranges::count_if(present, &Member::is_old);
+  std::vector<Replica*> present = members();
+  const std::int64_t old = std::ranges::count_if(present, &Replica::is_old);
   const std::int64_t missing =
       std::min(wanted - (std::ssize(present) - old), wanted + surge - std::ssize(present));
   if (missing > 0) {
@@ -57,13 +65,13 @@ void ReplicaSet::advance_roll() {
   roll_step_.clear();
   present = members();
   if (old == 0 && std::ranges::all_of(
-                      present, [&](const Member* one) { return is_available(rollout, *one); })) {
+                      present, [&](const Replica* one) { return is_available(rollout, *one); })) {
     rollout_.reset();
     record_roll();
     return;
   }
   Duration wait = kNever;  // until the callers learn of the next new replica
-  for (const Member* const replica : present) {
+  for (const Replica* const replica : present) {
     if (replica->listed && *replica->listed + learned_after_ > kernel().now()) {
       wait = std::min(wait, *replica->listed + learned_after_ - kernel().now());
     }
@@ -75,16 +83,16 @@ void ReplicaSet::advance_roll() {
 
 /// Old replicas that are not available go first, as far as the new ones that are not available
 /// leave room.
-void ReplicaSet::retire_old(Rollout& rollout, std::int64_t available_min) {
-  const std::vector<Member*> present = members();
+void Service::retire_old(Rollout& rollout, std::int64_t available_min) {
+  const std::vector<Replica*> present = members();
   std::int64_t available = 0;
   std::int64_t spare = -available_min;
-  for (const Member* const replica : present) {
+  for (const Replica* const replica : present) {
     available += is_available(rollout, *replica) ? 1 : 0;
     spare += replica->is_old || is_available(rollout, *replica) ? 1 : 0;
   }
   for (const bool takes_available : {false, true}) {
-    for (Member* const replica : present) {
+    for (Replica* const replica : present) {
       const bool is_due = replica->is_old && !replica->is_retired &&
                           is_available(rollout, *replica) == takes_available;
       if (is_due && spare > 0 && (!takes_available || available > available_min)) {
@@ -92,19 +100,19 @@ void ReplicaSet::retire_old(Rollout& rollout, std::int64_t available_min) {
         available -= takes_available ? 1 : 0;
         --rollout.surplus;
         replica->is_retired = true;
-        stop(*replica, rollout.keys.stop);
+        replica->supervise().stop(rollout.keys.stop, learned_after_);
       }
     }
   }
 }
 
-bool ReplicaSet::is_available(const Rollout& rollout, const Member& replica) const {
+bool Service::is_available(const Rollout& rollout, const Replica& replica) const {
   const bool must_be_known = rollout.keys.waits_for_callers && !replica.is_old;
-  return replica.listed && replica.endpoint->host().serves() &&
+  return replica.listed && replica.host().serves() &&
          (!must_be_known || kernel().now() - *replica.listed >= learned_after_);
 }
 
-void ReplicaSet::record_roll() {
+void Service::record_roll() {
   region().decisions().add({.time = kernel().now(),
                             .type = DecisionType::kRolledOut,
                             .component = name(),
