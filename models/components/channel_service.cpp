@@ -64,7 +64,11 @@ void declare(Declaration<ChannelService::Options>& keys) {
       .more_than("0s")
       .otherwise("10s")
       .help("time until all members have subscribed again after a server crash");
+  declare_client(keys, &Options::client);
   keys.include(&Options::host);
+  keys.check([](const Options& options, const KeyPlaces& places) {
+    check_client(options.client, {.of_next = false}, places);
+  });
 }
 
 Profile ChannelService::profile(const Options& options) {
@@ -127,9 +131,12 @@ class ChannelService::Server final : public Endpoint, private HostListener {
       message.user = member;
       service_.push_->prefetch_route(message);
     }
+    if (push_ == nullptr) {
+      push_ = CallClient(host(), *service_.push_, std::nullopt).target;
+    }
     for (const std::uint64_t member : members) {
       message.user = member;
-      post(host(), *service_.push_, message);
+      post(host(), *push_, message);
     }
     co_return Reply{.value = members.size()};
   }
@@ -164,12 +171,16 @@ class ChannelService::Server final : public Endpoint, private HostListener {
   }
 
   ChannelService& service_;
+  Target* push_ = nullptr;
   RandomStream costs_;
   algorithms::ChannelTable table_;
 };
 
 ChannelService::ChannelService(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options) {
+    : WithClients(context,
+                  options.client.value_or(ClientKeys{}).over({.eject_for = 1s}),
+                  {.of_next = false}),
+      options_(options) {
   std::vector<algorithms::Node> members;
   for (std::int64_t index = 0; index < options_.replicas; ++index) {
     Host& host = add_host(options_.host.host(
@@ -197,8 +208,28 @@ void ChannelService::connect(const Directory& directory) {
   push_operation_ = push.operation;
 }
 
-Endpoint* ChannelService::route(const Request& request, Host&, const Endpoint*) {
-  return &server_of(request.key);
+/// Only one server has a channel. While the client takes it for silent, calls fail at once.
+class ChannelService::OwnerClient final : public Client {
+ public:
+  OwnerClient(const Setup& setup, const ChannelService& service)
+      : Client(setup), service_(service) {
+    record_no_decisions();
+  }
+
+ private:
+  Endpoint* choose(const Request& request, const Endpoint*, Time now) override {
+    Endpoint& owner = service_.server_of(request.key);
+    const bool watches = keys().check || keys().timeouts.value_or(0) > 0 || keys().connect_timeout;
+    return watches && health().avoids(owner.index(), now) ? nullptr : &owner;
+  }
+
+  [[nodiscard]] std::size_t choices(const Request&) const override { return 1; }
+
+  const ChannelService& service_;
+};
+
+std::unique_ptr<Client> ChannelService::make_client(const Client::Setup& setup) {
+  return std::make_unique<OwnerClient>(setup, *this);
 }
 
 ChannelService::Server& ChannelService::server_of(std::uint64_t channel) const {

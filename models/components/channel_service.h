@@ -7,6 +7,7 @@
 #include "models/algorithms/placement/hash_ring.h"
 #include "models/algorithms/presence/channel_table.h"
 #include "models/common/calls/call_keys.h"
+#include "models/common/client/callee.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/component_kind.h"
 #include "sim/random/law.h"
@@ -18,7 +19,7 @@ namespace napkin::components {
 ///
 /// Subscriptions are in memory only. After a crash, a server is empty until the members subscribe
 /// again.
-class ChannelService final : public Component {
+class ChannelService final : public WithClients<> {
  public:
   static constexpr std::string_view kKind = "channel_service";
 
@@ -32,6 +33,7 @@ class ChannelService final : public Component {
     Law lookup;
     Law per_member;
     Duration resubscribe_within{0};
+    std::optional<ClientKeys> client;
     HostKeys host;
   };
 
@@ -41,7 +43,6 @@ class ChannelService final : public Component {
   ~ChannelService() override;
 
   void connect(const Directory& directory) override;
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
 
   [[nodiscard]] bool places_requests() const override { return true; }
 
@@ -52,6 +53,9 @@ class ChannelService final : public Component {
   friend void declare(Measures<ChannelService>& measures);
 
   class Server;
+  class OwnerClient;
+
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
 
   [[nodiscard]] Server& server_of(std::uint64_t channel) const;
   [[nodiscard]] std::vector<std::uint64_t> members_of(std::uint64_t channel) const;

@@ -63,21 +63,10 @@ Task<Reply> Service::Replica::run_on_demand(const Request& request, Packet& pack
   co_return co_await run_in_memory(request, packet);
 }
 
-Supervisor& Service::Replica::supervise() {
-  if (!supervisor_) {
-    supervisor_ =
-        std::make_unique<Supervisor>(*this, service_.options_.life, [this] { service_.publish(); });
-  }
-  return *supervisor_;
-}
-
 void Service::Replica::restart_counts() {
   steps_.restart_statistics();
   if (held_) {
     held_->restart_statistics();
-  }
-  if (supervisor_) {
-    supervisor_->restart_statistics();
   }
 }
 
@@ -96,7 +85,7 @@ void declare(Measures<Service>& measures) {
       .total("restarts",
              "restarts",
              [](const Service& service, std::size_t replica) {
-               const Supervisor* const supervisor = service.replicas_[replica]->supervisor();
+               const Supervisor* const supervisor = service.supervisor_of(replica);
                return supervisor == nullptr ? Reading(0.0, 0.0) : Reading(supervisor->restarts());
              })
       .direction(Direction::kLowerIsBetter)

@@ -28,17 +28,7 @@ class Service::Replica final : public TiedServer {
   /// Null without a limit.
   [[nodiscard]] const MemoryLimit* memory() const { return memory_.get(); }
 
-  /// Null until `supervise`.
-  [[nodiscard]] Supervisor* supervisor() const { return supervisor_.get(); }
-
-  /// Its supervisor, which is created at the first call.
-  Supervisor& supervise();
-
   void restart_counts();
-
-  bool is_retired = false;
-  bool is_old = false;         ///< a deployment must replace it
-  std::optional<Time> listed;  ///< since when callers should use it; nothing: they should not
 
  private:
   Task<Reply> run_in_memory(const Request& request, Packet& packet);
@@ -50,7 +40,6 @@ class Service::Replica final : public TiedServer {
   std::unique_ptr<Held> held_;  // null if it holds nothing
   std::shared_ptr<MemoryLimit> memory_;
   std::shared_ptr<GarbageCollector> collector_;
-  std::unique_ptr<Supervisor> supervisor_;
 };
 
 }  // namespace napkin::components

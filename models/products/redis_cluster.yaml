@@ -1,6 +1,6 @@
 title: Redis Cluster 7.0
 kind: sql
-about: Redis with 16,384 slots on several primaries. The real primaries watch each other; here NAME.control does so.
+about: Redis with 16,384 slots on several primaries, most of which must agree on a fail-over.
 priced_as: {machines: cache.}
 values:
   - key: cores
@@ -43,6 +43,10 @@ values:
     setting: cluster-node-timeout
     basis: documented
     source: redis.conf of Redis 7.0
+  - key: control
+    value: primaries
+    basis: measured
+    source: scenarios/drills/recorded.csv
   - key: needs_all_shards
     value: true
     setting: cluster-require-full-coverage
@@ -67,10 +71,6 @@ values:
 gaps:
   - what: A crash keeps all writes, or none with disk_lost. Without appendonly, Redis returns to its last snapshot.
     when: [kill, crash]
-  - what: >-
-      A fail-over needs NAME.control, and no majority of the primaries. So it succeeds even if most primaries are down
-      or cut off.
-    when: [kill, pause, isolate, partition]
   - what: Real slots move one after another, with no second copy and no steps of the reads.
     when: [reshard]
   - what: >-

@@ -36,7 +36,7 @@ components:
         - {respond: ok, value: message}
         - {publish: polls.push}
         - call: sockets.push
-          not_found: &notify [{call: vendor.notify}, {publish: listeners.notice}]
+          not_found: &notify [{call: vendor.notify, timeout: 10s}, {publish: listeners.notice}]
           otherwise: *notify                            # a dead server cannot tell if the user is connected
       fetch: [{call: inboxes.take, as: news}, {return: ok, value: news}]
   inboxes: {kind: lists, shards: 2}

@@ -67,9 +67,11 @@ components:
         - {call: next.read, as: found, timeout: 50ms, retry: {retries: 5, base: 10ms}}
         - branch:
             - when: right > found
-              steps: [{call: next.add, value: right - found, timeout: 50ms, ignore_failure: true}, {publish: raised.add}]
+              steps:
+                - {call: next.add, value: right - found, timeout: 50ms, otherwise: [{publish: repairs.publish}]}
+                - {publish: raised.add}
             - when: right < found
-              steps: [{call: next.take, value: found - right, timeout: 50ms, ignore_failure: true}]
+              steps: [{call: next.take, value: found - right, timeout: 50ms, otherwise: [{publish: repairs.publish}]}]
             - {steps: []}
       sample:                                       # fails if the stores differ
         - {call: present.read, as: right}

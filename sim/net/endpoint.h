@@ -227,11 +227,17 @@ class Target {
 
   [[nodiscard]] virtual Patience patience() const { return {}; }
 
+  /// True if each request waits for a round trip that opens its connection.
+  [[nodiscard]] bool connects_first() const { return connects_first_; }
+
  protected:
   void set_serial(std::uint32_t serial) { serial_ = serial; }
 
+  void set_connects_first(bool connects) { connects_first_ = connects; }
+
  private:
   std::uint32_t serial_ = 0;
+  bool connects_first_ = false;
 };
 
 }  // namespace napkin

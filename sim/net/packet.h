@@ -166,6 +166,15 @@ class Packet final : public Event, public TaskObserver<Reply> {
   void tell_target(const Reply& reply);
   /// Sends it to `to`, or to `region` if the host is not known yet.
   void transmit(Host& from, Region& region, Host* to, std::uint32_t bytes);
+
+  [[nodiscard]] bool connects_first() const {
+    return stage_ == Stage::kRequest && to_.target != nullptr && to_.target->connects_first();
+  }
+
+  /// Adds the round trip of a new connection to the `latency` of the request. False if the client
+  /// gives up before; the packet then returns as refused.
+  [[nodiscard]] bool connect(Region& here, Duration& latency);
+
   /// The same within a region, on a link without faults.
   void transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t bytes);
   /// Sends the request once more. It is served again; the caller gets only the first reply.

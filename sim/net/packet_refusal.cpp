@@ -22,6 +22,7 @@ void Packet::send_again(Endpoint& server) {
   stage_ = Stage::kRequest;
   arrived_ = Time{0};
   reply_ = Reply{};
+  posted_ = caller_.kernel().now();
   was_silent_ = false;
   send({.server = &server, .target = to_.target}, call_, waiting_);
 }
@@ -50,8 +51,13 @@ bool Packet::is_routed_again(const Reply& reply) {
 }
 
 void Packet::miss_server(Region& here, bool was_lost) {
-  const Duration connects_for =
+  Duration connects_for =
       to_.target == nullptr || was_lost ? kNever : to_.target->patience().connect;
+  if (connects_for != kNever && connects_first() && posted_ > Time{0} &&
+      (refusals_ == 0 || !routed_on_arrival_)) {
+    // The timeout has run since the request left.
+    connects_for = std::max(connects_for - (here.kernel().now() - posted_), Duration::zero());
+  }
   if (connects_for == kNever) {
     arrived_ = here.kernel().now();
     report_silence(here, false);
@@ -65,6 +71,19 @@ void Packet::miss_server(Region& here, bool was_lost) {
   } else {
     return_refused(here, connects_for);
   }
+}
+
+bool Packet::connect(Region& here, Duration& latency) {
+  const Duration round_trip = add_saturating(latency, latency);
+  const Duration limit = to_.target->patience().connect;
+  if (round_trip > limit) {
+    --here.messages().sent;  // the request never leaves
+    return_refused(here, limit);
+    return false;
+  }
+  latency = add_saturating(latency, round_trip);
+  posted_ = here.kernel().now();
+  return true;
 }
 
 void Packet::give_up_connecting() {
@@ -131,7 +150,7 @@ void Packet::bring_news() {
     end();
     return;
   }
-  posted_ = now;
+
   needs_receipt_ = to_.target->on_posted(caller_, *next);
   send_again(*next);
 }

@@ -35,6 +35,18 @@ Duration access_latency(const Host& host, RandomStream& random) {
                                   : host.access()->latency.sample_duration(random);
 }
 
+/// `to` is null for a request that another region routes on arrival.
+Duration latency_on(const LinkOptions& link, Host& from, const Host* to) {
+  RandomStream& random = from.network_random();
+  Duration latency = add_saturating(link.latency.sample_duration(random), from.extra_latency);
+  latency = add_saturating(latency, access_latency(from, random));
+  if (to == nullptr) {
+    return latency;
+  }
+  latency = add_saturating(latency, access_latency(*to, random));
+  return &to->region() == &from.region() ? add_saturating(latency, to->extra_latency) : latency;
+}
+
 /// True for a device that calls itself, which needs no network.
 bool stays_on_device(const Host& from, const Host* to) {
   return &from == to && !from.options().in_data_centre;
@@ -115,7 +127,7 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   if (&here == &region && from.has_plain_card() && to->has_plain_card() &&
       (from.blocks_from & to->blocks_to) == 0) {
     const LinkOptions& plain = line_within(here, from, *to);
-    if (plain.is_faultless()) {
+    if (plain.is_faultless() && !connects_first()) {
       transmit_plainly(from, plain, bytes);
       return;
     }
@@ -147,17 +159,13 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   if (UserLinks* const users = from.user_links()) {
     departure = users->send(request_.user, now, departure, bytes);
   }
-  Duration latency = add_saturating(link.latency.sample_duration(random), from.extra_latency);
-  latency = add_saturating(latency, access_latency(from, random));
-  if (to != nullptr) {
-    latency = add_saturating(latency, access_latency(*to, random));
-  }
-  if (line == nullptr) {
-    latency = add_saturating(latency, to->extra_latency);
-  }
+  Duration latency = latency_on(link, from, to);
   if (line != nullptr) {
     departure = line->transmitter.depart(departure, bytes, link.bandwidth_bps);
     latency = latency < line->latency_min ? line->latency_min : latency;
+  }
+  if (connects_first() && !connect(here, latency)) {
+    return;
   }
   if (link.reorder > 0 && random.chance(link.reorder)) {
     latency = add_saturating(latency, link.reorder_delay);

@@ -255,7 +255,7 @@ class Controllers::Loop {
   void judge(double measured, Time now) {
     const bool holds = control_.below ? measured < *control_.below : measured > *control_.above;
     if (!holds) {
-      due_ = kTimeMax;
+      due_ = control_.resumes ? due_ : kTimeMax;
       if (control_.otherwise) {
         change(*control_.otherwise, now);
       }

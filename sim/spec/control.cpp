@@ -59,6 +59,7 @@ struct ControllerKeys {
   Node above;
   Node add;
   Node otherwise;
+  bool resumes = false;
   Node from;
   Node to;
   ScalingRules scaling;
@@ -104,6 +105,9 @@ void check_rules(const ControllerKeys& keys, const KeyPlaces& places) {
   if (!keys.keep && keys.scaling.down) {
     places.error("scale_down", "scale_down needs keep", "remove scale_down");
   }
+  if (keys.resumes && !keys.add) {
+    places.error("resumes", "resumes needs add", "write add, or remove resumes");
+  }
   if (keys.add && !keys.from) {
     places.error("add", "the first value is missing", "write such as from: 5%");
   }
@@ -131,6 +135,11 @@ void declare(Declaration<ControllerKeys>& keys) {
       .help("what to add after each interval in which below or above holds");
   keys.node("otherwise", &ControllerKeys::otherwise)
       .help("the value when below or above does not hold; by default the last one stays");
+  keys.boolean("resumes", &ControllerKeys::resumes)
+      .otherwise("false")
+      .help(
+          "false: the controller ends when below or above does not hold, as a canary release does; "
+          "true: it adds again as soon as that holds, as a throttle does");
   keys.node("from", &ControllerKeys::from).help("the lowest value; a setting begins with it");
   keys.node("to", &ControllerKeys::to).help("the highest value");
   keys.duration("takes", &ControllerKeys::takes)
@@ -193,6 +202,7 @@ class ControllerReader {
     control.otherwise = quantity(keys_.otherwise, *unit);
     control.from = quantity(keys_.from, *unit).value_or(is_size_ ? 1 : 0);
     control.to = quantity(keys_.to, *unit).value_or(is_size_ ? kSizeMax : HUGE_VAL);
+    control.resumes = keys_.resumes;
     control.has_own_bound = static_cast<bool>(keys_.to);
     if (control.from > control.to) {
       check_.error(keys_.from, "from is larger than to");

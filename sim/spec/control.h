@@ -33,7 +33,8 @@ struct Control {
   std::optional<double> below{};      ///< the measure must be below it,
   std::optional<double> above{};      ///< or above it
   std::optional<double> add{};        ///< after each interval in which that holds
-  std::optional<double> otherwise{};  ///< the value if it does not hold; then the controller ends
+  std::optional<double> otherwise{};  ///< the value if it does not hold
+  bool resumes = false;               ///< false: the controller then ends
 };
 
 /// The controllers of a scenario, in its order. Reports mistakes. Requires: the parts are read.

@@ -85,6 +85,14 @@ bool ConnectionPool::fleet_reaches(const Endpoint& instance) const {
 void ConnectionPool::report_warnings(std::vector<std::string>& warnings) const {
   const auto& owner = *static_cast<const Component*>(host_.owner());
   for (const auto& connections : connections_) {
+    if (connections->misdirected() > 0) {
+      add_once(
+          warnings,
+          fmt::format("calls from {0} failed at a former primary of {1}, because their connections "
+                      "stayed with it; shorten their max_age, or set {1}.client.next_server",
+                      owner.name(),
+                      connections->callee().name()));
+    }
     if (&host_ != owner.hosts().front() || !connections->stays_for_ever()) {
       continue;
     }

@@ -15,14 +15,14 @@ constexpr double kAgeJitter = 0.1;
 
 ShardedCallee* counting_store(Component& callee) {
   auto* const store = dynamic_cast<ShardedCallee*>(&callee);
-  return store != nullptr && store->counts_connections() ? store : nullptr;
+  return store != nullptr && store->binds_connections() ? store : nullptr;
 }
 
 }  // namespace
 
 bool OpenConnections::are_needed(const ConnectionKeys& keys, const Component& callee) {
   const auto* const store = dynamic_cast<const ShardedCallee*>(&callee);
-  return keys.are_real() || (store != nullptr && store->counts_connections());
+  return keys.are_real() || (store != nullptr && store->binds_connections());
 }
 
 OpenConnections::OpenConnections(Host& host,
@@ -147,7 +147,8 @@ Task<Reply> OpenConnections::call_bound(Endpoint& server, Request request, Time 
 Task<Reply> OpenConnections::call_store(Request request, Time end, const Endpoint*& tried) {
   Choice choice(client_, host(), request, tried);
   Reply reply = Reply::failed(Status::kUnavailable);
-  while (Endpoint* const server = choice.server()) {
+  while (Endpoint* const chosen = choice.server()) {
+    Endpoint* const server = &connected_instead_of(*chosen, request);
     tried = server;
     Use use(*this, request);
     reply = Reply::failed(co_await take(use, group_of(server), request, end, nullptr));
@@ -157,9 +158,27 @@ Task<Reply> OpenConnections::call_store(Request request, Time end, const Endpoin
       reply = co_await call;
       use.give_back(reply.status == Status::kTimeout && now() < end ? Status::kOk : reply.status);
     }
+    if (server != chosen && reply.status == Status::kRefused) {
+      continue;  // the old connections have ended
+    }
+    misdirected_ += server != chosen && reply.is_redirect ? 1 : 0;
     choice.end(reply);
   }
   co_return choice.blamed(reply);
+}
+
+/// A former primary, as long as the pool has a free connection to it; otherwise `chosen`.
+Endpoint& OpenConnections::connected_instead_of(Endpoint& chosen, const Request& request) {
+  for (Group& group : groups_) {
+    if (store_->may_stay_with(group.port->server(), chosen, request)) {
+      group.is_outdated = &group.port->server() != &chosen;
+      tidy(group);
+      if (group.is_outdated && group.connections.first_free() != nullptr) {
+        return group.port->server();
+      }
+    }
+  }
+  return chosen;
 }
 
 void OpenConnections::leave(const Endpoint& server) {
@@ -288,6 +307,9 @@ Task<Status> OpenConnections::open(Use& use, Request request, Time end, const En
 /// Opens the connections that the pool keeps. After a failure, the next call that opens a
 /// connection tries again.
 void OpenConnections::fill(Group& group) {
+  if (group.is_outdated) {
+    return;
+  }
   for (std::int64_t size = group.connections.lasting(); is_running_ && size < kept(); ++size) {
     const Connection& connection = group.connections.add(++last_number_);
     group.connections.change(connection, [](Connection& one) { ++one.calls; });

@@ -29,6 +29,7 @@ class OpenConnections final : private Endpoint, private HostListener {
   struct Group {
     ConnectionPort* port = nullptr;  // of a server that counts connections; null: any instance
     ConnectionList connections;
+    bool is_outdated = false;  // new connections lead to another server
   };
 
  public:
@@ -80,6 +81,9 @@ class OpenConnections final : private Endpoint, private HostListener {
   /// For reports: true if a connection leads to this instance.
   [[nodiscard]] bool reaches(const Endpoint& instance) const;
 
+  /// For reports: the calls that a former primary has rejected.
+  [[nodiscard]] std::int64_t misdirected() const { return misdirected_; }
+
   /// For reports: true if a connection stays with its instance without an end.
   [[nodiscard]] bool stays_for_ever() const { return binds_calls_ && !keys_.max_age && kept() > 0; }
 
@@ -103,6 +107,7 @@ class OpenConnections final : private Endpoint, private HostListener {
   [[nodiscard]] Task<Status> open(Use& use, Request request, Time end, const Endpoint* avoid);
   [[nodiscard]] Task<Reply> call_bound(Endpoint& server, Request request, Time end);
   [[nodiscard]] Task<Reply> call_store(Request request, Time end, const Endpoint*& tried);
+  [[nodiscard]] Endpoint& connected_instead_of(Endpoint& chosen, const Request& request);
   void fill(Group& group);
   [[nodiscard]] Task<void> open_spare(Group& group, const Connection& connection);
   /// Closes the connections that have ended, or that were idle for too long.
@@ -134,6 +139,7 @@ class OpenConnections final : private Endpoint, private HostListener {
   RandomStream random_;
   std::list<Group> groups_;
   std::uint64_t last_number_ = 0;
+  std::int64_t misdirected_ = 0;
   bool is_running_ = false;  // false while its instance is out of service
   Signal changed_;           // a connection has become free, or has ended
 };

@@ -31,6 +31,7 @@ Client::Client(const Setup& setup)
       keys_(setup.keys),
       check_call_(setup.check_call) {
   set_serial(callee_.serial());
+  set_connects_first(keys_->connect_timeout.has_value());
 }
 
 Client::~Client() = default;
@@ -44,7 +45,7 @@ Target& Client::client_for(Host&, const Request& request) {
 }
 
 Target::Patience Client::patience() const {
-  return {.connect = keys_->connect_timeout.value_or(kNever),
+  return {.connect = keys_->connect_timeout.value_or(keys_->unreachable_after.value_or(kNever)),
           .receipt = keys_->timeout.value_or(kUsualWait)};
 }
 
@@ -90,11 +91,11 @@ void Client::on_news(Endpoint& chosen, const Reply& reply, Duration latency) {
 void Client::learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) {
   const Status status =
       reply.inherited && !is_answer(reply.status) ? Status::kUnavailable : reply.status;
-  record(health_.on_result(server.index(), status, now, now - latency).change, server);
+  record(health_.on_result(number_of(server), status, now, now - latency).change, server);
 }
 
 void Client::learn_from_check(const Endpoint& server, bool is_up) {
-  record(health_.on_check(server.index(), is_up), server);
+  record(health_.on_check(number_of(server), is_up), server);
 }
 
 void Client::report(Endpoint& server, const Reply& reply, Duration latency) {
@@ -131,7 +132,7 @@ void Client::record(ServerHealth::Change change, const Endpoint& server) {
 /// long as the last request that failed, because the server may be far away.
 void Client::watch_servers(Time now) {
   for (; has_checks_ && watched_ < known_servers(); ++watched_) {
-    at_host([this, &server = *callee_.endpoints()[watched_]] {
+    at_host([this, &server = server_at(watched_)] {
       if (!checker_ && keys_->check) {
         checker_ = std::make_unique<HealthChecker>(host_, *keys_->check, check_call_);
       }
@@ -149,7 +150,7 @@ void Client::watch_servers(Time now) {
     timeout = add_saturating(timeout, Law::to_duration(4 * one_way));
   }
   for (const std::size_t index : health_.advance(now)) {
-    at_host([this, &server = *callee_.endpoints()[index], timeout, now] {
+    at_host([this, &server = server_at(index), timeout, now] {
       if (host_.up()) {
         host_.tasks().spawn(probe(server, timeout, now));
       }
@@ -162,7 +163,7 @@ Task<void> Client::probe(Endpoint& server, Duration timeout, Time sent) {
   const bool is_alive = co_await port.answers(host_, timeout);
   if (is_alive) {
     at_entrance([this, &server, sent] {
-      record(health_.on_result(server.index(), Status::kOk, now(), sent).change, server);
+      record(health_.on_result(number_of(server), Status::kOk, now(), sent).change, server);
     });
   }
 }

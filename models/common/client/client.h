@@ -54,7 +54,7 @@ class Client : public Target {
   /// For a call without a choice. Requires: the client chooses in the region of its host.
   [[nodiscard]] bool avoids(const Endpoint& server) {
     advance(now());
-    return health_.avoids(server.index(), now());
+    return health_.avoids(number_of(server), now());
   }
 
   [[nodiscard]] Region& region() const final { return callee_.region(); }
@@ -63,7 +63,7 @@ class Client : public Target {
 
   [[nodiscard]] const Target& callee() const final { return callee_; }
 
-  [[nodiscard]] Target& client_for(Host& caller, const Request& request) final;
+  [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
   [[nodiscard]] Patience patience() const final;
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) final;
   Endpoint* route_again(const Request& request,
@@ -94,11 +94,20 @@ class Client : public Target {
 
   /// True if a success at this server would teach the client something.
   [[nodiscard]] virtual bool is_unsure_of(const Endpoint& server) const {
-    return health_.doubts(server.index());
+    return health_.doubts(number_of(server));
   }
 
   /// The number of the callee's endpoints that it knows.
   [[nodiscard]] virtual std::size_t known_servers() const { return callee_.endpoints().size(); }
+
+  /// The number of a server in `health`, and the reverse. By default its index in the callee.
+  [[nodiscard]] virtual std::size_t number_of(const Endpoint& server) const {
+    return server.index();
+  }
+
+  [[nodiscard]] virtual Endpoint& server_at(std::size_t number) const {
+    return *callee_.endpoints()[number];
+  }
 
   /// Ends ejections, and starts the probes and checks that are due. Call it before each choice.
   void advance(Time now) {

@@ -58,8 +58,8 @@ void declare_failures(Declaration<ClientKeys>& keys) {
   keys.duration("connect_timeout", &ClientKeys::connect_timeout)
       .more_than("0s")
       .help(
-          "each request connects first, and an unreachable host counts as refusing after this "
-          "time; default: connections are open");
+          "each request connects first, which takes a round trip; a host that is unreachable or "
+          "farther away counts as refusing after this time; default: connections are open");
   keys.duration("eject_for", &ClientKeys::eject_for)
       .help("time until a failed server is probed; 0s: none is ejected; default: 1s, queue: 250ms");
   keys.count("timeouts", &ClientKeys::timeouts)
@@ -157,6 +157,7 @@ ClientKeys ClientKeys::over(const ClientKeys& base) const {
   fill(&ClientKeys::learns, &ClientKeys::learns_after, &ClientKeys::balance, &ClientKeys::entry);
   fill(&ClientKeys::next_server, &ClientKeys::connect_timeout, &ClientKeys::eject_for);
   fill(&ClientKeys::timeouts, &ClientKeys::probe, &ClientKeys::check, &ClientKeys::views);
+  fill(&ClientKeys::unreachable_after);
   return keys;
 }
 
@@ -184,8 +185,8 @@ std::vector<std::string> ClientKeys::unused_with(const ClientChoices& choices) c
   need(choices.of_balance, {"balance"});
   need(choices.of_list, {"learns", "learns_after"});
   need(choices.of_entry, {"entry"});
-  need(true,
-       {"views", "next_server", "connect_timeout", "eject_for", "timeouts", "probe", "check"});
+  need(choices.of_next, {"next_server"});
+  need(true, {"views", "connect_timeout", "eject_for", "timeouts", "probe", "check"});
   return unused;
 }
 

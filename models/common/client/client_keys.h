@@ -32,6 +32,7 @@ struct ClientChoices {
   bool of_list = false;         ///< the component announces its servers, see Roster
   bool of_entry = false;        ///< its servers can forward requests to their primary
   bool has_short_forms = true;  ///< its own keys with the names of those of `client` stand for them
+  bool of_next = true;          ///< another server can take a refused request
 };
 
 struct ClientKeys {
@@ -54,6 +55,8 @@ struct ClientKeys {
   std::optional<Probing> probe{};
   std::optional<CheckRules> check{};
   std::optional<std::int64_t> views{};
+  /// Set by a kind, for open connections: an unreachable host counts as refusing after this time.
+  std::optional<Duration> unreachable_after{};
   Node node{};  ///< in the scenario
 
   /// These keys, and those of `base` where they are missing.

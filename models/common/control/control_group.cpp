@@ -79,7 +79,7 @@ ControlHost& ControlGroup::add_host(std::uint32_t number, const algorithms::Raft
   Region& region = *places_.regions[number];
   const auto is_here = [&region](const auto& other) { return &other->host().region() == &region; };
   machine.zone = zone_for(region, static_cast<std::size_t>(std::ranges::count_if(hosts_, is_here)));
-  machine.in_data_centre = !places_.is_of_provider;
+  machine.in_data_centre = !places_.is_of_provider && !places_.primaries_vote;
   Host& host = region.add_host(std::move(machine));
   host.set_owner(store_);
   hosts_.push_back(std::make_unique<ControlHost>(host, endpoints_, number, options, size()));
@@ -135,6 +135,13 @@ void ControlGroup::report_warnings(std::vector<std::string>& warnings) const {
   const auto has_failed_over = [](const PrimaryRecord& shard) { return shard.fail_overs > 0; };
   if (places_.is_of_provider && std::ranges::any_of(record_, has_failed_over)) {
     warnings.push_back(assumption());
+  }
+  if (std::ranges::any_of(record_, &PrimaryRecord::lacked_votes)) {
+    warnings.push_back(fmt::format(
+        "{} could not fail over, because that needs the votes of {} of its {} primaries",
+        store_.name(),
+        record_.size() / 2 + 1,
+        record_.size()));
   }
   const auto voters = std::ranges::count_if(
       hosts_, [](const auto& host) { return host->host().up() && host->has_vote(); });

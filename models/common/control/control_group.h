@@ -17,6 +17,7 @@ namespace napkin::components {
 struct ControlPlaces {
   std::vector<Region*> regions{};  ///< by host
   bool is_of_provider = false;     ///< no fault of a zone or a region hits them
+  bool primaries_vote = false;  ///< likewise, because they only record the votes of the primaries
 
   /// Three hosts, beside the first three of `servers`, which must not be empty.
   [[nodiscard]] static ControlPlaces beside(const std::vector<Region*>& servers);

@@ -4,15 +4,32 @@
 #include <cstddef>    // size_t
 #include <cstdint>    // uint32_t, uint64_t
 #include <deque>      // deque
-#include <optional>   // optional
-#include <string>     // string
-#include <vector>     // vector
+#include <memory>
+#include <optional>  // optional
+#include <string>    // string
+#include <utility>
+#include <vector>  // vector
 
 #include "models/algorithms/replication/write_ahead_log.h"
 #include "models/common/servers/placement.h"
 #include "sim/net/endpoint.h"
 
 namespace napkin::components {
+
+/// The DNS name of the primary of a shard. A promotion changes it after `discovery_takes`.
+class PrimaryName {
+ public:
+  void point_to(std::uint32_t member, Time from) { changes_.emplace_back(from, member); }
+
+  [[nodiscard]] std::uint32_t member(Time now) const {
+    const auto last = std::find_if(
+        changes_.rbegin(), changes_.rend(), [now](const auto& one) { return one.first <= now; });
+    return last == changes_.rend() ? 0 : last->second;
+  }
+
+ private:
+  std::vector<std::pair<Time, std::uint32_t>> changes_;
+};
 
 /// The address book of a shard: where its members and the control group receive messages.
 struct ShardAddresses {
@@ -23,6 +40,9 @@ struct ShardAddresses {
   Endpoint* backup = nullptr;                       ///< not owned; null without backups
   /// By number, if several members share a host. Otherwise a member has the name of its host.
   std::vector<std::string> names{};
+  mutable PrimaryName name{};                           ///< its members change it
+  const std::deque<ShardAddresses>* voters = nullptr;   ///< all shards, if their primaries vote
+  std::vector<std::shared_ptr<Endpoint>> vote_ports{};  ///< by number, if they vote
 };
 
 /// The shards of a store by number. Those that are added later do not move the others.
@@ -37,6 +57,7 @@ struct Leadership {
   std::uint32_t members = 0;      ///< bit n: member n took part in the election
   /// In the answer to a heartbeat: a shard of the store has no primary that serves.
   bool lacks_shard = false;
+  std::vector<std::uint32_t> voters{};  ///< likewise, if they vote: the last primary of each shard
 };
 
 /// The state of a member, carried by its heartbeats and by its answers to the control group.
@@ -48,7 +69,8 @@ struct MemberReport {
   algorithms::LogPosition received;
   algorithms::LogPosition applied;
   bool leads = false;
-  bool is_ready = true;  ///< false during its restart or its promotion
+  bool is_ready = true;   ///< false during its restart or its promotion
+  bool has_votes = true;  ///< see PrimaryVotes
 };
 
 /// The timing of failure detection. A primary is replaced when `fail_over_after` has passed since

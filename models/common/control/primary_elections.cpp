@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/algorithms/replication/log_shipping.h"
+#include "sim/base/ranges.h"
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
@@ -82,6 +83,9 @@ void PrimaryElections::reset() {
 void PrimaryElections::apply(const Content& entry) {
   const auto& [shard, leadership] = entry.as<Decision>();
   shards_[shard].decision = leadership;
+  if (leadership.primary != Leadership::kNone) {
+    shards_[shard].last_primary = leadership.primary;
+  }
   shards_[shard].has_lost_log = false;
   record_[shard].note(leadership);
 }
@@ -91,6 +95,12 @@ void PrimaryElections::apply(const Content& entry) {
 Task<Reply> PrimaryElections::handle(const Request& request) {
   const auto& report = request.content.as<MemberReport>();
   Shard& shard = shards_[report.shard];
+  if (!report.has_votes) {
+    co_return Reply{
+        .status = Status::kUnavailable,
+        .content = control().leads() ? Content::of(Leadership{.voters = voters()}) : Content()};
+  }
+  steps_without_votes_ = 0;
   shard.silence[report.member] = 0;
   if (!co_await control().confirm()) {
     co_return Reply::failed(Status::kUnavailable);
@@ -111,7 +121,24 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
   }
   Leadership answer = shard.decision;
   answer.lacks_shard = shards_down_ > 0;
+  answer.voters = voters();
   co_return Reply{.content = Content::of(answer)};
+}
+
+std::vector<std::uint32_t> PrimaryElections::voters() const {
+  return addresses_.front().voters == nullptr ? std::vector<std::uint32_t>()
+                                              : collected(shards_, &Shard::last_primary);
+}
+
+/// Counts a step. True if the primaries vote, and no member reaches most of them. Then nobody can
+/// declare a primary dead.
+bool PrimaryElections::lacks_votes() {
+  steps_without_votes_ =
+      addresses_.front().voters != nullptr && control().leads() ? steps_without_votes_ + 1 : 0;
+  if (steps_without_votes_ > std::uint32_t{HeartbeatTimes::kPerFailOver}) {
+    record_.front().lacked_votes = true;
+  }
+  return steps_without_votes_ > times_.steps_of_reporting();
 }
 
 /// Counts steps instead of comparing times. After its own pause, the leader must not count the
@@ -119,12 +146,12 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
 Task<void> PrimaryElections::watch() {
   while (true) {
     co_await control().host().sleep(times_.step);
-    const bool is_new_leader = control().term() != counted_term_;
+    const bool counts_anew = lacks_votes() || control().term() != counted_term_;
     counted_term_ = control().term();
     for (std::size_t number = 0; control().leads() && number < shards_.size(); ++number) {
       Shard& shard = shards_[number];
       for (std::uint32_t& steps : shard.silence) {
-        steps = is_new_leader ? 0 : steps + 1;
+        steps = counts_anew ? 0 : steps + 1;
       }
       if (rules_.needs_all_shards && is_silent(shard)) {
         mark_down(number, true);

@@ -16,6 +16,7 @@ struct PrimaryRecord {
   std::uint64_t term = 1;
   std::size_t primary = 0;      ///< during an election, the previous one
   std::int64_t fail_overs = 0;  ///< how often another member became the primary
+  bool lacked_votes = false;    ///< for a while, no member of the store reached most primaries
 
   void note(const Leadership& decision);
 };
@@ -65,6 +66,7 @@ class PrimaryElections final : public ControlTopic {
     std::vector<std::uint32_t> silence;  // by member: steps since its last heartbeat
     bool has_lost_log = false;           // the primary has restarted with an empty disk
     bool elects = false;
+    std::uint32_t last_primary = 0;
     bool is_down = false;          // the primary was silent, and no primary has been ready since
     bool lacks_candidate = false;  // for reports: only members that must not be promoted report
   };
@@ -81,6 +83,8 @@ class PrimaryElections final : public ControlTopic {
   [[nodiscard]] bool needs_election(const Shard& shard) const;
   [[nodiscard]] std::size_t count_reporting(const Shard& shard) const;
   [[nodiscard]] bool has_candidate(const Shard& shard) const;
+  [[nodiscard]] std::vector<std::uint32_t> voters() const;
+  [[nodiscard]] bool lacks_votes();
   void note_no_candidate(std::size_t number);
   void mark_down(std::size_t number, bool is_down);
   void begin_election(std::size_t number);
@@ -96,7 +100,8 @@ class PrimaryElections final : public ControlTopic {
   const ShardList& addresses_;
   std::vector<PrimaryRecord>& record_;
   std::deque<Shard> shards_;
-  std::size_t shards_down_ = 0;     // only with Rules::needs_all_shards
+  std::size_t shards_down_ = 0;  // only with Rules::needs_all_shards
+  std::uint32_t steps_without_votes_ = 0;
   std::uint64_t counted_term_ = 0;  // the term of the group in which it counts the silence
 };
 

@@ -13,10 +13,31 @@ namespace {
 /// The size of a message with data. A disk writes it without a break.
 constexpr std::uint64_t kBackupPartBytes = 10'000'000;
 
-/// After this time without an answer, the message is sent again. A member that never answers is
-/// left out.
+/// After this time without an answer, besides that for its bytes, the message is sent again. A
+/// member that never answers is left out.
 constexpr Duration kBackupTimeout = 1s;
 constexpr int kAttempts = 60;
+
+/// The time that the slowest member needs to get and to store a message.
+Duration time_to_load(const Host& from, const std::vector<Endpoint*>& members, double bytes) {
+  double longest = 0;
+  for (const Endpoint* const member : members) {
+    const Host& to = member->host();
+    double time = 0;
+    if (&to.region() != &from.region()) {
+      const LinkOptions& line = from.region().line_to(to.region().id()).options;
+      const double all_bits = 8 * bytes * static_cast<double>(members.size());
+      time += 2 * line.latency.mean() +
+              (line.bandwidth_bps > 0 ? 1e9 * all_bits / line.bandwidth_bps : 0);
+    }
+    if (const std::optional<DiskOptions>& disk = to.options().disk;
+        disk && disk->bytes_per_second > 0) {
+      time += static_cast<double>(disk->latency.count()) + 1e9 * bytes / disk->bytes_per_second;
+    }
+    longest = std::max(longest, time);
+  }
+  return Law::to_duration(longest);
+}
 
 }  // namespace
 
@@ -76,7 +97,8 @@ Task<void> BackupHost::tell_members(std::uint32_t shard, const Request& request)
   Request message = request;
   std::vector<Endpoint*> missing = shards_[shard].members;
   for (int attempt = 0; attempt < kAttempts && !missing.empty(); ++attempt) {
-    message.deadline = add_checked(host().kernel().now(), kBackupTimeout);
+    message.deadline = add_checked(host().kernel().now() + kBackupTimeout,
+                                   time_to_load(host(), missing, message.bytes));
     Gather answers(host(), missing.size());
     for (Endpoint* const member : missing) {
       answers.send(*member, message);

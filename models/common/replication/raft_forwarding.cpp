@@ -12,8 +12,9 @@ namespace napkin::components {
 
 namespace {
 
-/// How long a member holds a request without a leader, and how often it looks for one.
-constexpr Duration kHeldFor = 7s;
+/// How long a member holds a request beyond the longest election, and how often it looks for a
+/// leader.
+constexpr Duration kHeldFor = 5s;
 constexpr Duration kLeaderPoll = 10ms;
 
 struct ForwardedRequest {
@@ -26,7 +27,8 @@ struct ForwardedRequest {
 Task<Reply> RaftMember::forward(const Request& request, Packet& packet) {
   const Kernel& kernel = host().kernel();
   const Time since = kernel.now();
-  const Time until = std::min({request.deadline, packet.awaited_until(), since + kHeldFor});
+  const Time held_until = add_saturating(since + kHeldFor, rules_.replication.fail_over_after);
+  const Time until = std::min({request.deadline, packet.awaited_until(), held_until});
   while (!raft_.leader() && kernel.now() < until) {
     co_await host().sleep(kLeaderPoll);
   }

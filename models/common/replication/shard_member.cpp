@@ -42,6 +42,9 @@ ShardMember::ShardMember(Host& host,
     // The first lease outlasts the first election of the control group.
     confirmed_until_ = std::max(times_.lease(), std::min<Duration>(times_.detection(), 1s));
     host.run_in_background([this] { return send_heartbeats(); });
+    if (addresses.voters != nullptr && rules.replication.fails_over()) {
+      votes_.emplace(host, *addresses.voters, times_);
+    }
   }
   if (number_ == 0) {  // the first primary; its replicas have the same log, an empty one
     lead(~0U);

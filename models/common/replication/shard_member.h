@@ -1,13 +1,16 @@
 #pragma once
 
-#include <cstddef>   // size_t
-#include <cstdint>   // int64_t, uint32_t, uint64_t
-#include <deque>     // deque
+#include <cstddef>  // size_t
+#include <cstdint>  // int64_t, uint32_t, uint64_t
+#include <deque>    // deque
+#include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <vector>    // vector
 
 #include "models/algorithms/replication/log_shipping.h"
+#include "models/common/client/peer_timeout.h"
+#include "models/common/control/primary_votes.h"
 #include "models/common/replication/store_member.h"
 #include "sim/net/gather.h"
 #include "sim/station/signal.h"
@@ -114,6 +117,11 @@ class ShardMember final : public StoreMember, private HostListener {
   }
 
   [[nodiscard]] Task<Reply> copy_data_to(Endpoint& receiver, std::uint64_t bytes);
+
+  [[nodiscard]] Task<Reply> ask(Endpoint& peer, const Request& request) {
+    return timeouts_[&peer].call(host(), peer, request);
+  }
+
   void disconnect(Member replica);
   [[nodiscard]] Member number_of(const Endpoint* member) const;
 
@@ -197,6 +205,9 @@ class ShardMember final : public StoreMember, private HostListener {
   std::deque<WaitingCommit> commits_;  // in the order of the log
   Signal disconnected_;                // a replica has records missing
   Signal applied_;                     // a record was applied or removed
+
+  std::map<const Endpoint*, PeerTimeout> timeouts_;  // never iterated
+  std::optional<PrimaryVotes> votes_;                // only if the primaries vote
 
   std::int64_t relayed_ = 0;  // for reports
 };

@@ -19,9 +19,6 @@ namespace {
 /// After this time without an answer, the primary sends a record again.
 constexpr Duration kRepeatAfter = 200ms;
 
-/// How long it waits for the answer to such a message.
-constexpr Duration kAnswerTimeout = 1s;
-
 /// The newest commands that a message repeats, because the previous ones may be lost or late.
 constexpr std::uint64_t kRepeatedCommands = 32;
 
@@ -241,9 +238,9 @@ Task<void> ShardMember::connect(Member replica) {
   const Request request{
       .operation = join_,
       .bytes = LogPiece::kRecordBytes,
-      .deadline = add_checked(host().kernel().now(), kAnswerTimeout),
+
       .content = Content::of(LogHistory{.term = term_, .end = log_.durable, .terms = log_.terms})};
-  Reply reply = co_await Call(host(), *addresses_.members[replica], request);
+  Reply reply = co_await ask(*addresses_.members[replica], request);
   const bool needs_copy = reply.status == Status::kNotFound ||
                           (reply.ok() && data_ && !data_->has_all_after({reply.value}));
   if (leads_in(term) && needs_copy) {
@@ -276,9 +273,8 @@ Task<void> ShardMember::repeat(Member replica, std::uint64_t records) {
     disconnect(replica);
     co_return;
   }
-  Request request = piece_after(from, records);
-  request.deadline = add_checked(host().kernel().now(), kAnswerTimeout);
-  const Reply reply = co_await Call(host(), *addresses_.members[replica], request);
+  const Request request = piece_after(from, records);
+  const Reply reply = co_await ask(*addresses_.members[replica], request);
   if (!leads_in(term)) {
     co_return;
   }
@@ -308,11 +304,11 @@ Task<Reply> ShardMember::copy_data_to(Endpoint& receiver, std::uint64_t bytes) {
     if (disk != nullptr) {
       co_await disk->access(part.bytes);
     }
-    part.deadline = add_checked(host().kernel().now(), kAnswerTimeout);
+
     if (rest < kPartBytes) {
       part.content = Content::of(DataCopy(term_, log_.applied, log_.terms, data_->structure()));
     }
-    reply = co_await Call(host(), receiver, part);
+    reply = co_await ask(receiver, part);
   }
   co_return reply;
 }

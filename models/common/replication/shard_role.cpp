@@ -62,6 +62,9 @@ Task<void> ShardMember::send_heartbeat(Endpoint& control) {
                           .deadline = end_of_lease,
                           .content = Content::of(report())};
   const Reply reply = co_await Call(host(), control, heartbeat);
+  if (votes_ && !reply.content.empty()) {
+    votes_->learn(reply.content.as<Leadership>().voters);
+  }
   if (reply.ok()) {
     const auto& decision = reply.content.as<Leadership>();
     leader_ = &control;
@@ -95,7 +98,8 @@ MemberReport ShardMember::report() const {
           .received = log_.durable,
           .applied = log_.applied,
           .leads = is_primary_,
-          .is_ready = is_primary_ && host().kernel().now() >= opens_at_};
+          .is_ready = is_primary_ && host().kernel().now() >= opens_at_,
+          .has_votes = !votes_ || votes_->has_majority()};
 }
 
 void ShardMember::follow(const Leadership& decision) {
@@ -137,6 +141,7 @@ void ShardMember::prepare_to_serve(bool is_promoted, bool is_new_to_callers) {
   }
   if (is_new_to_callers) {
     reachable_at_ = add_saturating(opens_at_, keys.discovery_takes.sample_duration(delays_));
+    addresses_.name.point_to(number_, reachable_at_);
   }
   if (opens_at_ == now) {
     open(is_promoted);

@@ -135,7 +135,7 @@ Task<std::optional<Reply>> KeyMover::admit(Request request, bool changes) {
     case Verdict::kServe:
       co_return std::nullopt;
     case Verdict::kReject:
-      co_return Reply{.status = Status::kUnavailable, .version = map().epoch};
+      co_return Reply{.status = Status::kUnavailable, .is_redirect = true, .version = map().epoch};
     case Verdict::kWait:
       break;
   }

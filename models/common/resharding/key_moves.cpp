@@ -75,6 +75,11 @@ std::string KeyMoves::stall() const {
       return reason;
     }
   }
+  for (const auto& maps : maps_) {
+    if (std::string reason = maps->stall(); !reason.empty()) {
+      return reason;
+    }
+  }
   return {};
 }
 

@@ -4,6 +4,8 @@
 #include <functional>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/component/component.h"
 
 namespace napkin::components {
@@ -37,6 +39,7 @@ ShardMaps::ShardMaps(ControlHost& control,
 void ShardMaps::apply(const Content& entry) {
   if (entry.as<ShardMap>().epoch == map().epoch + 1) {
     map_ = entry;
+    failed_rounds_ = 0;
   }
 }
 
@@ -150,7 +153,24 @@ Task<void> ShardMaps::tell_all() {
   if (map().epoch == epoch && std::ranges::all_of(is_done, std::identity())) {
     done_ = epoch;
     done_at_ = host.kernel().now();
+  } else {
+    ++failed_rounds_;
+    late_shard_ = static_cast<std::size_t>(std::ranges::find(is_done, false) - is_done.begin());
   }
+}
+
+/// A copy may take many rounds, and reports its own stalls.
+std::string ShardMaps::stall() const {
+  constexpr std::int64_t kRoundsMax = 10;
+  if (!control().leads() || done_ == map().epoch || map().stage == ShardMap::Stage::kCopy ||
+      failed_rounds_ < kRoundsMax) {
+    return {};
+  }
+  return fmt::format(
+      "in {} attempts, no primary of shard {} has confirmed the present phase within {:.0f}s",
+      failed_rounds_,
+      late_shard_,
+      to_seconds(kStageTimeout));
 }
 
 }  // namespace napkin::components

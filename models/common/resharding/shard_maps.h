@@ -37,6 +37,9 @@ class ShardMaps final : public ControlTopic {
 
   [[nodiscard]] const ShardMap& map() const { return map_.as<ShardMap>(); }
 
+  /// Why the present stage does not end; empty if it makes progress. Only for reports.
+  [[nodiscard]] std::string stall() const;
+
  private:
   [[nodiscard]] Task<void> lead();
   [[nodiscard]] Task<void> tell_all();
@@ -52,7 +55,9 @@ class ShardMaps final : public ControlTopic {
   Content map_;
   std::uint64_t done_ = 0;  // the epoch of the stage that all shards have carried out
   Time done_at_{0};
-  std::uint64_t known_ = 0;  // the epoch of the map that every member has
+  std::int64_t failed_rounds_ = 0;  // of the present stage
+  std::size_t late_shard_ = 0;      // in the last of them
+  std::uint64_t known_ = 0;         // the epoch of the map that every member has
 };
 
 }  // namespace napkin::components

@@ -59,7 +59,10 @@ ShardedStore::ShardedStore(const ComponentContext& context, Options options)
           options.rules.replication.client_choices()),
       options_(std::move(options)),
       observer_(*this),
-      callers_choose_(options_.max_connections || !options_.regions.members.empty()),
+      calls_by_name_(replicas() > 1 && !uses_raft() && !client_keys()->tries_next_server() &&
+                     !client_keys()->ejects()),
+      callers_choose_(calls_by_name_ || options_.max_connections ||
+                      !options_.regions.members.empty()),
       placement_(std::make_shared<const KeyPlacement>(options_.placement,
                                                       static_cast<std::size_t>(options_.shards))) {
   options_.rules.forwards =
@@ -80,6 +83,7 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
   addresses.placement = placement_.get();
   addresses.control = control_ ? &control_->endpoints() : nullptr;
   addresses.backup = backups_.get();
+  addresses.voters = options_.regions.control.primaries_vote ? &addresses_ : nullptr;
   for (std::uint32_t number = 0; number < replicas(); ++number) {
     std::string address = fmt::format("{}.shard[{}]", name(), shard);
     if (replicas() > 1 || !options_.has_short_names) {
@@ -98,6 +102,9 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
     options_.host.limit(*members_.back());
     add_endpoint(*members_.back());
     addresses.members.push_back(members_.back().get());
+    if (addresses.voters != nullptr) {
+      addresses.vote_ports.push_back(std::make_shared<LivenessPort>(*members_.back()));
+    }
   }
   if (control_) {
     control_->add_shard();

@@ -73,9 +73,13 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   /// Includes those of the control group.
   [[nodiscard]] std::vector<Region*> regions() const override;
 
-  [[nodiscard]] bool counts_connections() const override {
-    return options_.max_connections.has_value();
+  [[nodiscard]] bool binds_connections() const override {
+    return options_.max_connections || calls_by_name_;
   }
+
+  [[nodiscard]] bool may_stay_with(const Endpoint& connected,
+                                   const Endpoint& chosen,
+                                   const Request& request) const override;
 
   [[nodiscard]] std::vector<std::uint64_t> key_of_each_shard(std::uint64_t seed) const override;
   [[nodiscard]] Endpoint& known_primary(std::uint64_t key, Host& caller) override;
@@ -204,6 +208,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   Options options_;
   StoreObserver observer_;
+  bool calls_by_name_;  // its callers do not look for the primary, see PrimaryName
   bool callers_choose_;
   std::shared_ptr<const KeyPlacement> placement_;      // at the start
   std::vector<Entrance> entrances_;                    // by region if callers choose; otherwise one

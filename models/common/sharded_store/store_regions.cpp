@@ -13,7 +13,7 @@ constexpr std::int64_t kControlHostsMax = 9;
 
 using HostCounts = std::vector<std::pair<std::string, std::int64_t>>;
 
-/// A map of regions, or the word `provider`.
+/// A map of regions, or one of the words `provider` and `primaries`.
 Value<HostCounts> control_value() {
   Value<HostCounts> value{values::node().info, {}};
   value.read = [](const Node& node,
@@ -22,8 +22,14 @@ Value<HostCounts> control_value() {
     if (node.is_null()) {
       return HostCounts();
     }
-    if (node.is_scalar() && node.text() == "provider") {
-      return HostCounts{{"", ControlHost::kHosts}};
+    if (node.is_scalar() && (node.text() == "provider" || node.text() == "primaries")) {
+      return HostCounts{{"(" + std::string(node.text()) + ")", ControlHost::kHosts}};
+    }
+    if (node.is_scalar()) {
+      context.diagnostics.error(node,
+                                "expected provider, primaries, or the hosts of each region",
+                                "for example, write {east: 1, west: 2}");
+      return std::nullopt;
     }
     const Value<HostCounts> map = values::map_of(values::count<std::int64_t>().at_most("9"));
     return map.read(node, map.info, context);
@@ -45,9 +51,10 @@ void declare(Declaration<StoreRegionKeys>& keys) {
       .acts_unless("replicas", {"1"})
       .acts_unless("replication", {"raft"})
       .help(
-          "with regions: hosts of the control group in each region, such as {east: 1, west: 2}; "
-          "provider, also without regions: they are outside all zones and regions; default: three, "
-          "beside the first three servers");
+          "who decides a fail-over; with regions: hosts of the control group in each region, such "
+          "as {east: 1, west: 2}; provider: hosts outside all zones and regions; primaries: most "
+          "primaries must agree, as in Redis Cluster; default: three hosts beside the first three "
+          "servers");
   keys.choice<Keys::Promote>(
           "promote",
           &Keys::promote,
@@ -83,7 +90,9 @@ void StoreRegionKeys::check(const ReplicationKeys& replication, const KeyPlaces&
 
 StoreRegions StoreRegions::of(const ComponentContext& context, const StoreRegionKeys& keys) {
   StoreRegions regions{.members = context.regions};
-  regions.control.is_of_provider = !keys.control.empty() && keys.control.front().first.empty();
+  const std::string word = keys.control.empty() ? "" : keys.control.front().first;
+  regions.control.is_of_provider = word == "(provider)";
+  regions.control.primaries_vote = word == "(primaries)";
   if (regions.members.empty()) {
     return regions;
   }
@@ -96,7 +105,10 @@ StoreRegions StoreRegions::of(const ComponentContext& context, const StoreRegion
     }
   }
   if (regions.control.regions.empty()) {
-    regions.control.regions = ControlPlaces::beside(regions.members).regions;
+    regions.control.regions =
+        ControlPlaces::beside(regions.control.primaries_vote ? std::vector{regions.members.front()}
+                                                             : regions.members)
+            .regions;
   }
   if (keys.promote == StoreRegionKeys::Promote::kSameRegion) {
     regions.candidates = regions.members_in(*regions.members.front());

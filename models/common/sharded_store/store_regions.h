@@ -19,7 +19,7 @@ struct StoreRegionKeys {
   enum class Promote : std::uint8_t { kAnyRegion, kSameRegion };
 
   std::optional<std::string> primary;
-  /// Hosts by region; one entry without a name if a provider runs them.
+  /// Hosts by region; or one entry with the word of the scenario in brackets, "(provider)".
   std::vector<std::pair<std::string, std::int64_t>> control;
   std::optional<Promote> promote;
 

@@ -22,7 +22,7 @@ void ShardedStore::add_entrances() {
     entrances_.push_back(
         {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
          .near = near == 0 ? ~0U : near});
-    if (options_.can_move_keys) {  // all callers read the map of a resharding
+    if (options_.can_move_keys || calls_by_name_) {  // all callers read the map, or the names
       world.keep_together(region(), *from);
     }
   }
@@ -63,7 +63,8 @@ class ShardedStore::ShardClient final : public Client {
 
   [[nodiscard]] std::size_t known_primary(std::size_t shard) {
     add_shards(shard);
-    return view_.known_primary(shard);
+    return store_.calls_by_name_ ? store_.addresses_[shard].name.member(now())
+                                 : view_.known_primary(shard);
   }
 
  private:
@@ -108,6 +109,9 @@ class ShardedStore::ShardClient final : public Client {
     if (rules_.replicas_answer && !rules_.of(request.operation).changes) {
       return store_.member(shard, view_.choose_replica(shard, shared_.routing, now, shared_.near));
     }
+    if (store_.calls_by_name_) [[unlikely]] {
+      return store_.member(shard, known_primary(shard));
+    }
     // Without fail-overs, callers have no reason to look for another primary.
     return store_.member(shard,
                          rules_.replication.fails_over() ? view_.choose_primary(shard, now) : 0);
@@ -134,7 +138,9 @@ class ShardedStore::ShardClient final : public Client {
   }
 
   [[nodiscard]] std::size_t choices(const Request& request) const override {
-    return members_ * (store_.shard_of(request) ? 1 : store_.shards());
+    constexpr std::size_t kShardsOfAMovingKey = 3;  // a rollback may send it back
+    const std::size_t owners = store_.moves_ ? kShardsOfAMovingKey : 1;
+    return members_ * (store_.shard_of(request) ? owners : store_.shards());
   }
 
   void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) override {
@@ -189,6 +195,13 @@ bool ShardedStore::outlives(const HostLoss& loss) const {
       options_.regions.candidates != ~0U || (control_ && !control_->outlives(loss))) {
     return false;
   }
+  const auto has_voter = [&loss](const ShardAddresses& shard) {
+    return !loss.has(shard.members.front()->host());
+  };
+  if (options_.regions.control.primaries_vote &&
+      2 * std::ranges::count_if(addresses_, has_voter) <= std::ssize(addresses_)) {
+    return false;
+  }
   const bool waits_for_replicas =
       keys.replication == algorithms::ReplicationMode::kSemiSynchronous &&
       keys.acknowledge_timeout == kNever;
@@ -199,6 +212,14 @@ bool ShardedStore::outlives(const HostLoss& loss) const {
   return callers_evade(loss) && std::ranges::all_of(addresses_, [&](const ShardAddresses& shard) {
            return replicas() - loss.count_of(shard.members) >= needed;
          });
+}
+
+bool ShardedStore::may_stay_with(const Endpoint& connected,
+                                 const Endpoint& chosen,
+                                 const Request& request) const {
+  const MemberRules& rules = options_.rules;
+  return calls_by_name_ && connected.index() / replicas() == chosen.index() / replicas() &&
+         (!rules.replicas_answer || rules.of(request.operation).changes);
 }
 
 Endpoint& ShardedStore::known_primary(std::uint64_t key, Host& caller) {

@@ -172,4 +172,19 @@ void declare(Measures<Cache>& measures) {
       .help("price of the data that a cache with transfer_price sent");
 }
 
+void Cache::report_warnings(std::vector<std::string>& warnings) const {
+  WithClients::report_warnings(warnings);
+  std::int64_t unanswered = 0;
+  for (const auto& server : servers_) {
+    unanswered += server->counts().unanswered;
+  }
+  if (unanswered > 0) {
+    warnings.push_back(fmt::format(
+        "The servers of {} gave up {} requests to each other after a fixed timeout of {:.0f}s",
+        name(),
+        unanswered,
+        to_seconds(CacheServer::kAskTimeout)));
+  }
+}
+
 }  // namespace napkin::components

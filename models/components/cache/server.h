@@ -17,11 +17,15 @@ namespace napkin::components {
 /// One server of a cache, with its share of the keys. A crash empties its memory.
 class CacheServer final : public KeyedServer, private HostListener {
  public:
+  /// Without it, a silent server would keep the requests of the others for ever.
+  static constexpr Duration kAskTimeout = 10s;
+
   struct Counts {
     std::int64_t hits = 0;
     std::int64_t misses = 0;
-    std::int64_t sent = 0;  ///< bytes in replies to reads
-    std::int64_t lost = 0;  ///< accepted values that never reached the store
+    std::int64_t sent = 0;        ///< bytes in replies to reads
+    std::int64_t lost = 0;        ///< accepted values that never reached the store
+    std::int64_t unanswered = 0;  ///< questions to other servers that met kAskTimeout
   };
 
   /// `options` and `map` must outlive it.

@@ -69,11 +69,12 @@ Task<std::optional<Reply>> CacheServer::ask(Endpoint& keeper, Request request) {
   const Time since = now();
   request.operation = ask_;
   request.bytes = kMessageBytes;
-  constexpr Duration kAskTimeout = 10s;  // without it, a silent server would keep the process
+
   Call call(host(), keeper, request, add_checked(now(), kAskTimeout));
   call.blame_no_one();
   const Reply reply = co_await call;
   client.report(keeper, reply, now() - since);
+  counts_.unanswered += now() - since >= kAskTimeout ? 1 : 0;
   if (reply.content.empty()) {
     co_return is_first&& is_answer(reply.status) ? std::optional(reply) : std::nullopt;
   }

@@ -4,6 +4,7 @@
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/client/callee.h"
+#include "models/common/servers/life/replica_set.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::components {
@@ -12,10 +13,15 @@ namespace {
 
 const ComponentRegistration<Dns> registration;
 
+/// Resolvers give up a longer chain of names.
+constexpr int kAliasesMax = 8;
+
 }  // namespace
 
 Dns::Dns(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options), random_(random("answers")) {
+    : WithClients(context, options.client.value_or(ClientKeys{}).over({.next_server = false}), {}),
+      options_(options),
+      random_(random("answers")) {
   Host::Options host;
   host.name = name();
   host.in_data_centre = false;
@@ -47,19 +53,68 @@ void Dns::add_addresses(std::size_t destination, const Directory& directory) {
     const bool evades = options_.check.fail_open_below <= 0.01;
     callee->note_caller(evades, evades);
   }
+  if (own.has_check_call) {
+    check_call_ = options_.check.operation(directory);
+  }
+  if (dynamic_cast<Dns*>(component) != nullptr && &component->region() == &region()) {
+    addresses_.push_back(
+        {.component = component, .destination = destination, .weight = own.weight});
+  }
   const std::vector<Endpoint*>& servers = component->endpoints();
   for (Endpoint* const server : servers) {
-    const Region& there = server->host().region();  // a component may span regions
-    Address& address = addresses_.emplace_back(Address{
-        .component = component,
-        .server = server,
-        .destination = destination,
-        .distance = &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean(),
-        .weight = own.weight / static_cast<double>(servers.size())});
-    checker_->watch(
-        *server,
-        [this, &address](bool is_up) { on_check(address, is_up); },
-        own.has_check_call ? options_.check.operation(directory) : std::nullopt);
+    add_address(destination, *component, *server).weight =
+        own.weight / static_cast<double>(servers.size());
+  }
+  if (auto* const replicas = dynamic_cast<ReplicaSet*>(component)) {
+    replicas->on_membership([this, destination, component](Endpoint& server, bool is_member) {
+      component->region().notify(region(), Duration::zero(), [=, this, &server] {
+        on_membership(destination, *component, server, is_member);
+      });
+    });
+  }
+}
+
+Dns::Address& Dns::add_address(std::size_t destination, Component& component, Endpoint& server) {
+  const Region& there = server.host().region();  // a component may span regions
+  static_cast<void>(number_of(server));
+  Address& address = addresses_.emplace_back(Address{
+      .component = &component,
+      .server = &server,
+      .destination = destination,
+      .distance = &there == &region() ? 0 : region().line_to(there.id()).options.latency.mean()});
+  checker_->watch(
+      server,
+      [this, &address](bool is_up) { on_check(address, is_up); },
+      options_.destinations[destination].has_check_call ? check_call_ : std::nullopt);
+  return address;
+}
+
+/// A deployment or a change of size updates the records. Resolvers keep their answers.
+void Dns::on_membership(std::size_t destination,
+                        Component& component,
+                        Endpoint& server,
+                        bool is_member) {
+  const auto known = std::ranges::find_if(addresses_, [&](const Address& one) {
+    return one.server == &server && one.destination == destination;
+  });
+  if (known == addresses_.end() ? !is_member : known->is_member == is_member) {
+    return;
+  }
+  Address& address =
+      known == addresses_.end() ? add_address(destination, component, server) : *known;
+  address.is_member = is_member;
+  for (auto& [destinations, record] : records_) {
+    std::erase(record.addresses, &address);
+    if (is_member && std::ranges::count(destinations, destination) > 0) {
+      record.addresses.push_back(&address);
+    }
+  }
+  const auto is_peer = [destination](const Address& one) {
+    return one.is_member && one.destination == destination;
+  };
+  const auto peers = static_cast<double>(std::ranges::count_if(addresses_, is_peer));
+  for (Address& one : addresses_) {
+    one.weight = is_peer(one) ? options_.destinations[destination].weight / peers : one.weight;
   }
 }
 
@@ -70,6 +125,7 @@ void Dns::fill(Record& record,
   for (Address& address : addresses_) {
     if (std::ranges::count(destinations, address.destination) > 0) {
       record.addresses.push_back(&address);
+      record.has_aliases = record.has_aliases || address.server == nullptr;
     }
   }
   const ReachedByName::Name own{
@@ -89,7 +145,7 @@ void Dns::fill(Record& record,
 }
 
 void Dns::on_check(Address& address, bool is_up) {
-  if (address.is_up == is_up) {
+  if (address.is_up == is_up || !address.is_member) {
     return;
   }
   const std::ptrdiff_t open_before = open_records();
@@ -116,6 +172,11 @@ bool Dns::fails_open(const Record& record) const {
 /// The answer of the name server: an address that passes its checks, or any if it fails open.
 Dns::Address& Dns::choose(const Record& record) {
   std::vector<Address*> known = record.addresses;
+  for (Address* const one : known) {
+    if (one->server == nullptr) {
+      one->is_up = static_cast<Dns*>(one->component)->has_healthy_address(kAliasesMax);
+    }
+  }
   if (!fails_open(record)) {
     std::erase_if(known, [](const Address* one) { return !one->is_up; });
   }
@@ -150,26 +211,44 @@ Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
   return *resolver.answer;
 }
 
-/// A caller that sets itself up asks without an operation.
-Target& Dns::client_for(Host& caller, const Request& request) {
-  const auto found = record_of_.find(request.operation);
-  if (found != record_of_.end() && found->second->keeps_connections &&
-      &caller.region() == &region()) {
-    return *look_up(*found->second, request.user).component;
+std::pair<Dns::Record*, Dns::Address*> Dns::resolve(const Request& request) {
+  Dns* name = this;
+  for (int aliases = 0; aliases <= kAliasesMax; ++aliases) {
+    const auto found = name->record_of_.find(request.operation);
+    if (found == name->record_of_.end() || found->second->addresses.empty()) {
+      return {};
+    }
+    Address& answer = name->look_up(*found->second, request.user);
+    if (answer.server != nullptr) {
+      return {found->second, &answer};
+    }
+    name = static_cast<Dns*>(answer.component);
   }
-  return *this;
+  has_loop_ = true;
+  return {};
 }
 
-Endpoint* Dns::route(const Request& request, Host& caller, const Endpoint*) {
-  if (&caller.region() != &region()) {
-    has_distant_callers_ = true;
-    return nullptr;
+std::size_t Dns::number_of(Endpoint& server) {
+  const auto [entry, is_new] = numbers_.try_emplace(&server, servers_.size());
+  if (is_new) {
+    servers_.push_back(&server);
   }
-  Record& record = *record_of_.at(request.operation);
-  return record.addresses.empty() ? nullptr : look_up(record, request.user).server;
+  return entry->second;
+}
+
+bool Dns::has_healthy_address(int aliases_left) const {
+  return std::ranges::any_of(addresses_, [aliases_left](const Address& one) {
+    return one.server != nullptr
+               ? one.is_up && one.is_member
+               : aliases_left > 0 &&
+                     static_cast<Dns*>(one.component)->has_healthy_address(aliases_left - 1);
+  });
 }
 
 void Dns::report_warnings(std::vector<std::string>& warnings) const {
+  if (has_loop_) {
+    warnings.push_back(name() + " leads to names that lead to each other, so calls fail");
+  }
   if (addresses_.empty()) {
     warnings.push_back(name() + " has no address, so all calls fail; name servers in its key to");
   }

@@ -5,8 +5,10 @@
 #include <map>      // map
 #include <memory>   // unique_ptr
 #include <string>   // string
-#include <vector>   // vector
+#include <unordered_map>
+#include <vector>  // vector
 
+#include "models/common/client/callee.h"
 #include "models/common/client/probe.h"
 #include "models/common/servers/health_check.h"
 #include "sim/component/component_kind.h"
@@ -20,7 +22,7 @@ namespace napkin::components {
 /// The name server is in no data centre. It checks the addresses from where its callers are. A
 /// resolver keeps its answer for the time to live, so a caller goes on calling a dead address until
 /// this time is over. A lookup takes no time.
-class Dns final : public Component {
+class Dns final : public WithClients<> {
  public:
   static constexpr std::string_view kKind = "dns";
   static constexpr Site kSite = Site::kNearCallers;
@@ -43,6 +45,7 @@ class Dns final : public Component {
     Duration ttl{0};
     std::int64_t resolvers = 1;
     HealthCheckKeys check;
+    std::optional<ClientKeys> client;
     std::vector<Destination> destinations;  ///< of `to`, once all components are known
 
     /// The indices of the destinations that have an operation.
@@ -59,21 +62,23 @@ class Dns final : public Component {
   ~Dns() override;
 
   void connect(const Directory& directory) override;
-  [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
+
   void report_warnings(std::vector<std::string>& warnings) const override;
   [[nodiscard]] std::string lasting_draw() const override;
 
  private:
   friend void declare(Measures<Dns>& measures);
 
+  class NameClient;
+
   struct Address {
     Component* component = nullptr;
-    Endpoint* server = nullptr;
+    Endpoint* server = nullptr;  ///< null: the component is another name, as in a CNAME
     std::size_t destination = 0;
     double distance = 0;
-    double weight = 1;  ///< its share of the weight of its destination
-    bool is_up = true;  ///< by its health checks
+    double weight = 1;      ///< its share of the weight of its destination
+    bool is_up = true;      ///< by its health checks
+    bool is_member = true;  ///< false: its instance was removed
   };
 
   struct Resolver {
@@ -87,13 +92,24 @@ class Dns final : public Component {
     std::vector<Address*> addresses{};
     std::vector<Resolver> resolvers{};
     bool keeps_connections = false;  ///< see ReachedByName
+    bool has_aliases = false;
   };
 
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
+  Address& add_address(std::size_t destination, Component& component, Endpoint& server);
+  void on_membership(std::size_t destination,
+                     Component& component,
+                     Endpoint& server,
+                     bool is_member);
   void add_addresses(std::size_t destination, const Directory& directory);
   void fill(Record& record,
             const std::vector<std::size_t>& destinations,
             const Directory& directory);
   [[nodiscard]] Address& look_up(Record& record, std::uint64_t user);
+  /// Follows the answers through other names. Null if they end without a server.
+  [[nodiscard]] std::pair<Record*, Address*> resolve(const Request& request);
+  [[nodiscard]] std::size_t number_of(Endpoint& server);
+  [[nodiscard]] bool has_healthy_address(int aliases_left) const;
   [[nodiscard]] Address& choose(const Record& record);
   [[nodiscard]] bool fails_open(const Record& record) const;
   [[nodiscard]] std::ptrdiff_t open_records() const;
@@ -102,11 +118,15 @@ class Dns final : public Component {
   Options options_;
   RandomStream random_;
   std::deque<Address> addresses_;
+  std::vector<Endpoint*> servers_;                            // also those behind other names
+  std::unordered_map<const Endpoint*, std::size_t> numbers_;  // in `servers_`; never iterated
+  std::optional<OperationId> check_call_;
   std::map<std::vector<std::size_t>, Record> records_;  // by their destinations
   std::map<OperationId, Record*> record_of_;
   std::unique_ptr<HealthChecker> checker_;
   std::int64_t lookups_ = 0;
   bool has_distant_callers_ = false;
+  bool has_loop_ = false;
 };
 
 void declare(Declaration<Dns::Options>& keys);

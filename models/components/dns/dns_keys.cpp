@@ -108,7 +108,12 @@ void declare(Declaration<Dns::Options>& keys) {
       .otherwise("100")
       .help("resolvers, such as those of internet providers; each serves a share of the users");
   keys.object("check", &Options::check).otherwise("{}").help("health checks of each address");
+  keys.key("client", &Options::client, client_value())
+      .help(
+          "what callers do if their address fails; by default they keep it; with next_server or "
+          "eject_for, they use the nearest other one");
   keys.check([](const Options& options, const KeyPlaces& places) {
+    check_client(options.client, {}, places);
     if (!options.weights.empty() && options.weights.size() != options.to.size()) {
       places.error("weights", "expected one weight for each entry of to");
     }

@@ -49,6 +49,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   [[nodiscard]] GossipedRing* gossip() { return gossip_ ? &*gossip_ : nullptr; }
 
   Task<Reply> handle(const Request& request, Packet& packet) override;
+  void on_unheard(const Receipt& receipt) override;
   std::optional<Reply> handle_at_once(const Request& request, const Packet& packet) override;
 
   // For reports.

@@ -47,6 +47,10 @@ class KeyValueNode::OpenWrite {
   Time end_{0};
 };
 
+void KeyValueNode::on_unheard(const Receipt& receipt) {
+  setup_.observer.unheard(number(), receipt.scope, receipt.number);
+}
+
 bool KeyValueNode::is_near(algorithms::NodeId node) const {
   return &ring().member(node).host().region() == &host().region();
 }
@@ -109,7 +113,8 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
                     .value = request.value,
                     .version = written.version,
                     .content = round.is_owner ? Content() : ring_};
-  if (reached_quorum && !is_abandoned(packet)) {
+  if (reached_quorum && !is_abandoned(packet) &&
+      packet.acknowledges({.scope = request.key, .number = written.version})) {
     write.acknowledge();
   }
   if (counted.under_way() > 0 || round.others) {

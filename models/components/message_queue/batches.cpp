@@ -26,8 +26,14 @@ struct MessageQueue::Broker::Batch {
 Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
   while (leads_in(partition, term)) {
-    const Lease worker =
-        co_await queue_.in(host().region()).workers[consumer]->check_out(host().tasks());
+    QueueWorker worker(workers(consumer));
+    co_await take(worker, consumer, nullptr);
+    if (pulls_[consumer]) {
+      const bool asks = co_await pulls_[consumer]->is_present(worker, timeouts_[consumer]);
+      if (!asks) {
+        continue;
+      }
+    }
     if (!leads_in(partition, term)) {
       break;
     }
@@ -52,19 +58,23 @@ Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size
       wake(partition, consumer);  // more messages may be ready for another worker
     }
     host().tasks().spawn(watch(batch));
-    co_await work_on(batch);
+    co_await work_on(batch, worker);
   }
 }
 
-Task<void> MessageQueue::Broker::work_on(std::shared_ptr<Batch> batch) {
+Task<void> MessageQueue::Broker::work_on(std::shared_ptr<Batch> batch, QueueWorker& worker) {
   Partition& partition = *batch->partition;
   for (PartitionLog::Delivery& delivery : batch->deliveries) {
-    const bool is_done = co_await attempt(partition, batch->term, batch->consumer, delivery);
+    const Outcome outcome =
+        co_await attempt(partition, batch->term, batch->consumer, delivery, worker);
+    bool is_done = outcome == Outcome::kDone;
+    if (outcome == Outcome::kLate) {
+      is_done = co_await pulls_[batch->consumer]->await_late(worker, timeouts_[batch->consumer]);
+    }
     if (leads_in(partition, batch->term)) {
-      if (is_done && partition.log.acknowledge(batch->consumer, delivery, host().kernel().now())) {
-        ++counts_.delivered;
-        queue_.late_batches_[batch->consumer].on_done(1);
-      } else if (!is_done && !batch->has_expired) {
+      if (is_done) {
+        acknowledge(partition, batch->consumer, delivery);
+      } else if (!batch->has_expired) {
         put_back(partition, batch->consumer, delivery);
       }
     }

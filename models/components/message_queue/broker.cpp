@@ -1,5 +1,5 @@
-// A broker: publishing and delivering messages. See replication.cpp for its work with other
-// brokers.
+// A broker: publishing messages. See deliveries.cpp for its work with consumers, and
+// replication.cpp for that with other brokers.
 #include "models/components/message_queue/broker.h"
 
 #include <algorithm>
@@ -11,9 +11,6 @@ namespace napkin::components {
 using algorithms::InSyncReplicas;
 
 namespace {
-
-/// Pause of a broker whose cores are overloaded.
-constexpr Duration kBusyPause = 1ms;
 
 /// Leases do not expire: a delivery ends with its broker.
 constexpr Duration kLease = Law::kDurationMax;
@@ -76,17 +73,6 @@ const ConsumerKeys& MessageQueue::Broker::keys(std::size_t consumer) const {
 MessageQueue::Broker::Partition* MessageQueue::Broker::led(std::uint32_t number) {
   const auto found = partitions_.find(number);
   return found != partitions_.end() && found->second.followers ? &found->second : nullptr;
-}
-
-/// Calls a consumer in its own region if there is one.
-void MessageQueue::Broker::connect(const Directory& all) {
-  const Directory directory = queue_.seen_from(host().region(), all);
-  for (const ConsumerKeys& consumer : queue_.options_.consumers) {
-    const RandomStream random(host().region().seed(), address(), "call " + consumer.call.text());
-    callers_.push_back(std::make_unique<Caller>(
-        host(), directory.resolve(consumer.call), consumer.policy, random));
-    timeouts_.push_back(consumer.timeout.with(callers_.back()->client_keys()));
-  }
 }
 
 void MessageQueue::Broker::start() {
@@ -184,6 +170,7 @@ std::optional<Message> MessageQueue::Broker::store(Partition& partition, const R
                          ? InSyncReplicas::Acknowledge::kAllInSync
                          : InSyncReplicas::Acknowledge::kLeader;
   if (partition.followers->append(1, level) == InSyncReplicas::Append::kNotEnoughReplicas) {
+    ++counts_.unreplicated;
     return std::nullopt;
   }
   message.request.content = Content();
@@ -205,116 +192,6 @@ void MessageQueue::Broker::expire(Partition& partition) {
   const Time now = host().kernel().now();
   if (retention && now > *retention) {
     partition.log.expire(now - *retention, now);
-  }
-}
-
-void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
-  if (queue_.has_members(consumer)) {
-    return;  // they read it themselves
-  }
-  const std::int64_t active_max = keys(consumer).in_order ? 1 : keys(consumer).workers;
-  if (partition.active[consumer] < active_max) {
-    ++partition.active[consumer];
-    host().tasks().spawn(keys(consumer).batch ? deliver_batches(partition, consumer)
-                                              : deliver_all(partition, consumer));
-  }
-}
-
-/// Ends silently when another broker leads the partition.
-Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t consumer) {
-  const Term term = partition.term;
-  while (leads_in(partition, term)) {
-    expire(partition);
-    auto delivery = partition.log.receive(consumer, host().kernel().now());
-    if (!delivery) {
-      --partition.active[consumer];
-      break;
-    }
-    co_await deliver(partition, consumer, *delivery);
-  }
-}
-
-/// Delivers one message until it is done, dead, or back in the queue. In order: no other message of
-/// the partition is delivered between its attempts.
-Task<void> MessageQueue::Broker::deliver(Partition& partition,
-                                         std::size_t consumer,
-                                         PartitionLog::Delivery delivery) {
-  const ConsumerKeys& options = keys(consumer);
-  const Term term = partition.term;
-  for (std::int64_t number = 1;; ++number) {
-    const bool done = co_await attempt(partition, term, consumer, delivery);
-    const Time now = host().kernel().now();
-    if (!leads_in(partition, term)) {
-      co_return;
-    }
-    if (done) {
-      partition.log.acknowledge(consumer, delivery, now);
-      ++counts_.delivered;
-      co_return;
-    }
-    if (!options.in_order) {
-      put_back(partition, consumer, delivery);
-      co_return;
-    }
-    if (number >= options.attempts) {
-      partition.log.bury(consumer, delivery, now);
-      ++counts_.dead;
-      record_decision(host().region(), DecisionType::kDeadLetter, host());
-      co_return;
-    }
-    co_await host().sleep(options.retry_delay);
-  }
-}
-
-void MessageQueue::Broker::put_back(Partition& partition,
-                                    std::size_t consumer,
-                                    const PartitionLog::Delivery& delivery) {
-  if (partition.log.retry(consumer, delivery, host().kernel().now())) {
-    host().tasks().spawn(wake_later(partition, consumer));
-  } else {
-    ++counts_.dead;
-    queue_.late_batches_[consumer].on_done(1);
-    record_decision(host().region(), DecisionType::kDeadLetter, host());
-  }
-}
-
-/// Sends the message to a worker when one is free, if the broker still leads; true if it was
-/// acknowledged. The worker of a batch is taken already. If possible, the message avoids the
-/// instance of its last attempt.
-Task<bool> MessageQueue::Broker::attempt(const Partition& partition,
-                                         Term term,
-                                         std::size_t consumer,
-                                         PartitionLog::Delivery& delivery) {
-  Lease worker;
-  if (!keys(consumer).batch) {
-    worker = co_await queue_.in(host().region()).workers[consumer]->check_out(host().tasks());
-  }
-  const Time began = host().kernel().now();
-  ServiceOutcome outcome = ServiceOutcome::kRejected;
-  while (outcome != ServiceOutcome::kServed) {
-    const Duration cost = queue_.options_.deliver.sample_duration(costs_);
-    outcome = co_await host().work(cost);
-    if (outcome != ServiceOutcome::kServed) {
-      co_await host().sleep(kBusyPause);
-    }
-  }
-  if (!leads_in(partition, term)) {
-    co_return false;
-  }
-  queue_.book_.sent(partition.number, delivery.message, consumer);
-  Request request = delivery.message.request;
-  request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
-  const Reply reply =
-      co_await callers_[consumer]->call(request, timeouts_[consumer], &delivery.tried);
-  queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
-  co_return is_answer(reply.status);
-}
-
-Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t consumer) {
-  const Term term = partition.term;
-  co_await host().sleep(keys(consumer).retry_delay);
-  if (leads_in(partition, term)) {
-    wake(partition, consumer);
   }
 }
 

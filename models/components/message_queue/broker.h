@@ -7,6 +7,7 @@
 
 #include "models/algorithms/queue/in_sync_replicas.h"
 #include "models/common/calls/caller.h"
+#include "models/common/client/peer_timeout.h"
 #include "models/components/message_queue/message_queue.h"
 #include "models/components/message_queue/partition_log.h"
 #include "models/components/message_queue/queue_control.h"
@@ -50,8 +51,9 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   /// Counts of messages since the start, or since the last restart of statistics.
   struct Counts {
     std::int64_t published = 0;
-    std::int64_t delivered = 0;  ///< done, once per consumer
-    std::int64_t dead = 0;       ///< given up after the last attempt, once per consumer
+    std::int64_t delivered = 0;     ///< done, once per consumer
+    std::int64_t dead = 0;          ///< given up after the last attempt, once per consumer
+    std::int64_t unreplicated = 0;  ///< rejected because of `in_sync_min`
   };
 
   [[nodiscard]] const Counts& counts() const { return counts_; }
@@ -96,8 +98,10 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
     std::vector<std::int64_t> active;        // delivery processes, by consumer
     std::vector<std::uint64_t> generations;  // of the readers, by consumer
     std::optional<algorithms::InSyncReplicas> followers;  // if it leads, with its log
+    PeerTimeout fetches{2s};  // if it follows; longer than the leader waits for new messages
     Signal appended;
-    Signal committed;  // more in-sync replicas have the log, or the term has ended
+    Signal acknowledged;  // a message, after its timeout
+    Signal committed;     // more in-sync replicas have the log, or the term has ended
   };
 
   /// The messages of the control group and of other brokers.
@@ -142,14 +146,28 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
                                               PartitionLog::Offset end,
                                               Time deadline);
   void expire(Partition& partition);
+  // Deliveries, see deliveries.cpp.
+  using Outcome = WorkerClient::Outcome;
+
   /// Starts a delivery process, unless enough of them run.
   void wake(Partition& partition, std::size_t consumer);
   Task<void> deliver_all(Partition& partition, std::size_t consumer);
   Task<void> deliver(Partition& partition, std::size_t consumer, PartitionLog::Delivery delivery);
-  Task<bool> attempt(const Partition& partition,
-                     Term term,
-                     std::size_t consumer,
-                     PartitionLog::Delivery& delivery);
+  [[nodiscard]] WorkerPlaces& workers(std::size_t consumer) const;
+  Task<void> take(QueueWorker& worker, std::size_t consumer, const Endpoint* avoid);
+  Task<Outcome> attempt(const Partition& partition,
+                        Term term,
+                        std::size_t consumer,
+                        PartitionLog::Delivery& delivery,
+                        QueueWorker& worker);
+  Task<void> await_late(Partition& partition,
+                        Term term,
+                        std::size_t consumer,
+                        PartitionLog::Delivery delivery,
+                        std::unique_ptr<QueueWorker> worker);
+  void acknowledge(Partition& partition,
+                   std::size_t consumer,
+                   const PartitionLog::Delivery& delivery);
   /// The message returns after `retry_delay`, or becomes a dead letter.
   void put_back(Partition& partition, std::size_t consumer, const PartitionLog::Delivery& delivery);
   Task<void> wake_later(Partition& partition, std::size_t consumer);
@@ -158,7 +176,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   // Workers that fetch several messages, see batches.cpp.
   struct Batch;
   [[nodiscard]] Task<void> deliver_batches(Partition& partition, std::size_t consumer);
-  [[nodiscard]] Task<void> work_on(std::shared_ptr<Batch> batch);
+  [[nodiscard]] Task<void> work_on(std::shared_ptr<Batch> batch, QueueWorker& worker);
   [[nodiscard]] Task<void> watch(std::shared_ptr<Batch> batch);
 
   // Members of consumer groups, see readers.cpp.
@@ -196,9 +214,10 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   OperationId fetch_;
   OperationId report_;
   RandomStream costs_;
-  std::vector<std::unique_ptr<Caller>> callers_;   // by consumer
-  std::vector<Duration> timeouts_;                 // by consumer
-  std::map<std::uint32_t, Partition> partitions_;  // by number; none is ever removed
+  std::vector<std::unique_ptr<Caller>> callers_;      // by consumer
+  std::vector<std::unique_ptr<WorkerClient>> pulls_;  // by consumer; null if the broker calls it
+  std::vector<Duration> timeouts_;                    // by consumer
+  std::map<std::uint32_t, Partition> partitions_;     // by number; none is ever removed
   std::uint64_t starts_ = 0;
   Content decisions_;  // the latest ones of the control group
   Counts counts_;

@@ -14,7 +14,9 @@ void declare(Declaration<ConsumerKeys>& keys) {
       .at_least(1)
       .at_most(100000)
       .otherwise("1")
-      .help("messages in progress at once; with group: on each instance");
+      .help(
+          "messages in progress at once, in equal shares on the instances; with group: on each "
+          "instance");
   keys.boolean("in_order", &ConsumerKeys::in_order)
       .otherwise("true")
       .help("process the messages of a partition one by one; false: in any order");
@@ -32,9 +34,8 @@ void declare(Declaration<ConsumerKeys>& keys) {
       .help("size of a delivered message");
   keys.object("group", &ConsumerKeys::group)
       .help(
-          "each instance of the called component reads partitions of its own; default: brokers "
-          "send "
-          "each message to any instance");
+          "each instance of the called component reads partitions of its own; default: any "
+          "instance with a free worker takes the next message");
   keys.count("batch", &ConsumerKeys::batch)
       .at_least(1)
       .at_most(10000)

@@ -41,7 +41,7 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     std::vector<const Pool*> pools;
     pools.reserve(regions_.size());
     for (const InRegion& region : regions_) {
-      pools.push_back(region.workers[consumer].get());
+      pools.push_back(&region.workers[consumer]->all);
     }
     for (const Members& members : members_) {
       for (std::size_t index = 0; members.consumer == consumer && index < members.list.size();

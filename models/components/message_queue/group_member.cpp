@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::uint32_t kQuestionBytes = 100;
 
-/// How long a member waits for the answer of a broker, and before it asks again after a failure.
+/// How long a member waits at least for the answer of a broker, and before it asks again after a
+/// failure.
 constexpr Duration kPatience = 2s;
 constexpr Duration kRetry = 50ms;
 
@@ -51,15 +52,16 @@ Task<void> MessageQueue::Member::take_part() {
     const GroupPlace place = co_await join();
     positions_.clear();
     generation_ = place.generation;
+    ++round_;
     stops_ = false;
     has_left_ = false;
     for (const std::uint32_t partition : place.partitions) {
-      host().tasks().spawn(read(partition, generation_));
+      host().tasks().spawn(read(partition, round_));
     }
     if (polls()) {
-      host().tasks().spawn(poll_for_ever(generation_));
+      host().tasks().spawn(poll_for_ever(round_));
     } else if (keys().group->commit_every > Duration::zero()) {
-      host().tasks().spawn(commit_for_ever(generation_));
+      host().tasks().spawn(commit_for_ever(round_));
     }
     co_await send_heartbeats();
     stops_ = true;
@@ -135,31 +137,31 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
                                              Content content) {
   const Time sent = host().kernel().now();
   const std::uint32_t broker = client_.broker_for(partition);
-  const Reply reply = co_await Call(host(),
-                                    *queue_.ports_[broker],
-                                    {.operation = operation,
-                                     .bytes = kQuestionBytes,
-                                     .deadline = add_checked(sent, kPatience),
-                                     .content = std::move(content)});
+  Request question{.operation = operation, .bytes = kQuestionBytes, .content = std::move(content)};
+  PeerTimeout& timeout = timeouts_.try_emplace({partition, operation}, kPatience).first->second;
+  const Reply reply = co_await timeout.call(host(), *queue_.ports_[broker], std::move(question));
   client_.on_news(*queue_.endpoints()[broker], reply, host().kernel().now() - sent);
   co_return reply;
 }
 
-/// Reads a partition until the next generation begins.
-Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t generation) {
-  while (reads(generation)) {
-    ReadQuestion question{.partition = partition, .consumer = consumer_, .generation = generation};
+/// Reads a partition until the member stops or joins again.
+Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t round) {
+  while (reads(round)) {
+    ReadQuestion question{.partition = partition, .consumer = consumer_, .generation = generation_};
     if (const auto position = positions_.find(partition); position != positions_.end()) {
       if (keys().group->commit_every == Duration::zero()) {
         co_await commit(partition);  // the offset that an earlier commit has missed
+      }
+      if (round_ != round) {
+        co_return;
       }
       question.from = position->second.next;
       question.terms = position->second.terms;
     }
     const Reply reply =
         co_await ask_leader(partition, operations().read, Content::of(std::move(question)));
-    if (reply.ok() && reads(generation)) {
-      co_await handle_all(partition, generation, reply);
+    if (reply.ok() && reads(round)) {
+      co_await handle_all(partition, round, reply);
     } else {
       co_await host().sleep(kRetry);
     }
@@ -168,7 +170,7 @@ Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t gen
 
 /// Hands the fetched messages to the instance, one after the other.
 Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
-                                            std::uint64_t generation,
+                                            std::uint64_t round,
                                             Reply fetched) {
   const auto& answer = fetched.content.as<ReadAnswer>();
   const auto [found, is_first] = positions_.try_emplace(partition);
@@ -182,17 +184,17 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
     batch_changed_.notify();
   }
   for (const std::optional<Message>& message : answer.piece.messages) {
-    if (!polls() && !reads(generation)) {
+    if (!polls() && !reads(round)) {
       co_return;
     }
     if (message) {
       if (polls()) {
-        if (!co_await wait_for_poll(position, generation)) {
+        if (!co_await wait_for_poll(position, round)) {
           co_return;
         }
       }
       ++busy_;
-      const bool is_done = co_await handle(partition, generation, *message);
+      const bool is_done = co_await handle(partition, round, *message);
       position.next += is_done ? 1 : 0;
       if (keys().group->commit_every == Duration::zero()) {
         co_await commit(partition);
@@ -214,14 +216,14 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
 /// True when the message is done or given up. False if it has to stop between two attempts.
 /// A member does not stop within a batch.
 Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
-                                        std::uint64_t generation,
+                                        std::uint64_t round,
                                         const Message& message) {
   Request request = message.request;
   request.operation = target_.operation;
   request.bytes = static_cast<std::uint32_t>(keys().bytes);
-  for (std::int64_t attempt = 1; polls() || reads(generation); ++attempt) {
+  for (std::int64_t attempt = 1; polls() || reads(round); ++attempt) {
     Lease worker = co_await workers_.check_out(host().tasks());
-    if (!polls() && !reads(generation)) {
+    if (!polls() && !reads(round)) {
       break;
     }
     queue_.book_.sent(partition, message, consumer_);
@@ -242,10 +244,10 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
   co_return false;
 }
 
-Task<void> MessageQueue::Member::commit_for_ever(std::uint64_t generation) {
-  while (reads(generation)) {
+Task<void> MessageQueue::Member::commit_for_ever(std::uint64_t round) {
+  while (reads(round)) {
     co_await host().sleep(keys().group->commit_every);
-    if (reads(generation)) {
+    if (reads(round)) {
       co_await commit_all();
     }
   }
@@ -270,8 +272,9 @@ Task<void> MessageQueue::Member::commit(std::uint32_t partition) {
     co_return;
   }
   position.dead = 0;
+  const std::uint64_t round = round_;
   const Reply reply = co_await ask_leader(partition, operations().commit, Content::of(offset));
-  if (generation_ != offset.generation) {
+  if (round_ != round) {
     co_return;
   }
   if (reply.ok()) {
@@ -348,6 +351,18 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
   Component::report_warnings(warnings);
   if (options_.has_provider) {
     warnings.push_back(control_->assumption());
+  }
+  std::int64_t unreplicated = 0;
+  for (const auto& broker : brokers_) {
+    unreplicated += broker->counts().unreplicated;
+  }
+  if (unreplicated > 0) {
+    warnings.push_back(
+        fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
+                    "sync than in_sync_min ({})",
+                    name(),
+                    unreplicated,
+                    options_.in_sync_min));
   }
   if (!order_.is_done) {
     warnings.push_back(fmt::format(

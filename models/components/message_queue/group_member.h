@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "models/algorithms/queue/leader_epochs.h"
+#include "models/common/client/peer_timeout.h"
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/message_queue.h"
 #include "models/components/message_queue/partition_log.h"
@@ -88,9 +89,7 @@ class MessageQueue::Member final : private HostListener {
     return host().serves() && is_member(*target_.component, number_);
   }
 
-  [[nodiscard]] bool reads(std::uint64_t generation) const {
-    return generation_ == generation && !stops_;
-  }
+  [[nodiscard]] bool reads(std::uint64_t round) const { return round_ == round && !stops_; }
 
   [[nodiscard]] bool polls() const { return keys().group->polls(); }
 
@@ -106,26 +105,24 @@ class MessageQueue::Member final : private HostListener {
   /// Ends when it has to stop reading.
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<Reply> ask_leader(std::uint32_t partition, OperationId operation, Content);
-  [[nodiscard]] Task<void> read(std::uint32_t partition, std::uint64_t generation);
-  [[nodiscard]] Task<void> handle_all(std::uint32_t partition,
-                                      std::uint64_t generation,
-                                      Reply fetched);
+  [[nodiscard]] Task<void> read(std::uint32_t partition, std::uint64_t round);
+  [[nodiscard]] Task<void> handle_all(std::uint32_t partition, std::uint64_t round, Reply fetched);
   [[nodiscard]] Task<bool> handle(std::uint32_t partition,
-                                  std::uint64_t generation,
+                                  std::uint64_t round,
                                   const Message& message);
-  [[nodiscard]] Task<void> commit_for_ever(std::uint64_t generation);
+  [[nodiscard]] Task<void> commit_for_ever(std::uint64_t round);
   [[nodiscard]] Task<void> commit_all();
   [[nodiscard]] Task<void> commit(std::uint32_t partition);
 
   // Batches, see group_polls.cpp.
-  [[nodiscard]] Task<void> poll_for_ever(std::uint64_t generation);
+  [[nodiscard]] Task<void> poll_for_ever(std::uint64_t round);
   /// Moves fetched messages into the next batch, and returns their number.
   std::int64_t poll();
   [[nodiscard]] Task<void> finish_batch(std::int64_t messages);
   [[nodiscard]] Task<void> leave();
   /// Awaitable: true when the next message of the partition is in a batch. False if the member
   /// stops before that.
-  [[nodiscard]] Task<bool> wait_for_poll(Position& position, std::uint64_t generation);
+  [[nodiscard]] Task<bool> wait_for_poll(Position& position, std::uint64_t round);
 
   MessageQueue& queue_;
   std::size_t consumer_;
@@ -134,11 +131,14 @@ class MessageQueue::Member final : private HostListener {
   Endpoint& instance_;
   std::uint64_t number_;
   LeaderClient& client_;
+  std::map<std::pair<std::uint32_t, OperationId>, PeerTimeout> timeouts_;  // by partition
   Pool workers_;
   std::optional<GroupPlace> first_place_;
 
   // In the memory of its host.
   std::uint64_t generation_ = 0;
+  // Counts its joins: a member that has given up may join the same generation again.
+  std::uint64_t round_ = 0;
   bool stops_ = false;
   std::int64_t busy_ = 0;  // messages in progress
   std::map<std::uint32_t, Position> positions_;

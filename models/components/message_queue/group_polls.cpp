@@ -9,14 +9,14 @@
 
 namespace napkin::components {
 
-Task<void> MessageQueue::Member::poll_for_ever(std::uint64_t generation) {
+Task<void> MessageQueue::Member::poll_for_ever(std::uint64_t round) {
   const Duration commit_every = keys().group->commit_every;
   const auto next_commit = [&] {
     return commit_every == Duration::zero() ? kTimeMax
                                             : add_checked(host().kernel().now(), commit_every);
   };
   Time commit_at = next_commit();
-  while (reads(generation)) {
+  while (reads(round)) {
     if (host().kernel().now() >= commit_at) {
       commit_at = next_commit();
       ++busy_;
@@ -24,12 +24,12 @@ Task<void> MessageQueue::Member::poll_for_ever(std::uint64_t generation) {
       --busy_;
       idle_.notify();
     }
-    if (const std::int64_t messages = reads(generation) ? poll() : 0; messages > 0) {
+    if (const std::int64_t messages = reads(round) ? poll() : 0; messages > 0) {
       ++busy_;
       co_await finish_batch(messages);
       --busy_;
       idle_.notify();
-    } else if (reads(generation)) {
+    } else if (reads(round)) {
       co_await batch_changed_.wait(host().tasks(), commit_at);
     }
   }
@@ -81,12 +81,12 @@ Task<void> MessageQueue::Member::leave() {
   co_await ask_control(GroupQuestion::Type::kLeave, keys().group->session_timeout / 3);
 }
 
-Task<bool> MessageQueue::Member::wait_for_poll(Position& position, std::uint64_t generation) {
+Task<bool> MessageQueue::Member::wait_for_poll(Position& position, std::uint64_t round) {
   // After the next join, `position` no longer exists.
-  while (generation_ == generation && position.polled == 0 && !stops_) {
+  while (round_ == round && position.polled == 0 && !stops_) {
     co_await batch_changed_.wait(host().tasks());
   }
-  co_return generation_ == generation&& position.polled > 0;
+  co_return round_ == round&& position.polled > 0;
 }
 
 }  // namespace napkin::components

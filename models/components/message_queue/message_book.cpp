@@ -47,15 +47,29 @@ void MessageBook::withdraw(std::size_t partition, std::uint64_t id) {
   }
 }
 
-void MessageBook::sent(std::size_t partition, const Message& message, std::size_t consumer) {
+bool MessageBook::sent(std::size_t partition, const Message& message, std::size_t consumer) {
   const auto entry = partitions_[partition].find(message.id);
   if (entry == partitions_[partition].end()) {
     ++duplicated_;  // a new leader does not know yet that all are done with it
-    return;
+    return true;
   }
   Share& share = entry->second.shares[consumer];
-  duplicated_ += share.was_sent || !share.is_open || entry->second.is_repeated ? 1 : 0;
+  const bool is_duplicate = share.was_sent || !share.is_open || entry->second.is_repeated;
+  duplicated_ += is_duplicate ? 1 : 0;
   share.was_sent = true;
+  return is_duplicate;
+}
+
+void MessageBook::unsent(std::size_t partition,
+                         const Message& message,
+                         std::size_t consumer,
+                         bool was_duplicate) {
+  const auto entry = partitions_[partition].find(message.id);
+  if (was_duplicate) {
+    duplicated_ -= duplicated_ > 0 ? 1 : 0;  // the warm-up may have ended meanwhile
+  } else if (entry != partitions_[partition].end()) {
+    entry->second.shares[consumer].was_sent = false;
+  }
 }
 
 void MessageBook::finish(

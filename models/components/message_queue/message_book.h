@@ -39,7 +39,14 @@ class MessageBook {
   /// An acknowledgement of the message with this id has not reached its publisher.
   void withdraw(std::size_t partition, std::uint64_t id);
   /// The message leaves for a worker of a consumer group.
-  void sent(std::size_t partition, const Message& message, std::size_t consumer);
+  /// True if it counts as a duplicate.
+  bool sent(std::size_t partition, const Message& message, std::size_t consumer);
+
+  /// No worker has taken the message. `was_duplicate` is the result of `sent`.
+  void unsent(std::size_t partition,
+              const Message& message,
+              std::size_t consumer,
+              bool was_duplicate);
   /// A consumer group is done with the message, or gives it up.
   void finish(
       std::size_t partition, const Message& message, std::size_t consumer, Status status, Time now);

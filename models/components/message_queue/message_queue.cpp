@@ -150,10 +150,8 @@ void MessageQueue::add_region(Region& region) {
   InRegion& added = regions_.emplace_back(InRegion{.first = Content::of(first_state(layout_))});
   for (std::size_t index = 0; index < options_.consumers.size(); ++index) {
     const std::int64_t workers = options_.consumers[index].workers;
-    added.workers.push_back(
-        std::make_unique<Pool>(region.kernel(),
-                               fmt::format("{}.consumer[{}]", name(), index),
-                               Pool::Options{.minimum = workers, .maximum = workers}));
+    added.workers.push_back(std::make_unique<WorkerPlaces>(
+        region.kernel(), fmt::format("{}.consumer[{}]", name(), index), workers));
   }
 }
 

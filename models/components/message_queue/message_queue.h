@@ -15,6 +15,7 @@
 #include "models/components/message_queue/late_batches.h"
 #include "models/components/message_queue/message_book.h"
 #include "models/components/message_queue/queue_control.h"
+#include "models/components/message_queue/worker_client.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"
 #include "sim/component/inside.h"
@@ -156,8 +157,8 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
 
   /// The state of one region.
   struct InRegion {
-    Content first;                                 ///< the QueueState at the start
-    std::vector<std::unique_ptr<Pool>> workers{};  ///< by consumer
+    Content first;                                         ///< the QueueState at the start
+    std::vector<std::unique_ptr<WorkerPlaces>> workers{};  ///< by consumer
   };
 
   [[nodiscard]] InRegion& in(const Region& region) {

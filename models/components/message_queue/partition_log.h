@@ -116,6 +116,11 @@ class PartitionLog {
   /// Removes messages published before `limit` that are not in progress.
   void expire(Time limit, Time now);
 
+  /// False if the consumer is done with the message, perhaps by an earlier attempt.
+  [[nodiscard]] bool is_open(std::size_t consumer, const Delivery& delivery) const {
+    return groups_[consumer].is_open(delivery.offset);
+  }
+
  private:
   enum class State : std::uint8_t { kReady, kTaken, kFinished };
 

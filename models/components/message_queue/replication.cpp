@@ -17,8 +17,7 @@ constexpr std::uint32_t kHeartbeatBytes = 100;
 /// A follower that has the whole log waits this long for the next message.
 constexpr Duration kPoll = 500ms;
 
-/// How long it waits for the answer, and before it asks again after a failure.
-constexpr Duration kFetchTimeout = 2s;
+/// How long it waits before it asks again after a failure.
 constexpr Duration kFetchRetry = 50ms;
 
 /// Messages in one answer.
@@ -264,7 +263,7 @@ Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, std::uint6
 Request MessageQueue::Broker::question(const Partition& partition, OperationId operation) const {
   return {.operation = operation,
           .bytes = kHeartbeatBytes,
-          .deadline = add_checked(host().kernel().now(), kFetchTimeout),
+
           .content = Content::of(FetchQuestion{.partition = partition.number,
                                                .broker = number_,
                                                .term = partition.term,
@@ -273,7 +272,7 @@ Request MessageQueue::Broker::question(const Partition& partition, OperationId o
 
 Task<bool> MessageQueue::Broker::join(Partition& partition, Endpoint& leader) {
   const std::uint64_t role = partition.role;
-  const Reply reply = co_await Call(host(), leader, question(partition, join_));
+  const Reply reply = co_await partition.fetches.call(host(), leader, question(partition, join_));
   if (!reply.ok() || partition.role != role) {
     co_return false;
   }
@@ -285,7 +284,7 @@ Task<bool> MessageQueue::Broker::join(Partition& partition, Endpoint& leader) {
 /// Fetches some messages. With `flush_every: 0s`, they are on disk before the next question.
 Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
   const std::uint64_t role = partition.role;
-  const Reply reply = co_await Call(host(), leader, question(partition, fetch_));
+  const Reply reply = co_await partition.fetches.call(host(), leader, question(partition, fetch_));
   if (!reply.ok() || partition.role != role) {
     co_return false;
   }

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -43,7 +44,8 @@ class Bucket {
 
   /// The bucket of another region.
   struct Peer {
-    std::vector<Endpoint*> servers{};
+    std::vector<std::shared_ptr<Target>> clients{};  ///< by the zone that calls
+    std::size_t entrances = 0;
     std::map<std::uint64_t, Time> unsent{};  ///< the keys that it may lack, with their last attempt
   };
 

@@ -11,7 +11,7 @@ namespace napkin::components {
 
 namespace {
 
-constexpr Duration kPeerTimeout = 5s;  // besides the time for the bytes
+constexpr Duration kPeerTimeout = 5s;  // besides the time for the object
 
 }  // namespace
 
@@ -29,8 +29,10 @@ ObjectServer::ObjectServer(Host& host, Bucket& bucket, const ObjectStore::Option
   }
 }
 
-Task<Reply> ObjectServer::handle(const Request& request, Packet&) {
-  return request.operation == get_ || request.operation == ask_ ? get(request) : write(request);
+Task<Reply> ObjectServer::handle(const Request& request, Packet& packet) {
+  return request.operation == get_ || request.operation == ask_
+             ? get(request, packet.awaited_until())
+             : write(request);
 }
 
 Duration ObjectServer::time_for(std::uint32_t bytes) {
@@ -40,7 +42,7 @@ Duration ObjectServer::time_for(std::uint32_t bytes) {
 
 /// A key that is unknown here may be on its way from another region. If that one does not answer,
 /// the object may still exist, so the read fails.
-Task<Reply> ObjectServer::get(const Request& request) {
+Task<Reply> ObjectServer::get(const Request& request, Time awaited_until) {
   const std::optional<StoredObject> object = bucket_.find(request.key);
   const bool exists = object && !object->is_deleted;
   if (exists && object->is_cut) {
@@ -61,15 +63,13 @@ Task<Reply> ObjectServer::get(const Request& request) {
                      .key = request.key,
                      .deadline = request.deadline,
                      .trace = request.trace};
-    const Reply reply = co_await ask(peer, std::move(question));
+    const Reply reply = co_await ask(peer, std::move(question), awaited_until);
     if (reply.ok()) {
       co_return reply;
     }
     status = is_answer(reply.status) ? status : Status::kUnavailable;
   }
-  Reply failure = Reply::failed(status);
-  failure.inherited = status == Status::kUnavailable;
-  co_return failure;
+  co_return Reply::failed(status);
 }
 
 Task<Reply> ObjectServer::write(const Request& request) {
@@ -94,14 +94,26 @@ Task<Reply> ObjectServer::write(const Request& request) {
   co_return Reply{};
 }
 
-/// Calls the entrances of another region, one after the other, until one of them answers.
-Task<Reply> ObjectServer::ask(Bucket::Peer& peer, Request request) {
-  const Duration wait =
-      add_saturating(kPeerTimeout, Law::to_duration(8e9 * request.bytes / options_.bandwidth));
-  Reply reply = Reply::failed(Status::kUnavailable);
-  for (std::size_t turn = 0; turn < peer.servers.size() && !is_answer(reply.status); ++turn) {
-    Endpoint& server = *peer.servers[(host().zone() + turn) % peer.servers.size()];
-    reply = co_await Call(host(), server, request, add_saturating(now(), wait));
+/// Calls another region, and after a failure another one of its entrances. The size of a reply is
+/// unknown, so it waits at least as long as its own caller.
+Task<Reply> ObjectServer::ask(Bucket::Peer& peer, Request request, Time awaited_until) {
+  const Duration wait = add_saturating(
+      kPeerTimeout,
+      Law::to_duration(2 * options_.latency.mean() + 8e9 * request.bytes / options_.bandwidth));
+  const Time at_least = awaited_until == kTimeMax ? Time{0} : awaited_until;
+  Reply reply;
+  const Endpoint* tried = nullptr;
+  for (std::size_t turn = 0; turn < peer.entrances; ++turn) {
+    Call call(host(),
+              *peer.clients[host().zone()],
+              request,
+              std::max(add_saturating(now(), wait), at_least),
+              tried);
+    reply = co_await call;
+    tried = call.server();
+    if (reply.status != Status::kTimeout && reply.status != Status::kReset) {
+      break;
+    }
   }
   co_return reply;
 }

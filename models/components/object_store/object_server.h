@@ -22,9 +22,9 @@ class ObjectServer final : public Endpoint {
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
   [[nodiscard]] Duration time_for(std::uint32_t bytes);
-  Task<Reply> get(const Request& request);
+  Task<Reply> get(const Request& request, Time awaited_until);
   Task<Reply> write(const Request& request);
-  Task<Reply> ask(Bucket::Peer& peer, Request request);
+  Task<Reply> ask(Bucket::Peer& peer, Request request, Time awaited_until = kTimeMax);
   Task<bool> copy(Bucket::Peer& peer, std::uint64_t key);
   Task<void> start_copy(Bucket::Peer& peer, std::uint64_t key);
   Task<void> repeat_copies(Bucket::Peer& peer);

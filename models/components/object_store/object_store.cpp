@@ -21,7 +21,7 @@ double distance_between(Region& from, const Region& to) {
 /// The provider routes around an entrance that is silent, so a client needs no keys for that.
 ClientKeys client_keys_of(const ObjectStore::Options& options) {
   return options.client.value_or(ClientKeys{})
-      .over({.connect_timeout = 1s, .eject_for = 1s, .timeouts = 3});
+      .over({.eject_for = 1s, .timeouts = 3, .unreachable_after = 1s});
 }
 
 }  // namespace
@@ -54,9 +54,9 @@ void declare(Declaration<ObjectStore::Options>& keys) {
 /// Takes the entrance of its own zone, then those of its region, then those of the nearest region.
 class ObjectStore::NearestClient final : public Client {
  public:
-  explicit NearestClient(const Setup& setup) : Client(setup) {
+  NearestClient(const Setup& setup, const std::vector<Endpoint*>& servers) : Client(setup) {
     std::multimap<std::pair<double, bool>, Endpoint*> by_distance;
-    for (Endpoint* const server : component().endpoints()) {
+    for (Endpoint* const server : servers) {
       const Host& there = server->host();
       by_distance.emplace(std::pair(distance_between(host().region(), there.region()),
                                     there.zone() != host().zone()),
@@ -118,6 +118,7 @@ ObjectStore::ObjectStore(const ComponentContext& context, const Options& options
       entrances.back().push_back(servers_.back().get());
     }
   }
+  const auto peer_keys = std::make_shared<const ClientKeys>(client_keys_of({}));
   for (std::size_t own = 0; own < regions.size(); ++own) {
     std::multimap<double, std::size_t> others;
     for (std::size_t other = 0; other < regions.size(); ++other) {
@@ -127,7 +128,12 @@ ObjectStore::ObjectStore(const ComponentContext& context, const Options& options
     }
     auto peer = buckets_[own]->peers.begin();
     for (const auto& [distance, other] : others) {
-      (peer++)->servers = entrances[other];
+      for (const Endpoint* const from : entrances[own]) {
+        peer->clients.push_back(std::make_shared<NearestClient>(
+            Client::Setup{.callee = *this, .host = from->host(), .keys = peer_keys},
+            entrances[other]));
+      }
+      (peer++)->entrances = entrances[other].size();
     }
   }
 }
@@ -135,7 +141,7 @@ ObjectStore::ObjectStore(const ComponentContext& context, const Options& options
 ObjectStore::~ObjectStore() = default;
 
 std::unique_ptr<Client> ObjectStore::make_client(const Client::Setup& setup) {
-  return std::make_unique<NearestClient>(setup);
+  return std::make_unique<NearestClient>(setup, endpoints());
 }
 
 bool ObjectStore::outlives(const HostLoss& loss) const {

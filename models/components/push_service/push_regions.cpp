@@ -49,12 +49,18 @@ void PushService::find_ways() {
     const bool has_name = name != names_.end();
     lacks_name_ = lacks_name_ || (!has_name && peers_.size() > 1);
     start.shares.push_back(has_name ? name->shares : std::vector{1.0});
-    const PushConnect way{.phones = *users->hosts().front(),
-                          .service = has_name ? *name->server : *peers_.front(),
-                          .operation = connect_};
-    devices_.push_back(
-        {.way = way,
-         .polling = options_.long_polling ? std::make_unique<PollingDevices>(way) : nullptr});
+    Host& phones = *users->hosts().front();
+    Devices& devices = devices_.emplace_back();
+    devices.way = std::make_unique<PushConnect>(
+        phones,
+        CallTarget{has_name ? name->server : peers_.front(), connect_},
+        *device_keys_,
+        options_.reconnect_after,
+        random("devices of " + users->name()));
+    devices.client = &add_client(phones, device_keys_);
+    if (options_.long_polling) {
+      devices.polling = std::make_unique<PollingDevices>(*devices.way);
+    }
   }
   homes_.emplace(std::move(start));
 }
@@ -90,7 +96,7 @@ void PushService::learn(std::uint64_t user, std::size_t from, bool is_there) {
   homes_->set_home(user, from);
   if (const std::optional<std::uint32_t> server = connections_.server_of(user)) {
     connections_.disconnect(user, *server);
-    --servers_[*server]->connections;
+    forget(*server);
   }
 }
 

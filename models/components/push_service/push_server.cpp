@@ -16,12 +16,13 @@ PushService::Server::Server(PushService& service, std::uint32_t number, Host& ho
 
 Task<Reply> PushService::Server::handle(const Request& request, Packet& packet) {
   if (request.operation == service_.connect_) {
-    return accept(request);
+    return accept(request, packet);
   }
   if (has_keys(request)) {
     return handle_each(request, packet, &Request::user);
   }
-  return request.operation == service_.disconnect_ ? disconnect(request) : push(request);
+  return request.operation == service_.disconnect_ ? disconnect(request)
+                                                   : push(request, packet.awaited_until());
 }
 
 void PushService::Server::end_connection(std::uint64_t user) {
@@ -29,13 +30,27 @@ void PushService::Server::end_connection(std::uint64_t user) {
   if (!service_.options_.long_polling) {
     service_.announce(user, false);
   } else if (host().up()) {
-    post(host(),
-         *service_.devices_of(user).polling,
-         {.operation = service_.connect_, .key = user, .user = user});
+    host().tasks().spawn(end_poll(user));
+  } else {
+    service_.send_back({user});
   }
 }
 
-Task<Reply> PushService::Server::push(const Request& request) {
+/// If the reply does not reach the device, its request for messages times out.
+Task<void> PushService::Server::end_poll(std::uint64_t user) {
+  const Request request{.operation = service_.connect_, .key = user, .user = user};
+  Call call(host(),
+            *service_.devices_of(user).polling,
+            request,
+            add_checked(host().kernel().now(), service_.device_keys_->timeout.value_or(0s)));
+  call.blame_no_one();
+  const Reply reply = co_await call;
+  if (!reply.ok()) {
+    service_.send_back({user});
+  }
+}
+
+Task<Reply> PushService::Server::push(const Request& request, Time awaited_until) {
   service_.connections_.prefetch(request.user);
   const Duration cost = service_.options_.push.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
@@ -45,7 +60,7 @@ Task<Reply> PushService::Server::push(const Request& request) {
   if (service_.connections_.server_of(request.user) != number_) {
     PushService* const home = service_.other_home(request.user);
     if (home != nullptr && request.operation != service_.relay_) {
-      co_return co_await relay(request, *home);
+      co_return co_await relay(request, *home, awaited_until);
     }
     ++wasted;
     co_return Reply::failed(Status::kNotFound);
@@ -60,22 +75,32 @@ Task<Reply> PushService::Server::push(const Request& request) {
   co_return Reply{};
 }
 
-Task<Reply> PushService::Server::relay(Request request, PushService& home) {
-  constexpr Duration kTimeout = 1s;
+/// It waits as long as its caller. Without one, the end of the wait does not stop the message.
+Task<Reply> PushService::Server::relay(Request request, PushService& home, Time awaited_until) {
   request.operation = service_.relay_;
-  co_return co_await Call(host(), home, request, add_checked(host().kernel().now(), kTimeout));
+  const Time usual = add_checked(host().kernel().now(), 1s + 2 * service_.news_delay_);
+  co_return co_await Call(
+      host(), home, request, awaited_until == kTimeMax ? usual : std::max(usual, awaited_until));
 }
 
 /// Messages to a user who has moved go astray until all regions know of it. So the device fetches
 /// the missed ones only after that time.
-Task<Reply> PushService::Server::accept(const Request& request) {
+Task<Reply> PushService::Server::accept(const Request& request, const Packet& packet) {
   const Duration cost = service_.options_.connect.sample_duration(costs_);
   const ServiceOutcome outcome = co_await host().work(cost, request.trace);
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
+  if (packet.is_abandoned() || !host().serves()) {
+    co_return Reply::failed(host().serves() ? Status::kTimeout : Status::kRefused);
+  }
+  if (std::ssize(users_) > 2 * connections) {
+    users_ = {};
+  } else if (!users_.empty()) {
+    users_.push_back(request.user);
+  }
   if (const auto before = service_.connections_.connect(request.user, number_, service_.tick())) {
-    --service_.servers_[*before]->connections;
+    service_.forget(*before);
   }
   ++connections;
   if (service_.announce(request.user, true)) {
@@ -101,12 +126,6 @@ void PushService::Server::send(const CallTarget& target, Request message) {
   message.operation = target.operation;
   message.deadline = kTimeMax;  // the sender of the push does not wait for the device
   post(host(), *target.component, message);
-}
-
-/// Restarts empty; users who have not reconnected elsewhere are offline.
-void PushService::Server::host_restarted() {
-  service_.connections_.disconnect_all(number_);
-  connections = 0;
 }
 
 }  // namespace napkin::components

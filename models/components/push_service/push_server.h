@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <vector>
 
 #include "models/common/servers/keyed_server.h"
 #include "models/components/push_service/push_service.h"
@@ -19,23 +21,38 @@ class PushService::Server final : public KeyedServer, private HostListener {
   /// The user is no longer in the map. With long polling, the user gets a reply and asks again.
   void end_connection(std::uint64_t user);
 
+  /// The devices of these users leave, although the connection map still names this server.
+  void lose(const std::function<bool(std::uint64_t user)>& is_lost, Duration unnoticed = {});
+
+  /// Closes its connections evenly over this time.
+  void drain(Duration time);
+
   std::int64_t connections = 0;
-  std::int64_t wasted = 0;  ///< pushes to users who were offline
+  std::int64_t dialled = 0;  ///< attempts to connect that have no result yet
+  std::int64_t wasted = 0;   ///< pushes to users who were offline
 
  private:
-  Task<Reply> push(const Request& request);
-  Task<Reply> relay(Request request, PushService& home);
-  Task<Reply> accept(const Request& request);
+  Task<Reply> push(const Request& request, Time awaited_until);
+  Task<Reply> relay(Request request, PushService& home, Time awaited_until);
+  Task<Reply> accept(const Request& request, const Packet& packet);
   Task<Reply> disconnect(const Request& request);
   void send(const CallTarget& target, Request message);
 
-  void host_crashed(DiskFate) override { service_.on_server_crash(*this); }
+  Task<void> end_poll(std::uint64_t user);
+  Task<void> close_in_steps(Duration time);
+  void close(std::size_t count);
+  [[nodiscard]] std::vector<std::uint64_t>& users();
+  void host_closed() override;
+  void host_crashed(DiskFate disk) override;
 
   void host_restarted() override;
 
   PushService& service_;
   std::uint32_t number_;
   RandomStream costs_;
+
+  // While users leave: all its users, and some former ones. It saves searches of the whole map.
+  std::vector<std::uint64_t> users_;
 };
 
 }  // namespace napkin::components

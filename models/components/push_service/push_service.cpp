@@ -7,6 +7,7 @@
 
 #include "models/components/push_service/push_server.h"
 #include "sim/component/directory.h"
+#include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
 
@@ -25,61 +26,33 @@ ConnectionMap connections_of(const PushService::Options& options, std::uint64_t 
              : ConnectionMap(static_cast<std::uint64_t>(options.users), connected);
 }
 
-}  // namespace
-
-void declare(Declaration<PushService::Options>& keys) {
-  using Options = PushService::Options;
-  keys.about("Servers with a persistent connection to each online user");
-  keys.count("replicas", &Options::replicas)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(1000)
-      .otherwise("1")
-      .help("servers");
-  keys.count("users", &Options::users)
-      .scales_as(Scaling::kAmount)
-      .at_least(1)
-      .at_most(4000000000)
-      .otherwise("1M")
-      .help("number of users; the connected ones are spread evenly over the user ids");
-  keys.count("connected", &Options::connected)
-      .scales_as(Scaling::kAmount)
-      .at_most(4000000000)
-      .otherwise("100k")
-      .help("users who are connected at the start; with one name, in all regions together");
-  keys.key("deliver", &Options::deliver, values::call_reference())
-      .required()
-      .help("operation that receives the messages, such as phones.deliver");
-  keys.key("on_connect", &Options::on_connect, values::call_reference())
-      .help(
-          "operation that runs when a user has connected, such as phones.fetch, to get the "
-          "messages that were missed");
-  keys.choice<bool>(
-          "protocol", &Options::long_polling, {{"long_polling", true}, {"websocket", false}})
-      .otherwise("websocket")
-      .help(
-          "websocket: a connection lasts until it is idle; long_polling: it ends with each "
-          "message, and the user connects again at once");
-  keys.duration("idle_after", &Options::idle_after)
-      .at_least("1s")
-      .at_most("1d")
-      .help(
-          "close a connection that had no message for this time, to the second; with "
-          "long_polling, the user connects again at once; default: never");
-  keys.law("push", &Options::push).otherwise("50us").help("CPU time to push one message");
-  keys.law("connect", &Options::connect)
-      .otherwise("200us")
-      .help("CPU time of a new connection, including its encryption");
-  keys.law("reconnect_after", &Options::reconnect_after)
-      .otherwise("{uniform: {low: 1s, high: 10s}}")
-      .help("time until a disconnected user connects again");
-  keys.include(&Options::host);
-  keys.check([](const Options& options, const KeyPlaces& places) {
-    if (options.connected > options.users) {
-      places.error("connected", "connected is more than users");
-    }
-  });
+/// Each view stands for a share of the devices, and sends their heartbeats. A device does not give
+/// up, unless the scenario counts its retries.
+ClientKeys device_keys_of(const PushService::Options& options) {
+  RetryKeys each_second;
+  each_second.schedule.backoff = algorithms::Backoff::kFixed;
+  each_second.schedule.jitter = algorithms::Jitter::kNone;
+  each_second.schedule.base = 1s;
+  ClientKeys keys = options.client.value_or(ClientKeys{})
+                        .over({.timeout = 5s,
+                               .retry = each_second,
+                               .eject_for = 1s,
+                               .check = CheckRules{.every = 5s, .timeout = 1s, .failures = 3},
+                               .views = 7});
+  if (!keys.node || !keys.node.at("retry").at("retries")) {
+    keys.retry->schedule.retries_max = 1000;
+  }
+  return keys;
 }
+
+LifeKeys life_of(const PushService::Options& options) {
+  LifeKeys life;
+  life.start_up = options.start_up;
+  life.stop = options.stop;
+  return life;
+}
+
+}  // namespace
 
 /// Closes idle connections once per tick.
 class PushService::IdleCheck final : public Event {
@@ -108,6 +81,7 @@ Profile PushService::profile(const Options& options) {
   const auto connected = static_cast<double>(options.connected);
   const double online = connected / static_cast<double>(std::max<std::int64_t>(options.users, 1));
   Profile profile = options.host.profile("replicas", options.replicas);
+  profile.instances = "replicas";
   profile.operations = {
       {.name = "push",
        .works = {{options.push}},
@@ -124,14 +98,36 @@ Profile PushService::profile(const Options& options) {
 }
 
 PushService::PushService(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options) {
-  for (std::int64_t index = 0; index < options_.replicas; ++index) {
-    Host& host = add_host(options_.host.host(
-        fmt::format("{}[{}]", name(), index), region(), static_cast<std::size_t>(index)));
-    servers_.push_back(std::make_unique<Server>(*this, static_cast<std::uint32_t>(index), host));
-    options_.host.limit(*servers_.back());
-    add_endpoint(*servers_.back());
-  }
+    : ReplicaSet(context,
+                 {.eject_for = 1s},
+                 {},
+                 {.replicas = options.replicas,
+                  .host = options.host,
+                  .life = life_of(options),
+                  .stops_removed = true}),
+      options_(options),
+      device_keys_(std::make_shared<const ClientKeys>(device_keys_of(options))),
+      waits_(random("reconnect")) {
+  add_first_replicas();
+}
+
+Endpoint& PushService::make_replica(Host& host) {
+  const std::size_t number = within_limit(
+      host,
+      servers_.size(),
+      std::size_t{kBroken - 2},
+      "a push service starts at most 32,000 servers in a run; write fewer deployments");
+  return *servers_.emplace_back(
+      std::make_unique<Server>(*this, static_cast<std::uint32_t>(number), host));
+}
+
+void PushService::on_stopping(std::size_t index, Duration open_for) {
+  servers_[index]->drain(open_for);
+}
+
+void declare(Actions<PushService>& actions) {
+  actions.add("roll", &PushService::roll)
+      .help("new servers replace all old ones, a few at a time; their users connect again");
 }
 
 PushService::~PushService() = default;
@@ -148,12 +144,14 @@ void PushService::connect(const Directory& directory) {
   const Population* const population = deliver_.component->population();
   users_ = population == nullptr ? std::vector{deliver_.component}
                                  : directory.seen_from({}).find_all(population->name);
+  supervise_first_replicas();
 }
 
 void PushService::start() {
   find_peers();
   find_ways();
   add_first_connections();
+  start_heartbeats();
   if (options_.idle_after) {
     idle_check_ = std::make_unique<IdleCheck>(*this);
   }
@@ -184,58 +182,40 @@ ConnectionMap::Tick PushService::tick() const {
 
 void PushService::close_idle() {
   for (const ConnectionMap::Connection& idle : connections_.take_idle(tick())) {
-    servers_[idle.server]->end_connection(idle.user);
+    if ((idle.server & kBroken) == 0) {
+      servers_[idle.server]->end_connection(idle.user);
+    }
   }
-}
-
-/// Pushes go to the server that holds the user, new connections to the server with the fewest.
-Endpoint* PushService::route(const Request& request, Host&, const Endpoint*) {
-  if (request.operation == connect_) {
-    return &server_for_new_connection();
-  }
-  const std::optional<std::uint32_t> server = connections_.server_of(request.user);
-  if (server) {
-    return servers_[*server].get();
-  }
-  // Any server that is up can pass a push on to a peer.
-  std::size_t index = request.user % servers_.size();
-  for (std::size_t left = peers_.size() > 1 ? servers_.size() : 0;
-       left > 0 && !servers_[index]->host().up();
-       --left) {
-    index = (index + 1) % servers_.size();
-  }
-  return servers_[index].get();
 }
 
 void PushService::prefetch_route(const Request& request) const {
   connections_.prefetch(request.user);
 }
 
-PushService::Server& PushService::server_for_new_connection() {
-  Server* chosen = nullptr;
-  for (const auto& server : servers_) {
-    const bool better = chosen == nullptr || server->connections + server->in_flight() <
-                                                 chosen->connections + chosen->in_flight();
-    if (server->host().up() && better) {
-      chosen = server.get();
-    }
+void PushService::forget(std::uint32_t entry) {
+  if ((entry & kBroken) == 0) {
+    --servers_[entry]->connections;
   }
-  return chosen == nullptr ? *servers_.front() : *chosen;
 }
 
-void PushService::on_server_crash(Server& server) {
-  RandomStream waits(region().seed(), server.address(), fmt::format("reconnect {}", crashes_++));
+void PushService::send_back(const std::vector<std::uint64_t>& users, Duration unnoticed) {
   std::vector<std::vector<UserReturns::Return>> by_place(devices_.size());
-  connections_.for_each_on(server.number(), [&](std::uint64_t user) {
-    const Duration wait = options_.reconnect_after.sample_duration(waits);
+  for (const std::uint64_t user : users) {
+    const Duration noticed =
+        Law::to_duration(waits_.uniform() * static_cast<double>(unnoticed.count()));
+    const Duration wait = add_saturating(noticed, options_.reconnect_after.sample_duration(waits_));
     by_place[homes_->place_of(user)].push_back({add_checked(kernel().now(), wait), user});
-  });
+  }
   for (std::size_t place = 0; place < devices_.size(); ++place) {
+    if (by_place[place].empty()) {
+      continue;
+    }
     Devices& devices = devices_[place];
     auto begin = [&devices, returns = std::move(by_place[place])]() mutable {
-      devices.returns.push_back(std::make_unique<UserReturns>(devices.way, std::move(returns)));
+      std::erase_if(devices.returns, [](const auto& one) { return !one->pending(); });
+      devices.returns.push_back(std::make_unique<UserReturns>(*devices.way, std::move(returns)));
     };
-    if (Region& there = devices.way.phones.region(); &there == &region()) {
+    if (Region& there = devices.way->phones().region(); &there == &region()) {
       begin();
     } else {
       region().notify(there, Duration::zero(), std::move(begin));
@@ -244,7 +224,7 @@ void PushService::on_server_crash(Server& server) {
 }
 
 void PushService::restart_statistics() {
-  Component::restart_statistics();
+  ReplicaSet::restart_statistics();
   for (const auto& server : servers_) {
     server->wasted = 0;
   }
@@ -259,7 +239,8 @@ void declare(Measures<PushService>& measures) {
       .level("connections",
              "users",
              [](const PushService& push, std::size_t server) {
-               return Reading(push.servers_[server]->connections);
+               const PushService::Server& own = *push.servers_[server];
+               return Reading(own.host().up() ? own.connections : 0);
              })
       .over_time()
       .rule(LevelRule::kSupply)

@@ -7,6 +7,7 @@
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/servers/host_keys.h"
+#include "models/common/servers/life/replica_set.h"
 #include "models/components/push_service/connection_map.h"
 #include "models/components/push_service/user_homes.h"
 #include "models/components/push_service/user_returns.h"
@@ -19,15 +20,15 @@ namespace napkin::components {
 /// Servers that hold a persistent connection to each online user and push messages over it. A user
 /// costs a few bytes of the connection map, not a process.
 ///
-/// When a server dies, its users are disconnected. Each of them reconnects to another server after
-/// a while with a request of its own, so the reconnect storm is simulated user by user. Until then,
-/// pushes to them fail.
+/// When a server dies, stops or misses their heartbeats, its users are disconnected. Each of them
+/// reconnects to another server after a while with a request of its own, so the reconnect storm is
+/// simulated user by user. Until then, pushes to them fail.
 ///
 /// With long polling, a message is the reply to a request for messages, and the user asks again.
 ///
 /// Services in several regions that one name leads to are peers: they share their users, who
 /// connect through the name. A push to a user of another region is passed on to that region.
-class PushService final : public Component, public ReachedByName {
+class PushService final : public ReplicaSet, public ReachedByName {
  public:
   static constexpr std::string_view kKind = "push_service";
   static constexpr std::string_view kSynonyms = "websocket websockets socket sockets sse";
@@ -43,6 +44,9 @@ class PushService final : public Component, public ReachedByName {
     Law push;
     Law connect;
     Law reconnect_after;
+    std::optional<Law> start_up;
+    StopKeys stop;
+    std::optional<ClientKeys> client;  ///< of the devices
     HostKeys host;
   };
 
@@ -53,7 +57,9 @@ class PushService final : public Component, public ReachedByName {
 
   void connect(const Directory& directory) override;
   void start() override;
-  Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
+
+  void roll(const RollKeys& keys) { begin_roll(keys); }
+
   void prefetch_route(const Request& request) const override;
 
   [[nodiscard]] bool places_requests() const override { return true; }
@@ -68,14 +74,27 @@ class PushService final : public Component, public ReachedByName {
 
   class Server;
   class IdleCheck;
+  class PushClient;
+  class DialClient;
+
+  /// Marks an entry of the connection map whose device has left. Pushes still go to its server.
+  static constexpr std::uint32_t kBroken = 0x8000;
 
   /// The devices of the users of one place. Only the region of that place changes `returns`.
   struct Devices {
-    PushConnect way;
+    std::unique_ptr<PushConnect> way;
+    Client* client = nullptr;
     std::unique_ptr<PollingDevices> polling{};
     std::vector<std::unique_ptr<UserReturns>> returns{};
   };
 
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
+  [[nodiscard]] Endpoint& make_replica(Host& host) override;
+
+  void on_added(std::size_t) override { start_heartbeats(); }
+
+  void on_stopping(std::size_t index, Duration open_for) override;
+  void start_heartbeats();
   void find_peers();
   void find_ways();
   void add_first_connections();
@@ -88,8 +107,11 @@ class PushService final : public Component, public ReachedByName {
   bool announce(std::uint64_t user, bool is_here);
   void learn(std::uint64_t user, std::size_t from, bool is_there);
 
-  [[nodiscard]] Server& server_for_new_connection();
-  void on_server_crash(Server& server);
+  /// An entry has left the connection map.
+  void forget(std::uint32_t entry);
+
+  /// The users connect again after `reconnect_after`. Each needs up to `unnoticed` to find out.
+  void send_back(const std::vector<std::uint64_t>& users, Duration unnoticed = {});
   /// In seconds; the first connections are older than the run.
   [[nodiscard]] ConnectionMap::Tick tick() const;
   void close_idle();
@@ -104,7 +126,9 @@ class PushService final : public Component, public ReachedByName {
   ConnectionMap connections_{0, 0};
   std::vector<std::unique_ptr<Server>> servers_;
   std::unique_ptr<IdleCheck> idle_check_;
-  std::int64_t crashes_ = 0;
+  std::shared_ptr<const ClientKeys> device_keys_;
+  std::vector<DialClient*> device_clients_;
+  RandomStream waits_;
 
   std::vector<Component*> users_;  // by place
   std::vector<Devices> devices_;   // likewise
@@ -118,5 +142,6 @@ class PushService final : public Component, public ReachedByName {
 };
 
 void declare(Declaration<PushService::Options>& keys);
+void declare(Actions<PushService>& actions);
 
 }  // namespace napkin::components

@@ -5,6 +5,7 @@
 #include <string>   // string
 #include <vector>   // vector
 
+#include "models/common/calls/caller.h"
 #include "sim/kernel/event.h"
 #include "sim/net/call.h"
 #include "sim/net/endpoint.h"
@@ -12,13 +13,24 @@
 namespace napkin::components {
 
 /// How users connect to a push service.
-struct PushConnect {
-  Host& phones;  ///< stands for the devices of all users
-  Target& service;
-  OperationId operation;
+class PushConnect {
+ public:
+  /// `phones` stands for the devices of all users. After its last retry, a device waits for
+  /// `pause`.
+  PushConnect(
+      Host& phones, CallTarget service, const ClientKeys& keys, Law pause, RandomStream random);
+
+  [[nodiscard]] Host& phones() const { return phones_; }
 
   /// Tries until the user is connected.
-  Task<void> connect(std::uint64_t user) const;
+  Task<void> connect(std::uint64_t user);
+
+ private:
+  Host& phones_;
+  Duration timeout_;
+  Law pause_;
+  RandomStream random_;
+  Caller caller_;
 };
 
 /// The users of a dead server connect again, one by one.
@@ -31,7 +43,7 @@ class UserReturns final : public Event {
     std::uint64_t user;
   };
 
-  UserReturns(const PushConnect& connect, std::vector<Return> returns);
+  UserReturns(PushConnect& connect, std::vector<Return> returns);
   ~UserReturns();
 
   void run() override;
@@ -40,7 +52,7 @@ class UserReturns final : public Event {
  private:
   void schedule();
 
-  PushConnect connect_;
+  PushConnect& connect_;
   std::vector<Return> returns_;
   std::size_t next_ = 0;
 };
@@ -48,16 +60,17 @@ class UserReturns final : public Event {
 /// Long polling: the devices receive the reply to a request for messages, and ask again at once.
 class PollingDevices final : public Endpoint {
  public:
-  explicit PollingDevices(const PushConnect& connect)
-      : Endpoint(connect.phones, connect.phones.name()), connect_(connect) {}
+  explicit PollingDevices(PushConnect& connect)
+      : Endpoint(connect.phones(), connect.phones().name()), connect_(connect) {}
 
-  Task<Reply> handle(const Request& request, Packet&) override {
+  Task<Reply> handle(const Request& request, Packet& packet) override {
+    packet.reply_early(Reply{});
     co_await connect_.connect(request.user);
     co_return Reply{};
   }
 
  private:
-  PushConnect connect_;
+  PushConnect& connect_;
 };
 
 }  // namespace napkin::components

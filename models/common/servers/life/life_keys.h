@@ -1,6 +1,7 @@
 // The keys for the life of an instance: how it starts, how it is watched, and how it ends.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -60,6 +61,11 @@ struct StopKeys {
 
   std::optional<Duration> pre_stop;
   std::optional<Duration> grace;
+
+  /// The time until the instance closes its ports.
+  [[nodiscard]] Duration open_for() const {
+    return std::min(pre_stop.value_or(Duration::zero()), grace.value_or(kGrace));
+  }
 };
 
 struct LifeKeys {

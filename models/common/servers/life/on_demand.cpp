@@ -86,10 +86,11 @@ void OnDemand::set_in_use(std::size_t index, bool is_in_use) {
   instances_[index]->is_in_use = is_in_use;
 }
 
-OnDemand::Instance* OnDemand::find_room() const {
+OnDemand::Instance* OnDemand::find_room(const ServerHealth* health) const {
   Instance* cold = nullptr;
   for (const auto& instance : instances_) {
     if (!instance->is_in_use || !instance->host().up() ||
+        (health != nullptr && health->avoids(instance->endpoint.index(), kernel_.now())) ||
         std::max(instance->reserved, instance->requests) >= keys_.concurrency) {
       continue;
     }
@@ -101,8 +102,9 @@ OnDemand::Instance* OnDemand::find_room() const {
   return cold;
 }
 
-Endpoint* OnDemand::reserve() {
-  Instance* chosen = find_room();
+Endpoint* OnDemand::reserve(const ServerHealth& health) {
+  Instance* chosen = find_room(&health);
+  chosen = chosen == nullptr ? find_room(nullptr) : chosen;
   for (std::size_t index = 0; chosen == nullptr && index < instances_.size(); ++index) {
     Instance& instance = *instances_[index];
     chosen = instance.is_in_use && instance.host().up() ? &instance : nullptr;
@@ -114,8 +116,29 @@ Endpoint* OnDemand::reserve() {
   return &chosen->endpoint;
 }
 
-void OnDemand::release(std::size_t index) {
-  --instances_[index]->reserved;
+/// The platform knows which instances it runs. Its client finds those that hang or are cut off.
+class OnDemand::ReservingClient final : public Client {
+ public:
+  ReservingClient(const Setup& setup, OnDemand& platform) : Client(setup), platform_(platform) {}
+
+ private:
+  Endpoint* choose(const Request&, const Endpoint*, Time) override {
+    return platform_.reserve(health());
+  }
+
+  [[nodiscard]] std::size_t choices(const Request&) const override {
+    return platform_.instances_.size();
+  }
+
+  void release(const Endpoint& chosen, std::optional<Duration>) override {
+    --platform_.instances_[chosen.index()]->reserved;
+  }
+
+  OnDemand& platform_;
+};
+
+std::unique_ptr<Client> OnDemand::make_client(const Client::Setup& setup) {
+  return std::make_unique<ReservingClient>(setup, *this);
 }
 
 bool OnDemand::has_room(std::size_t index) const {

@@ -9,6 +9,7 @@
 #include <memory>
 #include <vector>
 
+#include "models/common/client/client.h"
 #include "models/common/servers/life/life_keys.h"
 #include "sim/component/resource.h"
 #include "sim/net/endpoint.h"
@@ -41,16 +42,14 @@ class OnDemand final : public HostResource {
   void add(Endpoint& instance);
   void set_in_use(std::size_t index, bool is_in_use);
 
-  /// Reserves a place until `release`. If all instances are full, the result refuses the request.
-  /// Null if all instances are down.
-  [[nodiscard]] Endpoint* reserve();
-  void release(std::size_t index);
+  /// A client that reserves a place for each request. The object must outlive its requests.
+  [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup);
 
   /// True if instance `index` can take a request that has arrived.
   [[nodiscard]] bool has_room(std::size_t index) const;
 
-  /// True if `reserve` would find a place.
-  [[nodiscard]] bool has_room() const { return find_room() != nullptr; }
+  /// True if a client would find a place.
+  [[nodiscard]] bool has_room() const { return find_room(nullptr) != nullptr; }
 
   void count_refusal() { ++refused_; }
 
@@ -68,8 +67,13 @@ class OnDemand final : public HostResource {
 
  private:
   struct Instance;
+  class ReservingClient;
 
-  [[nodiscard]] Instance* find_room() const;
+  /// Leaves out the instances that `health` avoids, if it is not null.
+  [[nodiscard]] Instance* find_room(const ServerHealth* health) const;
+
+  /// If all instances are full, the result refuses the request. Null if all instances are down.
+  [[nodiscard]] Endpoint* reserve(const ServerHealth& health);
 
   Kernel& kernel_;
   std::string component_;

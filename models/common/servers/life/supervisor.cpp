@@ -64,7 +64,7 @@ void Supervisor::start(const std::optional<Law>& start_up) {
 
 void Supervisor::stop(const StopKeys& keys, Duration learned_after) {
   const Duration grace = keys.grace.value_or(StopKeys::kGrace);
-  const Duration open = std::min(keys.pre_stop.value_or(Duration::zero()), grace);
+  const Duration open = keys.open_for();
   const Duration unknown = is_ready_ ? std::max(learned_after - open, Duration::zero()) : 0s;
   is_stopping_ = true;
   is_ready_ = false;

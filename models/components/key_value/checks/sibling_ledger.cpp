@@ -49,10 +49,19 @@ void SiblingLedger::acknowledge(std::uint64_t key, std::uint64_t version) {
     open_.pop_back();
     if (other != writes.end() && !other->is_replaced) {
       other->is_replaced = true;
+      write->replaces_acknowledged = write->replaces_acknowledged || other->is_acknowledged;
       open_.insert(open_.end(), other->replaced.begin(), other->replaced.end());
     }
   }
   std::erase_if(writes, [](const Write& one) { return one.is_replaced; });
+}
+
+void SiblingLedger::withdraw(std::uint64_t key, std::uint64_t version) {
+  Writes& writes = writes_[keys_.find(key)];
+  if (const auto write = std::ranges::find(writes, version, &Write::version);
+      write != writes.end()) {
+    write->is_acknowledged = write->replaces_acknowledged;
+  }
 }
 
 List SiblingLedger::newest(std::uint64_t key) const {

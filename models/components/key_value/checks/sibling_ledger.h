@@ -33,6 +33,9 @@ class SiblingLedger {
   void begin(std::uint64_t key, std::uint64_t version, const structures::List* replaced);
   void acknowledge(std::uint64_t key, std::uint64_t version);
 
+  /// The acknowledgement has reached no caller. The write still stands for those that it replaced.
+  void withdraw(std::uint64_t key, std::uint64_t version);
+
   /// The acknowledged writes of a key that no acknowledged write replaces.
   [[nodiscard]] structures::List newest(std::uint64_t key) const;
 
@@ -47,6 +50,7 @@ class SiblingLedger {
     std::uint64_t version = 0;
     bool is_acknowledged = false;
     bool is_replaced = false;  // by an acknowledged one
+    bool replaces_acknowledged = false;
     structures::List replaced;
   };
 

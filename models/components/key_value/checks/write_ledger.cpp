@@ -41,7 +41,34 @@ std::int64_t LogLedger::lost() const {
 void ValueLedger::record(std::uint64_t key, std::uint64_t version, Time begun, Time now) {
   const std::uint32_t slot = keys_.insert(key);
   entries_.resize(std::max<std::size_t>(entries_.size(), keys_.slot_count()));
-  Entry& entry = entries_[slot];
+  constexpr std::size_t kRecentMax = 4096;
+  if (recent_.size() == kRecentMax) {
+    recent_.pop_front();
+  }
+  apply(recent_.emplace_back(Change{slot, {version, now}, begun, {}}));
+}
+
+void ValueLedger::withdraw(std::uint64_t key, std::uint64_t version) {
+  const std::uint32_t slot = keys_.find(key);
+  const auto found = std::find_if(recent_.rbegin(), recent_.rend(), [&](const Change& one) {
+    return one.slot == slot && one.write.version == version;
+  });
+  if (found == recent_.rend()) {
+    return;
+  }
+  entries_[slot] = found->before;
+  for (auto later = recent_.erase(std::prev(found.base())); later != recent_.end(); ++later) {
+    if (later->slot == slot) {
+      apply(*later);
+    }
+  }
+}
+
+void ValueLedger::apply(Change& change) {
+  const auto [version, now] = change.write;
+  const Time begun = change.begun;
+  Entry& entry = entries_[change.slot];
+  change.before = entry;
   if (begun >= entry.begun) {
     if (entry.largest.at < begun) {
       entry.older = entry.largest.version;

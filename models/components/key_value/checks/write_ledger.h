@@ -1,7 +1,8 @@
 #pragma once
 
-#include <cstddef>     // size_t
-#include <cstdint>     // int64_t, uint32_t, uint64_t
+#include <cstddef>  // size_t
+#include <cstdint>  // int64_t, uint32_t, uint64_t
+#include <deque>
 #include <functional>  // function
 #include <map>         // map
 #include <set>         // set
@@ -29,6 +30,10 @@ class LogLedger {
 
   /// Records an acknowledged write after all its nodes were tried; `holders` have stored it.
   void record(std::uint64_t key, std::uint64_t version, std::span<const std::uint32_t> holders);
+
+  /// Its acknowledgement has reached no caller.
+  void withdraw(std::uint64_t key, std::uint64_t version) { at_risk_.erase({key, version}); }
+
   /// `node` has stored a copy after all.
   void add_holder(std::uint64_t key, std::uint64_t version, std::uint32_t node);
   /// The disk of `node` is lost, with all its copies.
@@ -62,6 +67,9 @@ class ValueLedger {
   /// Records that a write of `version` to `key`, which began at `begun`, was acknowledged at `now`.
   void record(std::uint64_t key, std::uint64_t version, Time begun, Time now);
 
+  /// That acknowledgement has reached no caller. Only the last 4,096 can be withdrawn.
+  void withdraw(std::uint64_t key, std::uint64_t version);
+
   /// The largest acknowledged version of a key; 0: none.
   [[nodiscard]] std::uint64_t newest(std::uint64_t key) const {
     const std::uint32_t slot = keys_.find(key);
@@ -91,9 +99,20 @@ class ValueLedger {
     std::uint64_t older = 0;  // largest version acknowledged before the last write began
   };
 
+  /// A recent call of `record`.
+  struct Change {
+    std::uint32_t slot = 0;
+    Acknowledged write;
+    Time begun{0};
+    Entry before;
+  };
+
+  void apply(Change& change);
+
   /// True if `version` is the last acknowledged write, or may be newer.
   [[nodiscard]] static bool holds(const Entry& entry, std::uint64_t version);
 
+  std::deque<Change> recent_;
   algorithms::IdSlots keys_;
   std::vector<Entry> entries_;  // by slot of the key
 };

@@ -44,6 +44,20 @@ void WriteObserver::acknowledged(const ReportedWrite& write, Time since, Time no
   }
 }
 
+void WriteObserver::unheard(std::uint32_t coordinator, std::uint64_t key, std::uint64_t version) {
+  if (kind_ == Kind::kLog) {
+    for (OpenWrite& write : open_[coordinator]) {
+      write.is_acknowledged =
+          write.is_acknowledged && (write.key != key || write.version != version);
+    }
+    log_.withdraw(key, version);
+  } else if (kind_ == Kind::kSiblings) {
+    siblings_.withdraw(key, version);
+  } else {
+    values_.withdraw(key, version);
+  }
+}
+
 void WriteObserver::close(const ReportedWrite& write) {
   OpenWrite& ended = open_[write.coordinator][write.place];
   if (ended.is_acknowledged) {

@@ -90,6 +90,9 @@ class WriteObserver {
   /// The write, which began at `since`, was acknowledged at `now`.
   void acknowledged(const ReportedWrite& write, Time since, Time now);
 
+  /// That acknowledgement has reached no caller.
+  void unheard(std::uint32_t coordinator, std::uint64_t key, std::uint64_t version);
+
   /// The coordinator has ended, or died; its place is free.
   void ended(const ReportedWrite& write) {
     if (kind_ == Kind::kLog) {

@@ -102,7 +102,7 @@ TEST(Client, AnUnreachableHostCostsOnlyTheTimeoutOfConnecting) {
   const Outcome outcome =
       run_with(kCaller, "client: {connect_timeout: 50ms}", "kill: 'api[0]', power_fails: true");
   EXPECT_EQ(outcome.failed("get"), 0);
-  EXPECT_NEAR(outcome.max_ms("get"), 50 + 1 + 2 * kHop, kHop);
+  EXPECT_NEAR(outcome.max_ms("get"), 50 + 1 + 3 * kHop, 0.01);  // one hop opens the next connection
 }
 
 TEST(Client, ItsTimeoutAndRetryApplyToCallsWithoutTheirOwn) {
@@ -299,12 +299,11 @@ TEST(Client, ANameWithoutAnAddressFailsEachCall) {
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: outer.get}
   outer: {kind: dns, to: [inner.get]}
-  inner: {kind: dns, to: [web.get]}
-  web: {kind: service, on: {get: [{work: 1ms}]}}
+  inner: {kind: dns, to: [outer.get]}
 run: {duration: 1.05s}
 )");
   EXPECT_EQ(outcome.failed("get", "unavailable"), 10);
-  EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("has no address")));
+  EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("lead to each other")));
 }
 
 TEST(Client, FindsTheNewPrimaryAlsoIfEachCallOpensAConnection) {

@@ -88,5 +88,53 @@ TEST(SlowResharding, SaysWhyItIsStuck) {
               Contains(testing::ContainsRegex("stuck: .* from shard 1 .* no primary answers")));
 }
 
+TEST(Voters, OfAClusterAreItsPrimaries) {
+  const auto without = [](const char* second) {
+    return run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 20/s}}, calls: rows.write, timeout: 1s}}
+  rows: {{kind: sql, shards: 3, replicas: 2, control: primaries, fail_over_after: 3s}}
+run: {{duration: 40s}}
+timeline: [{{at: 10s, kill: "rows.shard[1].primary"}}, {}]
+)",
+                           second));
+  };
+  EXPECT_EQ(late_failures(without("")), 0);
+  EXPECT_EQ(without("{at: 10s, kill: 'rows.shard[2].primary'}").decisions(DecisionType::kPromoted),
+            0);
+}
+
+TEST(Redirections, OfAHealthyReshardingFailNoRequest) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, users: 10k, arrivals: {poisson: 500/s}, calls: app.get}
+  app: {kind: service, replicas: 50, on: {get: [{call: redis.read}]}}
+  redis: {kind: sql, like: redis_cluster, rows: 10k}
+run: {duration: 60s}
+timeline: [{at: 10s, do: redis.reshard, with: {shards: 4}}]
+)");
+  EXPECT_GE(outcome.decisions(DecisionType::kPhaseBegun), 3);
+  EXPECT_EQ(outcome.failed("get"), 0);
+}
+
+TEST(Brakes, ResumeIfTheyAskTo) {
+  const auto written = [](bool resumes) {
+    return run(fmt::format(R"(
+components:
+  copier: {{kind: clients, arrivals: {{constant: 140/s}}, calls: db.write}}
+  db: {{kind: sql, replicas: 2, cores: 16, write: 10ms, apply: 10ms, like: mysql}}
+  brake:
+    {{kind: controller, every: 1s, watch: lag(db), below: 1500ms, change: copier.rate, from: 0/s,
+     to: 140/s, add: 140/s, otherwise: 0/s, resumes: {}}}
+run: {{duration: 60s}}
+)",
+                           resumes))
+        .operation("write")
+        .completions.total(30s, 60s);
+  };
+  EXPECT_EQ(written(false), 0);
+  EXPECT_NEAR(static_cast<double>(written(true)), 3000, 400);  // the replica applies 100 a second
+}
+
 }  // namespace
 }  // namespace napkin::components

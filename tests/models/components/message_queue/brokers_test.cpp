@@ -95,7 +95,8 @@ TEST(Brokers, DeliverWhatIsLeftAfterManyFaults) {
           fmt::format("{{every: 2s, until: 8s, {}: \"mail[*]\", for: 600ms}}", fault));
       EXPECT_EQ(outcome.completed("publish"), 900) << words;
       EXPECT_LE(outcome.value("duplicated(mail)"), 5) << words;
-      EXPECT_LE(outcome.sum("mail", "length"), 90) << words << ": the slow consumer has some";
+      // 150 wait at 9 s. At 100.55 ms each, 59 or 60 of them are done in the last 6 s.
+      EXPECT_LE(outcome.sum("mail", "length"), 150 - 59) << words << ": the slow consumer has some";
       EXPECT_GT(outcome.min_ms("publish"), 2 * kHop) << words << ": the other brokers confirm it";
     }
   }

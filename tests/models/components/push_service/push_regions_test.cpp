@@ -46,7 +46,9 @@ TEST(PushRegions, HoldTheUsersOfTheNearestPlaceAndPassPushesOn) {
 TEST(PushRegions, TakeTheUsersOfADeadRegionWithTheirMissedMessages) {
   for (const std::string keys : {"", ", protocol: long_polling"}) {
     for (const std::string fault : {"", ", power_fails: true", ", for: 15s"}) {
-      const Outcome outcome = chat(keys, "[{at: 5s, kill: east" + fault + "}]");
+      // Only heartbeats show a power failure. The default ones need more than the checker allows.
+      const Outcome outcome =
+          chat(keys + ", client: {check: {every: 1s}}", "[{at: 5s, kill: east" + fault + "}]");
       const double connected =
           outcome.sum("push.east", "connections") + outcome.sum("push.west", "connections");
       EXPECT_NEAR(connected, 200, keys.empty() ? 0 : 6) << keys << fault;

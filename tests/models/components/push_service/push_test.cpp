@@ -88,7 +88,7 @@ TEST(PushService, AServerComesBackEmpty) {
   // No user reconnects for 10 s. The server is back after 1 s, without connections.
   const Outcome outcome =
       push("1000", "[{at: 5s, kill: \"push[1]\", for: 1s}]", ", reconnect_after: 10s");
-  EXPECT_NEAR(outcome.value("push[1]", "wasted"), 9 * 25, 50);
+  EXPECT_NEAR(outcome.sum("push", "wasted"), 9 * 25, 50);  // any server answers for offline users
   EXPECT_EQ(connections(outcome), 1000);
   EXPECT_GT(outcome.value("push[1]", "connections"), 200);  // it had the fewest
 }

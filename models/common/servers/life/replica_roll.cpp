@@ -1,9 +1,9 @@
-// The rolling deployment of a service, with the limits of a Kubernetes Deployment.
+// The rolling deployment of replicas, with the limits of a Kubernetes Deployment.
 #include <algorithm>
 #include <cmath>
 
-#include "models/common/servers/life/on_demand.h"
-#include "models/components/service_replica.h"
+#include "models/common/servers/life/replica_set.h"
+#include "sim/base/numbers.h"
 
 namespace napkin::components {
 
@@ -17,23 +17,15 @@ double replicas_meant(const Quantity& limit, std::int64_t replicas) {
 
 }  // namespace
 
-void declare(Actions<Service>& actions) {
-  actions.add("roll", &Service::roll).help("new replicas replace all old ones, a few at a time");
-}
-
 /// A deployment that begins during another one replaces the new replicas of that one too.
-void Service::roll(const RollKeys& keys) {
-  const LifeKeys& life = options_.life;
+void ReplicaSet::begin_roll(const RollKeys& keys) {
+  const LifeKeys& life = setup_.life;
   start_up_ = keys.start_up ? keys.start_up : life.start_up;
-  if (on_demand_) {
-    on_demand_->replace_all(start_up_);
-    record_roll();
-    return;
-  }
+
   is_supervised_ = true;
-  for (const auto& replica : replicas_) {
-    replica->is_old = true;
-    replica->is_retired = replica->is_retired || replica->index() >= in_use_;
+  for (Member& replica : members_) {
+    replica.is_old = true;
+    replica.is_retired = replica.is_retired || replica.endpoint->index() >= in_use_;
   }
   rollout_ = Rollout{.keys = keys, .surplus = rollout_ ? rollout_->surplus : 0};
   StopKeys& stop = rollout_->keys.stop;
@@ -42,7 +34,7 @@ void Service::roll(const RollKeys& keys) {
   advance_roll();
 }
 
-void Service::advance_roll() {
+void ReplicaSet::advance_roll() {
   if (!rollout_) {
     return;
   }
@@ -54,8 +46,8 @@ void Service::advance_roll() {
       static_cast<std::int64_t>(replicas_meant(rollout.keys.unavailable, wanted)),
       surge == 0 ? 1 : 0);
   retire_old(rollout, wanted - unavailable);
-  std::vector<Replica*> present = members();
-  const std::int64_t old = std::ranges::count_if(present, &Replica::is_old);
+  std::vector<Member*> present = members();
+  const std::int64_t old = std::ranges::count_if(present, &Member::is_old);
   const std::int64_t missing =
       std::min(wanted - (std::ssize(present) - old), wanted + surge - std::ssize(present));
   if (missing > 0) {
@@ -65,13 +57,13 @@ void Service::advance_roll() {
   roll_step_.clear();
   present = members();
   if (old == 0 && std::ranges::all_of(
-                      present, [&](const Replica* one) { return is_available(rollout, *one); })) {
+                      present, [&](const Member* one) { return is_available(rollout, *one); })) {
     rollout_.reset();
     record_roll();
     return;
   }
   Duration wait = kNever;  // until the callers learn of the next new replica
-  for (const Replica* const replica : present) {
+  for (const Member* const replica : present) {
     if (replica->listed && *replica->listed + learned_after_ > kernel().now()) {
       wait = std::min(wait, *replica->listed + learned_after_ - kernel().now());
     }
@@ -83,16 +75,16 @@ void Service::advance_roll() {
 
 /// Old replicas that are not available go first, as far as the new ones that are not available
 /// leave room.
-void Service::retire_old(Rollout& rollout, std::int64_t available_min) {
-  const std::vector<Replica*> present = members();
+void ReplicaSet::retire_old(Rollout& rollout, std::int64_t available_min) {
+  const std::vector<Member*> present = members();
   std::int64_t available = 0;
   std::int64_t spare = -available_min;
-  for (const Replica* const replica : present) {
+  for (const Member* const replica : present) {
     available += is_available(rollout, *replica) ? 1 : 0;
     spare += replica->is_old || is_available(rollout, *replica) ? 1 : 0;
   }
   for (const bool takes_available : {false, true}) {
-    for (Replica* const replica : present) {
+    for (Member* const replica : present) {
       const bool is_due = replica->is_old && !replica->is_retired &&
                           is_available(rollout, *replica) == takes_available;
       if (is_due && spare > 0 && (!takes_available || available > available_min)) {
@@ -100,19 +92,19 @@ void Service::retire_old(Rollout& rollout, std::int64_t available_min) {
         available -= takes_available ? 1 : 0;
         --rollout.surplus;
         replica->is_retired = true;
-        replica->supervise().stop(rollout.keys.stop, learned_after_);
+        stop(*replica, rollout.keys.stop);
       }
     }
   }
 }
 
-bool Service::is_available(const Rollout& rollout, const Replica& replica) const {
+bool ReplicaSet::is_available(const Rollout& rollout, const Member& replica) const {
   const bool must_be_known = rollout.keys.waits_for_callers && !replica.is_old;
-  return replica.listed && replica.host().serves() &&
+  return replica.listed && replica.endpoint->host().serves() &&
          (!must_be_known || kernel().now() - *replica.listed >= learned_after_);
 }
 
-void Service::record_roll() {
+void ReplicaSet::record_roll() {
   region().decisions().add({.time = kernel().now(),
                             .type = DecisionType::kRolledOut,
                             .component = name(),

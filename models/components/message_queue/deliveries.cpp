@@ -1,0 +1,222 @@
+// The delivery of single messages to consumers without a group.
+#include <memory>
+#include <utility>
+
+#include "models/components/message_queue/broker.h"
+
+namespace napkin::components {
+
+namespace {
+
+/// Pause of a broker whose cores are overloaded.
+constexpr Duration kBusyPause = 1ms;
+
+/// The workers of a service pull, unless the scenario says how a broker calls them.
+bool workers_pull(const ConsumerKeys& consumer, const Caller& caller) {
+  const Component& service = *caller.target().component;
+  const ClientKeys& client = caller.client_keys();
+  return dynamic_cast<const Roster*>(&service) != nullptr && !service.places_requests() &&
+         consumer.policy.is_plain() && !client.retry && !client.deadline &&
+         client.balance.value_or("round_robin") == "round_robin";
+}
+
+}  // namespace
+
+/// Calls a consumer in its own region if there is one.
+void MessageQueue::Broker::connect(const Directory& all) {
+  const Directory directory = queue_.seen_from(host().region(), all);
+  for (const ConsumerKeys& consumer : queue_.options_.consumers) {
+    const RandomStream random(host().region().seed(), address(), "call " + consumer.call.text());
+    callers_.push_back(std::make_unique<Caller>(
+        host(), directory.resolve(consumer.call), consumer.policy, random));
+    const Caller& caller = *callers_.back();
+    timeouts_.push_back(consumer.timeout.with(caller.client_keys()));
+    pulls_.emplace_back();
+    if (workers_pull(consumer, caller)) {
+      Component& service = *caller.target().component;
+      if (World& world = host().region().world(); !world.has_begun()) {
+        world.keep_together(host().region(), service.region());  // it reads the roster
+      }
+      pulls_.back() = std::make_unique<WorkerClient>(
+          host(), service, caller.client_keys(), workers(pulls_.size() - 1), number_);
+    }
+  }
+}
+
+void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
+  if (queue_.has_members(consumer)) {
+    return;  // they read it themselves
+  }
+  // The process of a batch stays with a worker that hangs.
+  const std::int64_t active_max =
+      keys(consumer).in_order ? 1 : keys(consumer).workers * (keys(consumer).batch ? 2 : 1);
+  if (partition.active[consumer] < active_max) {
+    ++partition.active[consumer];
+    host().tasks().spawn(keys(consumer).batch ? deliver_batches(partition, consumer)
+                                              : deliver_all(partition, consumer));
+  }
+}
+
+/// Ends silently when another broker leads the partition.
+Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t consumer) {
+  const Term term = partition.term;
+  while (leads_in(partition, term)) {
+    if (pulls_[consumer] && !pulls_[consumer]->has_instances()) {
+      // The messages stay in the log, where they can expire.
+      QueueWorker first(workers(consumer));
+      co_await take(first, consumer, nullptr);
+      continue;
+    }
+    expire(partition);
+    auto delivery = partition.log.receive(consumer, host().kernel().now());
+    if (!delivery) {
+      --partition.active[consumer];
+      break;
+    }
+    co_await deliver(partition, consumer, *delivery);
+  }
+}
+
+/// Delivers one message until it is done, dead, or back in the queue. In order: no other message of
+/// the partition is delivered between its attempts.
+Task<void> MessageQueue::Broker::deliver(Partition& partition,
+                                         std::size_t consumer,
+                                         PartitionLog::Delivery delivery) {
+  const ConsumerKeys& options = keys(consumer);
+  const Term term = partition.term;
+  for (std::int64_t number = 1;; ++number) {
+    auto worker = std::make_unique<QueueWorker>(workers(consumer));
+    Outcome outcome = Outcome::kNotTaken;
+    while (outcome == Outcome::kNotTaken) {
+      co_await take(*worker, consumer, delivery.tried);
+      const bool is_done = leads_in(partition, term) && !partition.log.is_open(consumer, delivery);
+      outcome = Outcome::kDone;
+      if (!is_done) {
+        outcome = co_await attempt(partition, term, consumer, delivery, *worker);
+      }
+    }
+    if (outcome == Outcome::kLate) {
+      host().tasks().spawn(await_late(partition, term, consumer, delivery, std::move(worker)));
+    }
+    worker = nullptr;
+    const Time now = host().kernel().now();
+    if (!leads_in(partition, term)) {
+      co_return;
+    }
+    if (outcome == Outcome::kDone || !partition.log.is_open(consumer, delivery)) {
+      acknowledge(partition, consumer, delivery);
+      co_return;
+    }
+    if (!options.in_order) {
+      put_back(partition, consumer, delivery);
+      co_return;
+    }
+    if (number >= options.attempts) {
+      partition.log.bury(consumer, delivery, now);
+      ++counts_.dead;
+      record_decision(host().region(), DecisionType::kDeadLetter, host());
+      co_return;
+    }
+    const Time again = add_checked(now, options.retry_delay);
+    do {  // a late acknowledgement ends the wait
+      co_await partition.acknowledged.wait(host().tasks(), again);
+    } while (host().kernel().now() < again && leads_in(partition, term) &&
+             partition.log.is_open(consumer, delivery));
+  }
+}
+
+void MessageQueue::Broker::put_back(Partition& partition,
+                                    std::size_t consumer,
+                                    const PartitionLog::Delivery& delivery) {
+  if (partition.log.retry(consumer, delivery, host().kernel().now())) {
+    host().tasks().spawn(wake_later(partition, consumer));
+  } else {
+    ++counts_.dead;
+    queue_.late_batches_[consumer].on_done(1);
+    record_decision(host().region(), DecisionType::kDeadLetter, host());
+  }
+}
+
+void MessageQueue::Broker::acknowledge(Partition& partition,
+                                       std::size_t consumer,
+                                       const PartitionLog::Delivery& delivery) {
+  if (partition.log.acknowledge(consumer, delivery, host().kernel().now())) {
+    ++counts_.delivered;
+    queue_.late_batches_[consumer].on_done(1);
+  }
+}
+
+Task<void> MessageQueue::Broker::await_late(Partition& partition,
+                                            Term term,
+                                            std::size_t consumer,
+                                            PartitionLog::Delivery delivery,
+                                            std::unique_ptr<QueueWorker> worker) {
+  const bool is_done = co_await pulls_[consumer]->await_late(*worker, timeouts_[consumer]);
+  if (is_done && leads_in(partition, term)) {
+    acknowledge(partition, consumer, delivery);
+    partition.acknowledged.notify();
+  }
+}
+
+WorkerPlaces& MessageQueue::Broker::workers(std::size_t consumer) const {
+  return *queue_.in(host().region()).workers[consumer];
+}
+
+/// Waits for a free worker.
+Task<void> MessageQueue::Broker::take(QueueWorker& worker,
+                                      std::size_t consumer,
+                                      const Endpoint* avoid) {
+  if (pulls_[consumer]) {
+    co_await pulls_[consumer]->take(worker, avoid);
+  } else {
+    worker.lease = co_await workers(consumer).all.check_out(host().tasks());
+  }
+}
+
+/// Sends the message to the worker, if the broker still leads.
+Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& partition,
+                                                          Term term,
+                                                          std::size_t consumer,
+                                                          PartitionLog::Delivery& delivery,
+                                                          QueueWorker& worker) {
+  const Time began = host().kernel().now();
+  ServiceOutcome outcome = ServiceOutcome::kRejected;
+  while (outcome != ServiceOutcome::kServed) {
+    const Duration cost = queue_.options_.deliver.sample_duration(costs_);
+    outcome = co_await host().work(cost);
+    if (outcome != ServiceOutcome::kServed) {
+      co_await host().sleep(kBusyPause);
+    }
+  }
+  if (!leads_in(partition, term)) {
+    co_return Outcome::kFailed;
+  }
+  const bool is_duplicate = queue_.book_.sent(partition.number, delivery.message, consumer);
+  Request request = delivery.message.request;
+  request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
+  Outcome result = Outcome::kFailed;
+  if (pulls_[consumer]) {
+    request.operation = callers_[consumer]->target().operation;
+    delivery.tried = worker.instance();
+    result = co_await pulls_[consumer]->hand_over(worker, request, timeouts_[consumer]);
+  } else {
+    const Reply reply =
+        co_await callers_[consumer]->call(request, timeouts_[consumer], &delivery.tried);
+    result = is_answer(reply.status) ? Outcome::kDone : Outcome::kFailed;
+  }
+  if (result == Outcome::kNotTaken) {
+    queue_.book_.unsent(partition.number, delivery.message, consumer, is_duplicate);
+  }
+  queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
+  co_return result;
+}
+
+Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t consumer) {
+  const Term term = partition.term;
+  co_await host().sleep(keys(consumer).retry_delay);
+  if (leads_in(partition, term)) {
+    wake(partition, consumer);
+  }
+}
+
+}  // namespace napkin::components

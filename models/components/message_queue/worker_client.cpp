@@ -1,0 +1,192 @@
+#include "models/components/message_queue/worker_client.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/net/call.h"
+
+namespace napkin::components {
+
+namespace {
+
+Client::Setup setup_for_workers(Host& broker, Component& service, ClientKeys keys) {
+  keys.next_server = false;
+  keys.unreachable_after = Duration::zero();
+  const Duration eject_for = keys.ejects() ? keys.eject_for.value_or(1s) : 1s;
+  return {.callee = service,
+          .host = broker,
+          .keys = std::make_shared<const ClientKeys>(std::move(keys)),
+          .health =
+              ServerHealth::Rules{.eject_for = eject_for, .timeouts = 1, .waits_for_probe = true}};
+}
+
+}  // namespace
+
+void QueueWorker::end_message() {
+  if (message_) {
+    message_.reset();
+    ++places_.instances[instance_->index()].ended;
+  }
+}
+
+void QueueWorker::leave() {
+  end_message();
+  lease.release();
+  if (instance_ != nullptr) {
+    --places_.instances[std::exchange(instance_, nullptr)->index()].taken;
+    places_.freed.notify();
+  }
+}
+
+/// Answers with the number of requests that its instance has in progress.
+class WorkerClient::Port final : public Endpoint {
+ public:
+  explicit Port(const Endpoint& instance)
+      : Endpoint(instance.host(), instance.address()), instance_(instance) {
+    set_index(instance.index());
+  }
+
+  Task<Reply> handle(const Request&, Packet&) override {
+    co_return Reply{.value = static_cast<std::uint64_t>(instance_.in_flight())};
+  }
+
+ private:
+  const Endpoint& instance_;
+};
+
+WorkerClient::WorkerClient(Host& broker,
+                           Component& service,
+                           const ClientKeys& section,
+                           WorkerPlaces& places,
+                           std::size_t first)
+    : Client(setup_for_workers(broker, service, section)),
+      places_(places),
+      roster_(dynamic_cast<Roster&>(service), Duration::zero()),
+      next_(first),
+      turn_(broker.kernel(), broker.name() + ".turn", {.minimum = 1, .maximum = 1}) {
+  record_no_decisions();
+  follow_roster();
+}
+
+WorkerClient::~WorkerClient() = default;
+
+void WorkerClient::follow_roster() {
+  const std::vector<bool>& is_listed = roster_.learn(now());
+  listed_.clear();
+  for (std::size_t index = 0; index < is_listed.size(); ++index) {
+    if (is_listed[index]) {
+      listed_.push_back(index);
+    }
+  }
+  refusals_.resize(is_listed.size());
+  ports_.resize(is_listed.size());
+  places_.instances.resize(std::max(places_.instances.size(), is_listed.size()));
+}
+
+/// The instances take turns.
+Endpoint* WorkerClient::find_free(const Endpoint* avoid) {
+  const Time time = now();
+  advance(time);
+  if (roster_.has_news(time)) {
+    follow_roster();
+  }
+  Endpoint* found = nullptr;
+  for (std::size_t left = listed_.size(); left > 0 && (found == nullptr || found == avoid);
+       --left) {
+    const std::size_t index = listed_[next_++ % listed_.size()];
+    const bool has_room =
+        places_.instances[index].taken * std::ssize(listed_) < places_.all.maximum();
+    found = has_room && !health().avoids(index, time) ? component().endpoints()[index] : found;
+  }
+  return found;
+}
+
+bool WorkerClient::has_instances() const {
+  return std::ranges::any_of(listed_,
+                             [this](std::size_t index) { return !health().avoids(index, now()); });
+}
+
+/// A broker that reaches no instance holds no worker, so the other brokers go on.
+Task<void> WorkerClient::take(QueueWorker& worker, const Endpoint* avoid) {
+  worker.leave();
+  Endpoint* instance = turn_.in_use() == 0 ? find_free(avoid) : nullptr;
+  if (instance == nullptr) {
+    const Lease turn = co_await turn_.check_out(host().tasks());
+    const Duration look_every = std::clamp<Duration>(health().rules().eject_for / 4, 1ms, 250ms);
+    for (instance = find_free(avoid); instance == nullptr; instance = find_free(avoid)) {
+      co_await places_.freed.wait(host().tasks(), add_checked(now(), look_every));
+    }
+  }
+  worker.instance_ = instance;
+  ++places_.instances[instance->index()].taken;
+  worker.lease = co_await places_.all.check_out(host().tasks());
+}
+
+void WorkerClient::learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) {
+  refusals_[server.index()] += reply.is_refusal() ? 1 : 0;
+  Client::learn(server, reply, latency, now);
+}
+
+Task<Reply> WorkerClient::ask(Endpoint& instance, Duration timeout) {
+  std::unique_ptr<Port>& port = ports_[instance.index()];
+  if (!port) {
+    port = std::make_unique<Port>(instance);
+  }
+  Call call(host(), *this, *port, {}, add_saturating(now(), std::max<Duration>(timeout, 1s)));
+  call.blame_no_one();
+  co_return co_await call;
+}
+
+Task<bool> WorkerClient::is_present(const QueueWorker& worker, Duration timeout) {
+  const Reply reply = co_await ask(*worker.instance_, timeout);
+  co_return reply.ok();
+}
+
+Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
+                                                    Request message,
+                                                    Duration timeout) {
+  receiver_ = worker.instance_;
+  const std::size_t index = receiver_->index();
+  const std::int64_t refusals = refusals_[index];
+  ++places_.instances[index].sent;
+  Gather& call = worker.message_.emplace(host(), 1);
+  call.send(*this, message);
+  co_await call.until_all_ended(add_checked(now(), timeout));
+  if (!call.ended(0)) {
+    host().blame(&component(), Status::kTimeout);
+    co_return Outcome::kLate;
+  }
+  const Status status = call.reply(0).status;
+  worker.end_message();
+  if (status == Status::kRefused && refusals_[index] > refusals) {
+    co_return Outcome::kNotTaken;
+  }
+  co_return is_answer(status) ? Outcome::kDone : Outcome::kFailed;
+}
+
+/// A real worker asks again when it is free, even if the message or its acknowledgement was lost.
+/// Here the broker finds such a worker: its instance has fewer messages than it should have.
+Task<bool> WorkerClient::await_late(QueueWorker& worker, Duration timeout) {
+  NAPKIN_ASSERT(worker.message_);
+  Gather& call = *worker.message_;
+  const WorkerPlaces::Instance& counts = places_.instances[worker.instance_->index()];
+  const Time since = now();
+  for (bool has_it = true; has_it && !call.ended(0);) {
+    const std::int64_t sent = counts.sent;
+    const Time asked = now();
+    const Reply reply = co_await ask(*worker.instance_, Duration::zero());
+    if (reply.status == Status::kTimeout) {
+      worker.lease.release();  // it hangs, so it keeps its place but holds up no other instance
+    } else {
+      has_it = reply.ok() && std::cmp_greater_equal(reply.value, sent - counts.ended);
+    }
+    // The answer may have overtaken the acknowledgement.
+    const Duration wait = has_it ? std::max(timeout, (now() - since) / 4) : now() - asked;
+    co_await call.until_all_ended(add_saturating(now(), wait));
+  }
+  const bool is_done = call.ended(0) && is_answer(call.reply(0).status);
+  worker.end_message();
+  co_return is_done;
+}
+
+}  // namespace napkin::components

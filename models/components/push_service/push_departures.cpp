@@ -1,0 +1,88 @@
+// How users leave a push server: it drains, it dies, or it misses their heartbeats.
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "models/components/push_service/push_server.h"
+
+namespace napkin::components {
+
+/// It may name a user twice.
+std::vector<std::uint64_t>& PushService::Server::users() {
+  if (connections == 0) {
+    users_ = {};
+  } else if (users_.empty()) {
+    service_.connections_.for_each_on(number_,
+                                      [this](std::uint64_t user) { users_.push_back(user); });
+  }
+  return users_;
+}
+
+void PushService::Server::lose(const std::function<bool(std::uint64_t user)>& is_lost,
+                               Duration unnoticed) {
+  ConnectionMap& map = service_.connections_;
+  std::vector<std::uint64_t> lost;
+  for (const std::uint64_t user : users()) {
+    if (is_lost(user) && map.server_of(user) == number_) {
+      map.connect(user, number_ | kBroken, service_.tick());
+      lost.push_back(user);
+    }
+  }
+  std::erase_if(users_, is_lost);
+  connections -= std::ssize(lost);
+  service_.send_back(lost, unnoticed);
+}
+
+void PushService::Server::drain(Duration time) {
+  if (time > Duration::zero() && host().up()) {
+    host().tasks().spawn(close_in_steps(time));
+  }
+}
+
+/// The last step is that of `host_closed`.
+Task<void> PushService::Server::close_in_steps(Duration time) {
+  constexpr std::int64_t kStepsMax = 1000;
+  const std::int64_t steps = std::clamp<std::int64_t>(connections, 1, kStepsMax);
+  for (std::int64_t left = steps; left > 1; --left) {
+    co_await host().sleep(time / steps);
+    if (service_.is_listed(number_)) {
+      co_return;  // it was added again
+    }
+    close(static_cast<std::size_t>(
+        std::llround(static_cast<double>(connections) / static_cast<double>(left))));
+  }
+}
+
+void PushService::Server::close(std::size_t count) {
+  std::vector<std::uint64_t> closed;
+  for (std::vector<std::uint64_t>& rest = users(); closed.size() < count && !rest.empty();
+       rest.pop_back()) {
+    if (service_.connections_.disconnect(rest.back(), number_)) {
+      service_.announce(rest.back(), false);
+      closed.push_back(rest.back());
+    }
+  }
+  connections -= std::ssize(closed);
+  service_.send_back(closed);
+}
+
+void PushService::Server::host_closed() {
+  close(static_cast<std::size_t>(connections));
+}
+
+/// The operating system resets the connections of a dead process. After a power failure, only their
+/// heartbeats tell the devices.
+void PushService::Server::host_crashed(DiskFate) {
+  if (host().crash_manner() == CrashManner::kProcessDies) {
+    lose([](std::uint64_t) { return true; });
+  }
+}
+
+/// It knows no connection any more, so it resets the remaining ones at their next heartbeat.
+void PushService::Server::host_restarted() {
+  lose([](std::uint64_t) { return true; },
+       service_.device_keys_->check.value_or(CheckRules{}).every);
+  service_.connections_.disconnect_all(number_ | kBroken);
+}
+
+}  // namespace napkin::components

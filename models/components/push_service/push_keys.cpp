@@ -1,0 +1,70 @@
+// The keys of a push service.
+#include "models/components/push_service/push_service.h"
+
+namespace napkin::components {
+
+void declare(Declaration<PushService::Options>& keys) {
+  using Options = PushService::Options;
+  keys.about("Servers with a persistent connection to each online user");
+  keys.count("replicas", &Options::replicas)
+      .scales_as(Scaling::kInstances)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .help("servers");
+  keys.count("users", &Options::users)
+      .scales_as(Scaling::kAmount)
+      .at_least(1)
+      .at_most(4000000000)
+      .otherwise("1M")
+      .help("number of users; the connected ones are spread evenly over the user ids");
+  keys.count("connected", &Options::connected)
+      .scales_as(Scaling::kAmount)
+      .at_most(4000000000)
+      .otherwise("100k")
+      .help("users who are connected at the start; with one name, in all regions together");
+  keys.key("deliver", &Options::deliver, values::call_reference())
+      .required()
+      .help("operation that receives the messages, such as phones.deliver");
+  keys.key("on_connect", &Options::on_connect, values::call_reference())
+      .help(
+          "operation that runs when a user has connected, such as phones.fetch, to get the "
+          "messages that were missed");
+  keys.choice<bool>(
+          "protocol", &Options::long_polling, {{"long_polling", true}, {"websocket", false}})
+      .otherwise("websocket")
+      .help(
+          "websocket: a connection lasts until it is idle; long_polling: it ends with each "
+          "message, and the user connects again at once");
+  keys.duration("idle_after", &Options::idle_after)
+      .at_least("1s")
+      .at_most("1d")
+      .help(
+          "close a connection that had no message for this time, to the second; with "
+          "long_polling, the user connects again at once; default: never");
+  keys.law("push", &Options::push).otherwise("50us").help("CPU time to push one message");
+  keys.law("connect", &Options::connect)
+      .otherwise("200us")
+      .help("CPU time of a new connection, including its encryption");
+  keys.law("reconnect_after", &Options::reconnect_after)
+      .otherwise("{uniform: {low: 1s, high: 10s}}")
+      .help("time until a disconnected user connects again");
+  keys.law("start_up", &Options::start_up)
+      .help("time until a new or restarted server accepts connections; default: 0s");
+  keys.include(&Options::stop);
+  keys.included("pre_stop")
+      .help("a removed server closes its connections evenly over this time; default: 0s");
+  keys.key("client", &Options::client, client_value())
+      .help(
+          "how devices connect; check: their heartbeats, by default every 5s with 3 failures; "
+          "timeout of a handshake: 5s; retry: their back-off, by default 1s; views: 7");
+  keys.include(&Options::host);
+  keys.check([](const Options& options, const KeyPlaces& places) {
+    check_client(options.client, {}, places);
+    if (options.connected > options.users) {
+      places.error("connected", "connected is more than users");
+    }
+  });
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,73 @@
+// Workers take messages; the broker does not push them.
+#include <string>
+
+#include <fmt/format.h>
+
+#include "tests/scenario_run.h"
+
+namespace napkin::components {
+
+namespace {
+
+TEST(PullingWorkers, TakeNothingWhileTheyAreGone) {
+  for (const char* const fault : {"kill: 'worker[0]', power_fails: true",
+                                  "isolate: 'worker[0]'",
+                                  "kill: worker, for: 3min"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 2/s}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    consumers: [{{call: worker.handle, workers: 6, in_order: false, timeout: 30s}}]
+  worker: {{kind: service, replicas: 3, cores: 2, on: {{handle: [{{work: 500ms}}]}}}}
+run: {{duration: 8min}}
+timeline: [{{at: 60s, {}}}]
+expect: ["lag(jobs, after 6min) < 5s", dead(jobs) == 0]
+)",
+                                            fault));
+    EXPECT_LT(outcome.result.expectations[0].value.value_or(1e99), 5e9) << fault;
+    EXPECT_EQ(outcome.result.expectations[1].value, 0) << fault;
+  }
+}
+
+TEST(PullingWorkers, MayAcknowledgeLate) {
+  for (const char* const batch : {"", ", batch: 1"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 1/min}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    partitions: 1
+    consumers: [{{call: worker.handle, workers: 1, in_order: false, timeout: 5s{}}}]
+  worker: {{kind: service, on: {{handle: [{{wait: 5500ms}}]}}}}
+run: {{duration: 650s}}
+expect: [dead(jobs) == 0]
+)",
+                                            batch));
+    EXPECT_EQ(outcome.result.expectations[0].value, 0);
+    EXPECT_EQ(outcome.arrived_at("worker[0]", "handle"), 10);
+  }
+}
+
+TEST(PullingWorkers, OfAGroupReadOnceAfterTheyJoinAgain) {
+  for (int length = 150; length <= 300; length += 10) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 20/s}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    partitions: 4
+    consumers: [{{call: worker.handle, group: {{session_timeout: 200ms}}}}]
+  worker: {{kind: service, replicas: 3, on: {{handle: [{{work: 100us}}]}}}}
+run: {{duration: 20s}}
+timeline: [{{at: 5.109s, for: {}ms, slow_link: "worker[0]", by: 100ms}}]
+expect: ["duplicated(jobs, after 10s) == 0"]
+)",
+                                            length));
+    EXPECT_EQ(outcome.result.expectations[0].value, 0) << length;
+  }
+}
+
+}  // namespace
+
+}  // namespace napkin::components
