@@ -22,6 +22,10 @@
 #   45 s           the region east dies, with 40% of the users and nearly all primaries
 #   70 s           it returns, with empty caches
 #
+# Time is compressed, so that all of this fits into 100 s: a server starts in 2 s, a failover takes 2 s, and DNS leaves
+# a dead region within 8 s. Real systems often need ten to thirty times as long, and then miss these objectives. The
+# questions of slice.yaml have such values.
+#
 # Source: rule of thumb. The times of the work are ours.
 napkin: 1
 name: The whole system
@@ -55,7 +59,8 @@ groups:
   queue: {from: tiers/queue.yaml, with: *size}
   push: {from: tiers/push.yaml, with: {servers: "{servers}", online: "{daily_users / 10}"}}
 
-run: {seed: 1, duration: 90s, budget: {memory: 20GiB}}
+# The checker gives a message 20 s, so the run goes on for 30 s after the return of the east.
+run: {seed: 1, duration: 100s, budget: {memory: 20GiB}}
 
 timeline:
   - {at: 18s, kill: "sql.inboxes.shard[1].primary", for: 6s}
@@ -63,14 +68,22 @@ timeline:
     do: sql.inboxes.reshard
     with: {shards: "{6 * servers}", copy: "{servers * 20MB/s}", step: 1s, keep: 2s}
   - {at: 45s, kill: east, for: 25s}
+  # Just before each failure, one of the dying servers loses the other regions. Its last writes have no second copy.
+  - {at: 17.7s, partition: ["sql.inboxes.shard[1].primary", west], for: 300ms}
+  - {at: 17.7s, partition: ["sql.inboxes.shard[1].primary", south], for: 300ms}
+  - {at: 44.5s, partition: ["store.texts[0]", west], for: 500ms}
+  - {at: 44.5s, partition: ["store.texts[0]", south], for: 500ms}
 
 expect:
   - wrong_answers(users.screens) == 0               # each acknowledged message: once, in order, within 20 s
   - error_rate(send) == 0%                          # the phones try again
   - error_rate(picture) == 0%
   - p95(send, 12s..18s) < 600ms                     # the peak
+  - max(send, 17s..44s) < 8s                        # the failover of a shard: two timeouts at most
   - p95(send, 26s..44s) < 600ms                     # the resharding
+  - max(send, after 44s) < 15s                      # the failover of the east: 8 s of DNS, and the next attempts
   - p95(send, 62s..90s) < 600ms                     # without the east, and after its return
+  - p95(send, 70s..80s) < 600ms                     # the return itself, with empty caches
   - p90(photo, 62s..90s) < 1s
   - p50(portrait) < 50ms
   - "rate(sql.inboxes.read_profiles, 12s..18s) < {load}"      # a quarter of the messages
