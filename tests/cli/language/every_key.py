@@ -36,9 +36,19 @@ SERVERS_FAIL = [
     '{at: 5s, kill: NAME, for: 0.3s}]']
 # Kinds with a client of their own, and the settings that give it a choice of servers.
 FAILS_OVER = [".shards=1", ".replicas=3", ".fail_over_after=500ms"]
+FEW_DEVICES = [".connected=300", ".reconnect_after={uniform: {low: 0s, high: 3s}}"]
 SPARE_SERVERS = {"balancer": [".replicas=2"], "cache": [], "counters": FAILS_OVER, "key_value": [], "object_store": [],
-                 "queue": [".brokers=3", ".replicas=3", ".fail_over_after=500ms"], "sql": FAILS_OVER}
+                 "queue": [".brokers=3", ".replicas=3", ".fail_over_after=500ms"], "sql": FAILS_OVER,
+                 "channel_service": [".replicas=2"], "push_service": [".replicas=3", *FEW_DEVICES]}
+ADDRESSES_FAIL = [
+    ".client={timeout: 100ms, eject_for: 1s}",
+    'timeline=[{at: 0.5s, kill: "site.east[0]", for: 1.5s}, {at: 3s, isolate: "site.east[0]", for: 1.5s}]']
 CIRCUMSTANCES = {
+    r"^dns\.client\.check\.": [*ADDRESSES_FAIL, "PARENT={every: 100ms, timeout: 50ms}"],
+    r"^dns\.client\.": ADDRESSES_FAIL,
+    r"channel_service\.client\.(eject_for|probe)": [*SERVERS_FAIL, ".client.timeouts=1"],
+    r"push_service\.(start_up|pre_stop|grace)": [*FEW_DEVICES, ".pre_stop=1s", "timeline=[{at: 1s, do: NAME.roll}]"],
+    r"controller\.resumes": [*SCALED, "components.NAME={keep: null, below: 50%, add: 1, from: 2}"],
     r"(sql|counters)\.client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
     r"(sql|counters)\.client\.check\.successes": [
         ".replicas=3", ".replication=raft", ".client.entry=any", "PARENT.every=100ms", *SERVERS_FAIL],
