@@ -16,6 +16,7 @@ OTHER_LINES = re.compile(r".*\n(?: {4}.*\n)*")
 HAS_DEFAULT = re.compile(r";\s(?:default|optional|required)\b(?!:)")
 UNFINISHED = re.compile(r"(?:[;,|:]|\b(?:default|at|least|most|more|less|than|napkin|help)|\{[^}]*|\[[^]]*)$")
 SHARED_KEYS = re.compile(r"^- \[(.*)\]\((\.\./shared_keys\.md#.*)\)$", re.M)
+SUMMARY_AFTER_SHARED_KEYS = re.compile(r"^(Besides the keys.*\n\n(?:- .*\n)+\n)(\w.*\n\n)", re.M)
 
 
 def plain(text: str) -> str:
@@ -48,7 +49,8 @@ class HelpPage:
     def __init__(self, text: str) -> None:
         self._anchors: set[str] = set()
         self._level = "###" if "\n## " in text else "##"
-        self.markdown = SHARED_KEYS.sub(self._shared_keys, TEXT_BLOCK.sub(self._block, text))
+        markdown = SHARED_KEYS.sub(self._shared_keys, TEXT_BLOCK.sub(self._block, text))
+        self.markdown = SUMMARY_AFTER_SHARED_KEYS.sub(r"\2\1", markdown)
 
     def _new_anchor(self, name: str) -> str:
         anchor = first = re.sub(r"[^\w.]", "", name.split(",")[0].replace("do: NAME", "do"))
