@@ -50,7 +50,9 @@ std::optional<Rule> rule_of(const PartMeasure& measure) {
                                            : Rule::kLevel;
 }
 
+/// `flow_of` is the component whose answers are compared: the part, or all its copies.
 void add_of_component(const ScenarioPlan::Part& part,
+                      const std::string& flow_of,
                       const Component& component,
                       std::vector<RecoveryMeasure>& measures) {
   if (component.endpoints().empty()) {
@@ -58,7 +60,10 @@ void add_of_component(const ScenarioPlan::Part& part,
   }
   measures.push_back({"dropped", part.name, Rule::kErrors});
   for (const std::string& operation : part.plan.profile.operation_names()) {
-    measures.push_back({"completed", part.name + "." + operation, Rule::kFlow});
+    const std::string flow = fmt::format("{}.{}", flow_of, operation);
+    if (find_in(measures, flow, &RecoveryMeasure::target) == nullptr) {
+      measures.push_back({"completed", flow, Rule::kFlow});
+    }
     measures.push_back({"failed", part.name + "." + operation, Rule::kEvents});
   }
   measures.push_back({"in_progress", part.name, Rule::kLevel, part.name});
@@ -103,6 +108,10 @@ std::vector<RecoveryMeasure> recovery_measures(
   std::vector<std::string> operations;
   std::vector<std::string> sent;
   std::vector<RecoveryMeasure> of_components;
+  // The work of consumers moves to the region of a new leader.
+  const bool work_moves = std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
+    return !part.spread.empty() && !part.plan.profile.measured_in_background.empty();
+  });
   for (std::size_t index = 0; index < components.size(); ++index) {
     const ScenarioPlan::Part& part = plan.parts[index];
     if (owner_of(part) == PartOwner::kTest) {
@@ -113,7 +122,8 @@ std::vector<RecoveryMeasure> recovery_measures(
       add_once(operations, operation);
     }
     sent = joined(std::move(sent), operations_sent_by(part));
-    add_of_component(part, *components[index], of_components);
+    add_of_component(
+        part, work_moves ? plan.common_name(part) : part.name, *components[index], of_components);
   }
   std::vector<RecoveryMeasure> measures;
   for (const std::string& operation : operations) {

@@ -49,7 +49,7 @@ Task<Reply> RaftMember::forward(const Request& request, Packet& packet) {
   Call call(host(), static_cast<RaftMember*>(addresses_.members[*leader])->port_, sent, until);
   call.blame_no_one();
   Reply reply = co_await call;
-  if (reply.is_refusal()) {
+  if (reply.is_refusal() && reply.version == 0) {  // a newer map of shards goes on to the caller
     reply = Reply::failed(Status::kUnavailable);
   } else if (reply.status == Status::kReset) {
     reply = Reply::failed(Status::kTimeout);  // in doubt, and this member is alive

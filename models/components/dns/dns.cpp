@@ -16,10 +16,16 @@ const ComponentRegistration<Dns> registration;
 /// Resolvers give up a longer chain of names.
 constexpr int kAliasesMax = 8;
 
+/// Callers keep their address, unless they are told to count timeouts or to leave it.
+ClientKeys client_keys_of_name(const ClientKeys& written) {
+  return written.over(
+      {.next_server = false, .eject_for = written.timeouts.value_or(0) > 0 ? 1s : 0s});
+}
+
 }  // namespace
 
 Dns::Dns(const ComponentContext& context, const Options& options)
-    : WithClients(context, options.client.value_or(ClientKeys{}).over({.next_server = false}), {}),
+    : WithClients(context, client_keys_of_name(options.client.value_or(ClientKeys{})), {}),
       options_(options),
       random_(random("answers")) {
   Host::Options host;

@@ -7,6 +7,26 @@
 
 namespace napkin::components {
 
+namespace {
+
+/// If messages are delivered to a server, that only stands for the devices. They are in no zone,
+/// and do not die with it.
+Host& devices_host(const Component& users, const std::string& service) {
+  Host& first = *users.hosts().front();
+  if (!first.options().in_data_centre) {
+    return first;
+  }
+  Host::Options options;
+  options.name = users.name() + ".devices of " + service;
+  options.bandwidth_bps = 0;
+  options.in_data_centre = false;
+  Host& own = first.region().add_host(options);
+  own.set_owner(users);
+  return own;
+}
+
+}  // namespace
+
 void PushService::reach_by(const Name& name) {
   names_.push_back(name);
 }
@@ -49,7 +69,7 @@ void PushService::find_ways() {
     const bool has_name = name != names_.end();
     lacks_name_ = lacks_name_ || (!has_name && peers_.size() > 1);
     start.shares.push_back(has_name ? name->shares : std::vector{1.0});
-    Host& phones = *users->hosts().front();
+    Host& phones = devices_host(*users, this->name());
     Devices& devices = devices_.emplace_back();
     devices.way = std::make_unique<PushConnect>(
         phones,

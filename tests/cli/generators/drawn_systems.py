@@ -36,7 +36,7 @@ SIZES = ("replicas", "shards", "nodes", "brokers", "partitions")
 CALLS = ("call", "to", "push", "deliver", "on_connect", "write", "origin")
 PROBES = ("check", "readiness", "liveness")
 # Sections that make the main use of a kind, or of a call.
-USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "check")
+USUAL = ("consumers", "behind", "fail_over_after", "client", "restart", "group", "batch", "check")
 NOT_CALLED = ("checker", "clients", "controller")
 REPAIRS_MAX = 10
 ARGUMENTS = {"reshard": {"shards": 3, "step": "300ms"}}
@@ -79,6 +79,7 @@ class Draw:
         self.declared, self.random, self.turn = declarations, random.Random(seed), turn
         self.one = self.random.choice
         self.parts: Map = {}
+        self.last_mistake = ""
         self.has_west = self.chance(0.25)
         self.key_chance = self.one([0.03, 0.1, 0.2])
 
@@ -129,7 +130,16 @@ class Draw:
                 share = 0.3 * self.has_west
             if key in (*required, "concurrency") or self.chance(share):
                 drawn[key] = self.value(key, schema, path)
-        return {key: value for key, value in drawn.items() if value is not None}
+        drawn = {key: value for key, value in drawn.items() if value is not None}
+        return self.consumer(drawn) if path == ("consumers",) else drawn
+
+    def consumer(self, keys: Map) -> Map:
+        """Makes the other keys fit `group` or `batch`. Their conflicts are reported at these two, so a repair would
+        remove them."""
+        if "group" in keys:
+            unfit = {"batch", "in_order", *self.declared.call_policy} - {"timeout", "bytes"}
+            return {key: value for key, value in keys.items() if key not in unfit}
+        return keys | {"in_order": False} if "batch" in keys else keys
 
     def component(self, kind: str, product: str = "", given: Map | None = None) -> str:
         """Adds a component, and returns its name."""
@@ -189,6 +199,10 @@ class Draw:
                 {"do": f"{name}.{UNKNOWN}"}, {"do": f"{name}.{UNKNOWN}"}, {"add": {"to": name, "replicas": 1}},
                 {"remove": {"from": name, "replicas": 1}}, {"set": "get.rate_factor", "to": 10, "for": "2s"}]))
         return events
+
+    def flaw_of(self, system: Map) -> str:
+        """Why the repaired system no longer serves the purpose of the draw; empty if it does."""
+        return ""
 
     def scenario(self) -> Map:
         declared = self.declared
@@ -282,6 +296,7 @@ def write_valid(draws: dict[pathlib.Path, Draw], declared: Declarations) -> dict
             if not mistakes:
                 valid[file] = pending.pop(file)
                 continue
+            draws[file].last_mistake = next(iter(mistakes.values()))["message"]
             places = list(places_by_line(system))
             for line, mistake in mistakes.items():
                 if places[line - 1]:

@@ -136,5 +136,17 @@ run: {{duration: 60s}}
   EXPECT_NEAR(static_cast<double>(written(true)), 3000, 400);  // the replica applies 100 a second
 }
 
+TEST(Redirections, ReachACallerThroughAFollower) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, users: 100, arrivals: {poisson: 20/s}, calls: rows.read}
+  rows: {kind: sql, like: etcd, rows: 100}
+run: {duration: 40s}
+timeline: [{at: 5s, do: rows.reshard, with: {shards: 3, step: 300ms}}]
+)");
+  EXPECT_GE(outcome.decisions(DecisionType::kPhaseBegun), 3);
+  EXPECT_EQ(late_failures(outcome), 0);
+}
+
 }  // namespace
 }  // namespace napkin::components
