@@ -5,6 +5,7 @@ if(sources)
     return()
   endif()
 
+  napkin_embed_text(cli/help/brief.txt cli/help/main_things.h napkin::cli::kBriefHelp)
   add_executable(napkin ${sources})
   napkin_precompile(napkin commands)
   napkin_compile_together(napkin WHOLE_FOLDERS)

@@ -13,7 +13,7 @@ struct CommandRegistration {
   explicit CommandRegistration(Make make);
 };
 
-/// The program with all registered commands, in alphabetical order.
+/// The program with all registered commands, by their tasks.
 [[nodiscard]] const Program& program();
 
 }  // namespace napkin::cli

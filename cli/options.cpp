@@ -137,6 +137,9 @@ class Parser {
     app_.require_subcommand(0, 1);
     for (const Command& command : program.commands) {
       CLI::App* const added = app_.add_subcommand(command.name, command.about);
+      if (!command.task.empty()) {
+        added->group(command.task);
+      }
       added->footer(command.footer.empty() ? program.footer : command.footer);
       for (const Option& option : command.options) {
         add_option(*added, option);

@@ -45,6 +45,7 @@ struct Command {
   std::function<int()> run{};  ///< returns the exit status
   std::string footer{};        ///< last part of the help; by default the program's
   std::vector<Option> options{};
+  std::string task{};  ///< its heading in the help
 
   void add(std::string names, Option::Value value, std::string help, ValueRules rules = {});
 

@@ -15,7 +15,7 @@ namespace napkin {
 
 namespace {
 
-constexpr const char* kGridExample = "write such as web.replicas=2..4 or web.cores=2,4,8";
+constexpr const char* kGridExample = "for example, write web.replicas=2..4 or web.cores=2,4,8";
 
 /// The numbers of `2..4`; nothing if the text is not such a range.
 std::optional<std::vector<std::string>> read_range(std::string_view text) {

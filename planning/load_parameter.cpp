@@ -124,7 +124,7 @@ std::optional<double> LoadParameter::read(const std::string& text, Diagnostics& 
   if (!read || read->value <= 0) {
     diagnostics.error(Mark{},
                       read ? "expected a load above 0" : read.mistake.message,
-                      "write such as " + format_quantity(written_));
+                      "for example, write " + format_quantity(written_));
     return std::nullopt;
   }
   return read->value;

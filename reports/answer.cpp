@@ -12,6 +12,8 @@
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
+#include "reports/cause_text.h"
+#include "reports/fault_impact.h"
 #include "reports/fault_story.h"
 #include "reports/instance_text.h"
 #include "sim/base/numbers.h"
@@ -22,8 +24,29 @@ namespace napkin::reports {
 
 namespace {
 
+/// "47% of view requests fail", if users suffer much more than a margin suggests; else empty.
+std::string suffering_text(const RunResult& result) {
+  constexpr double kFailedMin = 0.05;
+  const std::optional<FaultImpact> worst = worst_impact(result);
+  if (worst && (worst->outage.down.count() > 0 ||
+                100 * (worst->outage.failed + worst->outage.slow) * result.replications >
+                    static_cast<double>(worst->operation->tally.arrived))) {
+    return worst->outage.goes_on && worst->next == result.duration
+               ? worst->operation->name + " does not recover"
+               : fmt::format("{} has an outage of {}",
+                             worst->operation->name,
+                             moment_text(worst->outage.length));
+  }
+  const auto most = std::ranges::max_element(
+      result.operations, {}, [](const OperationResult& one) { return one.tally.error_ratio(); });
+  return most == result.operations.end() || most->tally.error_ratio() < kFailedMin
+             ? ""
+             : fmt::format(
+                   "{} of {} requests fail", whole_percent(most->tally.error_ratio()), most->name);
+}
+
 /// "All 4 objectives hold, with 34% to spare."
-std::string met_text(const RunResult& result) {
+std::string met_text(const RunResult& result, const std::string& suffering) {
   double used = 0;
   for (const ExpectationResult& objective : result.expectations) {
     // An expected failure is no margin.
@@ -32,29 +55,17 @@ std::string met_text(const RunResult& result) {
     used = std::max(used, expects_failures ? 0 : used_of_limit(objective).value_or(0));
   }
   const std::size_t count = result.expectations.size();
-  const std::string all =
-      count == 1 ? "The objective holds" : fmt::format("All {} objectives hold", count);
-  return used > 0 && used < 1 ? fmt::format("{}, with {:.0f}% to spare.", all, 100 * (1 - used))
-                              : all + ".";
-}
-
-/// The component that most of the time of the slowest requests went to, if they timed out there;
-/// otherwise `blamed`. A caller blames the component that it called for a timeout, and only the
-/// traces show whether that component was waiting for another one.
-std::string waited_for(const RunResult& result, const ComponentResult& blamed) {
-  const OperationResult* const operation = operation_in_question(result);
-  if (operation == nullptr || operation->time_spent.empty() || blamed.calls.empty()) {
-    return blamed.name;
+  const std::string all = count == 1   ? "The objective holds"
+                          : count == 2 ? "Both objectives hold"
+                                       : fmt::format("All {} objectives hold", count);
+  if (!suffering.empty()) {
+    return fmt::format("{}, but {}.", all, suffering);
   }
-  const TimeSpent& slowest =
-      *std::ranges::max_element(operation->time_spent, {}, &TimeSpent::quantile);
-  const TimePart* const part = find_in(slowest.parts, TimeCause::kTimeout, &TimePart::cause);
-  const ComponentResult* const cause =
-      part == nullptr ? nullptr
-                      : find_in(result.components, part->component, &ComponentResult::name);
-  const auto calls_blamed = [&](const auto& call) { return call.first == blamed.name; };
-  const bool is_behind = cause != nullptr && std::ranges::none_of(cause->calls, calls_blamed);
-  return is_behind && 2 * part->nanoseconds > slowest.nanoseconds ? cause->name : blamed.name;
+  const bool shows_harm =
+      worst_impact(result) || (!result.causes.empty() && result.causes.front().objective);
+  return used > 0 && used < 1 && !shows_harm
+             ? fmt::format("{}, with {:.0f}% to spare.", all, 100 * (1 - used))
+             : all + ".";
 }
 
 /// The behaviour of a component, by the kind of failure.
@@ -74,32 +85,6 @@ std::string_view words_for_failure(std::string_view kind) {
   return words == std::end(kWords) ? "failed" : words->second;
 }
 
-/// Names the component that causes most failed calls, if there are many.
-std::string culprit_text(const RunResult& result) {
-  std::int64_t most = 0;
-  std::string text;
-  for (const ComponentResult& component : result.components) {
-    std::int64_t calls = 0;
-    std::pair<std::int64_t, std::string> main;
-    for (const auto& [kind, count] : component.caused) {
-      calls += count;
-      main = std::max(main, std::pair(count, kind));
-    }
-    if (calls > most) {
-      most = calls;
-      const std::string cause =
-          main.second == "time_out" ? waited_for(result, component) : component.name;
-      text = fmt::format("Most failures come from {}: {} {} ({} of {} failed calls).",
-                         cause,
-                         cause == component.name ? "it" : component.name + " waited for it and",
-                         words_for_failure(main.second),
-                         grouped(static_cast<std::uint64_t>(main.first)),
-                         grouped(static_cast<std::uint64_t>(calls)));
-    }
-  }
-  return text;
-}
-
 std::string_view words_for(TimeCause cause) {
   static constexpr std::string_view kTexts[] = {"waiting for",
                                                 "work of",
@@ -111,9 +96,8 @@ std::string_view words_for(TimeCause cause) {
   return kTexts[static_cast<std::size_t>(cause)];
 }
 
-/// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network." The
-/// latency is that of the traced requests, so a text beside the measured one leaves it out.
-std::string time_text(const RunResult& result, bool with_latency = true) {
+/// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network."
+std::string time_text(const RunResult& result) {
   const OperationResult* const operation = operation_in_question(result);
   if (operation == nullptr) {
     return "";
@@ -153,19 +137,12 @@ std::string time_text(const RunResult& result, bool with_latency = true) {
     }
   }
   const std::string subject =
-      with_latency ? operation->name + " takes " + duration(two_digits(spent->nanoseconds))
-                   : operation->name + " spends its time as follows";
+      operation->name + " takes " + duration(two_digits(spent->nanoseconds));
   return fmt::format("Near p{:.6g}, {}: {}{}.",
                      100 * quantile,
                      subject,
                      list,
                      rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "");
-}
-
-/// Failed calls do not explain such an objective.
-bool is_about_data(const ExpectationResult& objective) {
-  const std::string& function = objective.measure.function;
-  return function == "lost" || function == "lag" || function == "violations";
 }
 
 /// Operations that mostly fail and that no objective is about, and dead letters.
@@ -271,24 +248,50 @@ std::string value_and_limit_text(const ExpectationResult& objective) {
   return fmt::format("{} is {}; {}.", text.text, value, wanted);
 }
 
-std::string short_cause_text(const RunResult& result) {
+std::string short_cause_text(const RunResult& result, std::optional<std::size_t> objective) {
+  const Cause* const cause =
+      objective ? find_in(result.causes, objective, &Cause::objective) : main_cause(result);
+  if (std::string text = cause == nullptr ? "" : cause_text(result, *cause, false); !text.empty()) {
+    return text;
+  }
   if (!result.overloads.empty()) {
     const bool is_explained = result.bottleneck && result.bottleneck->overload;
     return overload_text(result,
                          is_explained ? *result.bottleneck->overload : result.overloads.front());
   }
-  const OperationResult* const operation = operation_in_question(result);
-  const std::string culprit =
-      operation != nullptr && operation->tally.error_ratio() > 0 ? culprit_text(result) : "";
-  return culprit.empty() ? time_text(result, false) : culprit;
+  return "";
 }
 
 const OperationResult* operation_in_question(const RunResult& result) {
+  const auto named = [&result](const std::string& name) {
+    return find_in(result.operations, name, &OperationResult::name);
+  };
+  const Cause* const cause = main_cause(result);
+  const OperationResult* const victim =
+      cause != nullptr && cause->victim ? named(cause->victim->operation) : nullptr;
+  if (const auto objectives = by_urgency(result);
+      !objectives.empty() && objectives.front()->verdict == Verdict::kMissed) {
+    if (const OperationResult* const missed =
+            victim == nullptr ? named(objectives.front()->measure.target) : victim) {
+      return missed;
+    }
+  }
+  if (const std::optional<FaultImpact> worst = worst_impact(result)) {
+    return worst->operation;
+  }
+  if (victim != nullptr) {
+    return victim;
+  }
   for (const ExpectationResult* const objective : by_urgency(result)) {
     const std::string& target = objective->measure.target;
     const auto found = std::ranges::find(result.operations, target, &OperationResult::name);
     if (found != result.operations.end()) {
       return &*found;
+    }
+    // The lag of a queue is about the work of its consumer.
+    const auto* const queue = find_in(result.components, target, &ComponentResult::name);
+    if (objective->measure.function == "lag" && queue != nullptr && queue->sent.size() == 1) {
+      return named(queue->sent.begin()->first);
     }
   }
   return result.operations.empty() ? nullptr : &result.operations.front();
@@ -299,6 +302,7 @@ Answer answer_of(const RunResult& result) {
   const Verdict verdict = objectives.empty() ? Verdict::kMet : objectives.front()->verdict;
   Answer answer{
       .word = "MET", .colour = Colour::kGreen, .headline = {}, .story = {}, .time_spent = {}};
+  const std::string suffering = suffering_text(result);
   if (objectives.empty()) {
     answer.word = "DONE";
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
@@ -306,22 +310,28 @@ Answer answer_of(const RunResult& result) {
     answer = {"MISSED", Colour::kRed, value_and_limit_text(*objectives.front()), {}, {}};
   } else if (verdict == Verdict::kInconclusive) {
     const ExpectationResult& first = *objectives.front();
-    answer = {"INCONCLUSIVE", Colour::kYellow, first.text + ": " + first.reason + ".", {}, {}};
+    answer = {"INCONCLUSIVE",
+              Colour::kYellow,
+              (suffering.empty() ? "" : suffering + ". ") + first.text + ": " + first.reason + ".",
+              {},
+              {}};
   } else {
-    answer.headline = met_text(result);
+    answer.headline = met_text(result, suffering);
+    answer.colour = suffering.empty() ? Colour::kGreen : Colour::kYellow;
   }
   answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
-  const bool is_about_calls = verdict == Verdict::kMissed && !is_about_data(*objectives.front());
+  const Cause* const cause = main_cause(result);
+  const std::string why = cause == nullptr ? "" : cause_text(result, *cause);
+  // Without a known cause, an overload is still worth its advice.
+  const bool is_told =
+      !why.empty() && (cause->kind != CauseKind::kUnsure || result.overloads.empty());
   answer.story = joined({hidden_failures_text(result),
+                         why,
                          overdue_text(result),
                          dropped_text(result),
                          instance_text(result),
-                         is_about_calls && result.overloads.empty() ? culprit_text(result) : "",
-                         bottleneck_text(result)});
+                         bottleneck_text(result, is_told ? cause : nullptr)});
   answer.events = fault_story(result);
-  if (std::string outage = outage_story(result); !outage.empty()) {
-    answer.events.push_back(std::move(outage));
-  }
   answer.time_spent = time_text(result);
   return answer;
 }

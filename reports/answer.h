@@ -13,7 +13,7 @@ struct Answer {
   std::string word;  ///< "MET", "MISSED", "INCONCLUSIVE"; "DONE" for a scenario without objectives
   Colour colour = Colour::kNone;
   std::string headline;    ///< the objective that is missed most, or the remaining margin
-  std::string story;       ///< the bottleneck, with time and cause
+  std::string story;       ///< the cause, and the bottleneck
   std::string time_spent;  ///< where requests spend their time; may be empty
   std::vector<std::string> events{};  ///< what happened after a fault, one line each
 };
@@ -23,11 +23,13 @@ struct Answer {
 /// "47% of view requests fail; the limit is 0.1%." Also for an objective that is met.
 [[nodiscard]] std::string value_and_limit_text(const ExpectationResult& objective);
 
-/// The likely cause of a missed objective in one sentence: an overload, the component that fails
-/// the calls, or the place where requests spend their time. May be empty.
-[[nodiscard]] std::string short_cause_text(const RunResult& result);
+/// The cause of the objective with this index, or the main one, without advice. If that is not
+/// known, an overload. May be empty.
+[[nodiscard]] std::string short_cause_text(const RunResult& result,
+                                           std::optional<std::size_t> objective = std::nullopt);
 
-/// The operation of the most urgent objective, else of the first one. Null if there is none.
+/// The operation of a missed objective, else the one that suffered most, else that of the most
+/// urgent objective. Null if there is none.
 [[nodiscard]] const OperationResult* operation_in_question(const RunResult& result);
 
 /// The call path with the utilisation of the busiest instances: "users → front 1% → web 18% → rows

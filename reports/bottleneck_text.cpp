@@ -8,60 +8,30 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
+#include "sim/stats/cause_queries.h"
+#include "sim/stats/phases.h"
 
 namespace napkin::reports {
 
 namespace {
 
-/// "rows", "web[2]" or "jobs.workers". A component with one instance goes by its own name.
-std::string resource_text(const RunResult& result,
-                          const std::string& address,
-                          const std::string& resource) {
-  std::string owner = address;
-  for (const ComponentResult& component : result.components) {
-    if (component.instances.size() == 1 &&
-        (address == component.instances.front().address ||
-         address == component.instances.front().address + "." + resource)) {
-      owner = component.name;
+/// With so many hits, the misses may follow the expiry of objects, and not the load.
+bool is_behind_a_cache(const RunResult& result, const std::string& name) {
+  const auto mostly_hits = [](const NamedValue& value) {
+    return value.name.ends_with("hit_ratio") && value.value > 0.9;
+  };
+  bool has_callers = false;
+  for (const ComponentResult& caller : result.components) {
+    if (std::ranges::any_of(caller.calls,
+                            [&name](const auto& call) { return call.first == name; })) {
+      if (caller.instances.empty() ||
+          std::ranges::none_of(caller.instances.front().values, mostly_hits)) {
+        return false;
+      }
+      has_callers = true;
     }
-    if (resource == "replicas" && address.starts_with(component.name + "[")) {
-      owner = component.name;  // all instances share it
-    }
   }
-  const bool is_plain = resource.empty() || resource == "cores" || resource == "servers" ||
-                        resource == "vcpus" || owner.ends_with("." + resource);
-  return is_plain ? owner : owner + "." + resource;
-}
-
-std::string cause_text(const RunResult& result, const Bottleneck& limit) {
-  constexpr double kWorthAWord = 0.1;
-  std::string text;
-  if (!limit.symptom.empty()) {
-    text = fmt::format(" The cause is {}, which is {} busy.",
-                       resource_text(result, limit.address, limit.resource),
-                       whole_percent(limit.level));
-  }
-  const std::string advice = limit.advice.empty() ? "" : "--set " + shell_word(limit.advice);
-  if (limit.cause == Bottleneck::Cause::kRetries) {
-    return text + fmt::format(
-                      " Retries are about {} of these requests, and first attempts alone would "
-                      "fit. Limit the retries{}.",
-                      whole_percent(limit.repeated_share),
-                      advice.empty() ? "" : ": " + advice);
-  }
-  if (limit.cause == Bottleneck::Cause::kHotKey) {
-    return text + fmt::format(
-                      " Its keys get {} of the requests of {}, so more instances would not help. "
-                      "Cache or spread the popular keys{}.",
-                      whole_percent(limit.instance_share),
-                      limit.component,
-                      limit.hot_key.empty() ? "" : ", above all key " + limit.hot_key);
-  }
-  if (limit.repeated_share >= kWorthAWord) {
-    text += fmt::format(" Retries are about {} of these requests.",
-                        whole_percent(limit.repeated_share));
-  }
-  return text + (advice.empty() ? "" : fmt::format(" To bring it to about 70%: {}.", advice));
+  return has_callers;
 }
 
 std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
@@ -69,14 +39,30 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
   if (limit.level < kWorthAWord) {
     return "";
   }
+  const auto* const owner = find_in(result.components, limit.component, &ComponentResult::name);
+  const auto* const instance =
+      owner == nullptr ? nullptr
+                       : find_in(owner->instances, limit.address, &InstanceResult::address);
+  const auto* const resource =
+      instance == nullptr ? nullptr
+                          : find_in(instance->resources, limit.resource, &ResourceResult::name);
+  if (const std::optional<Phase> full =
+          resource == nullptr ? std::nullopt : hidden_phase(*resource)) {
+    return fmt::format("The busiest part is {}: it was full from {} to {}.",
+                       resource_text(result, limit.address, limit.resource),
+                       moment_text(full->since),
+                       moment_text(std::min(full->until, result.duration)));
+  }
   std::string text = fmt::format("The busiest part is {}, {} busy{}",
                                  resource_text(result, limit.address, limit.resource),
                                  whole_percent(limit.level),
                                  result.steady ? "" : " at its peak");
-  if (limit.full_at) {
+  if (limit.full_at && *limit.full_at >= 0.001) {
     text += fmt::format("; it would be full at about {}, {} times this load",
                         with_unit(two_digits(*limit.full_at), "1/s"),
                         with_prefix(two_digits(limit.times_the_load)));
+    text += is_behind_a_cache(result, limit.component) ? ", if its cache misses grow with the load"
+                                                       : "";
   } else if (limit.is_unsure) {
     text += "; too many requests fail to tell when it would be full";
   }
@@ -122,21 +108,28 @@ std::string overload_text(const RunResult& result, const Overload& overload) {
                      with_unit(overload.capacity_per_second, "1/s"));
 }
 
-std::string bottleneck_text(const RunResult& result) {
+std::string bottleneck_text(const RunResult& result, const Cause* told) {
   const std::optional<Bottleneck>& limit = result.bottleneck;
-  if (result.overloads.empty()) {
-    const std::string text = limit ? headroom_text(result, *limit) : "";
-    return text.empty() ? text : text + abandoned_text(result);
+  const bool is_related = told == nullptr || (limit && told->component == limit->component);
+  std::string text;
+  if (result.overloads.empty() && limit && (told == nullptr || (is_related && limit->full_at))) {
+    text = " " + headroom_text(result, *limit);
   }
-  const bool is_explained = limit && limit->overload;
-  std::string text =
-      is_explained ? overload_text(result, *limit->overload) + cause_text(result, *limit) : "";
   for (const Overload& overload : result.overloads) {
-    if (!is_explained || overload != *limit->overload) {
-      text += (text.empty() ? "" : " ") + overload_text(result, overload);
+    if (told != nullptr && told->limit && told->limit->overload == overload) {
+      continue;
+    }
+    if (is_related && limit && limit->overload == overload) {
+      text.insert(0, " " + overload_text(result, overload) + remedy_text(result, *limit));
+    } else {
+      text += " " + overload_text(result, overload) +
+              (text.empty()
+                   ? senders_text(result, overload.component, {overload.since, result.duration})
+                   : "");
     }
   }
-  return text + abandoned_text(result);
+  text += abandoned_text(result);
+  return text.erase(0, text.find_first_not_of(' '));
 }
 
 std::string growing_backlog_text(const RunResult& result) {
@@ -146,6 +139,87 @@ std::string growing_backlog_text(const RunResult& result) {
     }
   }
   return "";
+}
+
+std::string resource_text(const RunResult& result,
+                          const std::string& address,
+                          const std::string& resource) {
+  std::string owner = address;
+  for (const ComponentResult& component : result.components) {
+    if (component.instances.size() == 1 &&
+        (address == component.instances.front().address ||
+         address == component.instances.front().address + "." + resource)) {
+      owner = component.name;
+    }
+    if (resource == "replicas" && address.starts_with(component.name + "[")) {
+      owner = component.name;  // all instances share it
+    }
+  }
+  const bool is_plain = resource.empty() || resource == "cores" || resource == "servers" ||
+                        resource == "vcpus" || owner.ends_with("." + resource);
+  return is_plain ? owner : owner + "." + resource;
+}
+
+std::string remedy_text(const RunResult& result, const Bottleneck& limit) {
+  constexpr double kWorthAWord = 0.1;
+  std::string text;
+  if (!limit.symptom.empty()) {
+    text = fmt::format(" The cause is {}, which is {} busy.",
+                       resource_text(result, limit.address, limit.resource),
+                       whole_percent(limit.level));
+  }
+  const std::string advice = limit.advice.empty() ? "" : "--set " + shell_word(limit.advice);
+  if (limit.cause == Bottleneck::Cause::kRetries) {
+    return text + fmt::format(
+                      " Retries are about {} of these requests, and first attempts alone would "
+                      "fit.{}",
+                      whole_percent(limit.repeated_share),
+                      advice.empty() ? "" : " Limit the retries: " + advice + ".");
+  }
+  if (limit.cause == Bottleneck::Cause::kHotKey) {
+    return text + fmt::format(
+                      " Its keys get {} of the requests of {}, so more instances would not help. "
+                      "Cache or spread the popular keys{}.",
+                      whole_percent(limit.instance_share),
+                      limit.component,
+                      limit.hot_key.empty() ? "" : ", above all key " + limit.hot_key);
+  }
+  if (limit.instance_share > 0) {
+    text +=
+        fmt::format(" The placement gives it {} of the requests of {}, although no key stands out.",
+                    whole_percent(limit.instance_share),
+                    limit.component);
+  }
+  if (limit.repeated_share >= kWorthAWord) {
+    text += fmt::format(" Retries are about {} of these requests.",
+                        whole_percent(limit.repeated_share));
+  }
+  return text + (advice.empty() ? "" : fmt::format(" To bring it to about 70%: {}.", advice));
+}
+
+std::string senders_text(const RunResult& result, const std::string& component, Phase phase) {
+  const auto main_sender = [&](const std::string& name) -> std::optional<Sender> {
+    const auto* const receiver = find_in(result.components, name, &ComponentResult::name);
+    const std::vector<Sender> senders =
+        receiver == nullptr ? std::vector<Sender>() : senders_in(*receiver, phase);
+    return senders.size() > 1 && senders.front().share >= 0.6 ? std::optional(senders.front())
+                                                              : std::nullopt;
+  };
+  const std::optional<Sender> most = main_sender(component);
+  if (!most) {
+    return "";
+  }
+  const std::optional<Sender> before =
+      most->share > 0.9 ? main_sender(most->component) : std::nullopt;
+  return fmt::format(
+      " {} of the calls to {} are {} from {}{}.",
+      whole_percent(most->share),
+      component,
+      most->operation,
+      most->component,
+      before && before->share > 0.9
+          ? fmt::format(", which mostly serves {} for {}", before->operation, before->component)
+          : "");
 }
 
 }  // namespace napkin::reports

@@ -9,10 +9,11 @@
 
 #include <fmt/format.h>
 
+#include "reports/fault_impact.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
-#include "sim/stats/outage.h"
+#include "sim/stats/event_match.h"
 
 namespace napkin::reports {
 
@@ -80,19 +81,24 @@ std::string default_text(const RunResult& result,
 
 using Lines = std::multimap<std::chrono::nanoseconds, std::string>;
 
-/// Adds a sentence for each of the `count` most important decisions between two times.
+/// Adds a sentence for each of the `count` most important decisions after a fault, besides the one
+/// that its own line names.
 void add_decisions(const RunResult& result,
-                   std::chrono::nanoseconds since,
-                   std::chrono::nanoseconds until,
+                   const FaultImpact& impact,
                    std::size_t count,
                    Lines& lines) {
+  const ComponentDecision* const ending = ending_decision(result, impact);
   std::map<std::size_t, const Telling*> chosen;  // by the index of the decision
   for (const Telling& telling : kTellings) {
     std::set<std::string> told;
+    if (ending != nullptr && ending->type == telling.type) {
+      told.insert(ending->component);
+    }
     for (std::size_t index = 0; index < result.decisions.size(); ++index) {
       const ComponentDecision& decision = result.decisions[index];
-      if (decision.type == telling.type && decision.time >= since && decision.time < until &&
-          chosen.size() < count && told.insert(decision.component).second) {
+      if (decision.type == telling.type && decision.time >= impact.fault->since &&
+          decision.time < impact.next && chosen.size() < count &&
+          told.insert(decision.component).second) {
         chosen.emplace(index, &telling);
       }
     }
@@ -111,17 +117,6 @@ void add_change(const RunResult& result, Lines& lines) {
   if (change != result.timeline.end()) {
     lines.emplace(change->since, event_text(*change));
   }
-}
-
-/// The first fault of each moment.
-std::map<std::chrono::nanoseconds, const TimelineEvent*> faults_by_time(const RunResult& result) {
-  std::map<std::chrono::nanoseconds, const TimelineEvent*> faults;
-  for (const TimelineEvent& event : result.timeline) {
-    if (event.is_fault()) {
-      faults.emplace(event.since, &event);
-    }
-  }
-  return faults;
 }
 
 }  // namespace
@@ -152,14 +147,11 @@ std::string decision_defaults(const RunResult& result, const ComponentDecision& 
 
 std::vector<std::string> fault_story(const RunResult& result) {
   constexpr std::size_t kLinesMax = 5;
-  constexpr std::size_t kFaultsMax = 3;
-  auto faults = faults_by_time(result);
+  const std::vector<FaultImpact> faults = fault_impacts(result);
   if (faults.empty()) {
     return {};
   }
-  if (faults.size() > kFaultsMax) {  // the story of the first one stands for all
-    faults.erase(std::next(faults.begin()), faults.end());
-  }
+
   std::string losses;
   for (const ComponentResult& component : result.components) {
     const NamedValue* const lost =
@@ -173,13 +165,16 @@ std::vector<std::string> fault_story(const RunResult& result) {
   }
   const std::size_t each = (kLinesMax - (losses.empty() ? 1 : 2)) / faults.size();
   Lines told;
-  for (const auto& [since, fault] : faults) {
-    const auto next = faults.upper_bound(since);
-    const auto until = next == faults.end() ? std::chrono::nanoseconds::max() : next->first;
-    const bool tells_end = faults.size() > 1 && fault->until && *fault->until < result.duration;
-    told.emplace(since,
-                 event_text(*fault) + (tells_end ? ", until " + moment_text(*fault->until) : ""));
-    add_decisions(result, since, until, each, told);
+  for (const FaultImpact& impact : faults) {
+    const TimelineEvent& fault = *impact.fault;
+    const auto end = end_of(result, fault);
+    const bool tells_end = (faults.size() > 1 || impact.operation != nullptr) &&
+                           end > fault.since && end < result.duration;
+    std::string felt = impact_text(result, impact);
+    felt = felt.empty() ? "" : ". " + felt.substr(0, felt.size() - 1);
+    told.emplace(fault.since,
+                 event_text(fault) + (tells_end ? ", until " + moment_text(end) : "") + felt);
+    add_decisions(result, impact, each - (felt.empty() || each == 0 ? 0 : 1), told);
   }
   if (faults.size() > 1 && told.size() > faults.size()) {
     add_change(result, told);
@@ -190,44 +185,9 @@ std::vector<std::string> fault_story(const RunResult& result) {
   if (!losses.empty()) {
     lines.push_back(losses);
   }
-  return lines.size() > faults.size() ? lines : std::vector<std::string>();
-}
-
-std::string outage_story(const RunResult& result) {
-  constexpr double kRequestsMin = 10;  // that show the usual service
-  const auto faults = faults_by_time(result);
-  if (faults.size() != 1) {
-    return "";
-  }
-  const std::chrono::nanoseconds fault = faults.begin()->first;
-  std::string text;
-  double most = 0;
-  for (const OperationResult& operation : result.operations) {
-    const auto width =
-        std::max(operation.latencies.windows().width(), operation.failures.windows().width());
-    const UsualService usual =
-        usual_service(operation, std::min(result.warm_up, fault / 2), fault / width * width);
-    const OperationOutage outage = outage_of(result, operation, fault, usual);
-    if (usual.requests < kRequestsMin || outage.failed + outage.slow <= most) {
-      continue;
-    }
-    most = outage.failed + outage.slow;
-    const auto count = [](double requests) {
-      return grouped(static_cast<std::uint64_t>(std::ceil(requests)));
-    };
-    text = fmt::format("Outage of {}: {}{}; {} failed{}{}.",
-                       operation.name,
-                       moment_text(outage.length),
-                       outage.goes_on ? " or more" : "",
-                       count(outage.failed),
-                       outage.slow > 0 ? fmt::format(", {} took over {}",
-                                                     count(outage.slow),
-                                                     duration(two_digits(static_cast<double>(
-                                                         usual.slow_after_ns.value_or(0)))))
-                                       : "",
-                       result.replications > 1 ? " in a run" : "");
-  }
-  return text;
+  return lines.size() > faults.size() || std::ranges::any_of(faults, &FaultImpact::is_judged)
+             ? lines
+             : std::vector<std::string>();
 }
 
 }  // namespace napkin::reports

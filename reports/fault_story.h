@@ -22,12 +22,8 @@ namespace napkin::reports {
 [[nodiscard]] std::string decision_defaults(const RunResult& result,
                                             const ComponentDecision& decision);
 
-/// The first fault and the decisions that followed it, in at most five lines. Empty if no component
-/// decided anything after a fault.
+/// One line for each fault with what users felt, and a few for the decisions that followed. Empty
+/// if there is nothing to say besides the faults themselves.
 [[nodiscard]] std::vector<std::string> fault_story(const RunResult& result);
-
-/// The outage of the operation that suffered most, compared with the time before the fault. Empty
-/// without an outage, or if faults began at several times.
-[[nodiscard]] std::string outage_story(const RunResult& result);
 
 }  // namespace napkin::reports

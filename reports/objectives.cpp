@@ -56,8 +56,13 @@ std::string interval_text(const ExpectationResult& objective) {
 Table objectives_table(const RunResult& result, std::size_t rows_max) {
   Table table({{"", kLeft}, {"", kLeft, 20}, {"", kRight, 8}, {"", kRight}, {"", kLeft}});
   const std::vector<const ExpectationResult*> objectives = by_urgency(result);
-  for (std::size_t index = 0; index < std::min(rows_max, objectives.size()); ++index) {
+  std::size_t hidden = 0;
+  for (std::size_t index = 0; index < objectives.size(); ++index) {
     const ExpectationResult& objective = *objectives[index];
+    if (index >= rows_max && !is_about_correctness(objective)) {
+      ++hidden;
+      continue;
+    }
     const JudgedLine line = judged_line(objective);
     const std::optional<double> used = used_of_limit(objective);
     const Colour colour = colour_of(line.word);
@@ -71,8 +76,8 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
       table.add_note("  " + printable(line.reason));
     }
   }
-  if (objectives.size() > rows_max) {
-    table.add_note(fmt::format("and {} more, with -v", objectives.size() - rows_max));
+  if (hidden > 0) {
+    table.add_note(fmt::format("and {} more, with -v", hidden));
   }
   return table;
 }

@@ -1,12 +1,21 @@
+# Appends a source to `sources` that defines the constant `name` of `header` as the text of a file.
+function(napkin_embed_text input header name)
+  get_filename_component(stem "${input}" NAME_WE)
+  set(output "${CMAKE_CURRENT_BINARY_DIR}/${stem}_text.cpp")
+  set(input "${PROJECT_SOURCE_DIR}/${input}")
+  set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_text.cmake")
+  add_custom_command(OUTPUT "${output}"
+    COMMAND ${CMAKE_COMMAND} -D "input=${input}" -D "header=${header}" -D "name=${name}" -D "output=${output}" -P "${embed}"
+    DEPENDS "${input}" "${embed}" VERBATIM)
+  napkin_compile_alone("${output}")
+  set(sources ${sources} "${output}" PARENT_SCOPE)
+endfunction()
+
 # An object library: what registers itself must not be dropped by the linker.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 if(sources)
-  set(prices "${PROJECT_SOURCE_DIR}/scenarios/prices.csv")
-  set(embedded "${CMAKE_CURRENT_BINARY_DIR}/price_table.cpp")
-  set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_prices.cmake")
-  add_custom_command(OUTPUT "${embedded}"
-    COMMAND ${CMAKE_COMMAND} -D "prices=${prices}" -D "output=${embedded}" -P "${embed}"
-    DEPENDS "${prices}" "${embed}" VERBATIM)
+  napkin_embed_text(scenarios/prices.csv sim/component/price_list.h napkin::kPriceTable)
+  napkin_embed_text(models/vocabulary.txt sim/schema/vocabulary.h napkin::kVocabulary)
 
   set(folder "${PROJECT_SOURCE_DIR}/models/products")
   file(GLOB products CONFIGURE_DEPENDS "${folder}/*.yaml")
@@ -16,7 +25,7 @@ if(sources)
     COMMAND ${CMAKE_COMMAND} -D "products=${folder}" -D "output=${product_files}" -P "${embed}"
     DEPENDS ${products} "${embed}" VERBATIM)
 
-  add_library(napkin_sim OBJECT ${sources} "${embedded}" "${product_files}")
+  add_library(napkin_sim OBJECT ${sources} "${product_files}")
   napkin_compile_alone("${product_files}")
   napkin_precompile(napkin_sim commands)
   napkin_compile_together(napkin_sim WHOLE_FOLDERS)

@@ -52,8 +52,8 @@ ChangeLimit read_change_limit(std::string_view text) {
     limit.limit = trimmed(text.substr(sign + 1));
   }
   if (limit.value.empty() || !parse_any_quantity(size_of(limit.limit))) {
-    throw std::invalid_argument(quote(text) +
-                                " is not a limit on a change; write such as \"p99(send) > +10%\"");
+    throw std::invalid_argument(
+        quote(text) + " is not a limit on a change; for example, write \"p99(send) > +10%\"");
   }
   return limit;
 }

@@ -9,6 +9,7 @@
 
 #include "cli/command.h"
 #include "cli/help/help_topics.h"
+#include "cli/help/main_things.h"
 #include "cli/process/exit_status.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
@@ -19,17 +20,34 @@ namespace napkin::cli {
 
 namespace {
 
-std::string overview(const std::vector<HelpTopic>& topics) {
+/// Arguments of `napkin help`.
+struct HelpArguments {
+  std::string word;
+  bool all = false;
+  bool brief = false;
+};
+
+std::string overview(const std::vector<HelpTopic>& topics, bool all) {
   std::string text = "napkin help TOPIC explains a kind of component or a part of a scenario:\n\n";
-  for (const HelpTopic& topic : topics) {
-    text += name_row(topic.name, topic.about, 20);
+  const std::vector<std::string> kinds = main_kinds();
+  for (const std::string& kind : kinds) {
+    text += name_row(kind, find_in(topics, kind, &HelpTopic::name)->about, 20);
   }
-  return text +
-         "\nFor a command: napkin COMMAND --help. For all kinds and measures: napkin list.\n";
+  text += "\n";
+  for (const HelpTopic& topic : topics) {
+    if (find_in(kinds, topic.name) == nullptr && (all || topic.is_main)) {
+      text += name_row(topic.name, topic.about, 20);
+    }
+  }
+  return text + (all ? "" : "\nData structures, special kinds and products: napkin help --all.") +
+         "\nThe core language on one page: napkin help --brief.\n"
+         "A word that you know from elsewhere: napkin help readinessProbe.\n"
+         "For a command: napkin COMMAND --help. For measures and scenarios: napkin list.\n";
 }
 
-std::string explained(const HelpTopic& topic) {
-  std::string text = topic.name + "\n\n" + topic.text;
+std::string explained(const HelpTopic& topic, bool all) {
+  std::string text =
+      topic.name + "\n\n" + (all || topic.short_text.empty() ? topic.text : topic.short_text);
   const std::string_view example = example_of(topic.name);
   if (!example.empty()) {
     text += fmt::format("\nExample (napkin init NAME --from help/{}):\n\n{}", topic.name, example);
@@ -44,18 +62,32 @@ int unknown(const std::string& word, const std::vector<HelpTopic>& topics) {
   return refuse("there is no help on " + quote(word), hint + "\n  See: napkin help");
 }
 
-int help(const std::string& word) {
+int help(const HelpArguments& arguments) {
+  const std::string& word = arguments.word;
+  if (arguments.brief) {
+    if (!word.empty() || arguments.all) {
+      throw UsageError(
+          "napkin: --brief covers the whole language; write only napkin help --brief.\n");
+    }
+    fmt::print("{}", kBriefHelp);
+    return kMet;
+  }
+  const std::string meanings = help_on_word(word);
   const std::vector<HelpTopic> topics = help_topics();
   if (word.empty()) {
-    std::fputs(overview(topics).c_str(), stdout);
+    std::fputs(overview(topics, arguments.all).c_str(), stdout);
   } else if (const HelpTopic* const topic = find_in(topics, word, &HelpTopic::name)) {
-    std::fputs(explained(*topic).c_str(), stdout);
+    std::fputs(explained(*topic, arguments.all).c_str(), stdout);
   } else if (const Command* const command = find_in(program().commands, word, &Command::name)) {
     std::fputs(help_of(program(), *command).c_str(), stdout);
   } else if (const std::string text = help_on_key(word, topics); !text.empty()) {
-    std::fputs(text.c_str(), stdout);
+    fmt::print("{}{}{}", text, meanings.empty() ? "" : "\n", meanings);
   } else if (const HelpTopic* const meant = find_in(topics, topic_for(word), &HelpTopic::name)) {
-    fmt::print("{}: see {}\n\n{}", word, meant->name, explained(*meant));
+    fmt::print("{}\n{}",
+               meanings.empty() ? fmt::format("{}: see {}\n", word, meant->name) : meanings,
+               explained(*meant, arguments.all));
+  } else if (!meanings.empty()) {
+    std::fputs(meanings.c_str(), stdout);
   } else {
     return unknown(word, topics);
   }
@@ -63,11 +95,13 @@ int help(const std::string& word) {
 }
 
 Command help_command() {
-  const auto word = std::make_shared<std::string>();
+  const auto arguments = std::make_shared<HelpArguments>();
   Command command{.name = "help",
                   .about = "Explain a kind, a part of a scenario, a command",
-                  .run = [word] { return help(*word); }};
-  command.add("topic", word.get(), "Such as cache, timeline, laws, check", {.type = "TOPIC"});
+                  .run = [arguments] { return help(*arguments); }};
+  command.add("topic", &arguments->word, "Such as cache, timeline, laws, check", {.type = "TOPIC"});
+  command.add("--all", &arguments->all, "Show all topics, or all keys of a kind");
+  command.add("--brief", &arguments->brief, "Print the core language on one page");
   return command;
 }
 

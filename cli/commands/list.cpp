@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "cli/command.h"
+#include "cli/help/main_things.h"
 #include "cli/help/scenario_topics.h"
 #include "cli/process/exit_status.h"
 #include "reports/files/format_registry.h"
@@ -36,9 +37,19 @@ struct ListSection {
   std::vector<Entry> (*entries)();
 };
 
+std::vector<Entry> main_kind_entries() {
+  return collected(main_kinds(), [](const std::string& name) {
+    return Entry(name, ComponentKinds::find(name)->keys().about);
+  });
+}
+
 std::vector<Entry> kinds() {
-  return collected(ComponentKinds::all(),
-                   [](const auto* kind) { return Entry(kind->name, kind->keys().about); });
+  std::vector<Entry> entries = main_kind_entries();
+  entries.emplace_back("Data structures and special kinds", "");
+  for (const ComponentKind* const kind : ComponentKinds::all()) {
+    add_once(entries, Entry(kind->name, kind->keys().about));
+  }
+  return entries;
 }
 
 std::vector<Entry> product_entries() {
@@ -153,8 +164,16 @@ std::string text_of(const ListSection& section) {
 
 int list(const std::string& wanted) {
   std::string text;
+  if (wanted.empty()) {
+    text = text_of({"", "The main kinds of component: napkin help KIND", main_kind_entries}) +
+           "\nMore lists: napkin list NAME, or napkin list all\n";
+    for (const ListSection& section : kSections) {
+      const std::string title = section.title;
+      text += name_row(section.name, title.substr(0, title.find(':')), 24);
+    }
+  }
   for (const ListSection& section : kSections) {
-    if (wanted.empty() || wanted == section.name) {
+    if (wanted == "all" || wanted == section.name) {
       text += (text.empty() ? "" : "\n") + text_of(section);
     }
   }
@@ -169,7 +188,10 @@ Command list_command() {
   Command command{.name = "list",
                   .about = "List kinds, laws, scenarios and so on",
                   .run = [wanted] { return list(*wanted); }};
-  command.add("what", wanted.get(), "Print only this list", {.type = "LIST", .choices = names});
+  command.add("what",
+              wanted.get(),
+              "Print only this list",
+              {.type = "LIST", .choices = joined(names, {"all"})});
   return command;
 }
 

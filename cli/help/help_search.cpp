@@ -1,8 +1,8 @@
 // Finds the help page for a word, for `napkin help`.
 
 #include <algorithm>
-#include <array>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,36 +12,11 @@
 #include "sim/component/component_kind.h"
 #include "sim/scenario/product.h"
 #include "sim/schema/help.h"
+#include "sim/schema/vocabulary.h"
 
 namespace napkin::cli {
 
 namespace {
-
-struct Synonyms {
-  std::string_view topic;
-  std::string_view words;  ///< separated by spaces, with a space at both ends
-};
-
-constexpr std::array kSynonyms = {
-    Synonyms{"controller", " autoscaling autoscale autoscaler scaling scale "},
-    Synonyms{"timeline",
-             " fault faults failure failures chaos "
-             "failover outage partition crash kill "},
-    Synonyms{"expect",
-             " cost objective objectives slo sla percentile percentiles latency measure measures "
-             "p50 p95 p99 p999 "},
-    Synonyms{"laws", " law distribution distributions zipf exponential lognormal "},
-    Synonyms{"units", " unit quantity quantities "},
-    Synonyms{"arrivals", " load rate rps qps arrival poisson spike spikes "},
-    Synonyms{"breaker", " circuit circuit_breaker circuit-breaker "},
-    Synonyms{"retry", " retries backoff jitter "},
-    Synonyms{"connections", " pool connection_pool lock locks "},
-    Synonyms{"tcp", " nagle nodelay no_delay "},
-    Synonyms{"regions", " zone zones datacenter "},
-    Synonyms{"machines", " price prices pricing bill "},
-    Synonyms{"links", " network link "},
-    Synonyms{"run", " seed duration budget budgets replications "},
-};
 
 /// Looks for the key in a declaration and below it. Skips parts that have their own topic.
 const KeyInfo* find_key(const DeclarationInfo& topic, std::string_view name) {
@@ -61,12 +36,12 @@ std::string_view topic_for(std::string_view word) {
   if (const Product* const product = product_for(word)) {
     return product->name;
   }
-  const std::string wanted = " " + std::string(word) + " ";
-  const bool is_word = !word.empty() && word.find(' ') == std::string_view::npos;
-  const auto found = std::ranges::find_if(kSynonyms, [&](const Synonyms& one) {
-    return is_word && one.words.find(wanted) != std::string_view::npos;
-  });
-  return found == kSynonyms.end() ? kind_for(word) : found->topic;
+  if (const std::string_view kind = kind_for(word); !kind.empty()) {
+    return kind;
+  }
+  const auto found = std::ranges::find_if(
+      vocabulary(), [word](const Term& one) { return one.key.empty() && one.has_word(word); });
+  return found == vocabulary().end() ? "" : found->places.front();
 }
 
 std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& topics) {
@@ -95,6 +70,32 @@ std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& top
   return result.empty()
              ? result
              : result + fmt::format("\nSee: napkin help {}\n", found.front().second.front());
+}
+
+std::string help_on_word(std::string_view word) {
+  std::string text;
+  for (const Term& term : vocabulary()) {
+    if (term.has_word(word)) {
+      constexpr std::size_t kPlacesMax = 8;
+      const auto named =
+          std::span(term.places).first(term.places.size() > kPlacesMax ? 2 : term.places.size());
+      const std::string places = fmt::format(
+          "{}{}",
+          fmt::join(named, ", "),
+          term.is_of_all_kinds || named.size() < term.places.size() ? " and other kinds" : "");
+      const std::string accepted =
+          term.common_name.empty() ? "" : fmt::format(" You may also write {}.", term.common_name);
+      text +=
+          wrap(term.key.empty()
+                   ? fmt::format("See {}: {}.", places, term.meaning)
+                   : fmt::format(
+                         "In {}, the key is {}: {}.{}", places, term.key, term.meaning, accepted),
+               80,
+               2) +
+          "\n";
+    }
+  }
+  return text;
 }
 
 }  // namespace napkin::cli

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/help/main_things.h"
 #include "cli/help/product_topics.h"
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
@@ -16,6 +17,7 @@
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
 #include "sim/schema/help.h"
+#include "sim/schema/vocabulary.h"
 #include "sim/spec/scenario_keys.h"
 #include "teaching/shipped_scenarios.h"
 
@@ -160,7 +162,7 @@ std::string swarm_topic_text() {
           kWidth) +
       "\n\n" +
       wrap(
-          "With --recovery, faults of every manner hit any part, or one host or zone dies for good "
+          "With --recovery, faults of every kind hit any part, or one host or zone dies for good "
           "if the system is redundant against that. In the last fifth of the run, each flow, error "
           "count and level must be as in a run without faults. If not, both runs are repeated up "
           "to 64 times as long. The keys stay as they are written.",
@@ -274,12 +276,60 @@ std::string actions_text(const std::vector<const ComponentKind*>& kinds) {
   return text.empty() ? text : "\nActions of a component in the timeline:\n\n" + text;
 }
 
+/// The other names that the keys of a place accept; empty if there are none.
+std::string common_names_text(const std::string& place, const DeclarationInfo& declaration) {
+  std::vector<std::string> names;
+  for (const KeyInfo& key : declaration.keys) {
+    for (const std::string& name : common_names_of(place, key.name)) {
+      names.push_back(name + " for " + key.name);
+    }
+  }
+  return names.empty()
+             ? ""
+             : "\n" + wrap(fmt::format("Also accepted: {}.", fmt::join(names, ", ")), kWidth) +
+                   "\n";
+}
+
+/// The main keys in full, and the names of the others. The main keys of a structure are its own,
+/// and not those of its servers, which most kinds have.
+std::string main_keys_text(const ComponentKind& kind) {
+  const std::vector<std::string> main = main_keys_of(kind.name);
+  const std::vector<const ComponentKind*> kinds = ComponentKinds::all();
+  const bool is_structure = structures::StructureKinds::find(kind.name) != nullptr;
+  DeclarationInfo shown = kind.keys();
+  std::vector<std::string> others;
+  std::erase_if(shown.keys, [&](const KeyInfo& key) {
+    const auto has_it = [&key](const ComponentKind* one) {
+      return one->keys().find(key.name) != nullptr;
+    };
+    const bool is_main =
+        key.required ||
+        (is_structure ? key.name == "shards" || key.name == "replicas" ||
+                            2 * std::ranges::count_if(kinds, has_it) < std::ssize(kinds)
+                      : main.empty() || find_in(main, key.name) != nullptr);
+    if (!is_main) {
+      others.push_back(key.name);
+    }
+    return !is_main;
+  });
+  others = joined(others, declaration_of<PartKeys>().info().names());
+  std::string rest = fmt::format("More keys: {}.", fmt::join(others, ", "));
+  if (const auto actions = collected(kind.actions(), &PartAction::name); !actions.empty()) {
+    rest += fmt::format(" Actions in the timeline: {}.", fmt::join(actions, ", "));
+  }
+  return help_text(shown) + "\n" +
+         wrap(fmt::format("{} See napkin help {} --all.", rest, kind.name), kWidth) + "\n";
+}
+
 std::string first_line(const std::string& text) {
   return text.substr(0, text.find('\n'));
 }
 
 std::vector<HelpTopic> section_topics(const DeclarationInfo& scenario) {
-  std::vector<HelpTopic> topics{{"scenario", scenario.about, scenario_text(scenario), &scenario}};
+  std::vector<HelpTopic> topics{{"scenario",
+                                 scenario.about,
+                                 scenario_text(scenario) + common_names_text("scenario", scenario),
+                                 &scenario}};
   for (const KeyInfo& key : scenario.keys) {
     if (const DeclarationInfo* const nested = key.value.object()) {
       const std::string actions = key.name == "timeline" ? actions_text(ComponentKinds::all()) : "";
@@ -325,11 +375,15 @@ std::vector<HelpTopic> help_topics() {
   }
   for (const ComponentKind* const kind : ComponentKinds::all()) {
     const DeclarationInfo& keys = kind->keys();
+    const std::string notes =
+        common_names_text(kind->name, keys) + products_text(kind->name) + operations_text(*kind);
     topics.push_back({kind->name,
                       first_line(keys.about),
-                      help_text(keys) + key_rows_of(declaration_of<PartKeys>().info()) +
-                          products_text(kind->name) + operations_text(*kind) + actions_text({kind}),
-                      &keys});
+                      help_text(keys) + key_rows_of(declaration_of<PartKeys>().info()) + notes +
+                          actions_text({kind}),
+                      &keys,
+                      main_keys_text(*kind) + notes,
+                      std::ranges::count(main_kinds(), kind->name) > 0});
   }
   return joined(std::move(topics), product_topics());
 }

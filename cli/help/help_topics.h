@@ -14,6 +14,8 @@ struct HelpTopic {
   std::string about;                      ///< one line
   std::string text;                       ///< wrapped at 80 columns, ends with a line feed
   const DeclarationInfo* keys = nullptr;  ///< the explained declaration, or null
+  std::string short_text{};               ///< with only the main keys; empty: the same as `text`
+  bool is_main = true;                    ///< false for products and special kinds
 };
 
 /// Adds `declaration` and those below it that are not in `found`. With `within_topic`, only those
@@ -32,6 +34,9 @@ void collect_declarations(const DeclarationInfo& declaration,
 
 /// The help text of a key and the topics that contain it; empty if no topic has such a key.
 [[nodiscard]] std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& topics);
+
+/// The keys and topics that a word of the field stands for; empty if there are none.
+[[nodiscard]] std::string help_on_word(std::string_view word);
 
 /// An example scenario for the topic that can be run; empty if there is none.
 [[nodiscard]] std::string_view example_of(std::string_view topic);

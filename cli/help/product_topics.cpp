@@ -53,7 +53,8 @@ std::string product_text(const Product& product) {
 
 std::vector<HelpTopic> product_topics() {
   return collected(products(), [](const Product& product) {
-    return HelpTopic{product.name, "product: " + product.title, product_text(product)};
+    return HelpTopic{
+        product.name, "product: " + product.title, product_text(product), nullptr, "", false};
   });
 }
 

@@ -117,7 +117,7 @@ class ManifestReader {
                        fmt::format("expected a {}number from 0 to 10000, found {}",
                                    is_whole ? "whole " : "",
                                    node.is_scalar() ? quote(text) : std::string(shape_of(node))),
-                       is_whole ? "write such as 3" : "write cores such as 2 or 0.5");
+                       is_whole ? "for example, write 3" : "write cores such as 2 or 0.5");
     return std::nullopt;
   }
 

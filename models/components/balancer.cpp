@@ -28,7 +28,8 @@ void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
     options.check->check_call(options.to, places);
   }
   if (options.eject && options.fleet.eject_for == Duration::zero()) {
-    places.error("eject", "eject has no effect with eject_for: 0s", "write such as eject_for: 30s");
+    places.error(
+        "eject", "eject has no effect with eject_for: 0s", "for example, write eject_for: 30s");
   } else if (options.eject && options.fleet.balance == "by_number") {
     places.error("eject", "eject has no effect with balance: by_number", "remove eject");
   }
@@ -40,7 +41,7 @@ void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
     if (std::ranges::none_of(options.to, is_named)) {
       places.error("retry",
                    "not_idempotent has " + quote(name) + ", which is no operation of to",
-                   "write such as " + quote(options.to.front().operation));
+                   "for example, write " + quote(options.to.front().operation));
     }
   }
 }
@@ -201,6 +202,11 @@ void declare(Measures<Balancer>& measures) {
       .unit(QuantityKind::kNumber, "per request")
       .of_run(1)
       .help("messages sent for each request: one, and one for each retry");
+}
+
+std::vector<Safeguard> Balancer::safeguards() const {
+  const bool helps = !options_.check || (options_.check->every > 2s && !options_.check->call);
+  return {check_by_callers(), {Safeguard::Against::kDeadCallee, helps ? kQuickCheck : ""}};
 }
 
 }  // namespace napkin::components

@@ -46,6 +46,7 @@ class Balancer final : public WithClients<> {
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
   friend void declare(Measures<Balancer>& measures);

@@ -142,7 +142,7 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
   }
   Endpoint* chosen = uplink_->route(request, host(), nullptr);
   if (chosen == nullptr) {
-    co_return host().failure_of(*behind_, Status::kUnavailable);
+    co_return host().failure_of(*behind_, Status::kUnavailable, request.trace);
   }
   ++requests_;
   const Time began = now();

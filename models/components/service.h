@@ -53,6 +53,8 @@ class Service final : public ReplicaSet {
   /// Replicas on demand are chosen by the service alone.
   [[nodiscard]] bool places_requests() const override { return on_demand_ != nullptr; }
 
+  [[nodiscard]] bool starts_on_demand() const override { return on_demand_ != nullptr; }
+
   /// Begins a rolling deployment.
   void roll(const RollKeys& keys);
 
@@ -61,6 +63,7 @@ class Service final : public ReplicaSet {
   [[nodiscard]] std::string layout() const override;
   void restart_statistics() override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
   friend void declare(Measures<Service>& measures);

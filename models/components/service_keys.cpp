@@ -18,7 +18,7 @@ Value<Quantity> setting_value() {
   value.read = [](const Node& node, const ValueInfo&, const ReadContext& context) {
     Parsed<Quantity> read = node.is_scalar() ? parse_any_quantity(node.text()) : Parsed<Quantity>{};
     if (!read) {
-      context.diagnostics.error(node, "expected a number or a quantity", "write such as 5%");
+      context.diagnostics.error(node, "expected a number or a quantity", "for example, write 5%");
     }
     return read;
   };

@@ -134,7 +134,7 @@ class PriceRows {
   PriceRow read_row(const TableRow& row) {
     PriceRow read{std::string(row.at(columns_.item))};
     if (read.item.empty()) {
-      throw row.mistake(columns_.item, "the row has no item", "write such as m7g.large or *");
+      throw row.mistake(columns_.item, "the row has no item", "for example, write m7g.large or *");
     }
     read.item = currency_code(read.item) == kDollar ? std::string(kDollar) : read.item;
     if (!seen_.insert(in_capitals(read.item)).second) {
@@ -186,7 +186,8 @@ class PriceRows {
     }
     const std::string code = currency_code(text);
     if (code.empty()) {
-      throw row.mistake(column, "expected a currency, found " + quote(text), "write such as EUR");
+      throw row.mistake(
+          column, "expected a currency, found " + quote(text), "for example, write EUR");
     }
     if (!code_.empty() && code != code_) {
       throw row.mistake(column,
@@ -215,7 +216,7 @@ class PriceRows {
     if (!price || !(*price >= 0 && *price <= 1e9) ||
         (!sign.empty() && currency_code(sign).empty())) {
       throw row.mistake(
-          columns_.price, "expected a price, found " + quote(written), "write such as 0.07");
+          columns_.price, "expected a price, found " + quote(written), "for example, write 0.07");
     }
     note_currency(row, columns_.price, sign);
     return price;
@@ -236,7 +237,7 @@ class PriceRows {
       throw row.mistake(
           columns_.discount,
           "expected a discount from 0% to 100%, found " + quote(row.at(columns_.discount)),
-          "write such as 20%");
+          "for example, write 20%");
     }
     return *percent / 100;
   }

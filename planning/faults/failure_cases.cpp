@@ -21,7 +21,7 @@ namespace napkin {
 
 namespace {
 
-constexpr const char* kFailureExample = "write such as \"any 1 of web, rows, zone\"";
+constexpr const char* kFailureExample = "for example, write \"any 1 of web, rows, zone\"";
 
 /// One of the parts that may fail.
 struct Candidate {

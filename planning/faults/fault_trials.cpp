@@ -125,7 +125,7 @@ bool excuse_empty_places(const ScenarioPlan& plan, RunResult& result) {
 }  // namespace
 
 bool is_silent(const Experiment& experiment) {
-  return find_in(experiment.faults, Fault::Manner::kIsSilent, &Fault::manner) != nullptr;
+  return find_in(experiment.faults, HostFault::kPowerFailure, &Fault::manner) != nullptr;
 }
 
 Time time_of_failure(const ScenarioPlan& plan) {
@@ -210,11 +210,11 @@ Duration FaultTrials::affordable() const {
 
 FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
                                        const std::vector<std::string>& further) {
-  FaultTrial refusing = kill(failure, Fault::Manner::kRefuses, further);
+  FaultTrial refusing = kill(failure, HostFault::kCrash, further);
   if (refusing.sustained == Verdict::kMissed) {
     return refusing;
   }
-  FaultTrial silent = kill(failure, Fault::Manner::kIsSilent, further);
+  FaultTrial silent = kill(failure, HostFault::kPowerFailure, further);
   const bool is_worse = silent.sustained == refusing.sustained
                             ? silent.outage.failed + silent.outage.slow >
                                   refusing.outage.failed + refusing.outage.slow
@@ -223,7 +223,7 @@ FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
 }
 
 FaultTrial FaultTrials::kill(const FailureCase& failure,
-                             Fault::Manner manner,
+                             HostFault manner,
                              const std::vector<std::string>& further) {
   constexpr double kBusy = 0.8;
   constexpr int kLooksMax = 4;

@@ -72,7 +72,7 @@ class FaultTrials {
 
   /// `further` are settings of this trial alone.
   [[nodiscard]] FaultTrial kill(const FailureCase& failure,
-                                Fault::Manner manner,
+                                HostFault manner,
                                 const std::vector<std::string>& further = {});
 
   /// The worse trial of two: the parts refuse connections, and they are silent.

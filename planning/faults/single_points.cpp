@@ -32,7 +32,7 @@ ComponentTrial try_component(const std::string& name,
   std::ranges::sort(trial.addresses);
   const bool is_stable = judge_trial(faults.healthy()).verdict == Verdict::kMet;
   for (const std::string& address : trial.addresses) {
-    const FaultTrial killed = faults.kill({address, {address}}, Fault::Manner::kRefuses);
+    const FaultTrial killed = faults.kill({address, {address}}, HostFault::kCrash);
     const Outage& outage = killed.outage;
     trial.overloads = trial.overloads || (is_stable && trial.peers > 0 &&
                                           judge_trial(killed.result).verdict == Verdict::kMissed);

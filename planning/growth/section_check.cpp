@@ -71,7 +71,7 @@ class SectionChecker {
       Diagnostics mistakes;
       static_cast<void>(
           read_failure_cases(plan_, {}, survive.text(), mistakes, Sampling::kBusiest));
-      report(survive, mistakes.sorted(), "write such as any 1 of web, zone");
+      report(survive, mistakes.sorted(), "for example, write any 1 of web, zone");
     }
     check_vary();
   }

@@ -142,6 +142,17 @@ void add_call_remedies(const ComponentModel& component,
 std::vector<Remedy> remedies_for(const ScenarioPlan& plan, const RunResult& result) {
   const SystemModel model(plan);
   std::vector<Remedy> all;
+  for (const Cause& cause : result.causes) {
+    // Capacities get a range of values below.
+    const bool is_capacity = cause.limit && cause.advice == cause.limit->advice;
+    if (const std::size_t sign = cause.advice.find('=');
+        sign != std::string::npos && !is_capacity && cause.kind != CauseKind::kTimeout) {
+      const char* const relieves = cause.kind == CauseKind::kStaleView    ? "calls to a dead server"
+                                   : cause.kind == CauseKind::kLostWrites ? "lost writes"
+                                                                          : "wasted work";
+      all.push_back({cause.advice.substr(0, sign), {cause.advice.substr(sign + 1)}, relieves});
+    }
+  }
   for (const BusyResource& busy : busy_resources(result)) {
     add_capacity(model, busy, all);
   }

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/cause_json.h"
 #include "reports/files/format_registry.h"
 #include "reports/files/json.h"
 #include "reports/former_names.h"
@@ -329,12 +330,14 @@ Json scenario(const ScenarioIdentity& scenario) {
 }
 
 Json document(const RunResult& result) {
+  const auto cause = [&result](const Cause& one) { return cause_json(result, one); };
   const auto own = [&result](const ReplicationResult& one) { return replication(one, result); };
   const std::vector<NamedValue> values =
       joined(with_former_names(result.values, result.components), occupancies(result.components));
   return Json::Object{{"assumptions", result.assumptions},
                       {"audit", collected(result.audit, audit_line)},
                       {"bottleneck", result.bottleneck ? bottleneck(*result.bottleneck) : Json()},
+                      {"causes", collected(result.causes, cause)},
                       {"claims", collected(result.claims, claim)},
                       {"complete", result.complete},
                       {"components", collected(result.components, component)},

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "reports/answer.h"
+#include "reports/cause_text.h"
 #include "reports/html/markup.h"
 #include "reports/html/sections.h"
 #include "reports/objectives.h"
@@ -67,14 +68,16 @@ std::string failures_text(const RunView& view) {
       last == view.windows.rbegin() ? "The system does not recover." : "Then the system recovers.");
 }
 
-/// The story as markup, with the overloaded or busiest part in bold.
+/// The story as markup, with the cause, or the overloaded or busiest part, in bold.
 std::string story_markup(const RunView& view, const std::string& story) {
   std::string markup = escaped(with_place_names(view, story), 900);
   const auto& overloads = view.result->overloads;
   const std::optional<BusiestInstance> busiest = busiest_instance(*view.result);
-  const std::string address = !overloads.empty() ? overloads.front().address
-                              : busiest          ? busiest->instance->address
-                                                 : std::string();
+  const Cause* const cause = main_cause(*view.result);
+  const std::string address = cause != nullptr     ? cause->address
+                              : !overloads.empty() ? overloads.front().address
+                              : busiest            ? busiest->instance->address
+                                                   : std::string();
   const std::string name = escaped(place_name(*view.result, address));
   const std::size_t start = name.empty() ? std::string::npos : markup.find(name);
   return start == std::string::npos ? markup

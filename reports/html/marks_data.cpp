@@ -3,10 +3,13 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "reports/cause_text.h"
 #include "reports/decision_reasons.h"
 #include "reports/fault_story.h"
 #include "reports/html/replay_data.h"
+#include "reports/victim_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 
@@ -42,7 +45,7 @@ std::string since_fault(const RunResult& result, const ComponentDecision& decisi
   for (const TimelineEvent& event : result.timeline) {
     if (event.happened && !event.verb.past.empty() && event.since <= decision.time &&
         (last == nullptr || event.since > last->since) &&
-        component_at(result, event.target) == decision.component) {
+        event.components.contains(decision.component)) {
       last = &event;
     }
   }
@@ -51,6 +54,46 @@ std::string since_fault(const RunResult& result, const ComponentDecision& decisi
              : fmt::format("{} after {}",
                            duration(static_cast<double>((decision.time - last->since).count())),
                            event_clause(result, *last));
+}
+
+/// The victim of the main cause, and the first wrong answer of each checker.
+void add_harm(const RunResult& result, std::multimap<std::chrono::nanoseconds, Json>& marks) {
+  const auto add = [&marks](std::chrono::nanoseconds time,
+                            const std::string& component,
+                            const std::string& headline,
+                            const std::string& detail) {
+    marks.emplace(time,
+                  Json::Object{{"time", page_seconds(time)},
+                               {"type", "event"},
+                               {"component", printable(component)},
+                               {"text", printable(headline)},
+                               {"headline", printable(headline)},
+                               {"detail", printable(detail)}});
+  };
+  const Cause* const cause = main_cause(result);
+  if (cause != nullptr && cause->victim && cause->objective && cause->sample > 0) {
+    add(cause->victim->end,
+        cause->component,
+        fmt::format("A typical {} request {}",
+                    cause->victim->operation,
+                    cause->victim->failure.empty() ? "was slow" : "failed"),
+        fmt::format("{} {}",
+                    fmt::join(victim_story(result, *cause), " "),
+                    cause_text(result, *cause, false)));
+  }
+  for (const Cause& one : result.causes) {
+    const std::string checker =
+        one.objective ? result.expectations.at(*one.objective).measure.target : "";
+    const auto* const first =
+        find_in(result.values, "first_wrong_at(" + checker + ")", &NamedValue::name);
+    if (first != nullptr && result.replications == 1) {
+      add(std::min(std::chrono::nanoseconds{static_cast<std::int64_t>(first->value)},
+                   result.duration),
+          "",
+          checker + " found the first wrong answer",
+          cause_text(result, one, false));
+    }
+  }
 }
 
 Json decision_mark(const RunResult& result, const ComponentDecision& decision) {
@@ -97,6 +140,7 @@ Json marks_json(const RunView& view) {
   for (const ComponentDecision& decision : result.decisions) {
     marks.emplace(decision.time, decision_mark(result, decision));
   }
+  add_harm(result, marks);
   Json::Array all;
   for (auto& [time, mark] : marks) {
     all.push_back(std::move(mark));

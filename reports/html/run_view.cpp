@@ -8,6 +8,7 @@
 #include "reports/answer.h"
 #include "reports/terminal/over_time.h"
 #include "sim/measure/result_queries.h"
+#include "sim/stats/event_match.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::reports::html {
@@ -46,7 +47,10 @@ std::string state_text(const RunResult& result, const TimelineEvent& event) {
 void add_events(RunView& view) {
   const RunResult& result = *view.result;
   for (const TimelineEvent& event : result.timeline) {
-    const auto until = is_moment(event) ? event.since : event.until.value_or(result.duration);
+    // A planned change without an end would shade all later faults.
+    const bool is_mark =
+        is_moment(event) || (event.verb.is_planned && !event.until && event.since.count() > 0);
+    const auto until = is_mark ? event.since : end_of(result, event);
     const std::string state = state_text(result, event);
     if (!event.happened || event.since >= result.duration) {
       continue;

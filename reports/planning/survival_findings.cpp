@@ -167,8 +167,8 @@ Findings findings_of(const planning::SurvivalReport& report) {
   answer.say(outage_text(report.cases));
   if (std::ranges::any_of(report.cases, suffers_from_silence)) {
     answer.say(
-        "Callers keep calling a silent part until they count its timeouts or check it. If yours "
-        "do, write such as client: {timeouts: 3} in the component; see napkin help client.");
+        "Callers keep calling a silent part until they count its timeouts or check it. napkin why, "
+        "with the fault of that case, names the caller and tests a remedy.");
   }
   answer.add(table_of(report.cases));
   if (std::ranges::any_of(report.cases, has_slow_requests)) {

@@ -8,6 +8,7 @@
 
 #include "planning/judgement.h"
 #include "reports/answer.h"
+#include "reports/bottleneck_text.h"
 #include "reports/fault_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -53,22 +54,11 @@ std::string wrong_answer_text(const RunResult& result, const ExpectationResult& 
   return value_and_limit_text(objective);
 }
 
-std::string loss_text(const RunResult& result) {
-  for (const ComponentResult& component : result.components) {
-    const NamedValue* const lost =
-        find_in(result.values, "lost(" + component.name + ")", &NamedValue::name);
-    if (lost != nullptr && lost->value > 0) {
-      return fmt::format("{} acknowledged {} and then lost them.",
-                         component.name,
-                         with_unit(std::ceil(lost->value), lost->unit));
-    }
-  }
-  return "";
-}
-
 std::string overload_of(const RunResult& result) {
   if (!result.overloads.empty()) {
-    return short_cause_text(result);
+    const auto& limit = result.bottleneck;
+    return overload_text(result,
+                         limit && limit->overload ? *limit->overload : result.overloads.front());
   }
   const auto full = planning::full_part(result);
   if (!full) {
@@ -92,10 +82,11 @@ std::string cause_of(const JudgedRound& round) {
   }
   const RunResult& result = *round.result;
   const ExpectationResult& objective = result.expectations.at(round.objective);
+  const std::string cause = short_cause_text(result, round.objective);
   switch (round.flaw) {
     case RoundFlaw::kWrongAnswers:
       return two_sentences(wrong_answer_text(result, objective),
-                           loss_text(result).empty() ? overload_of(result) : loss_text(result));
+                           cause.empty() ? overload_of(result) : cause);
     case RoundFlaw::kUnmeasured:
       return two_sentences(
           fmt::format("The design gave no answer that {} could measure.", objective.measure.text),
@@ -109,7 +100,7 @@ std::string cause_of(const JudgedRound& round) {
     return fmt::format("{} is too close to its limit to decide. Give the design more reserve.",
                        objective.measure.text);
   }
-  return two_sentences(value_and_limit_text(objective), short_cause_text(result));
+  return two_sentences(value_and_limit_text(objective), cause);
 }
 
 }  // namespace
@@ -151,6 +142,18 @@ std::string replay_place(const JudgedRound& round) {
 
 std::vector<std::string> hints_of(const DesignVerdict& verdict, const JudgedRound& round) {
   if (round.name != questions::kBudgetRound) {
+    const Cause* const cause =
+        round.result
+            ? find_in(round.result->causes, std::optional(round.objective), &Cause::objective)
+            : nullptr;
+    // The hints of the round are about lost data, which this design does not have.
+    if (cause != nullptr && cause->sample == 0 && cause->others.size() == 1 &&
+        cause->others.front().kind == CauseKind::kDecision) {
+      return {"No server has lost data, but a message was never handled.",
+              fmt::format("{} gives a message up after its attempts. With their retry_delay, these "
+                          "must outlast a failover.",
+                          cause->others.front().component)};
+    }
     return round.hints;
   }
   const auto item = [&verdict](const MachineCost& machine) {

@@ -83,7 +83,7 @@ class PartReader {
     if (!is_part_name(name) || node) {
       diagnostics().error(place,
                           "\"" + name + "\" cannot be the name of a group",
-                          "use letters, digits, _ and -, and not the name of a component");
+                          "use a to z, digits, _ and -, and not the name of a component");
       return;
     }
     if (!group.components || !group.components.is_map()) {

@@ -32,14 +32,15 @@ void check_place(const ScenarioPlan& plan,
   if (!is_part_name(entry.key) || std::ranges::count(regions, entry.key) > 0) {
     diagnostics.error(entry,
                       quote(entry.key) + " cannot be the name of a place",
-                      "use letters, digits, _ and -, and not the name of a region");
+                      "use a to z, digits, _ and -, and not the name of a region");
   }
   for (const auto& [region, latency] : keys.latency) {
     const NodeEntry* const line = entry.value.at("latency").find(region);
     if (std::ranges::count(regions, region) == 0) {
       diagnostics.error(*line, "unknown region " + quote(region), suggestion(region, regions));
     } else if (latency.mean() < kLatencyMin) {
-      diagnostics.error(line->value, "expected a latency of at least 10us", "write such as 20ms");
+      diagnostics.error(
+          line->value, "expected a latency of at least 10us", "for example, write 20ms");
     }
   }
 }

@@ -152,6 +152,9 @@ class Component : public Target {
   /// Adds warnings about probable mistakes of the scenario, one sentence each.
   virtual void report_warnings(std::vector<std::string>& warnings) const;
 
+  /// Changes of its keys that the advice may name. Called at the end of the run.
+  [[nodiscard]] virtual std::vector<Safeguard> safeguards() const { return {}; }
+
   /// True if its load or state changes by design during the measurement, for example with a rate
   /// that follows a curve.
   [[nodiscard]] virtual bool varies() const { return false; }

@@ -22,19 +22,24 @@ void cut_at_timeouts(std::vector<CriticalPath::Hop>& hops) {
     return hop.span.status == Status::kTimeout;
   };
   if (std::ranges::any_of(hops, has_timed_out)) {
-    std::map<std::uint32_t, HopSpan*> spans;  // a parent has a smaller number than its children
+    std::map<std::uint32_t, HopSpan*> spans;
+
     for (CriticalPath::Hop& hop : hops) {
       spans.emplace(hop.number, &hop.span);
     }
-    for (const auto& [number, span] : spans) {
-      const auto parent = spans.find(span->parent);
-      if (parent == spans.end() || parent->second->status != Status::kTimeout) {
-        continue;
-      }
-      const Time end = parent->second->ended_at;
-      if (span->sent <= end && end < span->ended_at) {
-        span->status = Status::kTimeout;
-        span->ended_at = end;
+    // In another region, a call may have a smaller number than its parent.
+    for (bool has_cut = true; std::exchange(has_cut, false);) {
+      for (const auto& [number, span] : spans) {
+        const auto parent = spans.find(span->parent);
+        if (parent == spans.end() || parent->second->status != Status::kTimeout) {
+          continue;
+        }
+        const Time end = parent->second->ended_at;
+        if (span->sent <= end && end < span->ended_at) {
+          span->status = Status::kTimeout;
+          span->ended_at = end;
+          has_cut = true;
+        }
       }
     }
   }
@@ -60,8 +65,8 @@ CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
     children_.push_back({own.hop, 0, own.span});
   }
   std::ranges::sort(children_, [](const Child& left, const Child& right) {
-    return std::tuple(left.parent, right.span.until, right.span.since, left.hop) <
-           std::tuple(right.parent, left.span.until, left.span.since, right.hop);
+    return std::tuple(left.parent, right.span.until, right.span.since, left.hop, left.span.status) <
+           std::tuple(right.parent, left.span.until, left.span.since, right.hop, right.span.status);
   });
   own_time_.resize(hops_.size());
   for (std::size_t hop = 0; hop < hops_.size(); ++hop) {
@@ -71,6 +76,14 @@ CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
 
 CriticalPath::Children::const_iterator CriticalPath::first_child_of(std::size_t hop) const {
   return std::ranges::lower_bound(children_, hops_[hop].number, {}, &Child::parent);
+}
+
+std::span<const CriticalPath::Child> CriticalPath::children_of(std::size_t hop) const {
+  const auto first = first_child_of(hop);
+  const auto end =
+      std::ranges::upper_bound(first, children_.end(), hops_[hop].number, {}, &Child::parent);
+  return std::span(children_).subspan(static_cast<std::size_t>(first - children_.begin()),
+                                      static_cast<std::size_t>(end - first));
 }
 
 /// Walks back from the end of a hop. Time that no child covers is network time, or unexplained
@@ -147,8 +160,16 @@ std::vector<CriticalPath::Part> CriticalPath::parts() const {
           {component_of(hops_[culprit_of(hop)].span), cause, span.ended_at - span.sent});
       continue;
     }
+    Causes own = own_time_[hop];
+    for (const Child& child : children_of(hop)) {
+      if (const Duration time = child.span.until - child.span.since;
+          child.on_path && child.span.awaited != nullptr && time > Duration::zero()) {
+        of(own, child.span.cause) -= time;
+        parts.push_back({child.span.awaited, child.span.cause, time});
+      }
+    }
     for (int cause = 0; cause < kTimeCauseCount; ++cause) {
-      const Duration time = own_time_[hop][static_cast<std::size_t>(cause)];
+      const Duration time = own[static_cast<std::size_t>(cause)];
       if (time > Duration::zero()) {
         parts.push_back({component_of(span), static_cast<TimeCause>(cause), time});
       }

@@ -3,7 +3,9 @@
 #include <array>    // array
 #include <cstddef>  // size_t
 #include <cstdint>  // uint32_t
-#include <vector>   // vector
+#include <optional>
+#include <span>
+#include <vector>  // vector
 
 #include "sim/net/span_log.h"
 #include "sim/stats/time_cause.h"
@@ -41,6 +43,24 @@ class CriticalPath {
   /// They add up to the latency. A component and a cause may have several.
   [[nodiscard]] std::vector<Part> parts() const;
 
+  /// A part of the path that also looks into failed attempts.
+  struct Stop {
+    HopSpan call{};
+    HopSpan caller{};
+    TimeCause cause = TimeCause::kWork;
+    Duration time{0};
+    Status failure = Status::kOk;  ///< that began here
+    bool is_decisive = true;       ///< see VictimStop
+  };
+
+  struct Course {
+    std::vector<Stop> stops{};
+    std::optional<Stop> timed_out{};  ///< the call whose timeout has failed the request
+  };
+
+  /// A back-off counts at the origin of the failure before it.
+  [[nodiscard]] Course course() const;
+
  private:
   // A possible part of the path of a hop: another hop, or its own work.
   struct Child {
@@ -55,6 +75,10 @@ class CriticalPath {
   [[nodiscard]] Children::const_iterator first_child_of(std::size_t hop) const;
   void follow(std::size_t hop);
   [[nodiscard]] std::size_t culprit_of(std::size_t hop) const;
+  [[nodiscard]] std::span<const Child> children_of(std::size_t hop) const;
+  [[nodiscard]] const Child* failed_child_of(std::size_t hop, bool is_passed_on) const;
+  [[nodiscard]] Stop origin_of(std::size_t hop, const Child* failed) const;
+  void add_stops(std::size_t hop, std::size_t caller, bool is_decisive, Course& course) const;
 
   std::vector<Hop> hops_;
   Children children_;  // by parent, the latest end first

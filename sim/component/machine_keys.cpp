@@ -163,7 +163,7 @@ void declare(Declaration<MachineKeys>& keys) {
     if (machine.credits && !machine.credits->baseline && machine.hardware().sustained_share >= 1) {
       places.error("credits",
                    "the credits have no baseline",
-                   "write such as baseline: 20%, or a burstable type such as type: t4g.small");
+                   "for example, write baseline: 20%, or a burstable type such as type: t4g.small");
     }
   });
 }

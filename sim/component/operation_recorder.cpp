@@ -157,15 +157,19 @@ void OperationRecorder::keep_trace(const TraceRef& trace, const HopSpan& span) {
   };
   const RequestSample::Request counted{trace.trace, request.latency, request.failed};
   const bool is_in_sample = sample_.count(counted);
-  const bool is_kept = traces_.wants(request);
-  if (!is_in_sample && !is_kept) {
+  const bool is_kept = !background_ && traces_.wants(request);
+  const bool is_victim = victims_.count(trace.trace, span);
+  if (!is_in_sample && !is_kept && !is_victim) {
     return;
   }
-  SpanLog::Collected below = region_.spans().collect(trace);
+  SpanLog::Collected below = region_.spans().collect(trace, span.ended_at);
   const bool is_complete = below.complete;
   const CriticalPath path({trace.span, span}, std::move(below));
   if (is_in_sample) {
     sample_.keep(counted, path.parts());
+  }
+  if (is_victim && is_complete) {
+    victims_.keep(trace.trace, path);
   }
   if (is_kept) {
     Trace whole = trace_of(path, request);
@@ -242,7 +246,12 @@ std::optional<TimeSpent> OperationRecorder::time_spent(double quantile) const {
   return spent;
 }
 
+std::vector<Victim> OperationRecorder::victims() const {
+  return victims_.victims(name_, {.component = component_, .region = region_.name()});
+}
+
 void OperationRecorder::restart_statistics() {
+  victims_.clear();
   answers_.add_to(latency_, batches_, completions_, latencies_);
   answers_ = {};
   arrived_ = in_flight_;
@@ -288,6 +297,7 @@ OperationResult OperationRecorder::result() const {
   OperationResult result;
   result.name = name_;
   result.closed_loop = closed_loop_;
+  result.in_background = background_;
   result.tally = tally();
   result.batches = batches_;
   result.latency = latency_;

@@ -9,6 +9,7 @@
 #include <vector>    // vector
 
 #include "sim/component/request_sample.h"
+#include "sim/component/victim_sample.h"
 #include "sim/net/region.h"
 #include "sim/net/request.h"
 #include "sim/stats/batches.h"
@@ -64,6 +65,11 @@ class OperationRecorder {
   /// Ends a trace. Keeps it if it is one of the slowest, failed, or sampled. Near each percentile,
   /// also keeps where some requests spent their time.
   void close_trace(const TraceRef& trace, OperationId operation, Status status, Time intended);
+
+  /// Keeps a sample of the traced requests that the rule names. Call it before the first one.
+  void watch(const VictimSample::Rule& rule) { victims_.add(rule); }
+
+  [[nodiscard]] std::vector<Victim> victims() const;
 
   void restart_statistics();
   [[nodiscard]] Tally tally() const;
@@ -127,6 +133,7 @@ class OperationRecorder {
   TraceKeeper::Options traces_kept_;
   TraceKeeper traces_;
   RequestSample sample_;
+  VictimSample victims_;
   bool tracing_ = false;
   bool closed_loop_ = false;
   bool background_ = false;

@@ -61,7 +61,8 @@ ResourceState state_of(const Transmitter& transmitter, double bandwidth_bps, Tim
           .arrived = transmitter.messages(),
           .served = transmitter.messages() - waiting,
           .waiting = waiting,
-          .key = {.path = "bandwidth", .value = bandwidth_bps, .is_bandwidth = true}};
+          .key = {.path = "bandwidth", .value = bandwidth_bps, .is_bandwidth = true},
+          .ahead_ns = ahead.count()};
 }
 
 }  // namespace napkin

@@ -5,29 +5,10 @@
 #include <string>   // string
 #include <vector>   // vector
 
+#include "sim/base/host_fault.h"
 #include "sim/kernel/time.h"
 
 namespace napkin {
-
-/// A fault of a host that a trial can contain. trial_event.cpp has the timeline entry of each.
-enum class HostFault : std::uint8_t {
-  kCrash,
-  kPowerFailure,
-  kLostDisk,
-  kPause,
-  kIsolation,
-  kPartition,
-  kSlowLink,
-  kLoss,
-  kDuplicates,
-  kReordering,
-  kSlowness,
-  kClockStep,
-  kClockDrift,
-  kRestartInPlace,
-  kOneWayPartition,
-  kNarrowLink,
-};
 
 /// Faults that keep the disk and the clock of a host right.
 [[nodiscard]] std::vector<HostFault> harmless_faults();

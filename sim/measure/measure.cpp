@@ -73,10 +73,11 @@ Measure read_function(std::string_view text, std::size_t& position) {
   if (name.empty()) {
     throw Mistake{"expected a measure", "such as p99(send_message)", start};
   }
-  Measure measure{.function = name, .target = {}, .window = {}};
+  Measure measure{
+      .function = name == "utilization" ? "utilisation" : name, .target = {}, .window = {}};
   measure.quantile = quantile_of(name, start);
   std::optional<MeasureInfo> info =
-      measure.quantile ? percentile_measure(name) : find_measure(name);
+      measure.quantile ? percentile_measure(name) : find_measure(measure.function);
   if (!info) {
     throw unknown_function(name, start);
   }

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/base/ranges.h"
+#include "sim/stats/phases.h"
 
 namespace napkin {
 
@@ -98,6 +99,9 @@ double level_of(const RunResult& result, const ResourceResult& resource) {
   // A balance of credits covers a peak, as long as it lasts.
   const bool has_ended = resource.credits_end && *resource.credits_end < result.duration;
   const bool is_covered = resource.exhaustion == Exhaustion::kBorrows && !has_ended;
+  if (const std::optional<Phase> full = is_covered ? std::nullopt : hidden_phase(resource)) {
+    return std::max(peak_of(resource), std::min(load_in(resource, *full).use, 1.0));
+  }
   return result.steady || is_covered ? resource.utilisation : peak_of(resource);
 }
 
@@ -119,6 +123,12 @@ std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component
     }
   }
   return found;
+}
+
+bool is_about_correctness(const ExpectationResult& objective) {
+  const std::string& function = objective.measure.function;
+  return function.ends_with("_answers") ? function != "checked_answers"
+                                        : function == "wrong_share" || function == "violations";
 }
 
 }  // namespace napkin

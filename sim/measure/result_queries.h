@@ -42,4 +42,7 @@ struct BusiestInstance {
 /// Like `busiest_instance`, but only by cores and disks, as `utilisation(component)` counts.
 [[nodiscard]] std::optional<BusiestInstance> busiest_hardware(const ComponentResult& component);
 
+/// True for the verdict of a checker, or of a history.
+[[nodiscard]] bool is_about_correctness(const ExpectationResult& objective);
+
 }  // namespace napkin

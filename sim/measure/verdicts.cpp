@@ -64,7 +64,10 @@ double times_longer(const Estimate& measured, double limit) {
 }
 
 /// "a run of about 20min would decide".
-std::string deciding_length(double times, const RunResult& result) {
+std::string deciding_length(double times, const Estimate& measured, const RunResult& result) {
+  if (measured.withheld.ends_with("replications")) {
+    return {};  // a longer run would not help
+  }
   const double seconds =
       times * static_cast<double>(result.measured().count()) * 1e-9 * result.replications;
   constexpr double kLongest = 1e9;
@@ -123,7 +126,7 @@ void judge_expectations(const std::vector<Expectation>& expectations,
                               ? times_longer(measured, expectation.limit.value)
                               : 0;
     judged.reason = joined(
-        joined(judgement.reason, deciding_length(judged.times_longer, result)),
+        joined(judgement.reason, deciding_length(judged.times_longer, measured, result)),
         note_on_failures(
             expectation.measure, evidence.failed_share(), judgement.verdict == Verdict::kMissed));
     write_value(measured, judged);
@@ -169,7 +172,7 @@ void judge_claims(const std::vector<Claim>& claims,
                               ? times_longer(measured, edge_of(claim, measured))
                               : 0;
     judged.reason = joined(
-        joined(judgement.reason, deciding_length(judged.times_longer, result)),
+        joined(judgement.reason, deciding_length(judged.times_longer, measured, result)),
         note_on_failures(claim.measure, failed_share, judgement.verdict == ClaimVerdict::kRefuted));
     judged.known = claim.known;
     judged.is_estimated = claim.estimated.has_value();

@@ -25,7 +25,7 @@ bool Call::await_suspend(std::coroutine_handle<> waiting) {
       ++counts.sent;
       ++counts.failed;
     }
-    reply_ = caller_.failure_of(callee, Status::kUnavailable);
+    reply_ = caller_.failure_of(callee, Status::kUnavailable, packet_->request().trace);
     return false;
   }
   id_ = region.calls().open(*this);

@@ -196,7 +196,25 @@ void Host::blame(const Target* called, Status status) {
   }
 }
 
-Reply Host::failure_of(const Target& culprit, Status status) {
+void Host::note_wait(const TraceRef& trace, const Target& callee, Time since) {
+  if (trace.trace != 0) {
+    region_.spans().note(trace,
+                         {.cause = TimeCause::kWaiting,
+                          .since = since,
+                          .until = kernel().now(),
+                          .awaited = &callee});
+  }
+}
+
+Reply Host::failure_of(const Target& culprit, Status status, const TraceRef& trace) {
+  if (const Time now = kernel().now(); trace.trace != 0) {
+    region_.spans().note(trace,
+                         {.cause = TimeCause::kRetry,
+                          .since = now,
+                          .until = now,
+                          .awaited = &culprit,
+                          .status = status});
+  }
   blame(&culprit, status);
   return {.status = status, .inherited = true};
 }

@@ -150,11 +150,14 @@ class alignas(64) Host {
   /// The same for a visit to a station that has just ended.
   void note(const TraceRef& trace, const Job& job);
 
+  /// The same for the wait for a call that another request has made.
+  void note_wait(const TraceRef& trace, const Target& callee, Time since);
+
   /// Counts a failed call of this host against the component that was called, unless it is its own.
   void blame(const Target* called, Status status);
 
   /// The reply of a server that fails because `culprit`, which it depends on, cannot be reached.
-  [[nodiscard]] Reply failure_of(const Target& culprit, Status status);
+  [[nodiscard]] Reply failure_of(const Target& culprit, Status status, const TraceRef& trace = {});
 
   /// The component that the host belongs to; null if there is none.
   [[nodiscard]] const Target* owner() const { return owner_; }

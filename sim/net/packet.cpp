@@ -170,11 +170,19 @@ bool Packet::acknowledges(const Receipt& receipt) {
   return true;
 }
 
+void Packet::note_choice() const {
+  if (request_.trace.trace != 0) {
+    Region& here = to_.target->entrance(caller_.region());
+    here.spans().arrive(request_.trace, *to_.server, here.kernel().now());
+  }
+}
+
 /// Arrives in the region of the called component, which then chooses the instance.
 void Packet::arrive_at_region() {
   to_.server = to_.target->route(request_, caller_, nullptr);
   if (to_.server != nullptr) {
     routed_on_arrival_ = true;
+    note_choice();
     arrive_at_server();
     return;
   }
@@ -205,7 +213,7 @@ void Packet::arrive_at_server() {
     }
     return;
   }
-  if (arrived_ > Time{0} && &caller_.region() == &host.region()) [[unlikely]] {
+  if (arrived_ > Time{0}) [[unlikely]] {
     host.note(request_.trace, TimeCause::kWaiting, arrived_);
   }
   host.tasks().prefetch_place();
@@ -234,6 +242,10 @@ void Packet::serve() {
   OperationCounts& counts = server.count_arrival(request_.operation);
   if (counts.arrived % kKeySampling == 0) [[unlikely]] {
     counts.keys.add(request_.key);
+    server.host()
+        .region()
+        .senders()[{server.host().owner(), caller_.owner(), request_.operation}]
+        .add(kernel.now());
   }
   stage_ = Stage::kServing;
   if (!admitted) {
@@ -241,9 +253,7 @@ void Packet::serve() {
     answer(Reply::failed(Status::kOverloaded));
     return;
   }
-  if (&caller_.region() != &server.host().region()) {
-    request_.trace = TraceRef{};  // its spans are collected in the region of the caller
-  }
+
   if (const std::optional<Reply> reply = server.handle_at_once(request_, *this)) {
     answer(*reply);
     return;

@@ -155,6 +155,8 @@ class Packet final : public Event, public TaskObserver<Reply> {
   [[nodiscard]] bool stopped_at(Host& host);
   void get_blocked(Host& host);
   void arrive_at_region();
+  /// Adds the instance that was chosen on arrival to the trace.
+  void note_choice() const;
   void arrive_at_server();
   void serve();
   void prefetch_caller() const;

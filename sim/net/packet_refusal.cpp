@@ -40,6 +40,7 @@ bool Packet::is_routed_again(const Reply& reply) {
     return false;
   }
   to_.server = next;
+  note_choice();
   routed_on_arrival_ = true;
   was_silent_ = false;
   stage_ = Stage::kRequest;

@@ -5,7 +5,8 @@
 #include <map>         // map
 #include <memory>      // unique_ptr
 #include <string>      // string
-#include <vector>      // vector
+#include <tuple>
+#include <vector>  // vector
 
 #include "sim/kernel/kernel.h"
 #include "sim/net/call_table.h"
@@ -17,6 +18,7 @@
 #include "sim/net/one_way_book.h"
 #include "sim/net/span_log.h"
 #include "sim/net/tap.h"
+#include "sim/stats/series.h"
 
 namespace napkin {
 
@@ -80,6 +82,12 @@ class Region {
   [[nodiscard]] SpanLog& spans() { return spans_; }
 
   [[nodiscard]] FailureBook& failures() { return failures_; }
+
+  /// A sample of the requests that its hosts get, by receiver, sender and operation. The order
+  /// depends on addresses.
+  using Senders = std::map<std::tuple<const Target*, const Target*, OperationId>, CounterSeries>;
+
+  [[nodiscard]] Senders& senders() { return senders_; }
 
   [[nodiscard]] OneWayBook& one_way() { return one_way_; }
 
@@ -152,6 +160,7 @@ class Region {
   std::vector<Outgoing> outbox_;
   Tap* tap_ = nullptr;
   DecisionLog decisions_;
+  Senders senders_;
   std::vector<std::unique_ptr<Machine>> machines_;
   std::vector<std::unique_ptr<Host>> hosts_;
   TrafficBook* traffic_ = nullptr;

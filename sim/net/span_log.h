@@ -2,7 +2,8 @@
 
 #include <cstddef>  // size_t
 #include <cstdint>  // uint16_t, uint32_t, uint64_t
-#include <vector>   // vector
+#include <utility>
+#include <vector>  // vector
 
 #include "sim/kernel/large_pages.h"
 #include "sim/kernel/time.h"
@@ -31,7 +32,9 @@ struct OwnSpan {
   TimeCause cause = TimeCause::kWork;
   Time since{0};
   Time until{0};
-  Duration waited{0};  ///< the first part of it, spent in a queue
+  Duration waited{0};               ///< the first part of it, spent in a queue
+  const Target* awaited = nullptr;  ///< a callee that it waited for, or could not call
+  Status status = Status::kOk;      ///< of the call that it could not make
 };
 
 /// The hops that ended most recently in a region, of all requests, in the order in which they
@@ -44,10 +47,29 @@ struct OwnSpan {
 /// The ring grows only if it would overwrite an entry of an open trace. So its size depends on the
 /// slowest request, not on the length of the run. Entries that a ring of the largest size has
 /// overwritten are missing in their traces.
+///
+/// A trace belongs to the region in which it began. Other regions keep its entries until the end of
+/// the window, and then hand them over.
 class SpanLog {
  public:
   /// The ring has at most `entries_max` entries of 40 bytes: a power of two, at least 2.
   explicit SpanLog(std::size_t entries_max = std::size_t{1} << 21) : entries_max_(entries_max) {}
+
+  /// Makes it the log of one of several regions. Entries of the others arrive within `delay`. Call
+  /// it before the first trace.
+  void join_regions(std::uint32_t region, std::uint32_t regions, Duration delay);
+
+  /// Moves the entries of other regions' traces to `log_of(region)`. Requires: no region runs.
+  template <class LogOf>
+  void hand_over(LogOf log_of) {
+    for (const auto& [trace, entry] : foreign_) {
+      log_of(trace >> number_bits_).accept(trace, entry);
+    }
+    foreign_.clear();
+  }
+
+  /// Names the instance that another region has chosen for `hop`. Requires: `hop` is traced.
+  void arrive(const TraceRef& hop, const Endpoint& server, Time now);
 
   /// Starts a trace.
   TraceRef open();
@@ -57,7 +79,7 @@ class SpanLog {
 
   /// Returns the context of a new hop; untraced if the parent is.
   TraceRef begin(const TraceRef& parent) {
-    return parent.trace == 0 ? TraceRef{} : TraceRef{parent.trace, ++spans_};
+    return parent.trace == 0 ? TraceRef{} : TraceRef{parent.trace, spans_ += regions_};
   }
 
   /// Records a hop that has ended.
@@ -84,7 +106,7 @@ class SpanLog {
     bool complete = true;
   };
 
-  [[nodiscard]] Collected collect(const TraceRef& trace) const;
+  [[nodiscard]] Collected collect(const TraceRef& trace, Time now = kTimeMax) const;
 
   /// The number of entries for which the ring has room.
   [[nodiscard]] std::size_t capacity() const { return entries_.size(); }
@@ -94,8 +116,7 @@ class SpanLog {
   struct Entry {
     std::uint64_t subject;  ///< address of the endpoint or target of a hop; ns waited of an OwnSpan
     std::uint64_t ended_at_ns;
-    std::uint64_t took_and_back;    ///< ticks of 16 ns, up to 68 s; entries since the last one of
-                                    ///< the trace, 0: none
+    std::uint64_t took_and_back;  ///< see `ticks`; entries since the last one of the trace, 0: none
     std::uint64_t span_and_parent;  ///< span 0: an OwnSpan
     std::uint64_t kind;             ///< operation, status and ticks served; or cause of an OwnSpan
   };
@@ -106,18 +127,26 @@ class SpanLog {
   static constexpr std::uint64_t kClosed = ~std::uint64_t{0};
 
   [[nodiscard]] static std::uint32_t ticks(Duration time);
+  [[nodiscard]] static Duration time_of(std::uint32_t ticks);
   [[nodiscard]] static HopSpan hop_of(const Entry& entry);
   [[nodiscard]] static OwnSpan own_of(const Entry& entry);
   void write(std::uint32_t trace, Entry entry);
+  void accept(std::uint32_t trace, const Entry& entry);
+  void keep_if_foreign(std::uint32_t trace, Entry entry);
   void begin_half();
   void grow_traces();
 
   [[nodiscard]] bool is_open(std::uint32_t trace) const {
-    return trace - oldest_ < known_ && last_[trace & trace_mask_] != kClosed;
+    return (trace & ~number_mask_) == home_ && ((trace - oldest_) & number_mask_) < known_ &&
+           last_[trace & trace_mask_] != kClosed;
   }
 
   std::size_t entries_max_;
   std::uint32_t spans_ = 0;
+  std::uint32_t regions_ = 1;       // each one has its own numbers of spans
+  std::uint32_t home_ = 0;          // the highest bits of a trace name its region
+  std::uint32_t number_bits_ = 32;  // the other ones
+  std::uint32_t number_mask_ = ~std::uint32_t{0};
   std::uint32_t oldest_ = 1;       // the oldest open trace, else the next one
   std::uint32_t known_ = 0;        // traces from the oldest one on
   std::uint32_t trace_mask_ = 0;   // of `last_`
@@ -128,6 +157,8 @@ class SpanLog {
   std::vector<Entry, LargePageAllocator<Entry>> entries_;
   /// A ring with the number of the last entry of each known trace: 0 without one, or kClosed.
   std::vector<std::uint64_t> last_ = std::vector<std::uint64_t>(1);
+  Duration delay_{0};
+  std::vector<std::pair<std::uint32_t, Entry>> foreign_;
 };
 
 }  // namespace napkin

@@ -28,6 +28,11 @@ void World::connect(Region& one, Region& other, const LinkOptions& options) {
   one.add_line(other.id(), options, latency_min);
   other.add_line(one.id(), options, latency_min);
   look_ahead_ = std::min(look_ahead_, latency_min);
+  for (const auto& region : regions_) {
+    region->spans().join_regions(static_cast<std::uint32_t>(region->id()),
+                                 static_cast<std::uint32_t>(regions_.size()),
+                                 look_ahead_);
+  }
 }
 
 void World::keep_together(const Region& one, const Region& other) {
@@ -189,6 +194,8 @@ void World::exchange_messages() {
     }
     messages_ += region->outbox().size();
     region->outbox().clear();
+    region->spans().hand_over(
+        [this](std::uint32_t home) -> SpanLog& { return regions_[home]->spans(); });
   }
 }
 

@@ -15,6 +15,7 @@
 #include "sim/component/resource.h"
 #include "sim/model/assumptions.h"
 #include "sim/run/abandoned.h"
+#include "sim/run/causes/causes.h"
 #include "sim/run/counters.h"
 #include "sim/run/one_way_messages.h"
 #include "sim/run/outsiders.h"
@@ -198,7 +199,8 @@ void add_time_spent(const ScenarioPlan& plan,
     std::vector<const OperationRecorder*> groups;
     for (const auto& component : components) {
       for (const auto& recorder : component->recorders()) {
-        if (recorder->name() == operation.name && recorder->time_spent(0.5)) {
+        if (recorder->name() == operation.name &&
+            recorder->is_background() == operation.in_background && recorder->time_spent(0.5)) {
           groups.push_back(&*recorder);
         }
       }
@@ -229,6 +231,7 @@ void add_levels(const Component& component,
       LoadWatch::Levels levels = load.levels_of(stations);
       resource.busy = std::move(levels.busy);
       resource.queue = std::move(levels.queue);
+      resource.windows = std::move(levels.windows);
     }
   }
 }
@@ -415,6 +418,7 @@ RunResult collect(const ScenarioPlan& plan,
     result.warnings.push_back(gap.message);
   }
   add_calls(plan, result.components);
+  collect_clues(plan, components, world, result);
   load.add_resources(result);
   remove_outsiders(plan, result);
   add_decisions(world, result);

@@ -16,6 +16,7 @@
 #include "sim/measure/verdicts.h"
 #include "sim/model/assumptions.h"
 #include "sim/run/bottleneck.h"
+#include "sim/run/causes/causes.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/watch/hidden_overload.h"
 #include "sim/spec/timeline_entry.h"
@@ -211,12 +212,15 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   } else if (!result.complete && replications.front().evidence.empty()) {
     withdraw_verdicts("the run is incomplete", result);
   }
+  count_whole_requests(plan, result);
   result.bottleneck = find_bottleneck(plan, result);
   if (const std::optional<Overload> hidden = hidden_overload(plan, result)) {
     result.overloads.push_back(*hidden);
     result.bottleneck = find_bottleneck(plan, result);
   }
   limit_headroom(plan, result);
+  result.causes = find_causes(plan, result);
+  result.victims = {};
   name_lasting_draws(plan, result);
   return result;
 }

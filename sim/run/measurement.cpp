@@ -115,8 +115,12 @@ class Measurement::Question {
               .step_ns = static_cast<double>(step_.count())};
   }
 
-  /// True if requests were overdue at the end of a window that has closed.
-  [[nodiscard]] bool awaits_requests() const { return !is_open() && unjudged_ > 0; }
+  /// True if requests were overdue at the end of a window that has closed, and a later answer would
+  /// settle them. It would not for the longest or the mean latency.
+  [[nodiscard]] bool awaits_requests() const {
+    return !is_open() && unjudged_ > 0 &&
+           (measure_.kind != QuantityKind::kDuration || measure_.quantile);
+  }
 
   /// Those of them that have succeeded by the end of the run are judged.
   void settle_requests(const Counters& counters) {
@@ -166,7 +170,9 @@ class Measurement::Question {
         interval.merge(evidence);
       }
     }
-    if (readings_ > 0 && !counters.all.empty()) {
+    // An instance has no counter for an operation before its first request.
+    if (readings_ > 0 &&
+        (!counters.all.empty() || measure_.info.source == MeasureSource::kRequests)) {
       keep(std::move(interval), is_unknown(counters));
       unjudged_ = std::max(unjudged_, overdue_at_instances(counters));
     }
@@ -188,8 +194,11 @@ class Measurement::Question {
     MeasureRecord record{
         to_text(measure_), pooling_, std::move(intervals_kept_), level_, unjudged_};
     const auto has_checks = [](const Evidence& interval) { return interval.value.size > 0; };
-    if (!by_resource_.empty() || (measure_.info.counted == kAnswersUnit &&
-                                  std::ranges::none_of(record.intervals, has_checks))) {
+    const bool has_no_target =
+        measure_.info.source == MeasureSource::kRequests && previous_.empty();
+    if (has_no_target || !by_resource_.empty() ||
+        (measure_.info.counted == kAnswersUnit &&
+         std::ranges::none_of(record.intervals, has_checks))) {
       record.intervals.clear();
     }
     for (auto& [name, intervals] : by_resource_) {  // the busiest counts

@@ -15,6 +15,7 @@
 #include "sim/model/theory.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
+#include "sim/run/causes/causes.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
 #include "sim/run/one_way_messages.h"
@@ -101,6 +102,7 @@ Simulation::Simulation(const ScenarioPlan& plan, Options options)
   build_regions();
   build_components();
   assign_parties(plan_, components_, world_);
+  watch_victims(plan_, components_);
   measurement_ = std::make_unique<Measurement>(plan_, world_, components_, warm_up_);
   timeline_ = std::make_unique<Timeline>(plan_, world_, components_);
   controllers_ = std::make_unique<Controllers>(plan_, world_, components_);

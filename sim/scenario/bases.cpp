@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/common_names.h"
 #include "sim/scenario/with_products.h"
 #include "sim/schema/data_file_watch.h"
 #include "sim/schema/law_reader.h"
@@ -132,9 +133,10 @@ Node with_bases(const Node& root, Diagnostics& diagnostics) {
     chain.push_back(file);
     layers.push_back(base);
   }
-  Node result = layers.back();
+  Node result = with_own_names(layers.back(), {}, true, diagnostics);
   for (std::size_t above = layers.size() - 1; above > 0; --above) {
-    result = merge(result, without(layers[above - 1], {kExtends}));
+    result = merge(
+        result, with_own_names(without(layers[above - 1], {kExtends}), result, true, diagnostics));
   }
   return result;
 }

@@ -58,7 +58,7 @@ Parameters::Parameters(Node params,
     } else {
       diagnostics.error(entry,
                         quote(entry.key) + " cannot be the name of a parameter",
-                        "use letters, digits and _");
+                        "use a to z, digits and _");
     }
   }
 }

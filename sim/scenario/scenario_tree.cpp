@@ -13,6 +13,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/common_names.h"
 #include "sim/scenario/parameters.h"
 #include "sim/scenario/variations.h"
 #include "sim/scenario/with_products.h"
@@ -48,7 +49,8 @@ class GroupImporter {
     std::vector<NodeEntry> entries;
     for (const NodeEntry& entry : group.entries()) {
       if (entry.key == "components") {
-        components = merge(components, entry.value);
+        components =
+            merge(components, with_own_names(entry.value, components, false, diagnostics_));
       } else if (entry.key != "from" && entry.key != "with") {
         entries.push_back(entry);
       }
@@ -249,6 +251,7 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
     tree.root = tree.root && diagnostics.count() == mistakes_before ? changed : Node();
   }
   if (tree.root) {  // after the parameters and imports, which can name a product
+    tree.root = with_own_names(tree.root, {}, true, diagnostics);
     tree.root = with_middles(with_products(tree.root, diagnostics), ranges, diagnostics);
   }
   tree.ranges = std::move(ranges);

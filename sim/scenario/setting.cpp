@@ -13,6 +13,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/common_names.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin {
@@ -97,6 +98,26 @@ std::string meant_by(const std::string& first, const Node& root) {
     }
   }
   return std::string(nearest_name(first, names));
+}
+
+/// Replaces the common names in a path and in its value.
+Node use_own_names(const Node& root,
+                   std::vector<Step>& steps,
+                   const Node& value,
+                   Diagnostics& diagnostics) {
+  Node node = root;
+  for (Step& step : steps) {
+    if (has_free_names(step.key)) {
+      return value;
+    }
+    if (step.index) {
+      node = *step.index < node.items().size() ? Node(node.items()[*step.index]) : Node();
+    } else {
+      step.key = own_name(node, step.key, &step == &steps.front());
+      node = node.at(step.key);
+    }
+  }
+  return with_own_names(value, node, false, diagnostics);
 }
 
 class SettingWriter {
@@ -185,7 +206,7 @@ Node apply_setting(const Node& root,
   if (!steps) {
     diagnostics.error(Mark{source},
                       fmt::format("{} is not a path", quote(setting.path)),
-                      "write it such as components.api.replicas or timeline[0].at");
+                      "for example, write components.api.replicas or timeline[0].at");
     return root;
   }
   const std::size_t mistakes_before = diagnostics.count();
@@ -195,6 +216,7 @@ Node apply_setting(const Node& root,
     return root;
   }
   start_at_section(root, *steps);
+  const Node own = use_own_names(root, *steps, value, diagnostics);
   const std::string& first = steps->front().key;
   if (const std::string meant = meant_by(first, root); !meant.empty()) {
     diagnostics.error(Mark{value.mark().source},
@@ -202,7 +224,7 @@ Node apply_setting(const Node& root,
                       fmt::format("did you mean {}?", quote(meant)));
     return root;
   }
-  return SettingWriter(setting, mark, diagnostics).write(root, *steps, value);
+  return SettingWriter(setting, mark, diagnostics).write(root, *steps, own);
 }
 
 }  // namespace napkin

@@ -13,6 +13,7 @@
 #include "sim/base/json_text.h"
 #include "sim/random/law_registry.h"
 #include "sim/schema/data_file.h"
+#include "sim/schema/vocabulary.h"
 
 namespace napkin {
 namespace {
@@ -47,14 +48,31 @@ class SchemaWriter {
   // The schema of one map; nested maps become definitions.
   std::string object(const DeclarationInfo& declaration,
                      MapExtent extent,
-                     const Properties& also = {}) {
+                     const Properties& also = {},
+                     const std::string& kind = "") {
+    const std::string place = !kind.empty()                           ? kind
+                              : declaration.find("napkin") != nullptr ? "scenario"
+                              : declaration.topic == "steps"          ? "steps"
+                                                                      : "";
     std::string properties;
     std::string required;
     for (const auto& [name, schema] : also) {
       properties += separator(properties) + json_quote(name) + ":" + schema;
     }
     for (const KeyInfo& key : declaration.keys) {
-      properties += separator(properties) + json_quote(key.name) + ":" + property(key, extent);
+      KeyInfo described = key;
+      if (const std::string words =
+              words_for_key(place.empty() ? declaration.topic : place, key.name);
+          !words.empty()) {
+        described.help += "; elsewhere called " + words;
+      }
+      properties +=
+          separator(properties) + json_quote(key.name) + ":" + property(described, extent);
+      described.help = "another name for " + key.name + ": " + key.help;
+      for (const std::string& name : common_names_of(
+               place.empty() && declaration.find("call") != nullptr ? "steps" : place, key.name)) {
+        properties += "," + json_quote(name) + ":" + property(described, extent);
+      }
       const bool needed = key.required && extent == MapExtent::kWhole;
       required += needed ? separator(required) + json_quote(key.name) : "";
     }
@@ -189,9 +207,11 @@ class SchemaWriter {
       }
       const std::string definition =
           fmt::format("{}_{}{}", variants.key, one.name, extent == MapExtent::kPart ? "_part" : "");
-      branches += separator(branches) + R"({"if":{"properties":{)" + key + R"(:{"const":)" +
-                  json_quote(one.name) + R"(}},"required":[)" + key + R"(]},"then":)" +
-                  defined(definition, [&] { return object(*one.declaration, extent, also); }) + "}";
+      branches +=
+          separator(branches) + R"({"if":{"properties":{)" + key + R"(:{"const":)" +
+          json_quote(one.name) + R"(}},"required":[)" + key + R"(]},"then":)" +
+          defined(definition, [&] { return object(*one.declaration, extent, also, one.name); }) +
+          "}";
       names.push_back(one.name);
     }
     std::string result =
@@ -214,6 +234,9 @@ class SchemaWriter {
     for (const Variant& one : variants.all()) {
       for (const KeyInfo& key : one.declaration->keys) {
         names.insert(key.name);
+        for (const std::string& name : common_names_of(one.name, key.name)) {
+          names.insert(name);
+        }
       }
     }
     return R"({"propertyNames":{"enum":[)" + joined({names.begin(), names.end()}) + "]}}";

@@ -68,13 +68,13 @@ class RangeReader {
     if (low->kind != high->kind || low->value >= high->value) {
       diagnostics_.error(node,
                          "expected a range from a lower to a higher value, found " + quote(text),
-                         "write such as 2ms to 5ms");
+                         "for example, write 2ms to 5ms");
       return node;
     }
     if (likely->kind != low->kind || likely->value < low->value || likely->value > high->value) {
       diagnostics_.error(node,
                          "expected a value within its range, found " + quote(node.text()),
-                         "write such as 3ms (2ms to 5ms)");
+                         "for example, write 3ms (2ms to 5ms)");
       return node;
     }
     ranges_.push_back({path, *low, *high, node});

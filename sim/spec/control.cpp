@@ -90,7 +90,7 @@ class Controller final : public Component {
 void check_rules(const ControllerKeys& keys, const KeyPlaces& places) {
   const int rules = int{bool{keys.keep}} + int{bool{keys.below}} + int{bool{keys.above}};
   if (rules != 1) {
-    places.error("watch", "expected one of keep, below and above", "write such as keep: 60%");
+    places.error("watch", "expected one of keep, below and above", "for example, write keep: 60%");
   }
   if (keys.keep && (keys.add || keys.otherwise)) {
     places.error("keep", "keep chooses the size itself", "remove add and otherwise");
@@ -109,7 +109,7 @@ void check_rules(const ControllerKeys& keys, const KeyPlaces& places) {
     places.error("resumes", "resumes needs add", "write add, or remove resumes");
   }
   if (keys.add && !keys.from) {
-    places.error("add", "the first value is missing", "write such as from: 5%");
+    places.error("add", "the first value is missing", "for example, write from: 5%");
   }
 }
 
@@ -183,7 +183,7 @@ class ControllerReader {
     if (pooling == Pooling::kHighest || pooling == Pooling::kLowest) {
       check_.error(keys_.watch,
                    "a controller cannot watch the largest or smallest value",
-                   "write such as p99(view), utilisation(web) or length(orders)");
+                   "for example, write p99(view), utilisation(web) or length(orders)");
     }
     Control control{.name = part_.name,
                     .measure = *measure,

@@ -27,22 +27,26 @@ bool is_planned_entry(const Node& entry) {
 }  // namespace
 
 std::string Fault::action() const {
-  switch (manner) {
-    case Manner::kIsSilent:
-      return fmt::format(R"(kill: "{}", power_fails: true)", target);
-    case Manner::kIsSlow:
-      return fmt::format(
-          R"(slow: "{}", speed: {})", target, format_quantity(QuantityKind::kRatio, speed));
-    case Manner::kLosesDisk:
-      return fmt::format(R"(kill: "{}", disk_lost: true)", target);
-    case Manner::kIsCutOff:
-      return fmt::format(R"(partition: ["{}", "{}"])", target, other);
-    case Manner::kIsUnheard:
-      return fmt::format(R"(partition: ["{}", "{}"], one_way: true)", target, other);
-    case Manner::kRefuses:
-      break;
-  }
-  return fmt::format(R"(kill: "{}")", target);
+  using enum HostFault;
+  static constexpr std::pair<HostFault, const char*> kActions[] = {
+      {kCrash, R"(kill: "{0}")"},
+      {kPowerFailure, R"(kill: "{0}", power_fails: true)"},
+      {kLostDisk, R"(kill: "{0}", disk_lost: true)"},
+      {kPartition, R"(partition: ["{0}", "{1}"])"},
+      {kOneWayPartition, R"(partition: ["{0}", "{1}"], one_way: true)"},
+      {kSlowness, R"(slow: "{0}", speed: {2})"},
+      {kPause, R"(pause: "{0}")"},
+      {kIsolation, R"(isolate: "{0}")"},
+      {kSlowLink, R"(slow_link: "{0}", by: {2})"},
+      {kLoss, R"(degrade: ["{0}"], loss: {2})"},
+      {kDuplicates, R"(degrade: ["{0}"], duplicate: {2})"},
+      {kReordering, R"(degrade: ["{0}"], reorder: {2}, reorder_delay: 100ms)"},
+      {kClockStep, R"(step_clock: "{0}", by: {2})"},
+      {kClockDrift, R"(drift_clock: "{0}", drift_ppm: {2})"},
+      {kRestartInPlace, R"(crash: "{0}")"},
+      {kNarrowLink, R"(degrade: ["{0}"], bandwidth: {2})"}};
+  const auto* const row = find_in(kActions, manner, [](const auto& one) { return one.first; });
+  return fmt::format(fmt::runtime(row->second), target, other, amount);
 }
 
 std::string entry_text(Time at, std::optional<Duration> length, const std::string& action) {

@@ -7,27 +7,19 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/host_fault.h"
 #include "sim/kernel/time.h"
 #include "sim/scenario/setting.h"
 
 namespace napkin {
 
 struct Fault {
-  enum class Manner : std::uint8_t {
-    kRefuses,    ///< its process dies, so connections are reset and refused at once
-    kIsSilent,   ///< its power fails, so callers wait for their timeouts
-    kIsSlow,     ///< it works at `speed`
-    kLosesDisk,  ///< it refuses, and its data is gone
-    kIsCutOff,   ///< it runs, but no message passes between it and `other`
-    kIsUnheard,  ///< it runs, but its messages do not reach `other`
-  };
-
   std::string target;  ///< an address: "web[2]", "rows.shard[0].primary", "eu.zone[1]"
-  Manner manner = Manner::kRefuses;
+  HostFault manner = HostFault::kCrash;
   Time at{0};
   std::optional<Duration> length{};  ///< nothing: it never ends
   std::string other{};               ///< an address
-  double speed = 1;
+  std::string amount{};              ///< a speed, a delay or a share, as in a scenario
 
   /// The keys of its entry in a timeline, without the times: `kill: "web[2]"`.
   [[nodiscard]] std::string action() const;

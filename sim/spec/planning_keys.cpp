@@ -78,7 +78,7 @@ void check_growth(const GrowthKeys& growth, const KeyPlaces& places) {
   std::int64_t last = 0;
   for (const GrowthRow& row : growth.table) {
     if (!row.load.is_scalar()) {
-      places.error("table", "a row has no load", "write such as {month: 6, load: 5k/s}");
+      places.error("table", "a row has no load", "for example, write {month: 6, load: 5k/s}");
     } else if (row.month <= last) {
       places.error_at(row.load, "the months of the table do not rise", "sort the rows by month");
     }
@@ -88,7 +88,8 @@ void check_growth(const GrowthKeys& growth, const KeyPlaces& places) {
 
 void check_months(const PlanningKeys& keys, const KeyPlaces& places) {
   if (keys.start && !read_month(*keys.start)) {
-    places.error("start", "expected a month, found " + quote(*keys.start), "write such as 2027-01");
+    places.error(
+        "start", "expected a month, found " + quote(*keys.start), "for example, write 2027-01");
   }
   if (!keys.growth.table.empty() && keys.growth.table.back().month < keys.months) {
     places.error_at(

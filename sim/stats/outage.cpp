@@ -147,8 +147,11 @@ UsualService usual_service(const OperationResult& operation, nanoseconds since, 
 OperationOutage outage_of(const RunResult& result,
                           const OperationResult& operation,
                           nanoseconds fault,
-                          const UsualService& usual) {
-  const std::vector<ServedWindow> windows = windows_after(result, operation, fault, usual);
+                          const UsualService& usual,
+                          nanoseconds until) {
+  std::vector<ServedWindow> windows = windows_after(result, operation, fault, usual);
+  std::erase_if(windows, [until](const ServedWindow& window) { return window.until > until; });
+  const nanoseconds end = std::min(until, result.duration);
   const std::span<const ServedWindow> harmed =
       std::span(windows).first(count_harmed_windows(windows, usual));
   if (harmed.empty()) {
@@ -161,8 +164,8 @@ OperationOutage outage_of(const RunResult& result,
   }
   outage.failed = std::max(outage.failed, 0.0) / result.replications;
   outage.slow = std::max(outage.slow, 0.0) / result.replications;
-  const nanoseconds middle = fault + (result.duration - fault) / 2;
-  outage.goes_on = result.duration - harmed.back().until <= 2 * longest_calm(harmed, middle);
+  const nanoseconds middle = fault + (end - fault) / 2;
+  outage.goes_on = end - harmed.back().until <= 2 * longest_calm(harmed, middle);
   ServedWindow late;
   for (const ServedWindow& window : windows) {
     if (window.until > middle) {

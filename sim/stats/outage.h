@@ -35,10 +35,12 @@ struct OperationOutage {
   UsualService late{};   ///< the service in the later half of the time after the fault
 };
 
-/// `operation` is one of `result`.
-[[nodiscard]] OperationOutage outage_of(const RunResult& result,
-                                        const OperationResult& operation,
-                                        std::chrono::nanoseconds fault,
-                                        const UsualService& usual);
+/// `operation` is one of `result`. Requests that end after `until` belong to a later fault.
+[[nodiscard]] OperationOutage outage_of(
+    const RunResult& result,
+    const OperationResult& operation,
+    std::chrono::nanoseconds fault,
+    const UsualService& usual,
+    std::chrono::nanoseconds until = std::chrono::nanoseconds::max());
 
 }  // namespace napkin

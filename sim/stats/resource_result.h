@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/stats/series.h"
 #include "sim/stats/timeline_event.h"
@@ -45,6 +46,16 @@ enum class Exhaustion : std::uint8_t {
   kBorrows,  ///< a balance covers a use above the capacity for some time: credits
 };
 
+/// The load of a resource in one window of its series.
+struct ResourceWindow {
+  float use = 0;      ///< busy share of the capacity at that time
+  float arrived = 0;  ///< includes refused requests
+  float served = 0;
+  float refused = 0;
+
+  friend bool operator==(const ResourceWindow&, const ResourceWindow&) = default;
+};
+
 /// A limited resource of an instance: cores, connections, a disk, a queue.
 struct ResourceResult {
   std::string name{};                    // "cores"
@@ -66,6 +77,7 @@ struct ResourceResult {
   double throttled = 0.0;  // of a CPU quota: the share of the periods with work that used it up
   /// Of credits: when the balance ended. After the run: when it would end at the measured use.
   std::optional<std::chrono::nanoseconds> credits_end{};
+  std::vector<ResourceWindow> windows{};  // those of `queue`; in no result file
 
   friend bool operator==(const ResourceResult&, const ResourceResult&) = default;
 };

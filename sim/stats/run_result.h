@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/stats/batches.h"
+#include "sim/stats/cause.h"
 #include "sim/stats/decision.h"
 #include "sim/stats/estimate.h"
 #include "sim/stats/evidence.h"
@@ -107,6 +108,7 @@ struct OperationResult {
   std::vector<NamedEstimate> estimates{};
   std::string mean_withheld{};          // why the mean never has an interval; may be empty
   std::vector<TimeSpent> time_spent{};  // by quantile; empty if no requests were traced
+  bool in_background = false;           // the work of a consumer; in no result file
 
   /// Adds the measurements of another component or replication.
   void merge(const OperationResult& other);
@@ -183,11 +185,13 @@ struct ComponentResult {
   std::set<std::pair<std::string, std::string>> calls{};  // component and operation that it calls
   std::vector<NamedSeries> series{};
   std::map<std::string, std::int64_t>
-      sent{};                 // requests of its users by operation; in no result file
-  Transfers transfers{};      // since the warm-up; in no result file
-  Tally one_way{};            // messages that were sent to it; `failed` are the dropped ones
-  std::string common_name{};  // of its copies in all regions; in no result file
-  std::string region{};       // or its place; empty if it spans regions; in no result file
+      sent{};                     // requests of its users by operation; in no result file
+  Transfers transfers{};          // since the warm-up; in no result file
+  Tally one_way{};                // messages that were sent to it; `failed` are the dropped ones
+  std::string common_name{};      // of its copies in all regions; in no result file
+  std::string region{};           // or its place; empty if it spans regions; in no result file
+  std::vector<Sender> senders{};  // in no result file
+  std::vector<Safeguard> safeguards{};  // in no result file
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };
@@ -360,6 +364,8 @@ struct RunResult {
   std::vector<NamedValue> values{};       // "lost(messages)"
   std::vector<Overload> overloads{};
   std::optional<Bottleneck> bottleneck{};
+  std::vector<Victim> victims{};  // of the first replication; in no result file
+  std::vector<Cause> causes{};    // by the urgency of their objectives
   std::vector<TimelineEvent> timeline{};
   std::vector<ComponentDecision> decisions{};  // of the first replication, by time
   std::int64_t decisions_left_out = 0;

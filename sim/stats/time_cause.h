@@ -13,7 +13,7 @@ enum class TimeCause : std::uint8_t {
   kRetry,        ///< failed attempts, and the back-off before the next one
   kTimeout,      ///< waiting for a reply until the timeout
   kDelay,        ///< a `wait` step: time that uses no resource of the component
-  kUnexplained,  ///< time at the component that no span covers, or in another region
+  kUnexplained,  ///< time at the component that no span covers
 };
 inline constexpr int kTimeCauseCount = 7;
 

@@ -2,11 +2,23 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
 namespace napkin {
+
+/// What an event does to the hosts or lines that it hits.
+enum class Harm : std::uint8_t {
+  kOther,
+  kStops,      ///< they answer no one
+  kSlows,      ///< their work takes longer
+  kDelays,     ///< their messages are late or lost
+  kSeparates,  ///< some of them do not reach the others
+  kRepairs,    ///< it ends an earlier fault
+};
 
 /// The facts that a timeline verb declares about itself. The texts are string literals.
 struct VerbTraits {
@@ -14,6 +26,8 @@ struct VerbTraits {
   std::string_view state{};  ///< follows the target while the event lasts: "is down"; may be empty
   bool is_moment = false;    ///< without an end, the event is an instant and not a lasting state
   bool is_planned = false;   ///< a change that operators plan, and not a fault
+  Harm harm = Harm::kOther;
+  bool is_partition = false;  ///< `heal` ends it
 
   friend bool operator==(const VerbTraits&, const VerbTraits&) = default;
 };
@@ -27,6 +41,10 @@ struct TimelineEvent {
   bool happened = true;                             // false if the host did not exist
   std::string target{};                             // "threads.shard[3].primary"; in no result file
   VerbTraits verb{};                                // in no result file
+  // What it has hit; in no result file.
+  std::set<std::string> hosts{};
+  std::set<std::string> components{};
+  std::set<std::string> regions{};  // at the ends of a line
 
   /// Events without a target are notes, such as those of a controller.
   [[nodiscard]] bool is_fault() const { return happened && !verb.is_planned && !target.empty(); }

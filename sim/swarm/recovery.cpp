@@ -72,9 +72,8 @@ std::string reason_to_stay_down(const Trial& trial,
       return fmt::format("the rest of {} has too little capacity", component.name);
     }
   }
-  const bool loses_disk = std::ranges::any_of(trial.events, [](const TrialEvent& event) {
-    return event.action.find("disk_lost") != std::string::npos;
-  });
+  const bool loses_disk = std::ranges::any_of(
+      trial.events, [](const TrialEvent& event) { return event.fault == HostFault::kLostDisk; });
   for (const NamedValue& value : result.values) {
     if (loses_disk && value.name.starts_with("lost(") && value.value > 0) {
       return fmt::format("a disk had the only copy of some data, see {}", value.name);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <tuple>
 #include <utility>
-#include <variant>
 
 #include <fmt/format.h>
 
@@ -15,55 +14,32 @@ namespace napkin {
 
 namespace {
 
-/// The timeline entry of a fault: its manner, or else its action. {0} is its host, {1} another one
-/// of the component, and {2} one of the amounts.
+/// A fault with its name in reports, and the amounts that are drawn for it.
 struct FaultRow {
   HostFault fault;
   std::string name;
-  std::variant<Fault::Manner, std::string> action;
+
   std::vector<std::string> amounts{""};
 };
 
 const std::vector<FaultRow>& fault_table() {
-  using Manner = Fault::Manner;
   static const std::vector<FaultRow> kTable{
-      {HostFault::kCrash, "crash", Manner::kRefuses},
-      {HostFault::kPowerFailure, "power failure", Manner::kIsSilent},
-      {HostFault::kLostDisk, "lost disk", Manner::kLosesDisk},
-      {HostFault::kPause, "pause", R"(pause: "{0}")"},
-      {HostFault::kIsolation, "isolation", R"(isolate: "{0}")"},
-      {HostFault::kPartition, "partition", Manner::kIsCutOff},
-      {HostFault::kSlowLink,
-       "slow link",
-       R"(slow_link: "{0}", by: {2})",
-       {"1ms", "10ms", "100ms", "1s"}},
-      {HostFault::kLoss,
-       "lost messages",
-       R"(degrade: ["{0}"], loss: {2})",
-       {"0.1%", "1%", "10%", "50%"}},
-      {HostFault::kDuplicates,
-       "repeated requests",
-       R"(degrade: ["{0}"], duplicate: {2})",
-       {"1%", "10%", "50%"}},
-      {HostFault::kReordering,
-       "reordered messages",
-       R"(degrade: ["{0}"], reorder: {2}, reorder_delay: 100ms)",
-       {"1%", "10%", "50%"}},
-      {HostFault::kSlowness, "slow host", Manner::kIsSlow, {"50%", "10%", "1%"}},
-      {HostFault::kClockStep,
-       "clock step",
-       R"(step_clock: "{0}", by: {2})",
-       {"1ms", "-1ms", "1s", "-1s", "1min", "-1min"}},
-      {HostFault::kClockDrift,
-       "clock drift",
-       R"(drift_clock: "{0}", drift_ppm: {2})",
-       {"100", "-100", "10000", "-10000"}},
-      {HostFault::kRestartInPlace, "restart in place", R"(crash: "{0}")"},
-      {HostFault::kOneWayPartition, "one-way partition", Manner::kIsUnheard},
-      {HostFault::kNarrowLink,
-       "narrow link",
-       R"(degrade: ["{0}"], bandwidth: {2})",
-       {"100kbps", "10Mbps"}}};
+      {HostFault::kCrash, "crash"},
+      {HostFault::kPowerFailure, "power failure"},
+      {HostFault::kLostDisk, "lost disk"},
+      {HostFault::kPause, "pause"},
+      {HostFault::kIsolation, "isolation"},
+      {HostFault::kPartition, "partition"},
+      {HostFault::kSlowLink, "slow link", {"1ms", "10ms", "100ms", "1s"}},
+      {HostFault::kLoss, "lost messages", {"0.1%", "1%", "10%", "50%"}},
+      {HostFault::kDuplicates, "repeated requests", {"1%", "10%", "50%"}},
+      {HostFault::kReordering, "reordered messages", {"1%", "10%", "50%"}},
+      {HostFault::kSlowness, "slow host", {"50%", "10%", "1%"}},
+      {HostFault::kClockStep, "clock step", {"1ms", "-1ms", "1s", "-1s", "1min", "-1min"}},
+      {HostFault::kClockDrift, "clock drift", {"100", "-100", "10000", "-10000"}},
+      {HostFault::kRestartInPlace, "restart in place"},
+      {HostFault::kOneWayPartition, "one-way partition"},
+      {HostFault::kNarrowLink, "narrow link", {"100kbps", "10Mbps"}}};
   return kTable;
 }
 
@@ -117,7 +93,7 @@ class FaultSchedule {
   TrialEvent draw_fault() {
     if (tolerance_.all_hosts && random_.chance(0.1)) {
       return {.name = "power failure of all",
-              .action = Fault{part_.name, Fault::Manner::kIsSilent}.action()};
+              .action = Fault{part_.name, HostFault::kPowerFailure}.action()};
     }
     const FaultRow& row = *one_of(rows_, random_);
     const std::string host = draw_host(part_, tolerance_.roles, random_);
@@ -159,21 +135,17 @@ TrialEvent draw_fault(HostFault fault,
                       RandomStream& random) {
   const FaultRow& row = *std::ranges::find(fault_table(), fault, &FaultRow::fault);
   const std::string& amount = one_of(row.amounts, random);
-  if (const auto* const manner = std::get_if<Fault::Manner>(&row.action)) {
-    const double speed =
-        parse_quantity(amount, QuantityKind::kRatio).value_or(Quantity{.value = 1}).value;
-    const Fault drawn{.target = target, .manner = *manner, .other = other, .speed = speed};
-    return {.name = row.name, .action = drawn.action()};
-  }
-  const auto& action = std::get<std::string>(row.action);
-  return {.name = row.name, .action = fmt::format(fmt::runtime(action), target, other, amount)};
+  const Fault drawn{.target = target, .manner = fault, .other = other, .amount = amount};
+  return {.name = row.name, .action = drawn.action(), .fault = fault};
 }
 
 void limit_partitions(std::vector<TrialEvent>& events) {
   constexpr int kPartitionsMax = 32;  // in both directions
   int partitions = 0;
   std::erase_if(events, [&partitions](const TrialEvent& event) {
-    const bool parts = event.action.starts_with("isolate") || event.action.starts_with("partition");
+    const bool parts = event.fault == HostFault::kIsolation ||
+                       event.fault == HostFault::kPartition ||
+                       event.fault == HostFault::kOneWayPartition;
     partitions += parts ? 1 : 0;
     return parts && partitions > kPartitionsMax;
   });

@@ -17,6 +17,7 @@ struct TrialEvent {
   Duration at{0};
   std::optional<Duration> lasting{};  ///< none: it is not undone
   bool is_fault = true;               ///< false: a change of load
+  std::optional<HostFault> fault{};   ///< of a single target
 
   /// The entry as YAML.
   [[nodiscard]] std::string text() const;

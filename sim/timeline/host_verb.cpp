@@ -12,6 +12,10 @@ Effect effect_on_hosts(Region& region,
     event.happened = !affected->empty();
     for (Host* const host : *affected) {
       start(*host);
+      event.hosts.insert(host->name());
+      if (const auto* const owner = dynamic_cast<const Component*>(host->owner())) {
+        event.components.insert(owner->name());
+      }
     }
   };
   const auto end_all = [=] {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -152,9 +153,18 @@ void Timeline::add_events(const Recurrences& of_one_entry, std::vector<TimelineE
     }
     TimelineEvent event = *one.first;
     event.text = one.second->text_of(event);
-    if (std::find(events.begin() + static_cast<std::ptrdiff_t>(before), events.end(), event) ==
-        events.end()) {
+    const auto identity = [](const TimelineEvent& of) {
+      return std::tie(of.since, of.until, of.text, of.happened, of.target);
+    };
+    const auto same = std::find_if(
+        events.begin() + static_cast<std::ptrdiff_t>(before),
+        events.end(),
+        [&](const TimelineEvent& other) { return identity(other) == identity(event); });
+    if (same == events.end()) {
       events.push_back(std::move(event));
+    } else {
+      same->hosts.merge(event.hosts);
+      same->components.merge(event.components);
     }
   }
   const std::int64_t left_out = times - static_cast<std::int64_t>(events.size() - before);

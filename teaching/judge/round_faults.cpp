@@ -153,19 +153,18 @@ class FaultWriter {
       }
     }
     return collected(others, [&](const std::string& other) {
-      return Fault{zone, Fault::Manner::kIsCutOff, loss_.at, loss_.length, other};
+      return Fault{zone, HostFault::kPartition, loss_.at, loss_.length, other};
     });
   }
 
   [[nodiscard]] std::vector<Fault> loss_of(const std::string& target,
                                            std::vector<std::string> unreached) const {
-    using Manner = Fault::Manner;
     unreached.resize(loss_.lag > Duration::zero() ? unreached.size() : 0);
     std::vector<Fault> faults = collected(unreached, [&](const std::string& other) {
-      return Fault{target, Manner::kIsUnheard, loss_.at - loss_.lag, loss_.lag, other};
+      return Fault{target, HostFault::kOneWayPartition, loss_.at - loss_.lag, loss_.lag, other};
     });
     faults.push_back(
-        {target, loss_.length ? Manner::kRefuses : Manner::kLosesDisk, loss_.at, loss_.length});
+        {target, loss_.length ? HostFault::kCrash : HostFault::kLostDisk, loss_.at, loss_.length});
     return faults;
   }
 

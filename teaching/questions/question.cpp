@@ -124,7 +124,7 @@ void check_names_in(const Node& root, Diagnostics& diagnostics) {
   }
   for (const NodeEntry& round : root.at("rounds").entries()) {
     if (!std::ranges::all_of(round.key, is_name_letter)) {
-      diagnostics.error(round, quote(round.key) + " is not a name", "use letters, digits and _");
+      diagnostics.error(round, quote(round.key) + " is not a name", "use a to z, digits and _");
     }
   }
 }

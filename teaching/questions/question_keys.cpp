@@ -17,7 +17,7 @@ Value<Quantity> positive_quantity() {
             Parsed<Quantity> quantity = parse_any_quantity(node.text());
             if (!quantity || quantity->value <= 0) {
               context.diagnostics.error(
-                  node, "expected a quantity above 0", "write such as 1200/s, 36TB or 7");
+                  node, "expected a quantity above 0", "for example, write 1200/s, 36TB or 7");
             }
             return quantity;
           }};

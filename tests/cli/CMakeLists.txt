@@ -80,6 +80,10 @@ napkin_set_tier(gate Trust.RowsAreMetAndDocumented)
 # Debian's Python, whatever else is first in the path: it has the packages of scripts/packages.txt.
 add_test(NAME CommandLine.SchemaKnowsWhatTheParserKnows
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME CommandLine.KnowsTheWordsOfTheField
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME CommandLine.TellsWhyAndTestsTheCause
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
 add_test(NAME Instances.StartStopAndMeetTheirLimits
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/instances.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.HistoryIsReadableForCheckers
@@ -142,6 +146,8 @@ napkin_add_generator(Generated.FeaturesWorkTogether/some generators/combinations
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
 # Its budget counts systems.
 napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 50 gate 300)
+napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 20)
+napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
 # Its budget counts seeds.
 napkin_add_generator(Campaign.VerdictsKeepTheirErrorRate generators/error_rates.py gate 30 long 400)

@@ -49,7 +49,7 @@ TEST(Grid, ComparesPointsOnlyByValuesWithAnOrder) {
 }
 
 TEST(Grid, ReportsMistakes) {
-  EXPECT_THAT(mistake_in({"web.replicas"}), HasSubstr("write such as web.replicas=2..4"));
+  EXPECT_THAT(mistake_in({"web.replicas"}), HasSubstr("for example, write web.replicas=2..4"));
   EXPECT_THAT(mistake_in({"a=4..2"}), HasSubstr("ends before it begins"));
   EXPECT_THAT(mistake_in({"a=1ms..2ms"}), HasSubstr("not a range"));
   EXPECT_THAT(mistake_in({"a=1,,2"}), HasSubstr("empty value"));

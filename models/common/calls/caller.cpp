@@ -111,7 +111,7 @@ Call Caller::attempt(const Request& request, Duration timeout) {
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
   if (slots_ != nullptr && !slots_->take()) {
-    co_return host_.failure_of(*target_.component, Status::kRejected);
+    co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
   }
   const UnderWay under_way(slots_);
   Kernel& kernel = host_.kernel();
@@ -177,11 +177,11 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
   if (breaker_) {
     permit = breaker_->admit(kernel.now());
     if (!permit) {
-      co_return host_.failure_of(*target_.component, Status::kRejected);
+      co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
     }
   }
   if (!may_send()) {
-    co_return host_.failure_of(*target_.component, Status::kRejected);
+    co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
   }
   Reply reply;
   if (policy_.hedge_after) {
@@ -275,7 +275,7 @@ Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoi
   const Time end = end_of_attempt(request, timeout);
   std::array<Endpoint*, 2> servers{target.route(sent, host_, tried)};
   if (servers[0] == nullptr) {
-    co_return host_.failure_of(target.callee(), Status::kUnavailable);
+    co_return host_.failure_of(target.callee(), Status::kUnavailable, request.trace);
   }
   servers[1] = target.route(sent, host_, servers[0]);
   tried = servers[0];

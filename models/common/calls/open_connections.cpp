@@ -108,7 +108,8 @@ Task<Reply> OpenConnections::call(Request request, Time end, const Endpoint*& tr
     const std::uint64_t newest = last_number_;
     const Status status = co_await take(use, group_of(nullptr), request, end, tried);
     if (status != Status::kOk) {
-      co_return host().failure_of(callee_, status);
+      co_return host().failure_of(
+          callee_, status, status == Status::kTimeout ? TraceRef{} : request.trace);
     }
     const bool was_open = use.connection_->number <= newest;
     Reply reply;
@@ -157,6 +158,13 @@ Task<Reply> OpenConnections::call_store(Request request, Time end, const Endpoin
       call.blame_no_one();
       reply = co_await call;
       use.give_back(reply.status == Status::kTimeout && now() < end ? Status::kOk : reply.status);
+    } else if (reply.status != Status::kTimeout && request.trace.trace != 0) {
+      host().region().spans().note(request.trace,
+                                   {.cause = TimeCause::kRetry,
+                                    .since = now(),
+                                    .until = now(),
+                                    .awaited = &callee_,
+                                    .status = reply.status});
     }
     if (server != chosen && reply.status == Status::kRefused) {
       continue;  // the old connections have ended
@@ -198,7 +206,7 @@ Task<bool> OpenConnections::hold(Use& use, Request request, Time end) {
   request.operation = first_operation_;
   const Status status = co_await take(use, group_of(server), request, end, nullptr);
   if (status == Status::kOverloaded) {
-    host().blame(&callee_, status);
+    static_cast<void>(host().failure_of(callee_, status, request.trace));
   }
   co_return status != Status::kOverloaded;
 }

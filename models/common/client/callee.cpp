@@ -53,7 +53,10 @@ Client& Callee::add_client(Host& caller, const std::shared_ptr<const ClientKeys>
   while (++setup.view < keys->views.value_or(1)) {
     client.add_view(make_client(setup));
   }
-  note_caller(keys->evades(false), keys->evades(true));
+  // An instance that starts on demand may end before it has noticed a silence.
+  const auto* const owner = dynamic_cast<const Callee*>(caller.owner());
+  const bool forgets = owner != nullptr && owner->starts_on_demand();
+  note_caller(keys->evades(false), keys->evades(true) && !forgets);
   return client;
 }
 
@@ -94,6 +97,11 @@ CallClient::CallClient(Host& caller, Component& callee, const std::optional<Clie
     caller.resources().push_back(std::make_shared<UnusedKey>(fmt::format(
         "client.{} has no effect in a call to {}; see napkin help client", name, callee.name())));
   }
+}
+
+Safeguard Callee::check_by_callers() const {
+  const bool helps = !keys_->check && keys_->balance != "by_number";
+  return {Safeguard::Against::kDeadServer, helps ? std::string("client.") + kQuickCheck : ""};
 }
 
 }  // namespace napkin::components

@@ -79,7 +79,8 @@ void declare_failures(Declaration<ClientKeys>& keys) {
 
 void check_learning(const ClientKeys& keys, const KeyPlaces& places) {
   if (keys.learns == ClientKeys::Learns::kByPeriod && keys.learns_after.value_or(0s) == 0s) {
-    places.error("learns", "expected the length of the period", "write such as learns_after: 30s");
+    places.error(
+        "learns", "expected the length of the period", "for example, write learns_after: 30s");
   } else if (keys.learns == ClientKeys::Learns::kAfterFailure && keys.learns_after) {
     places.error(
         "learns_after", "learns_after has no effect with learns: failure", "remove learns_after");

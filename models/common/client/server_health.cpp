@@ -9,6 +9,7 @@ Value<std::vector<Status>> failures_value() {
   return values::list_of(values::choice<Status>({{"refused", Status::kRefused},
                                                  {"reset", Status::kReset},
                                                  {"time_out", Status::kTimeout},
+                                                 {"timeout", Status::kTimeout},
                                                  {"overloaded", Status::kOverloaded},
                                                  {"unavailable", Status::kUnavailable},
                                                  {"rate_limited", Status::kRateLimited}}));

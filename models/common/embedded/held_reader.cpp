@@ -32,7 +32,7 @@ std::optional<HeldReader::Lease> HeldReader::lease(std::uint64_t object) {
 Task<void> HeldReader::wait(std::uint64_t object, const Request& request) {
   const Time since = host_.kernel().now();
   co_await waiting_.wait(object, host_.tasks(), request.deadline);
-  host_.note(request.trace, TimeCause::kWaiting, since);
+  host_.note_wait(request.trace, *caller_.target().component, since);
 }
 
 void HeldReader::on_change(std::uint64_t object) {

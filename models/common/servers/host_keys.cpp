@@ -35,7 +35,7 @@ Value<double> cores_value() {
       context.diagnostics.error(node,
                                 "expected a number of cores from 1m to 100000" +
                                     (node.is_scalar() ? ", found " + quote(node.text()) : ""),
-                                "write such as 2, 0.5 or 500m");
+                                "for example, write 2, 0.5 or 500m");
       return std::optional<double>();
     }
     return std::optional(cores);

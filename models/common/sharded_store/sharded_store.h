@@ -100,6 +100,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   [[nodiscard]] std::vector<Backlog> backlogs() const override;
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
   /// No two primaries of a shard acknowledge changes in one term.
   void audit(std::vector<AuditLine>& lines) const override;

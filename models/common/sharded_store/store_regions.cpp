@@ -72,7 +72,8 @@ std::int64_t StoreRegionKeys::control_hosts() const {
 
 void StoreRegionKeys::check(const ReplicationKeys& replication, const KeyPlaces& places) const {
   if (control_hosts() < 1 || control_hosts() > kControlHostsMax) {
-    places.error("control", "expected 1 to 9 hosts in all", "write such as {east: 1, west: 2}");
+    places.error(
+        "control", "expected 1 to 9 hosts in all", "for example, write {east: 1, west: 2}");
   }
   if (!places.given("regions")) {
     return;  // the reader of the scenario reports these keys

@@ -231,7 +231,7 @@ void declare(Declaration<Step>& keys) {
 std::optional<Status> find_result(std::string_view name) {
   for (int code = 0; code < kStatusCount; ++code) {
     const auto status = static_cast<Status>(code);
-    if (to_string(status) == name) {
+    if (to_string(status) == name || (status == Status::kTimeout && name == "timeout")) {
       return status;
     }
   }

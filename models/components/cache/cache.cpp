@@ -174,6 +174,13 @@ void declare(Measures<Cache>& measures) {
 
 void Cache::report_warnings(std::vector<std::string>& warnings) const {
   WithClients::report_warnings(warnings);
+  if (options_.copies == 1 && servers_.size() > 1 &&
+      std::ranges::any_of(servers_, [](const auto& one) { return !one->host().up(); })) {
+    warnings.push_back(
+        fmt::format("The replicas of {} are shards, so only one of them has each key; copies: 2 "
+                    "would keep a second copy",
+                    name()));
+  }
   std::int64_t unanswered = 0;
   for (const auto& server : servers_) {
     unanswered += server->counts().unanswered;
@@ -185,6 +192,11 @@ void Cache::report_warnings(std::vector<std::string>& warnings) const {
         unanswered,
         to_seconds(CacheServer::kAskTimeout)));
   }
+}
+
+std::vector<Safeguard> Cache::safeguards() const {
+  return {
+      {Safeguard::Against::kRepeatedLoads, options_.behind && !options_.lease ? "lease=1s" : ""}};
 }
 
 }  // namespace napkin::components

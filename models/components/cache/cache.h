@@ -43,6 +43,7 @@ class Cache : public WithClients<>, public ShowsInside {
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;

@@ -178,7 +178,8 @@ Task<Reply> CacheServer::get_missing(const Request& request) {
     const Time since = now();
     const Time end = std::min(leases_->ends_at(request.key, since), request.deadline);
     co_await waiting_.wait(request.key, host().tasks(), end);
-    host().note(request.trace, TimeCause::kWaiting, since);
+    host().note_wait(
+        request.trace, reader_ ? *reader_->target().component : *host().owner(), since);
     if (now() >= request.deadline) {
       co_return Reply::failed(Status::kTimeout);
     }

@@ -8,6 +8,7 @@
 
 #include "models/common/calls/operation_watcher.h"
 #include "models/structures/structure_kind.h"
+#include "sim/base/ranges.h"
 #include "sim/component/directory.h"
 #include "sim/measure/answers_unit.h"
 
@@ -168,7 +169,12 @@ class Checker::Reads final : public OperationWatcher {
         read.items = list_in(reply).value_or(checking::Numbers{reply.value});
       }
     }
+    const checking::AnswerTally& tally = checker_.promise_->tally();
+    const bool were_all_right = tally.first.empty();
     checker_.promise_->read(read);
+    if (were_all_right && !tally.first.empty() && tally.first_at == now) {
+      checker_.keep_victim(request, begun, now);
+    }
   }
 
  private:
@@ -210,6 +216,28 @@ checking::PromiseTerms Checker::terms() const {
   return terms;
 }
 
+/// Only the region in which a trace began has it.
+void Checker::keep_victim(const Request& read, Time begun, Time now) {
+  for (const auto& place : world_.regions()) {
+    SpanLog::Collected spans =
+        read.trace.trace == 0 ? SpanLog::Collected{} : place->spans().collect(read.trace, now);
+    const auto* const call =
+        find_in(spans.hops, read.trace.span, [](const auto& hop) { return hop.span.parent; });
+    if (call == nullptr) {
+      continue;
+    }
+    const std::string operation(world_.operations().name(call->span.operation));
+    const HopSpan whole{.sent = begun, .ended_at = now};
+    VictimSample sample;
+    sample.add({.slower_than = Duration{-1}});
+    if (sample.count(read.trace.trace, whole)) {
+      sample.keep(read.trace.trace, CriticalPath({read.trace.span, whole}, std::move(spans)));
+      first_victim_ = sample.victims(operation, {.component = "a user"}).front();
+      first_victim_->failure = kWrongAnswer;
+    }
+  }
+}
+
 void Checker::start() {
   constexpr std::array kByRule = {checking::promise_of_latest,
                                   checking::promise_of_names,
@@ -245,6 +273,7 @@ void Checker::restart_statistics() {
   Component::restart_statistics();
   promise_->advance(kernel().now());
   promise_->restart_statistics();
+  first_victim_.reset();
 }
 
 const checking::AnswerTally& Checker::tally() const {

@@ -7,12 +7,13 @@
 
 #include "models/components/checker/promise.h"
 #include "sim/component/component_kind.h"
+#include "sim/component/witness.h"
 
 namespace napkin::components {
 
 /// Compares the replies that users get with the writes that were acknowledged to them. It has no
 /// host and sends no message. See promise.h.
-class Checker final : public Component {
+class Checker final : public Component, public Witness {
  public:
   static constexpr std::string_view kKind = "checker";
   static constexpr std::string_view kSynonyms = "auditor oracle";
@@ -59,6 +60,8 @@ class Checker final : public Component {
   void close_checks() override;
   [[nodiscard]] std::int64_t open_checks() const override;
 
+  [[nodiscard]] std::optional<Victim> first_victim() const override { return first_victim_; }
+
   /// The verdicts until now.
   [[nodiscard]] const checking::AnswerTally& tally() const;
 
@@ -67,6 +70,7 @@ class Checker final : public Component {
   class Reads;
 
   [[nodiscard]] checking::PromiseTerms terms() const;
+  void keep_victim(const Request& read, Time begun, Time now);
 
   Options options_;
   World& world_;
@@ -74,6 +78,7 @@ class Checker final : public Component {
   std::unique_ptr<checking::Promise> promise_;  // null before the start
   std::unique_ptr<Writes> writes_;
   std::unique_ptr<Reads> reads_;
+  std::optional<Victim> first_victim_;
 };
 
 void declare(Declaration<Checker::Options>& keys);

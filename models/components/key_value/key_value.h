@@ -69,6 +69,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
   [[nodiscard]] RingState key_owners() const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
   friend void declare(Measures<KeyValue>& measures);

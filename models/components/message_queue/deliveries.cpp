@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "models/components/message_queue/broker.h"
+#include "models/components/message_queue/delivery_trace.h"
 
 namespace napkin::components {
 
@@ -194,6 +195,8 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   const bool is_duplicate = queue_.book_.sent(partition.number, delivery.message, consumer);
   Request request = delivery.message.request;
   request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
+  DeliveryTrace trace(queue_, consumer, host(), delivery.message);
+  request.trace = trace.ref();
   Outcome result = Outcome::kFailed;
   if (pulls_[consumer]) {
     request.operation = callers_[consumer]->target().operation;
@@ -206,6 +209,9 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   }
   if (result == Outcome::kNotTaken) {
     queue_.book_.unsent(partition.number, delivery.message, consumer, is_duplicate);
+  } else {
+    const Status failure = result == Outcome::kLate ? Status::kTimeout : Status::kUnavailable;
+    trace.end(request.operation, result == Outcome::kDone ? Status::kOk : failure);
   }
   queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
   co_return result;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/components/message_queue/delivery_trace.h"
 #include "models/components/message_queue/leader_client.h"
 #include "sim/net/call.h"
 
@@ -228,10 +229,13 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     }
     queue_.book_.sent(partition, message, consumer_);
     const Time began = host().kernel().now();
+    DeliveryTrace trace(queue_, consumer_, host(), message);
+    request.trace = trace.ref();
     const Reply reply =
         co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
+    trace.end(request.operation, reply.status);
     if (is_answer(reply.status) || attempt == keys().attempts) {
       positions_[partition].dead += is_answer(reply.status) ? 0 : 1;
       if (!has_left_) {  // else another member will do it again

@@ -373,4 +373,9 @@ void declare(Measures<MessageQueue>& measures) {
       .help("messages that a consumer has worked on");
 }
 
+std::vector<Safeguard> MessageQueue::safeguards() const {
+  const bool helps = options_.replicas > 1 && options_.acknowledge != Acknowledge::kAll;
+  return {{Safeguard::Against::kLostWrites, helps ? "acknowledge=all" : ""}};
+}
+
 }  // namespace napkin::components

@@ -136,6 +136,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void audit(std::vector<AuditLine>& lines) const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
+  [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
   friend void declare(Measures<MessageQueue>& measures);

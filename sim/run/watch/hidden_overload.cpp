@@ -80,4 +80,23 @@ std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResul
   return overload.load > 1 ? std::optional(overload) : std::nullopt;
 }
 
+void count_whole_requests(const ScenarioPlan& plan, RunResult& result) {
+  constexpr double kNoise = 1.15;
+  if (!result.steady || find_in(result.overloads, "cores", &Overload::resource) == nullptr) {
+    return;
+  }
+  const Traffic traffic(plan);
+  for (const ForecastLoad& cores : forecast_loads(traffic)) {
+    Overload* const overload = find_in(result.overloads, cores.part->name, &Overload::component);
+    const double requests =
+        cores.requests_per_second / static_cast<double>(cores.servers->instances);
+    if (overload != nullptr && overload->resource == "cores" && cores.load > overload->load &&
+        overload->arrivals_per_second > kNoise * requests) {
+      overload->load = cores.load;
+      overload->arrivals_per_second = requests;
+      overload->capacity_per_second = requests / cores.load;
+    }
+  }
+}
+
 }  // namespace napkin

@@ -12,4 +12,8 @@ namespace napkin {
 [[nodiscard]] std::optional<Overload> hidden_overload(const ScenarioPlan& plan,
                                                       const RunResult& result);
 
+/// A request with several steps of work visits the cores several times, and in an overload its
+/// later visits are missing. Replaces such figures by those of whole requests, from the scenario.
+void count_whole_requests(const ScenarioPlan& plan, RunResult& result);
+
 }  // namespace napkin

@@ -72,7 +72,13 @@ struct LoadWatch::Span {
 
   [[nodiscard]] double arrived() const { return static_cast<double>(to.arrived - from.arrived); }
 
-  [[nodiscard]] double served() const { return static_cast<double>(to.served - from.served); }
+  /// Messages differ in size, so those of a network card count by their work.
+  [[nodiscard]] double served() const {
+    const double demand_ns = taken_ns() + static_cast<double>(to.ahead_ns - from.ahead_ns);
+    return to.ahead_ns > from.ahead_ns
+               ? arrived() * taken_ns() / demand_ns
+               : std::max(static_cast<double>(to.served - from.served), 0.0);
+  }
 
   [[nodiscard]] double turned_away() const {
     return static_cast<double>(to.turned_away - from.turned_away);
@@ -161,7 +167,8 @@ void LoadWatch::look_at(const Component& component) {
                            .busy_ns = station->busy().integral(until),
                            .stopped_ns = station->standstill().integral(until),
                            .queue_ns = station->queue().integral(until),
-                           .peaks = station->take_peaks()});
+                           .peaks = station->take_peaks(),
+                           .servers = station->servers()});
   }
   for (const Backlog& backlog : component.backlogs()) {
     line_of(&component, backlog.name, backlog.name)
@@ -352,6 +359,7 @@ LoadWatch::Levels LoadWatch::levels_of(const std::vector<const Line*>& lines) co
   Levels levels{GaugeSeries(windows), GaugeSeries(windows)};
   for (std::size_t moment = 1; moment < moments_.size(); ++moment) {
     Count sum;
+    ResourceWindow& window = levels.windows.emplace_back();
     for (const Line* const one : lines) {
       const Line& line = *one;
       if (line.first >= moment) {
@@ -363,8 +371,18 @@ LoadWatch::Levels LoadWatch::levels_of(const std::vector<const Line*>& lines) co
       sum.queue_ns += to.queue_ns - from.queue_ns;
       sum.peaks.busy += to.peaks.busy;
       sum.peaks.queue += to.peaks.queue;
+      sum.servers += std::max(from.servers, to.servers);
+      const Span change{from, to};
+      window.arrived += static_cast<float>(
+          std::max(change.arrived(),
+                   change.served() + change.turned_away() + std::min(change.queue_growth(), 0.0)));
+      window.served += static_cast<float>(change.served());
+      window.refused += static_cast<float>(change.turned_away());
     }
     const Time since = moments_[moment - 1];
+    window.use = static_cast<float>(static_cast<double>(sum.busy_ns) /
+                                    static_cast<double>((moments_[moment] - since).count()) /
+                                    static_cast<double>(std::max<std::int64_t>(sum.servers, 1)));
     levels.busy.add_span(since, moments_[moment], sum.busy_ns, sum.peaks.busy);
     levels.queue.add_span(since, moments_[moment], sum.queue_ns, sum.peaks.queue);
   }

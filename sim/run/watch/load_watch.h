@@ -50,6 +50,7 @@ class LoadWatch {
   struct Levels {
     GaugeSeries busy;
     GaugeSeries queue;
+    std::vector<ResourceWindow> windows{};
   };
 
   [[nodiscard]] Levels levels_of(const std::vector<const Station*>& stations) const;
@@ -72,6 +73,8 @@ class LoadWatch {
     Station::Peaks peaks{};    ///< since the previous sample
     std::int64_t periods = 0;  ///< of a CPU quota
     std::int64_t throttled_periods = 0;
+    std::int64_t servers = 0;
+    Int128 ahead_ns = 0;  ///< see ResourceState
   };
 
   struct Line {

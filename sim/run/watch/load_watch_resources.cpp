@@ -117,7 +117,9 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
                 .busy_ns = state.busy_ns,
                 .queue_ns = state.queue_ns,
                 .periods = state.periods,
-                .throttled_periods = state.throttled_periods};
+                .throttled_periods = state.throttled_periods,
+                .servers = state.capacity,
+                .ahead_ns = state.ahead_ns};
     if (!line.counts.empty()) {
       const Count& before = line.counts.back();
       const std::int64_t width = (now - moments_[moments_.size() - 2]).count();
@@ -200,6 +202,7 @@ ResourceResult LoadWatch::result_of(const Line& line) const {
       .throttled = Fraction{static_cast<double>(last.throttled_periods - first.throttled_periods),
                             static_cast<double>(last.periods - first.periods)}
                        .value()};
+  result.windows = std::move(levels.windows);
   if (state.credits) {
     result.credits_end = end_of(*state.credits, busy, moments_.back());
   }

@@ -19,7 +19,9 @@ void declare(Declaration<CrashInPlace>& keys) {
       .help("hosts whose process crashes and restarts in place, a database in its restart_takes");
 }
 
-const VerbRegistration<CrashInPlace> registration({.past = "crashed", .is_moment = true});
+const VerbRegistration<CrashInPlace> registration({.past = "crashed",
+                                                   .is_moment = true,
+                                                   .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

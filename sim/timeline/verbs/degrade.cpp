@@ -90,7 +90,8 @@ Effect Degrade::degrade_line(RunningSystem& system, Region& from, Region& to) co
       line.options = change->over(line.options);
     }
   };
-  const auto start = [this, &degraded, apply_all](TimelineEvent&) {
+  const auto start = [this, &degraded, apply_all, &from, &to](TimelineEvent& event) {
+    event.regions = {from.name(), to.name()};
     degraded.changes.push_back(this);
     apply_all();
   };
@@ -149,7 +150,7 @@ void declare(Declaration<Degrade>& keys) {
   });
 }
 
-const VerbRegistration<Degrade> registration;
+const VerbRegistration<Degrade> registration({.harm = Harm::kDelays});
 
 }  // namespace
 }  // namespace napkin

@@ -43,7 +43,8 @@ struct Do final : TimelineVerb {
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {
     Effects effects;
     for (Component* const component : system.find_components(action.component)) {
-      const auto start = [this, component](TimelineEvent&) {
+      const auto start = [this, component](TimelineEvent& event) {
+        event.components = {component->name()};
         perform.at(component->kind())(*component);
       };
       effects.push_back({.region = &component->region(), .start = start});

@@ -39,7 +39,7 @@ void declare(Declaration<Heal>& keys) {
   });
 }
 
-const VerbRegistration<Heal> registration({.is_moment = true});
+const VerbRegistration<Heal> registration({.is_moment = true, .harm = Harm::kRepairs});
 
 }  // namespace
 }  // namespace napkin

@@ -37,9 +37,9 @@ struct Isolate final : TimelineVerb {
         return found;
       };
       Effect& effect = effects.emplace_back(mark_hosts(*region, {.from = in, .to = out}, others));
-      effect.start = [start = std::move(effect.start)](TimelineEvent& event) {
-        start(event);
-        event.happened = true;  // a region may have no other hosts
+      effect.start = [start = std::move(effect.start)](TimelineEvent&) {
+        TimelineEvent unreported;  // the other hosts are not hit, and a region may have none
+        start(unreported);
       };
     }
     return effects;
@@ -52,7 +52,8 @@ void declare(Declaration<Isolate>& keys) {
       .help("hosts that cannot reach the rest of their region");
 }
 
-const VerbRegistration<Isolate> registration({.past = "was isolated", .state = "is isolated"});
+const VerbRegistration<Isolate> registration(
+    {.past = "was isolated", .state = "is isolated", .harm = Harm::kStops, .is_partition = true});
 
 }  // namespace
 }  // namespace napkin

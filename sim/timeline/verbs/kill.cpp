@@ -23,7 +23,9 @@ void declare(Declaration<Kill>& keys) {
   keys.boolean("disk_lost", &Kill::disk_lost).otherwise("false").help("data on disk is lost too");
 }
 
-const VerbRegistration<Kill> registration({.past = "died", .state = "is down"});
+const VerbRegistration<Kill> registration({.past = "died",
+                                           .state = "is down",
+                                           .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

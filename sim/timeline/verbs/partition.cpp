@@ -39,10 +39,14 @@ struct Partition final : TimelineVerb {
                     Effects& effects) {
     if (system.is_region(from) && system.is_region(to) && from != to) {
       Region& sender = *system.regions_of(from).front();
-      Region::Line& line = sender.line_to(system.regions_of(to).front()->id());
-      effects.push_back({.region = &sender,
-                         .start = [&line, bit](TimelineEvent&) { line.blocks |= bit; },
-                         .end = [&line, bit] { line.blocks &= ~bit; }});
+      const Region& receiver = *system.regions_of(to).front();
+      Region::Line& line = sender.line_to(receiver.id());
+      const auto start = [&line, bit, &sender, &receiver](TimelineEvent& event) {
+        line.blocks |= bit;
+        event.regions = {sender.name(), receiver.name()};
+      };
+      effects.push_back(
+          {.region = &sender, .start = start, .end = [&line, bit] { line.blocks &= ~bit; }});
       return;
     }
     const auto mark = [&](const Address& side, const HostMarks& marks) {
@@ -70,7 +74,7 @@ void declare(Declaration<Partition>& keys) {
   });
 }
 
-const VerbRegistration<Partition> registration;
+const VerbRegistration<Partition> registration({.harm = Harm::kSeparates, .is_partition = true});
 
 }  // namespace
 }  // namespace napkin

@@ -15,7 +15,9 @@ void declare(Declaration<Pause>& keys) {
       .help("hosts that stop working for a while, as in a long garbage collection");
 }
 
-const VerbRegistration<Pause> registration({.past = "was paused", .state = "stands still"});
+const VerbRegistration<Pause> registration({.past = "was paused",
+                                            .state = "stands still",
+                                            .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

@@ -47,6 +47,7 @@ Effects ResizeVerb::effects(RunningSystem& system, const OccurrenceKeys&) const 
   for (Component* const component : system.find_components(change().component)) {
     const auto done = std::make_shared<std::int64_t>(0);
     const auto start = [component, by, done](TimelineEvent& event) {
+      event.components = {component->name()};
       *done = component->resize(by);
       event.text = *done == by ? "" : fmt::format(" ({} of them)", *done < 0 ? -*done : *done);
     };

@@ -11,7 +11,9 @@ void declare(Declaration<Restart>& keys) {
   keys.address<Address>("restart", &Restart::hosts).required().help("crashed hosts that restart");
 }
 
-const VerbRegistration<Restart> registration({.past = "was restarted", .is_moment = true});
+const VerbRegistration<Restart> registration({.past = "was restarted",
+                                              .is_moment = true,
+                                              .harm = Harm::kRepairs});
 
 }  // namespace
 }  // namespace napkin

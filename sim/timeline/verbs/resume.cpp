@@ -11,7 +11,7 @@ void declare(Declaration<Resume>& keys) {
   keys.address<Address>("resume", &Resume::hosts).required().help("paused hosts that continue");
 }
 
-const VerbRegistration<Resume> registration({.is_moment = true});
+const VerbRegistration<Resume> registration({.is_moment = true, .harm = Harm::kRepairs});
 
 }  // namespace
 }  // namespace napkin

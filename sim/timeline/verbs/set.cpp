@@ -40,6 +40,7 @@ struct Set final : TimelineVerb {
     for (Component* const component : system.find_components(setting.component)) {
       const auto before = std::make_shared<std::optional<double>>();
       const auto start = [this, component, before](TimelineEvent& event) {
+        event.components = {component->name()};
         *before = component->set(setting.name, value);
         event.text = *before ? "" : " (rejected: the component does not accept this value)";
       };

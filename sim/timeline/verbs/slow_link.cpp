@@ -26,7 +26,8 @@ void declare(Declaration<SlowLink>& keys) {
 }
 
 const VerbRegistration<SlowLink> registration({.past = "got a slow network link",
-                                               .state = "has a slow link"});
+                                               .state = "has a slow link",
+                                               .harm = Harm::kDelays});
 
 }  // namespace
 }  // namespace napkin

@@ -14,9 +14,9 @@ told() {
 }
 
 # Every kind and topic is explained, with an example that stands in the tree and so is run by a test.
-told list.txt list
+told list.txt list all
 told kinds.txt list kinds
-told overview.txt help
+told overview.txt help --all
 kinds=$(awk '/^  [a-z]/ {print $1}' kinds.txt)
 [ "$(wc -w <<<"$kinds")" -ge 10 ] || fail "there are few kinds: $kinds"
 for product in $(awk '/^  [a-z]/ && $2 == "product:" {print $1}' overview.txt); do

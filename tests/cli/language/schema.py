@@ -96,10 +96,13 @@ if refused < mutants / 2 or not files:
 shown = run("list", "kinds").stdout
 kinds = re.findall(r"^  (\w+)", shown, re.M)
 checked = 0
+COMMON_NAMES = set(re.findall(r"^[^#|]*\|[^|]*\| (\w+) \|", (source / "models/vocabulary.txt").read_text(), re.M))
 for kind in kinds:
     keys = schema["definitions"][f"kind_{kind}"]["properties"].keys() - {"kind"}
-    part = {"kind": kind, **{key: None for key in keys}}
-    told = validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr
+    # Common names are tried alone, because two names of one key exclude each other.
+    parts = [{"kind": kind, **{key: None for key in keys - COMMON_NAMES}}]
+    parts += [{"kind": kind, key: None} for key in keys & COMMON_NAMES]
+    told = "".join(validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr for part in parts)
     for key in keys:
         checked += 1
         if f'unknown key "{key}"' in told:
@@ -108,8 +111,9 @@ for kind in kinds:
     told = validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr
     if 'unknown key "no_such_key"' not in told:
         fail(f"{kind}: the parser takes any key: {told}")
-    help_text = run("help", kind).stdout.split("\nExample ")[0].split("\nActions ")[0].split("\nOperations:")[0]
+    help_text = run("help", kind, "--all").stdout.split("\nExample ")[0].split("\nActions ")[0].split("\nOperations:")[0]
     helped = set(re.findall(r"^  ([a-z]\w*) ", help_text, re.M))
+    helped |= set(re.findall(r"(\w+)\s+for\s", help_text.partition("Also accepted:")[2].partition(".")[0]))
     if helped != set(keys):
         fail(f"{kind}: help and schema differ: {helped ^ set(keys)}")
 print(f"{checked} keys of {len(kinds)} kinds are known to both")

@@ -161,7 +161,7 @@ run: {duration: 20s, warm_up: 5s}
     near(amounts(answer(0, "estimate", "zones.yaml", "--prices", "own.csv")["bill"])["api", "machines"], 3 * 73)
     for text, message in (("item,price\nm7g.lage,1", 'own.csv:2:1: .*did you mean "m7g.large"'),
                           ("item,price,currency\nm7g.large,1,EUR", "no exchange rate"),
-                          ("item,discount\n*,0.2", "write such as 20%"),
+                          ("item,discount\n*,0.2", "for example, write 20%"),
                           ("item,price,unit\nm7g.large,50,month", "expected the unit hour"),
                           ("item,price\nm7g.large,0,5", "more cells than the header")):
         Path("own.csv").write_text(text, encoding="utf-8")

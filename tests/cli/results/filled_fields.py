@@ -23,6 +23,9 @@ RUNS = [
         "timeline=[{at: 2s, kill: users, for: 1s}]"]),
     ("incidents/cpu_throttling.yaml", ["run.duration=10s"]),
     ("incidents/disk_credits.yaml", ["run.duration=2s", "expect=[]"]),
+    ("incidents/rolling_deployment.yaml", []),
+    ("help/service.yaml", [  # two causes
+        "timeline=[{at: 2s, kill: api, for: 1s}, {at: 5s, kill: api, for: 1s}]"]),
     ("help/key_value.yaml", ["components.store.rows=0"]),  # reads find nothing
     ("help/steps.yaml", [  # more calls than a trace has room for
         "components.api.on.page=[{repeat: 600, steps: [{call: names.get}]}]", "run.duration=1s",

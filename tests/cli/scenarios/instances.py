@@ -308,7 +308,7 @@ class Incidents(unittest.TestCase):
 class Mistakes(unittest.TestCase):
     def test_are_reported(self):
         for keys, message in (
-                ("cpu_limit: 5ms", "write such as 2, 0.5 or 500m"),
+                ("cpu_limit: 5ms", "for example, write 2, 0.5 or 500m"),
                 ("cpu_limit: 0m", "expected a number of cores"),
                 ("cpu_period: 10ms", "cpu_period has no effect without cpu_limit"),
                 ("memory: {limit: 1GB}", "requests need no memory"),
@@ -319,7 +319,7 @@ class Mistakes(unittest.TestCase):
             run = Run(f"{keys}, {WORK}")
             self.assertEqual(run.status, 2, keys)
             self.assertIn(message, run.text)
-        for keys, message in (("surge: 0, unavailable: 0%", "both 0"), ("surge: 1.5", "write such as 1 or 25%")):
+        for keys, message in (("surge: 0, unavailable: 0%", "both 0"), ("surge: 1.5", "for example, write 1 or 25%")):
             self.assertIn(message, Run(WORK, top=timeline(f"at: 1s, do: web.roll, with: {{{keys}}}")).text)
 
 

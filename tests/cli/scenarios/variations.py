@@ -57,7 +57,11 @@ def slice_of(name):
 
 def fails(name):
     for mechanism in variations_of(name).get("fails_without", {}):
-        status, output = napkin("check", SCENARIOS / name, slice_of(name), "--without", mechanism)
+        # Further replications would mostly decide other objectives than the one that is missed.
+        for effort in (["--effort", "0"], []):
+            status, output = napkin("check", SCENARIOS / name, slice_of(name), "--without", mechanism, *effort)
+            if status == 1:
+                break
         print(f"{name} without {mechanism}:", *re.findall(r"^.*(?:MISSED|REFUTED).*", output, re.M), sep="\n")
         if status != 1:
             yield f"status {status} without {mechanism}:\n{output}"

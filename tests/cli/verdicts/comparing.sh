@@ -45,7 +45,7 @@ ends 1 compare one slow --fail-if 'mean(page) > +900%' --fail-if 'mean(page) > +
 ends 1 compare one slow --fail-if 'mean(page) > +1ms'
 ends 0 compare one other --fail-if 'rate(page) < -1%'
 ends 2 compare one slow --fail-if 'p98(page) > +5%' && says 'did you mean "p99(page)"' err
-ends 2 compare one slow --fail-if 'p99(page) + 5%' && says 'write such as' err
+ends 2 compare one slow --fail-if 'p99(page) + 5%' && says 'for example, write' err
 ends 2 compare one slow --fail-if 'p99(page) > +5/s' && says 'is a rate, not a duration' err
 
 # Scenarios have enough replications without asking: at least five, more of short ones.

@@ -40,11 +40,11 @@ TEST(TerminalSummary, LooksLikeThis) {
                        .times_the_load = 1.22};
   EXPECT_EQ(terminal_summary(result, {.folder = "results/peak"}),
             R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%.
-Most failures come from threads: it died during the call (6 of 6 failed calls).
 The busiest part is threads.shard[1].primary, 82% busy; it would be full at
 about 120/s, 1.2 times this load. Near p99, send_message takes 99ms: 61% waiting
 for threads, 25% work of threads, 10% work of api, 4% network.
-  Outage of send_message: 1s; 7 failed.
+  At 20s, threads.shard[1].primary died, until 35s. Outage of send_message: 1s;
+    7 failed.
 
   ✗  error_rate(send_message) < 0.1%   0.14%               ████████████┃██▶
   ?  lost(drafts) == 0                     -
@@ -111,8 +111,15 @@ TEST(TerminalSummary, SaysSinceWhenAndWhyAPartIsOverloaded) {
 }
 
 TEST(TerminalSummary, NamesTheComponentThatCausesTheFailures) {
-  EXPECT_THAT(answer_of(example_result()).story,
-              HasSubstr("Most failures come from threads: it died during the call"));
+  RunResult result = example_result();
+  result.bottleneck = {.component = "api", .address = "api[0]", .level = 0.9};
+  result.causes = {{.kind = CauseKind::kFault,
+                    .objective = 0,
+                    .component = "threads",
+                    .stop = {.at = {"threads"}, .caller = {"api"}, .failure = "reset"},
+                    .event = result.timeline.front()}};
+  EXPECT_EQ(answer_of(result).story,
+            "Cause: threads.shard[1].primary died at 20s, so threads broke off calls from api.");
 }
 
 TEST(TerminalSummary, HasADetailedPart) {

@@ -212,7 +212,7 @@ run: {duration: 2s}
 )");
   const std::vector<TimePart>& parts = outcome.operation("get").time_spent.at(0).parts;
   ASSERT_GE(parts.size(), 2);
-  EXPECT_EQ(parts[0].cause, TimeCause::kUnexplained);
+  EXPECT_EQ(parts[0].cause, TimeCause::kDelay);
   EXPECT_NEAR(parts[0].nanoseconds, 30e6, 1e4);
   EXPECT_EQ(parts[1].cause, TimeCause::kNetwork);
   EXPECT_NEAR(parts[1].nanoseconds, 10e6, 1e5);

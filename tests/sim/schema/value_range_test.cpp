@@ -51,7 +51,8 @@ TEST(ValueRange, IsReplacedByASettingOfItsPath) {
 TEST(ValueRange, NeedsEndsThatFitTogether) {
   EXPECT_THAT(load("params: {cost: 5ms to 2ms}\n").messages,
               testing::HasSubstr("a.yaml:1:16: error: expected a range from a lower to a higher"));
-  EXPECT_THAT(load("params: {cost: 2 to 5ms}\n").messages, testing::HasSubstr("write such as"));
+  EXPECT_THAT(load("params: {cost: 2 to 5ms}\n").messages,
+              testing::HasSubstr("for example, write"));
 }
 
 TEST(ValueRange, IsNoOrdinaryText) {

@@ -14,8 +14,6 @@
 namespace napkin::components {
 namespace {
 
-using Manner = Fault::Manner;
-
 LoadRequest request_with_timeline() {
   return {.source = std::make_shared<Source>(Source{.name = "faults.yaml", .text = R"(
 napkin: 1
@@ -44,7 +42,7 @@ Outcome run_with(const Fault& fault) {
 }
 
 TEST(Experiment, ReplacesTheFaultsOfAScenarioAndKeepsItsPlannedChanges) {
-  const Fault fault{"web[0]", Manner::kRefuses, 3s};
+  const Fault fault{"web[0]", HostFault::kCrash, 3s};
   EXPECT_THAT(verbs_with({}), testing::ElementsAre("set"));
   EXPECT_THAT(verbs_with({{fault}}), testing::ElementsAre("set", "kill"));
   EXPECT_THAT(verbs_with({.faults = {fault}, .keeps_own_faults = true}),
@@ -52,19 +50,19 @@ TEST(Experiment, ReplacesTheFaultsOfAScenarioAndKeepsItsPlannedChanges) {
 }
 
 TEST(Fault, ActsInItsMannerForItsLength) {
-  const auto with = [](Manner manner) {
-    return run_with({"web[0]", manner, 3050ms, 2s, "users", 0.2});
+  const auto with = [](HostFault manner) {
+    return run_with({"web[0]", manner, 3050ms, 2s, "users", "20%"});
   };
-  EXPECT_EQ(with(Manner::kRefuses).failed("page", "refused"), 20);
-  EXPECT_EQ(with(Manner::kLosesDisk).failed("page", "refused"), 20);
-  EXPECT_EQ(with(Manner::kIsSilent).failed("page", "time_out"), 20);
-  EXPECT_EQ(with(Manner::kIsCutOff).failed("page", "time_out"), 20);
-  EXPECT_NEAR(with(Manner::kIsSlow).max_ms("page"), 50 + kHop, 0.1);
+  EXPECT_EQ(with(HostFault::kCrash).failed("page", "refused"), 20);
+  EXPECT_EQ(with(HostFault::kLostDisk).failed("page", "refused"), 20);
+  EXPECT_EQ(with(HostFault::kPowerFailure).failed("page", "time_out"), 20);
+  EXPECT_EQ(with(HostFault::kPartition).failed("page", "time_out"), 20);
+  EXPECT_NEAR(with(HostFault::kSlowness).max_ms("page"), 50 + kHop, 0.1);
   // The requests arrive, but their replies do not.
-  const Outcome unheard = with(Manner::kIsUnheard);
+  const Outcome unheard = with(HostFault::kOneWayPartition);
   EXPECT_EQ(unheard.failed("page", "time_out"), 20);
   EXPECT_EQ(unheard.arrived_at("web[0]", "page"),
-            with(Manner::kIsCutOff).arrived_at("web[0]", "page") + 20);
+            with(HostFault::kPartition).arrived_at("web[0]", "page") + 20);
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ Value<Quantity> instances_or_share() {
     }
     context.diagnostics.error(node,
                               "expected a number of replicas up to 10000, or a share up to 100%",
-                              "write such as 1 or 25%");
+                              "for example, write 1 or 25%");
     return std::optional<Quantity>();
   };
   return value;
@@ -135,7 +135,8 @@ void declare(Declaration<MemoryKeys>& keys) {
       .help("memory that each request leaves behind until the next restart");
   keys.check([](const MemoryKeys& memory, const KeyPlaces& places) {
     if (memory.per_request == 0 && memory.leak == 0) {
-      places.error("per_request", "requests need no memory", "write such as per_request: 500kB");
+      places.error(
+          "per_request", "requests need no memory", "for example, write per_request: 500kB");
     } else if (memory.limit - memory.base < memory.per_request) {
       places.error("limit", "the limit has no room for one request", "raise limit, or lower base");
     }
@@ -222,7 +223,7 @@ void declare(Declaration<RollKeys>& keys) {
       .help("a new replica replaces an old one only when all balancers have learned of it");
   keys.check([](const RollKeys& roll, const KeyPlaces& places) {
     if (roll.surge.value == 0 && roll.unavailable.value == 0) {
-      places.error("surge", "surge and unavailable are both 0", "write such as surge: 1");
+      places.error("surge", "surge and unavailable are both 0", "for example, write surge: 1");
     }
   });
 }

@@ -261,7 +261,8 @@ TEST(StepLanguage, MistakesNameTheWordAndWhatWasMeant) {
               HasSubstr("is already in use"));
   EXPECT_THAT(mistakes_in_steps("[{branch: [{when: value > 1KiB, steps: [{wait: 1s}]}]}]"),
               HasSubstr("a number is compared with a size"));
-  EXPECT_THAT(mistakes_in_steps("[{branch: [{when: reply is timeout, steps: []}]}]"),
+  EXPECT_EQ(mistakes_in_steps("[{branch: [{when: reply is timeout, steps: []}]}]"), "");
+  EXPECT_THAT(mistakes_in_steps("[{branch: [{when: reply is timed_out, steps: []}]}]"),
               HasSubstr("did you mean \"time_out\"?"));
   EXPECT_THAT(mistakes_in_steps("[{branch: [{when: row is ok, steps: []}]}]"),
               HasSubstr("there is no reply \"row\""));

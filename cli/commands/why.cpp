@@ -1,0 +1,58 @@
+#include <cstdio>
+#include <memory>
+
+#include "cli/command.h"
+#include "cli/process/exit_status.h"
+#include "cli/process/interrupt.h"
+#include "cli/scenario_arguments.h"
+#include "cli/simulate.h"
+#include "cli/summary_options.h"
+#include "reports/planning/why_text.h"
+#include "reports/text/sparkline.h"
+
+namespace napkin::cli {
+
+namespace {
+
+/// Arguments of `napkin why`.
+struct WhyArguments {
+  ScenarioArguments scenario;
+  SimulateArguments how;
+  bool json = false;
+};
+
+int why(const WhyArguments& arguments) {
+  const planning::WhyReport report = planning::explain_causes(
+      request_of(arguments.scenario), runner_of(arguments.scenario, arguments.how));
+  const reports::SummaryOptions options = summary_options("never");
+  const std::string text = arguments.json ? reports::why_json(report).pretty() + "\n"
+                                          : reports::why_text(report, options.width);
+  std::fputs((options.ascii && !arguments.json ? reports::drawn_in_ascii(text) : text).c_str(),
+             stdout);
+  if (Interrupt::signal() != 0) {
+    return Interrupt::exit_status();
+  }
+  return report.result.complete && !report.stop_reason.empty() ? kStopped
+                                                               : exit_status_of(report.result);
+}
+
+Command why_command() {
+  const auto arguments = std::make_shared<WhyArguments>();
+  Command command{
+      .name = "why",
+      .about = "Explain each missed objective, and test the cause",
+      .run = [arguments] { return why(*arguments); },
+      .footer =
+          "It follows one request that suffered, and names the cause. Then it runs the\n"
+          "scenario again without that cause, and with the remedy if it knows one."};
+  add_scenario_options(command, arguments->scenario);
+  command.add("--json", &arguments->json, "Print the causes and their tests as JSON");
+  add_simulate_options(command, arguments->how);
+  return command;
+}
+
+const CommandRegistration registration{why_command};
+
+}  // namespace
+
+}  // namespace napkin::cli

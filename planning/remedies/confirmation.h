@@ -1,0 +1,36 @@
+// Tests the causes that a run has found, by further runs with the same random numbers.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "planning/runner.h"
+
+namespace napkin::planning {
+
+/// A run without one suspected cause.
+struct CauseTrial {
+  std::optional<TimelineEvent> without{};  ///< its entry is left out of the timeline
+  std::string setting{};                   ///< or else this one is added
+  ExpectationResult outcome{};
+  bool ends_harm = false;  ///< the verdict has turned
+};
+
+struct ExplainedObjective {
+  Cause cause{};
+  ExpectationResult objective{};
+  std::vector<CauseTrial> trials{};
+};
+
+struct WhyReport {
+  RunResult result{};
+  std::vector<ExplainedObjective> explained{};
+  std::string stop_reason{};  ///< empty if all runs were complete
+};
+
+/// Runs the scenario, and then once without each cause. If a cause is not known, it tries the
+/// remedies of the suspects, and leaves out each entry of the timeline in turn. Throws
+/// ScenarioError.
+[[nodiscard]] WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner);
+
+}  // namespace napkin::planning

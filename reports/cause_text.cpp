@@ -1,0 +1,239 @@
+#include "reports/cause_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "reports/bottleneck_text.h"
+#include "reports/decision_reasons.h"
+#include "reports/fault_story.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
+#include "sim/stats/cause_queries.h"
+
+namespace napkin::reports {
+
+namespace {
+
+std::string place_of(const RunResult& result, const CallEnd& end) {
+  return end.address.empty() ? end.component : resource_text(result, end.address);
+}
+
+std::string rough_time(std::chrono::nanoseconds time) {
+  return duration(two_digits(static_cast<double>(time.count())));
+}
+
+std::string timed_event(const TimelineEvent& event) {
+  return event_text(event) + " at " + moment_text(event.since);
+}
+
+std::string loss_clause(const RunResult& result, const Cause& cause) {
+  const auto* const lost =
+      find_in(result.values, "lost(" + cause.component + ")", &NamedValue::name);
+  return fmt::format("{} acknowledged {} and then lost them{}",
+                     cause.component,
+                     with_unit(std::ceil(lost->value), lost->unit),
+                     cause.event ? " when " + timed_event(*cause.event) : "");
+}
+
+std::string resource_clause(const RunResult& result, const Cause& cause, const Bottleneck& limit) {
+  const std::string name = resource_text(result, limit.address, limit.resource);
+  const std::string after = cause.event ? ", after " + timed_event(*cause.event) : "";
+  if (!cause.was_full) {
+    const bool refuses = cause.stop.failure == "overloaded" || cause.stop.failure == "rejected";
+    return fmt::format("requests {} {}, which was {} busy{}",
+                       refuses ? "were refused by" : "waited for",
+                       name,
+                       whole_percent(limit.level),
+                       after);
+  }
+  return fmt::format("{} was full from {} {}{}",
+                     name,
+                     moment_text(cause.since),
+                     cause.until < result.duration ? "to " + moment_text(cause.until) : "on",
+                     after);
+}
+
+std::string resource_cause_text(const RunResult& result,
+                                const Cause& cause,
+                                Bottleneck limit,
+                                bool with_advice) {
+  const bool is_policy = !cause.advice.empty() && cause.advice != limit.advice;
+  limit.advice = with_advice && !is_policy ? cause.advice : "";
+  std::string text;
+  if (limit.overload && find_in(result.overloads, *limit.overload) != nullptr) {
+    Overload lasting = *limit.overload;
+    if (cause.event || (cause.victim && lasting.cause && lasting.cause->is_fault())) {
+      lasting.cause = cause.event;
+    }
+    text = overload_text(result, lasting);
+  } else {
+    text = "Cause: " + resource_clause(result, cause, limit) + ".";
+    if (!limit.symptom.empty()) {
+      text += fmt::format(" That filled {}.", std::exchange(limit.symptom, ""));
+    } else if (limit.overload && limit.overload->load > 100) {
+      text += " Its holders did not release it.";
+    } else if (limit.overload && cause.slowdown < kSlowdownMin) {
+      text += fmt::format(" It received {} but could serve {}.",
+                          with_unit(two_digits(limit.overload->arrivals_per_second), "1/s"),
+                          with_unit(two_digits(limit.overload->capacity_per_second), "1/s"));
+    }
+  }
+  if (cause.slowdown >= kSlowdownMin && cause.kind != CauseKind::kRetries) {
+    text += fmt::format(" Each request held it about {} times as long as before.",
+                        with_prefix(two_digits(cause.slowdown)));
+  }
+  text += senders_text(result, cause.component, {cause.since, cause.until});
+  if (is_policy && limit.hot_key.empty()) {
+    return text + " Its queue is so long that callers leave before their turn" +
+           (with_advice ? "; to shed that load: --set " + shell_word(cause.advice) : "") + ".";
+  }
+  if (is_policy) {
+    return fmt::format(
+        "{} {} loads key {} many times at once.{}",
+        text,
+        cause.senders.front().component,
+        limit.hot_key,
+        with_advice ? " To load it once: --set " + shell_word(cause.advice) + "." : "");
+  }
+  return text + remedy_text(result, limit);
+}
+
+std::string unsure_text(const RunResult& result, const Cause& cause) {
+  std::vector<std::string> clauses;
+  for (const Cause& other : cause.others) {
+    clauses.push_back(cause_clause(result, other) +
+                      (other.share > 0 ? " (" + whole_percent(other.share) + ")" : ""));
+  }
+  std::string text;
+  if (cause.victim && cause.victim->failure == kWrongAnswer) {
+    text =
+        fmt::format("The first wrong read ended at {}{}.",
+                    place_of(result, cause.stop.at),
+                    cause.decision ? fmt::format(", after {} at {}",
+                                                 cause.decision->instance == cause.stop.at.address
+                                                     ? "it was promoted"
+                                                     : decision_text(*cause.decision),
+                                                 moment_text(cause.decision->time))
+                                   : "");
+  } else if (cause.victim && !cause.stop.at.component.empty()) {
+    return "The cause is unclear: " + stop_text(result, cause.stop) + ".";
+  }
+  if (clauses.empty()) {
+    return cause.sample > 0 ? "No single cause stands out." : text;
+  }
+  return (text.empty() ? "" : text + " ") +
+         fmt::format("{}: {}.",
+                     cause.sample > 0 ? "No single cause stands out" : "Perhaps related",
+                     fmt::join(clauses, "; "));
+}
+
+}  // namespace
+
+std::string stop_text(const RunResult& result, const VictimStop& stop) {
+  static constexpr std::pair<std::string_view, std::string_view> kClauses[] = {
+      {"time_out", "calls from {1} to {0} timed out"},
+      {"refused", "{1} could not connect to {0}"},
+      {"reset", "{0} broke off calls from {1}"},
+      {"overloaded", "{0} rejected calls from {1}"},
+      {"rate_limited", "{0} limited the rate of calls from {1}"},
+      {"unavailable", "{0} could not serve calls from {1}"},
+      {"rejected", "{1} held back its calls to {0}"},
+      {"waiting", "requests waited about {2} at {0}"},
+      {"work", "{0} worked about {2} on a request"},
+      {"network", "the network between {1} and {0} took about {2}"},
+      {"retry", "{0} waited about {2} before another attempt"},
+      {"delay", "wait steps of {0} took about {2}"}};
+  const auto* const row = find_in(kClauses,
+                                  stop.failure.empty() ? to_string(stop.cause) : stop.failure,
+                                  [](const auto& one) { return one.first; });
+  const std::string_view clause = stop.failure == "unavailable" && stop.at.address.empty()
+                                      ? "{1} knew no healthy instance of {0}"
+                                  : row == nullptr ? "requests spent about {2} at {0}"
+                                                   : row->second;
+  return fmt::format(fmt::runtime(clause),
+                     place_of(result, stop.at),
+                     stop.caller.component,
+                     rough_time(stop.time));
+}
+
+std::string cause_clause(const RunResult& result, const Cause& cause) {
+  const VictimStop& stop = cause.stop;
+  if (cause.limit) {
+    return resource_clause(result, cause, *cause.limit);
+  }
+  if (cause.kind == CauseKind::kLostWrites) {
+    return loss_clause(result, cause);
+  }
+  if (cause.decision) {
+    return fmt::format("at {}, {}{}{}",
+                       moment_text(cause.decision->time),
+                       decision_with_reason(*cause.decision),
+                       decision_defaults(result, *cause.decision),
+                       cause.victim ? "; " + stop_text(result, stop) : "");
+  }
+  if (cause.event && cause.kind == CauseKind::kStaleView) {
+    return fmt::format("{}, and {} kept calling {} although other instances could answer",
+                       timed_event(*cause.event),
+                       stop.caller.component,
+                       cause.event->target == stop.at.address ? "it" : stop.at.address);
+  }
+  if (cause.event) {
+    return fmt::format("{}, so {}", timed_event(*cause.event), stop_text(result, stop));
+  }
+  if (cause.kind == CauseKind::kTimeout && cause.victim && cause.victim->timed_out) {
+    const VictimStop& call = *cause.victim->timed_out;
+    return fmt::format(
+        "{} gives up on {} after {}, which is too short even without a queue{}",
+        call.caller.component,
+        call.at.component,
+        rough_time(call.time),
+        stop.at.component == call.at.component ? "" : "; most of it goes to " + stop.at.component);
+  }
+  if (cause.kind == CauseKind::kOwnFailure) {
+    return fmt::format("{} itself answered \"{}\"; none of its calls had failed",
+                       place_of(result, stop.at),
+                       stop.failure);
+  }
+  return stop_text(result, stop) +
+         (cause.kind == CauseKind::kBreaker ? " after earlier failures" : "");
+}
+
+std::string cause_text(const RunResult& result, const Cause& cause, bool with_advice) {
+  if (cause.kind == CauseKind::kUnsure) {
+    return unsure_text(result, cause);
+  }
+  std::string text;
+  if (cause.limit) {
+    text = resource_cause_text(result, cause, *cause.limit, with_advice);
+  } else {
+    text = "Cause: " + cause_clause(result, cause) + ".";
+    text += with_advice && !cause.advice.empty()
+                ? " Remedy: --set " + shell_word(cause.advice) + "."
+                : "";
+  }
+  if (!cause.others.empty() && cause.others.front().component != cause.component) {
+    const Cause& next = cause.others.front();
+    text += fmt::format(
+        " In about {} of the cases, {}.", whole_percent(next.share), cause_clause(result, next));
+  }
+  return text;
+}
+
+const Cause* main_cause(const RunResult& result) {
+  constexpr double kFailedMin = 0.005;
+  if (result.causes.empty()) {
+    return nullptr;
+  }
+  const Cause& first = result.causes.front();
+  const bool is_felt =
+      first.objective || std::ranges::any_of(result.operations, [](const OperationResult& one) {
+        return one.tally.error_ratio() >= kFailedMin;
+      });
+  return is_felt ? &first : nullptr;
+}
+
+}  // namespace napkin::reports

@@ -1,0 +1,20 @@
+#include "sim/compile/timeline_rewrite.h"
+
+#include "sim/base/ranges.h"
+#include "sim/scenario/bases.h"
+
+namespace napkin {
+
+TreeRewrite without_timeline_entry(std::size_t entry) {
+  return [entry](Node& root, Diagnostics&) -> PlanCheck {
+    const Node timeline = root.at("timeline");
+    std::vector<Node> entries = timeline.items();
+    entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(entry));
+    root = Node::map(joined(without(root, {"timeline"}).entries(),
+                            {{"timeline", timeline.mark(), Node::list(entries, timeline.mark())}}),
+                     root.mark());
+    return [](ScenarioPlan&, Diagnostics&) {};
+  };
+}
+
+}  // namespace napkin

@@ -1,0 +1,124 @@
+// Where a traced request has failed or lost its time.
+#include <tuple>
+
+#include "sim/component/critical_path.h"
+
+namespace napkin {
+
+/// The latest call of a hop that has failed. With `is_passed_on`, only one that explains the
+/// failure of the hop itself: its last call, or one with the same status.
+const CriticalPath::Child* CriticalPath::failed_child_of(std::size_t hop, bool is_passed_on) const {
+  const HopSpan& own = hops_[hop].span;
+  bool is_last = true;
+  for (const Child& child : children_of(hop)) {
+    const HopSpan& call = hops_[child.hop].span;
+    const Status status = child.hop == 0 ? child.span.status : call.status;
+    const bool was_given_up = child.hop != 0 && status == Status::kRejected &&
+                              failed_child_of(child.hop, true) == nullptr;
+    if (child.span.until > own.ended_at || was_given_up) {
+      continue;
+    }
+    if (!is_answer(status) && (!is_passed_on || is_last || status == own.status)) {
+      return &child;
+    }
+    is_last = is_last && child.hop == 0;
+  }
+  return nullptr;
+}
+
+/// Follows a failed call of `hop` to the place where the failure began.
+CriticalPath::Stop CriticalPath::origin_of(std::size_t hop, const Child* failed) const {
+  while (failed->hop != 0) {
+    const HopSpan& call = hops_[failed->hop].span;
+    const Child* const deeper = failed_child_of(failed->hop, true);
+    if (deeper == nullptr) {
+      return {.call = call,
+              .caller = hops_[hop].span,
+              .cause = TimeCause::kRetry,
+              .failure = call.status};
+    }
+    hop = failed->hop;
+    failed = deeper;
+  }
+  return {.call = {.target = failed->span.awaited,
+                   .sent = failed->span.since,
+                   .ended_at = failed->span.until},
+          .caller = hops_[hop].span,
+          .cause = TimeCause::kRetry,
+          .failure = failed->span.status};
+}
+
+void CriticalPath::add_stops(std::size_t hop,
+                             std::size_t caller,
+                             bool is_decisive,
+                             Course& course) const {
+  const HopSpan& call = hops_[hop].span;
+  Causes own = own_time_[hop];
+  for (const Child& child : children_of(hop)) {
+    const OwnSpan& span = child.span;
+    if (child.on_path && span.awaited != nullptr && span.until > span.since) {
+      own[static_cast<std::size_t>(span.cause)] -= span.until - span.since;
+      course.stops.push_back(
+          {.call = {.target = span.awaited, .sent = span.since, .ended_at = span.until},
+           .caller = call,
+           .cause = span.cause,
+           .time = span.until - span.since,
+           .is_decisive = is_decisive});
+    }
+  }
+  for (std::size_t index = 0; index < own.size(); ++index) {
+    if (own[index] <= Duration::zero()) {
+      continue;
+    }
+    Stop stop{.call = call, .caller = hops_[caller].span, .cause = static_cast<TimeCause>(index)};
+    if (const Child* const failed =
+            stop.cause == TimeCause::kRetry ? failed_child_of(hop, false) : nullptr) {
+      stop = origin_of(hop, failed);
+    } else if (stop.cause == TimeCause::kTimeout ||
+               (call.status == Status::kRefused && children_of(hop).empty())) {
+      stop.failure = call.status;
+    }
+    stop.time = own[index];
+    stop.is_decisive = is_decisive;
+    course.stops.push_back(stop);
+  }
+}
+
+CriticalPath::Course CriticalPath::course() const {
+  Course course;
+  const bool has_failed = !is_answer(hops_[0].span.status);
+  // After a timeout, all time within that call counts. The caller's own timer ends a call without a
+  // reply.
+  std::size_t decisive = 0;
+  for (const Child* failed = has_failed ? failed_child_of(0, true) : nullptr;
+       failed != nullptr && failed->hop != 0 && !course.timed_out;
+       failed = failed_child_of(decisive, true)) {
+    const HopSpan& call = hops_[failed->hop].span;
+    if (call.status == Status::kTimeout && call.served == Duration::zero()) {
+      course.timed_out = Stop{.call = call,
+                              .caller = hops_[decisive].span,
+                              .cause = TimeCause::kTimeout,
+                              .time = call.ended_at - call.sent};
+    }
+    decisive = failed->hop;
+  }
+  const bool is_by_time = !has_failed || hops_[decisive].span.status == Status::kTimeout;
+  std::vector<std::tuple<std::size_t, std::size_t, bool>> open{{0, 0, false}};
+  while (!open.empty()) {
+    const auto [hop, caller, is_below] = open.back();
+    open.pop_back();
+    const bool counts = is_by_time && (is_below || hop == decisive);
+    add_stops(hop, caller, counts, course);
+    for (const Child& child : children_of(hop)) {
+      if (child.on_path && child.hop != 0) {
+        open.emplace_back(child.hop, hop, counts);
+      }
+    }
+  }
+  if (const Child* const failed = is_by_time ? nullptr : failed_child_of(0, true)) {
+    course.stops.push_back(origin_of(0, failed));
+  }
+  return course;
+}
+
+}  // namespace napkin

@@ -1,0 +1,273 @@
+#include "sim/run/causes/attribution.h"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/ranges.h"
+#include "sim/stats/event_match.h"
+
+namespace napkin {
+
+namespace {
+
+/// The stop at which it lost most time, compared with a median request if that is much faster.
+const VictimStop* main_stop(const RunResult& result, const Victim& victim) {
+  std::map<std::pair<std::string, TimeCause>, double> lost;
+  for (const VictimStop& stop : victim.stops) {
+    lost[{stop.at.component, stop.cause}] +=
+        stop.is_decisive ? static_cast<double>(stop.time.count()) : 0;
+  }
+  const auto* const operation =
+      find_in(result.operations, victim.operation, &OperationResult::name);
+  const TimeSpent* const usual =
+      operation == nullptr ? nullptr : find_in(operation->time_spent, 0.5, &TimeSpent::quantile);
+  if (usual != nullptr && usual->failed == 0 &&
+      1.5 * usual->nanoseconds < static_cast<double>((victim.end - victim.start).count())) {
+    for (const TimePart& part : usual->parts) {
+      lost[{part.component, part.cause}] -= part.nanoseconds;
+    }
+  }
+  const auto main = std::ranges::max_element(victim.stops, {}, [&lost](const VictimStop& stop) {
+    return std::tuple(stop.is_decisive, lost.at({stop.at.component, stop.cause}), stop.time);
+  });
+  return main == victim.stops.end() || !main->is_decisive ? nullptr : &*main;
+}
+
+class Attributor {
+ public:
+  Attributor(const ScenarioPlan& plan,
+             const RunResult& result,
+             const std::vector<Attribution>& all,
+             Time since)
+      : plan_(plan), result_(result), all_(all), since_(since) {}
+
+  void explain(Attribution& one, const VictimStop& stop) const {
+    one.component = stop.at.component;
+    one.kind = CauseKind::kFault;
+    one.event =
+        latest(stop, [&](const TimelineEvent& event) { return hits(result_, event, stop); });
+    if (one.event != nullptr) {
+      return;
+    }
+    if (stop.failure == "refused" || stop.failure == "reset" || stop.failure == "unavailable") {
+      one.decision = stopping_decision(result_, stop);
+    }
+    if (one.decision != nullptr) {
+      one.kind = CauseKind::kDecision;
+      one.event = recent_event(stop, {one.component});
+      return;
+    }
+    if (const std::optional<Contention> contention = contention_at(plan_, result_, stop)) {
+      explain_contention(one, stop, *contention);
+      return;
+    }
+    if (stop.failure == "rate_limited") {
+      one.kind = CauseKind::kRateLimit;
+      return;
+    }
+    if (!explain_aftermath(one, stop)) {
+      one.kind = plain_kind(*one.victim, stop);
+    }
+  }
+
+ private:
+  /// False if this component had victims nearly as often before the event.
+  [[nodiscard]] bool begins_harm(const TimelineEvent& event, const VictimStop& stop) const {
+    const bool is_first = std::ranges::none_of(result_.timeline, [&](const TimelineEvent& other) {
+      return other.since < event.since && other.is_fault() &&
+             other.components.contains(stop.at.component);
+    });
+    const Time end = std::max(end_of(result_, event), stop.until);
+    double before = 0;
+    double during = 0;
+    for (const Attribution& other : all_) {
+      if (other.stop != nullptr && other.stop->at.component == stop.at.component &&
+          other.stop->cause == stop.cause) {
+        before += other.stop->until < event.since ? 1 : 0;
+        during += other.stop->until >= event.since && other.stop->since <= end ? 1 : 0;
+      }
+    }
+    return !is_first || before < 4 ||
+           during * to_seconds(event.since - since_) > 3 * before * to_seconds(end - event.since);
+  }
+
+  /// A fault comes before a planned change.
+  template <class Fits>
+  [[nodiscard]] const TimelineEvent* latest(const VictimStop& stop, Fits fits) const {
+    const auto rank = [](const TimelineEvent& event) {
+      return std::pair(event.is_fault(), event.since);
+    };
+    const TimelineEvent* found = nullptr;
+    for (const TimelineEvent& event : result_.timeline) {
+      if (event.since <= stop.until && (found == nullptr || rank(event) > rank(*found)) &&
+          fits(event) && begins_harm(event, stop)) {
+        found = &event;
+      }
+    }
+    return found;
+  }
+
+  /// Harm may outlast its event, but it does not begin long after it.
+  [[nodiscard]] const TimelineEvent* recent_event(const VictimStop& stop,
+                                                  const std::set<std::string>& components) const {
+    return latest(stop, [&](const TimelineEvent& event) {
+      if (!touches(result_, event, components)) {
+        return false;
+      }
+      const Time end = std::max(end_of(result_, event), since_);
+      return std::ranges::any_of(all_, [&](const Attribution& other) {
+        return other.stop != nullptr && other.stop->until >= event.since &&
+               other.stop->since <= end + std::max<Duration>(2s, result_.duration / 20);
+      });
+    });
+  }
+
+  void blame_event(Attribution& one, const std::set<std::string>& components) const {
+    const auto hit = std::ranges::find_if(
+        components, [&](const std::string& name) { return touches(result_, *one.event, {name}); });
+    one.component = hit == components.end() ? one.component : *hit;
+  }
+
+  void explain_contention(Attribution& one,
+                          const VictimStop& stop,
+                          const Contention& contention) const {
+    const LoadedResource& origin = contention.origin;
+    const Duration width = origin.resource->queue.windows().width();
+    const Time onset = contention.phase.since;
+    const auto at_onset = [&](const std::set<std::string>& components) {
+      return latest(stop, [&](const TimelineEvent& event) {
+        return event.since <= onset + width && touches(result_, event, components) &&
+               end_of(result_, event) + 2 * width >= onset;
+      });
+    };
+    one.component = origin.component->name;
+    const double slowdown = slowdown_of(contention);
+    const bool is_backlog = contention.was_full && demand_of(contention) <= 1;
+    if (origin.resource->role == ResourceRole::kHeld &&
+        (slowdown >= 1.5 || slowdown == 0 || is_backlog)) {
+      const std::set<std::string> behind = components_behind(result_, origin);
+      one.event = at_onset(behind);
+      if (one.event != nullptr) {
+        blame_event(one, behind);
+        return;
+      }
+    }
+    one.event = at_onset({one.component});
+    const bool lasts = contention.phase.until >= result_.duration;
+    if (one.event != nullptr && one.event->is_fault() && !lasts &&
+        (is_backlog || slowdown >= 1.5)) {
+      return;
+    }
+    one.kind = CauseKind::kResource;
+    one.contention = contention;
+    if (one.event == nullptr && contention.was_full) {
+      one.event = latest(
+          stop, [&](const TimelineEvent& event) { return has_sent_load(event, origin, onset); });
+    }
+  }
+
+  /// True if the resource filled when the event began or ended, and the event may have changed the
+  /// load that it gets.
+  [[nodiscard]] bool has_sent_load(const TimelineEvent& event,
+                                   const LoadedResource& origin,
+                                   Time onset) const {
+    const Duration width = origin.resource->queue.windows().width();
+    const auto is_near = [&](Time time) {
+      return time <= onset + width && onset <= time + 2 * width;
+    };
+    if (!event.happened || !(is_near(event.since) || is_near(end_of(result_, event)))) {
+      return false;
+    }
+    // A fault sends no load if the users have raised theirs.
+    const Duration span = 4 * width;
+    const bool has_spike = std::ranges::any_of(result_.operations, [&](const OperationResult& one) {
+      const std::int64_t before = one.arrivals.total(onset - width - span, onset - width);
+      return !one.in_background && before > 20 &&
+             2 * one.arrivals.total(onset, onset + span) > 3 * before;
+    });
+    return !(event.is_fault() && has_spike) &&
+           std::ranges::any_of(result_.components, [&](const ComponentResult& caller) {
+             std::set<std::string> reached{caller.name};
+             add_callees(result_, caller.name, reached);
+             return reached.contains(origin.component->name) && touches(result_, event, reached);
+           });
+  }
+
+  /// An instance that no fault has hit may still lack a peer, a leader or its workers.
+  [[nodiscard]] bool explain_aftermath(Attribution& one, const VictimStop& stop) const {
+    const bool is_held_up = !stop.failure.empty() || stop.cause == TimeCause::kWaiting ||
+                            stop.cause == TimeCause::kUnexplained;
+    one.event = recent_event(stop, {one.component});
+    if (one.event != nullptr && !is_held_up && one.event->is_fault()) {
+      one.event = nullptr;
+    }
+    if (one.event == nullptr && is_held_up && (stop.at.address.empty() || stop.failure.empty())) {
+      std::set<std::string> behind;
+      add_callees(result_, one.component, behind);
+      one.event = recent_event(stop, behind);
+      if (one.event != nullptr) {
+        blame_event(one, behind);
+      }
+    }
+    return one.event != nullptr;
+  }
+
+  /// Without an event or a queue.
+  [[nodiscard]] CauseKind plain_kind(const Victim& victim, const VictimStop& stop) const {
+    if (stop.failure == "rejected") {
+      return CauseKind::kBreaker;
+    }
+    if (victim.timed_out || stop.failure == "time_out") {
+      // The call may also have been lost.
+      return answers_as_late(victim.timed_out.value_or(stop)) ? CauseKind::kTimeout
+                                                              : CauseKind::kUnsure;
+    }
+    if (!stop.failure.empty()) {
+      return stop.at.address.empty() || stop.failure == "refused" || stop.failure == "reset"
+                 ? CauseKind::kUnsure
+                 : CauseKind::kOwnFailure;
+    }
+    if (stop.cause == TimeCause::kNetwork) {
+      return CauseKind::kNetwork;
+    }
+    return stop.cause == TimeCause::kUnexplained || stop.at.address.empty() ? CauseKind::kUnsure
+                                                                            : CauseKind::kWork;
+  }
+
+  [[nodiscard]] bool answers_as_late(const VictimStop& call) const {
+    const auto* const callee =
+        find_in(result_.components, call.at.component, &ComponentResult::name);
+    const auto is_late = [&call](const InstanceOperation& one) {
+      return 2 * one.latency.max() > (call.until - call.since).count();
+    };
+    return callee != nullptr &&
+           std::ranges::any_of(callee->instances, [&](const InstanceResult& one) {
+             return std::ranges::any_of(one.operations, is_late);
+           });
+  }
+
+  const ScenarioPlan& plan_;
+  const RunResult& result_;
+  const std::vector<Attribution>& all_;
+  Time since_;
+};
+
+}  // namespace
+
+std::vector<Attribution> attribute(const ScenarioPlan& plan,
+                                   const RunResult& result,
+                                   const std::vector<const Victim*>& victims,
+                                   Time since) {
+  std::vector<Attribution> all = collected(victims, [&result](const Victim* victim) {
+    return Attribution{victim, main_stop(result, *victim)};
+  });
+  const Attributor attributor(plan, result, all, since);
+  for (Attribution& one : all) {
+    if (one.stop != nullptr) {
+      attributor.explain(one, *one.stop);
+    }
+  }
+  return all;
+}
+
+}  // namespace napkin

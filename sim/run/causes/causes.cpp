@@ -1,0 +1,361 @@
+#include "sim/run/causes/causes.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
+#include "sim/run/causes/advice.h"
+#include "sim/run/causes/attribution.h"
+#include "sim/stats/cause_queries.h"
+#include "sim/stats/event_match.h"
+
+namespace napkin {
+
+namespace {
+
+using Attributions = std::vector<const Attribution*>;
+
+double weight_of(const Attributions& group) {
+  double sum = 0;
+  for (const Attribution* const one : group) {
+    sum += one->victim->weight;
+  }
+  return sum;
+}
+
+/// The groups with equal keys, the heaviest first.
+template <class KeyOf>
+std::vector<Attributions> grouped_by(const Attributions& all, KeyOf key_of) {
+  std::map<decltype(key_of(*all.front())), Attributions> groups;
+  for (const Attribution* const one : all) {
+    groups[key_of(*one)].push_back(one);
+  }
+  std::multimap<double, Attributions> by_weight;
+  for (const auto& [key, group] : groups) {
+    by_weight.emplace(-weight_of(group), group);
+  }
+  return collected(by_weight, [](const auto& one) { return one.second; });
+}
+
+/// The copies of a component in several regions count as one.
+std::tuple<CauseKind, std::string, std::string> mechanism_of(const RunResult& result,
+                                                             const Attribution& one) {
+  const auto* const component = find_in(result.components, one.component, &ComponentResult::name);
+  const bool has_place = one.kind != CauseKind::kUnsure && one.kind != CauseKind::kNetwork;
+  return {one.kind,
+          !has_place             ? ""
+          : component == nullptr ? one.component
+                                 : component->common_name,
+          one.contention ? one.contention->origin.resource->name : ""};
+}
+
+/// Callers have an outdated view if they call a dead instance to the end, long after others could
+/// have answered.
+void look_for_stale_view(const ScenarioPlan& plan,
+                         const RunResult& result,
+                         const TimelineEvent& event,
+                         Time end,
+                         Cause& cause) {
+  constexpr Duration kNoticedWithin = 10s;
+  using Against = Safeguard::Against;
+  const VictimStop& stop = cause.stop;
+  const Safeguard* const own = find_safeguard(result, cause.component, Against::kDeadServer);
+  if (event.verb.harm != Harm::kStops || !event.hosts.contains(stop.at.address) ||
+      event.hosts.contains(stop.caller.address) || own == nullptr ||
+      std::ranges::count(own->needed, stop.at.address) > 0) {
+    return;
+  }
+  Time since = event.since;
+  for (const ComponentDecision& decision : result.decisions) {
+    if (decision.component == cause.component &&
+        (decision.type == DecisionType::kPromoted || decision.type == DecisionType::kElected)) {
+      since = std::max(since, decision.time);
+    }
+  }
+  const auto& instances =
+      find_in(result.components, cause.component, &ComponentResult::name)->instances;
+  const bool has_spare = std::ranges::any_of(instances, [&](const InstanceResult& one) {
+    return std::ranges::none_of(result.timeline, [&](const TimelineEvent& other) {
+      return other.verb.harm == Harm::kStops && other.hosts.contains(one.address);
+    });
+  });
+  const Time last_call = std::min(cause.until - (stop.until - stop.since), end_of(result, event));
+  if (!has_spare || last_call < since + kNoticedWithin ||
+      4 * (cause.until - since) < 3 * (std::min(end, end_of(result, event)) - since)) {
+    return;
+  }
+  cause.kind = CauseKind::kStaleView;
+  const auto* const caller =
+      find_in(result.components, stop.caller.component, &ComponentResult::name);
+  // A DNS name between them has its own checks.
+  if (caller != nullptr && std::ranges::any_of(caller->calls, [&](const auto& call) {
+        return call.first == cause.component;
+      })) {
+    cause.advice = find_safeguard(result, caller->name, Against::kDeadCallee) != nullptr
+                       ? safeguard_setting(plan, result, caller->name, Against::kDeadCallee)
+                       : safeguard_setting(plan, result, cause.component, Against::kDeadServer);
+  }
+}
+
+Cause cause_of_group(const ScenarioPlan& plan,
+                     const RunResult& result,
+                     const Attributions& group,
+                     Phase window) {
+  const Attributions alike = grouped_by(group, [&result](const Attribution& one) {
+                               return mechanism_of(result, one);
+                             }).front();
+  Attributions typical = grouped_by(alike, [](const Attribution& one) {
+                           return std::tuple(one.contention && one.contention->was_full,
+                                             one.event != nullptr,
+                                             one.victim->failure,
+                                             one.stop == nullptr ? "" : one.stop->failure);
+                         }).front();
+  std::ranges::sort(
+      typical, {}, [](const Attribution* one) { return std::pair(one->victim->start, one); });
+  const Attribution& one = *typical[typical.size() / 2];
+  Cause cause{.kind = one.kind,
+              .component = one.component,
+              .stop = one.stop == nullptr ? VictimStop{} : *one.stop,
+              .victim = *one.victim,
+              .since = kTimeMax};
+  cause.address = cause.stop.at.component == cause.component ? cause.stop.at.address : "";
+  for (const Attribution* const other : alike) {
+    cause.since = std::min(cause.since, other->victim->start);
+    cause.until = std::max(cause.until, other->victim->end);
+  }
+  if (one.event != nullptr) {
+    cause.event = *one.event;
+  }
+  if (one.decision != nullptr) {
+    cause.decision = *one.decision;
+  }
+  if (one.contention) {
+    cause.address = one.contention->origin.instance->address;
+    describe(plan, result, *one.contention, cause);
+  } else if (one.kind == CauseKind::kFault) {
+    look_for_stale_view(plan, result, *one.event, window.until, cause);
+  } else if (one.kind == CauseKind::kTimeout && one.victim->timed_out) {
+    cause.advice = longer_timeout(plan, result, *one.victim->timed_out);
+  }
+  return cause;
+}
+
+Cause cause_of_victims(const ScenarioPlan& plan,
+                       const RunResult& result,
+                       const std::vector<const Victim*>& victims,
+                       Phase window) {
+  constexpr double kWorthAWord = 0.2;
+  const std::vector<Attribution> each = attribute(plan, result, victims, window.since);
+  const Attributions all = collected(each, [](const Attribution& one) { return &one; });
+  // A fault is one cause, in whichever way it does harm.
+  const auto origin = [&result](const Attribution& one) {
+    const bool has_fault =
+        one.event != nullptr && (one.event->is_fault() || one.kind == CauseKind::kFault);
+    return has_fault
+               ? std::tuple(CauseKind::kFault, std::string(), std::to_string(one.event->entry))
+               : mechanism_of(result, one);
+  };
+  std::vector<Cause> causes;
+  for (const Attributions& group : grouped_by(all, origin)) {
+    if (const double share = weight_of(group) / weight_of(all); share >= kWorthAWord) {
+      causes.push_back(cause_of_group(plan, result, group, window));
+      causes.back().share = share;
+    }
+  }
+  Cause main;
+  if (!causes.empty() && causes.front().share > 0.5) {
+    main = causes.front();
+    causes.erase(causes.begin());
+  }
+  main.others = std::move(causes);
+  main.sample = std::ssize(victims);
+  return main;
+}
+
+bool has_count(const RunResult& result, const std::string& measure, const std::string& component) {
+  const auto* const count =
+      find_in(result.values, measure + "(" + component + ")", &NamedValue::name);
+  return count != nullptr && count->value > 0;
+}
+
+/// Names the fault only if there is one that stopped its servers.
+Cause cause_of_loss(const ScenarioPlan& plan,
+                    const RunResult& result,
+                    const std::string& component) {
+  Cause cause{.kind = CauseKind::kLostWrites, .component = component};
+  std::vector<const TimelineEvent*> faults;
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.verb.harm == Harm::kStops && touches(result, event, {component})) {
+      faults.push_back(&event);
+    }
+  }
+  const auto is_partition = [](const TimelineEvent* event) { return event->verb.is_partition; };
+  if (!std::ranges::all_of(faults, is_partition)) {
+    std::erase_if(faults, is_partition);
+  }
+  if (faults.size() == 1) {
+    cause.event = *faults.front();
+    const auto hit = std::ranges::count_if(faults.front()->hosts, [&](const std::string& host) {
+      return host.starts_with(component);
+    });
+    cause.advice =
+        hit == 1 ? safeguard_setting(plan, result, component, Safeguard::Against::kLostWrites) : "";
+  }
+  return cause;
+}
+
+/// One run cannot prove which loss has led to a wrong answer. But a store that the read has not
+/// asked is no suspect. `read` may be null.
+Cause cause_of_wrong_answer(const ScenarioPlan& plan, const RunResult& result, const Victim* read) {
+  Cause cause;
+  if (read != nullptr && !read->stops.empty()) {
+    cause.victim = *read;
+    cause.stop = *std::ranges::max_element(read->stops, {}, &VictimStop::since);
+    for (const ComponentDecision& decision : result.decisions) {
+      const bool is_promotion =
+          decision.type == DecisionType::kPromoted && decision.component == cause.stop.at.component;
+      const std::string shard = decision.instance.substr(0, decision.instance.rfind('.') + 1);
+      if (is_promotion && decision.time <= read->end && cause.stop.at.address.starts_with(shard)) {
+        cause.decision = decision;
+      }
+    }
+  }
+  for (const ComponentResult& component : result.components) {
+    const bool passes_writes_on = !component.calls.empty();
+    const bool was_asked =
+        read == nullptr || find_in(read->stops, component.name, [](const VictimStop& one) {
+                             return one.at.component;
+                           }) != nullptr;
+    if (has_count(result, "lost", component.name) && (was_asked || passes_writes_on)) {
+      cause.others.push_back(cause_of_loss(plan, result, component.name));
+    }
+    const auto dead = std::ranges::find_if(result.decisions, [&](const ComponentDecision& one) {
+      return one.type == DecisionType::kDeadLetter && one.component == component.name;
+    });
+    if (dead != result.decisions.end()) {
+      cause.others.push_back(
+          {.kind = CauseKind::kDecision, .component = component.name, .decision = *dead});
+    }
+  }
+  return cause;
+}
+
+/// For an objective that has no traced victims.
+Cause cause_without_victims(const ScenarioPlan& plan,
+                            const RunResult& result,
+                            const ExpectationResult& objective) {
+  const MeasureName& measure = objective.measure;
+  Cause cause;
+  for (const ComponentResult& component : result.components) {
+    const bool is_target =
+        component.name == measure.target || component.common_name == measure.target;
+    if (has_count(result, "lost", component.name) && is_target && measure.function == "lost") {
+      return cause_of_loss(plan, result, component.name);
+    }
+
+    const auto& limit = result.bottleneck;
+    const bool is_backlog = measure.function == "lag" || measure.function == "length" ||
+                            measure.function.starts_with("queue_");
+    if (is_target && is_backlog && limit && limit->overload &&
+        limit->overload->component == component.name) {
+      const auto* const owner =
+          find_in(result.components, limit->component, &ComponentResult::name);
+      const auto* const instance =
+          find_in(owner->instances, limit->address, &InstanceResult::address);
+      const LoadedResource full{
+          owner, instance, find_in(instance->resources, limit->resource, &ResourceResult::name)};
+      cause = {.component = limit->component, .address = limit->address};
+      describe(plan, result, {full, full, {limit->overload->since, result.duration}, true}, cause);
+    }
+  }
+  return cause;
+}
+
+/// True if it is missed on the bad side of its limit, or met because it expects harm.
+bool shows_harm(const Expectation& written, const ExpectationResult& judged) {
+  const Direction direction = written.measure.info.direction;
+  const bool expects_harm =
+      direction != Direction::kNeither &&
+      judged.comparison.starts_with(direction == Direction::kLowerIsBetter ? '>' : '<');
+  return judged.verdict == (expects_harm ? Verdict::kMet : Verdict::kMissed);
+}
+
+template <class Fits>
+std::vector<const Victim*> victims_where(const RunResult& result, Fits fits) {
+  std::vector<const Victim*> found;
+  for (const Victim& victim : result.victims) {
+    if (fits(victim)) {
+      found.push_back(&victim);
+    }
+  }
+  return found;
+}
+
+/// False if a count of answers is too low by much more than its failed requests.
+bool failures_explain(const Expectation& written,
+                      const ExpectationResult& judged,
+                      const std::vector<const Victim*>& victims,
+                      Phase window) {
+  if (written.measure.info.direction != Direction::kHigherIsBetter ||
+      written.measure.kind == QuantityKind::kRatio) {
+    return true;
+  }
+  double failed = 0;
+  for (const Victim* const victim : victims) {
+    failed += victim->weight;
+  }
+  const double seconds = judged.unit == "1/s" ? to_seconds(window.until - window.since) : 1;
+  return 2 * failed >= std::abs(judged.limit - judged.value.value_or(0)) * seconds;
+}
+
+}  // namespace
+
+std::vector<Cause> find_causes(const ScenarioPlan& plan, const RunResult& result) {
+  std::vector<Cause> causes;
+  for (const ExpectationResult* const objective : by_urgency(result)) {
+    const auto index = static_cast<std::size_t>(objective - result.expectations.data());
+    if (index >= plan.expectations.size() || !shows_harm(plan.expectations[index], *objective)) {
+      continue;
+    }
+    const MeasureName& measure = objective->measure;
+    const Phase window{measure.since.value_or(result.warm_up),
+                       measure.until.value_or(result.duration)};
+    const auto victims =
+        victims_where(result, [index](const Victim& one) { return one.objective == index; });
+    Cause cause =
+        is_about_correctness(*objective)
+            ? cause_of_wrong_answer(plan, result, victims.empty() ? nullptr : victims.front())
+        : victims.empty() ||
+                !failures_explain(plan.expectations[index], *objective, victims, window)
+            ? cause_without_victims(plan, result, *objective)
+            : cause_of_victims(plan, result, victims, window);
+    cause.objective = index;
+    // A longer timeout makes no request faster.
+    if (cause.kind == CauseKind::kTimeout && objective->unit == "ns" &&
+        objective->limit < 4 * static_cast<double>((cause.stop.until - cause.stop.since).count())) {
+      cause.advice.clear();
+    }
+    if (objective->verdict == Verdict::kMissed || cause.kind != CauseKind::kUnsure) {
+      causes.push_back(std::move(cause));
+    }
+  }
+  const auto worst = std::ranges::max_element(
+      result.operations, {}, [](const OperationResult& one) { return one.tally.error_ratio(); });
+  const auto covers = [&](const Cause& one) {
+    return one.victim && one.victim->operation == worst->name && !one.victim->failure.empty() &&
+           one.victim->failure != kWrongAnswer;
+  };
+  if (worst != result.operations.end() && worst->tally.failed_total() > 0 &&
+      std::ranges::none_of(causes, covers)) {
+    const auto victims = victims_where(
+        result, [&](const Victim& one) { return !one.objective && one.operation == worst->name; });
+    if (!victims.empty()) {
+      causes.push_back(cause_of_victims(plan, result, victims, {result.warm_up, result.duration}));
+    }
+  }
+  return causes;
+}
+
+}  // namespace napkin

@@ -1,0 +1,143 @@
+// Why an objective was missed, and the traced requests that show it.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/stats/decision.h"
+#include "sim/stats/resource_result.h"
+#include "sim/stats/time_cause.h"
+#include "sim/stats/timeline_event.h"
+
+namespace napkin {
+
+/// One end of a call.
+struct CallEnd {
+  std::string component{};
+  std::string address{};  ///< empty if no instance was chosen
+  std::string region{};
+
+  friend bool operator==(const CallEnd&, const CallEnd&) = default;
+};
+
+/// A part of the critical path of a request.
+struct VictimStop {
+  CallEnd at{};
+  CallEnd caller{};
+  TimeCause cause = TimeCause::kWork;
+  std::string failure{};             ///< the status of a failure that began here; else empty
+  std::chrono::nanoseconds since{};  ///< of the whole call
+  std::chrono::nanoseconds until{};
+  std::chrono::nanoseconds time{};
+  bool is_decisive = true;  ///< false: the request failed, and this time had no part in that
+
+  friend bool operator==(const VictimStop&, const VictimStop&) = default;
+};
+
+/// A request that counts against an objective.
+struct Victim {
+  std::string operation{};
+  std::chrono::nanoseconds start{};
+  std::chrono::nanoseconds end{};
+  std::string failure{};                   ///< empty if it was only slow
+  std::vector<VictimStop> stops{};         ///< callers before their callees
+  std::optional<VictimStop> timed_out{};   ///< the call whose timeout ended it
+  std::optional<std::size_t> objective{};  ///< its index; nothing in the sample of all failures
+  double weight = 1;                       ///< the number of requests that it stands for
+
+  friend bool operator==(const Victim&, const Victim&) = default;
+};
+
+/// A sample of the requests that one component sends to another.
+struct Sender {
+  std::string component{};
+  std::string operation{};  ///< of the receiver
+  CounterSeries sample{};
+  double share = 0;  ///< in a Cause: of the receiver's requests at that time
+
+  friend bool operator==(const Sender&, const Sender&) = default;
+};
+
+/// A change of a component's keys that would prevent a kind of harm. The kind of component checks
+/// the preconditions.
+struct Safeguard {
+  enum class Against : std::uint8_t {
+    kLostWrites,     ///< at the loss of one server
+    kDeadServer,     ///< callers keep calling one of its servers, although others could answer
+    kDeadCallee,     ///< it does so itself, and its own keys decide this
+    kRepeatedLoads,  ///< it asks its callee for the same key many times at once
+  };
+
+  Against against = Against::kLostWrites;
+  std::string setting{};  ///< from the component on: "replication=semi_sync"; empty if none helps
+  std::vector<std::string> needed{};  ///< instances that no other one can replace
+
+  friend bool operator==(const Safeguard&, const Safeguard&) = default;
+};
+
+enum class CauseKind : std::uint8_t {
+  kUnsure,
+  kFault,      ///< an event of the timeline
+  kResource,   ///< requests wait for it, or it refuses them
+  kRetries,    ///< the same, but first attempts alone would fit
+  kStaleView,  ///< callers go on using an instance that is gone
+  kTimeout,    ///< shorter than the callee needs without a queue
+  kRateLimit,
+  kBreaker,
+  kDecision,  ///< such as a restart by a liveness probe
+  kWork,      ///< time at a component that is no queue
+  kNetwork,
+  kOwnFailure,  ///< a component answers with a failure by its own rules
+  kLostWrites,
+};
+
+[[nodiscard]] constexpr std::string_view to_string(CauseKind kind) {
+  constexpr std::string_view kTexts[] = {"unsure",
+                                         "fault",
+                                         "resource",
+                                         "retries",
+                                         "stale_view",
+                                         "timeout",
+                                         "rate_limit",
+                                         "breaker",
+                                         "decision",
+                                         "work",
+                                         "network",
+                                         "own_failure",
+                                         "lost_writes"};
+  return kTexts[static_cast<std::size_t>(kind)];
+}
+
+/// From this factor on, a resource is full because its requests have become slow.
+inline constexpr double kSlowdownMin = 2;
+
+/// What accounts for the harm that an objective measures.
+struct Cause {
+  CauseKind kind = CauseKind::kUnsure;
+  std::optional<std::size_t> objective{};  ///< its index; nothing for failures that none covers
+  std::string component{};
+  std::string address{};
+  VictimStop stop{};                 ///< where `victim` met it
+  std::optional<Victim> victim{};    ///< a typical one
+  std::int64_t sample = 0;           ///< victims that were traced
+  double share = 0;                  ///< of the victims that have this cause
+  std::chrono::nanoseconds since{};  ///< while the resource was full, or else of the traced victims
+  std::chrono::nanoseconds until{};
+  std::optional<TimelineEvent> event{};  ///< that led to it
+  std::optional<ComponentDecision> decision{};
+  std::optional<Bottleneck> limit{};  ///< the resource at that time
+  bool was_full = false;
+  double slowdown =
+      0;  ///< how many times longer a request held the resource than before; 0: unknown
+  std::vector<Sender> senders{};  ///< of the load of the resource, the largest first
+  std::string advice{};           ///< a setting; may be empty
+  std::vector<Cause> others{};    ///< with a smaller share; for kUnsure the suspects
+
+  friend bool operator==(const Cause&, const Cause&) = default;
+};
+
+}  // namespace napkin

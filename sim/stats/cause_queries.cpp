@@ -1,0 +1,31 @@
+#include "sim/stats/cause_queries.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace napkin {
+
+std::vector<Sender> senders_in(const ComponentResult& component, Phase phase) {
+  constexpr double kSampleMin = 10;
+  std::vector<Sender> senders;
+  double all = 0;
+  for (const Sender& sender : component.senders) {
+    const auto width = sender.sample.windows().width();
+    if (const auto count =
+            static_cast<double>(sender.sample.total(phase.since / width * width, phase.until));
+        count > 0) {
+      senders.push_back(
+          {.component = sender.component, .operation = sender.operation, .share = count});
+      all += count;
+    }
+  }
+  for (Sender& sender : senders) {
+    sender.share /= all;
+  }
+  std::ranges::sort(senders, {}, [](const Sender& one) {
+    return std::tuple(-one.share, one.component, one.operation);
+  });
+  return all < kSampleMin ? std::vector<Sender>() : senders;
+}
+
+}  // namespace napkin

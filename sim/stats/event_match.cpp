@@ -1,0 +1,93 @@
+#include "sim/stats/event_match.h"
+
+#include <algorithm>
+
+#include "sim/base/ranges.h"
+
+namespace napkin {
+
+using std::chrono::nanoseconds;
+
+nanoseconds end_of(const RunResult& result, const TimelineEvent& event) {
+  if (event.until || event.verb.is_moment) {
+    return std::min(event.until.value_or(event.since), result.duration);
+  }
+  nanoseconds end = result.duration;
+  for (const TimelineEvent& repair : result.timeline) {
+    const bool fits = repair.hosts.empty()
+                          ? event.verb.is_partition
+                          : event.verb.harm == Harm::kStops && !event.verb.is_partition &&
+                                std::ranges::includes(repair.hosts, event.hosts);
+    if (repair.verb.harm == Harm::kRepairs && repair.happened && repair.since > event.since &&
+        fits) {
+      end = std::min(end, repair.since);
+    }
+  }
+  return end;
+}
+
+bool hits(const RunResult& result, const TimelineEvent& event, const VictimStop& stop) {
+  if (!event.happened || event.since > stop.until) {
+    return false;
+  }
+  const auto has = [&event](const CallEnd& end) {
+    return end.address.empty() ? event.components.contains(end.component)
+                               : event.hosts.contains(end.address);
+  };
+  const bool crosses = stop.at.region != stop.caller.region &&
+                       event.regions.contains(stop.at.region) &&
+                       event.regions.contains(stop.caller.region);
+  const bool is_unanswered = stop.failure == "time_out" || stop.failure == "refused";
+  const bool is_under_way = is_unanswered || stop.cause == TimeCause::kNetwork;
+  bool fits = false;
+  switch (event.verb.harm) {
+    case Harm::kStops:
+      fits = (has(stop.at) && (is_unanswered || !stop.at.address.empty())) ||
+             (has(stop.caller) && is_under_way);
+      break;
+    case Harm::kSlows:
+      fits = event.hosts.contains(stop.at.address) && stop.cause != TimeCause::kNetwork &&
+             stop.cause != TimeCause::kDelay;
+      break;
+    case Harm::kDelays:
+      fits = is_under_way && (crosses || has(stop.at) || has(stop.caller));
+      break;
+    case Harm::kSeparates:
+      fits = (is_unanswered || stop.failure == "unavailable") &&
+             (crosses || (has(stop.at) && has(stop.caller)));
+      break;
+    case Harm::kOther:
+    case Harm::kRepairs:
+      break;
+  }
+  return fits && end_of(result, event) >= stop.since;
+}
+
+bool touches(const RunResult& result,
+             const TimelineEvent& event,
+             const std::set<std::string>& components) {
+  return event.happened && event.verb.harm != Harm::kRepairs &&
+         std::ranges::any_of(components, [&](const std::string& name) {
+           const ComponentResult* const component =
+               find_in(result.components, name, &ComponentResult::name);
+           return event.components.contains(name) ||
+                  (!event.regions.empty() && component != nullptr && component->region.empty());
+         });
+}
+
+const ComponentDecision* stopping_decision(const RunResult& result, const VictimStop& stop) {
+  using enum DecisionType;
+  constexpr DecisionType kStopping[] = {
+      kOutOfMemory, kFailedLiveness, kFailedReadiness, kStopped, kGraceEnded};
+  const ComponentDecision* latest = nullptr;
+  for (const ComponentDecision& decision : result.decisions) {
+    const bool is_own = stop.at.address.empty() ? decision.component == stop.at.component
+                                                : decision.instance == stop.at.address;
+    if (is_own && decision.time <= stop.until && std::ranges::count(kStopping, decision.type) > 0) {
+      latest = &decision;
+    }
+  }
+  return latest;
+}
+
+}  // namespace napkin

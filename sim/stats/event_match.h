@@ -1,0 +1,30 @@
+// Which events and decisions a call has met.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "sim/stats/phases.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// When an event has ended by itself or was repaired; at the latest the end of the run.
+[[nodiscard]] std::chrono::nanoseconds end_of(const RunResult& result, const TimelineEvent& event);
+
+/// True if the event was active during the call, hit one of its ends, and does this kind of harm.
+[[nodiscard]] bool hits(const RunResult& result,
+                        const TimelineEvent& event,
+                        const VictimStop& stop);
+
+/// True if it has hit a host of one of these components, or a line between their hosts.
+[[nodiscard]] bool touches(const RunResult& result,
+                           const TimelineEvent& event,
+                           const std::set<std::string>& components);
+
+/// The latest decision that took the instance out of service before the end of the call. Null if
+/// there is none.
+[[nodiscard]] const ComponentDecision* stopping_decision(const RunResult& result,
+                                                         const VictimStop& stop);
+
+}  // namespace napkin
