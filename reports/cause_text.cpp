@@ -72,7 +72,9 @@ std::string resource_cause_text(const RunResult& result,
     text = overload_text(result, lasting);
   } else {
     text = "Cause: " + resource_clause(result, cause, limit) + ".";
-    if (!limit.symptom.empty()) {
+    if (!cause.was_full) {
+      limit.symptom.clear();
+    } else if (!limit.symptom.empty()) {
       text += fmt::format(" That filled {}.", std::exchange(limit.symptom, ""));
     } else if (limit.overload && limit.overload->load > 100) {
       text += " Its holders did not release it.";

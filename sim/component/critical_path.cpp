@@ -81,7 +81,9 @@ CriticalPath::Children::const_iterator CriticalPath::first_child_of(std::size_t 
 std::span<const CriticalPath::Child> CriticalPath::children_of(std::size_t hop) const {
   const auto first = first_child_of(hop);
   const auto end =
-      std::ranges::upper_bound(first, children_.end(), hops_[hop].number, {}, &Child::parent);
+      std::find_if(first, children_.end(), [number = hops_[hop].number](const Child& one) {
+        return one.parent != number;
+      });
   return std::span(children_).subspan(static_cast<std::size_t>(first - children_.begin()),
                                       static_cast<std::size_t>(end - first));
 }
@@ -162,8 +164,10 @@ std::vector<CriticalPath::Part> CriticalPath::parts() const {
     }
     Causes own = own_time_[hop];
     for (const Child& child : children_of(hop)) {
-      if (const Duration time = child.span.until - child.span.since;
-          child.on_path && child.span.awaited != nullptr && time > Duration::zero()) {
+      if (child.on_path && child.hop != 0) {
+        open.push_back(child.hop);
+      } else if (const Duration time = child.span.until - child.span.since;
+                 child.on_path && child.span.awaited != nullptr && time > Duration::zero()) {
         of(own, child.span.cause) -= time;
         parts.push_back({child.span.awaited, child.span.cause, time});
       }
@@ -172,13 +176,6 @@ std::vector<CriticalPath::Part> CriticalPath::parts() const {
       const Duration time = own[static_cast<std::size_t>(cause)];
       if (time > Duration::zero()) {
         parts.push_back({component_of(span), static_cast<TimeCause>(cause), time});
-      }
-    }
-    for (auto child = first_child_of(hop);
-         child != children_.end() && child->parent == hops_[hop].number;
-         ++child) {
-      if (child->on_path && child->hop != 0) {
-        open.push_back(child->hop);
       }
     }
   }

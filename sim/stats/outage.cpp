@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <functional>
 #include <span>
 #include <vector>
 
 #include "sim/random/math.h"
-#include "sim/stats/operation_windows.h"
 
 namespace napkin {
 
@@ -40,15 +40,36 @@ std::vector<ServedWindow> windows_after(const RunResult& result,
                                         const UsualService& usual) {
   std::vector<ServedWindow> windows;
   std::int64_t waiting = 0;
-  for (const OperationWindow& window : operation_windows(operation, result.duration)) {
-    waiting += window.arrived - window.completed - window.failed;
-    if (window.until > fault) {
-      windows.push_back({.since = std::max(window.since, fault),
-                         .until = window.until,
-                         .ended = static_cast<double>(window.completed + window.failed),
-                         .failed = static_cast<double>(window.failed),
-                         .slow = count_slow(operation.latencies.total(window.since, window.until),
-                                            usual.slow_after_ns),
+  const HistogramSeries& latencies = operation.latencies;
+  nanoseconds width = latencies.windows().width();
+  nanoseconds end = latencies.windows().begin_of(latencies.size());
+  for (const CounterSeries* const series :
+       {&operation.arrivals, &operation.completions, &operation.failures}) {
+    width = std::max(width, series->windows().width());
+    end = std::max(end, series->windows().begin_of(series->size()));
+  }
+  for (nanoseconds since = latencies.windows().begin_of(0); since < end; since += width) {
+    const auto sum = [&](const auto& series, auto count_of) {
+      std::int64_t all = 0;
+      const std::size_t last = std::min(series.windows().index_of(since + width), series.size());
+      for (std::size_t index = series.windows().index_of(since); index < last; ++index) {
+        all += static_cast<std::int64_t>(count_of(series.at(index)));
+      }
+      return all;
+    };
+    const std::int64_t failed = sum(operation.failures, std::identity());
+    const std::int64_t ended = failed + sum(operation.completions, std::identity());
+    waiting += sum(operation.arrivals, std::identity()) - ended;
+    if (const nanoseconds until = std::max(since, std::min(since + width, result.duration));
+        until > fault) {
+      const std::int64_t slow = sum(latencies, [&usual](const Histogram& one) {
+        return count_slow(one, usual.slow_after_ns);
+      });
+      windows.push_back({.since = std::max(since, fault),
+                         .until = until,
+                         .ended = static_cast<double>(ended),
+                         .failed = static_cast<double>(failed),
+                         .slow = static_cast<double>(slow),
                          .has_waiting = waiting > 0});
     }
   }

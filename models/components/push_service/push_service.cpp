@@ -99,7 +99,9 @@ Profile PushService::profile(const Options& options) {
 
 PushService::PushService(const ComponentContext& context, const Options& options)
     : ReplicaSet(context,
-                 {.eject_for = 1s, .timeouts = 3},
+                 {.eject_for = 1s,
+                  .timeouts = 3,
+                  .check = options.client ? options.client->check : std::nullopt},
                  {},
                  {.replicas = options.replicas,
                   .host = options.host,

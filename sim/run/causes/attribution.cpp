@@ -175,7 +175,11 @@ class Attributor {
     const auto is_near = [&](Time time) {
       return time <= onset + width && onset <= time + 2 * width;
     };
-    if (!event.happened || !(is_near(event.since) || is_near(end_of(result_, event)))) {
+    // An action, such as a deployment, goes on for a time that the timeline does not know.
+    const bool is_timely = is_near(event.since) || is_near(end_of(result_, event));
+    const bool goes_on = event.verb.is_planned && !event.until && event.since <= onset &&
+                         onset - event.since < result_.duration / 4;
+    if (!event.happened || !(is_timely || goes_on)) {
       return false;
     }
     // A fault sends no load if the users have raised theirs.
@@ -185,7 +189,7 @@ class Attributor {
       return !one.in_background && before > 20 &&
              2 * one.arrivals.total(onset, onset + span) > 3 * before;
     });
-    return !(event.is_fault() && has_spike) &&
+    return !((event.is_fault() || !is_timely) && has_spike) &&
            std::ranges::any_of(result_.components, [&](const ComponentResult& caller) {
              std::set<std::string> reached{caller.name};
              add_callees(result_, caller.name, reached);

@@ -293,7 +293,10 @@ void describe(const ScenarioPlan& plan,
   cause.since = phase.since;
   cause.until = phase.until;
   cause.was_full = contention.was_full;
-  cause.slowdown = contention.was_full && !has_new_load(contention) ? slowdown_of(contention) : 0;
+  cause.slowdown =
+      contention.was_full && !has_new_load(contention) && origin.resource->key.needed == 0
+          ? slowdown_of(contention)
+          : 0;
   cause.senders = senders_in(*origin.component, phase);
   cause.kind =
       limit.cause == Bottleneck::Cause::kRetries ? CauseKind::kRetries : CauseKind::kResource;

@@ -33,7 +33,9 @@ def has_leaders(part: dict) -> bool:
 
 def evades(call: dict, callee: dict, is_silent: bool) -> bool:
     """Whether a caller stops sending to a lost server."""
-    if "workers" in call and callee["kind"] == "service":
+    client = callee.get("client", {})
+    is_pushed = client.get("balance", callee.get("balance", "round_robin")) != "round_robin" or {"retry", "deadline"} & {*client}
+    if "workers" in call and callee["kind"] == "service" and not is_pushed:
         return True  # a dead worker fetches no messages
     if call.get("kind") == "balancer":
         check = call.get("check", {})
@@ -94,6 +96,8 @@ def weaknesses(system: dict, is_silent: bool) -> Iterator[Weakness]:
             # A choice by latency tries a lost server so rarely that chance decides the verdict.
             is_rare = "latency" in part.get("client", {}).get("balance", "") + part.get("balance", "")
             yield Weakness("a caller keeps sending to a lost server", is_even=not has_leaders(part) and not is_rare)
+        if is_silent and "on_demand" in part and any(any(calls_of(part, callee)) for callee in parts):
+            yield Weakness("an instance on demand ends before it notices a silent server", is_even=False)
         if kind in ("sql", "counters"):
             yield from of_primaries(part)
         if kind == "key_value":

@@ -76,7 +76,7 @@ def the_last_value_wins_under_either_name():
 
 def the_table_agrees_with_the_keys():
     kinds = re.findall(r"^  ([a-z]\w*)", napkin("list", "kinds").stdout, re.M)
-    helps = {place: napkin("help", place, "--all").stdout.split("\nExample ")[0]
+    helps = {place: napkin("help", place, "--all").stdout.split("\nExample ")[0].split("\nOperations:")[0]
              for place in {*kinds, *(place for term in TERMS for place in term[0].split())} - {"*"}}
     for places, key, common, _, meaning in TERMS:
         assert meaning, key
