@@ -321,7 +321,11 @@ Answer answer_of(const RunResult& result) {
   }
   answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
   const Cause* const cause = main_cause(result);
-  const std::string why = cause == nullptr ? "" : cause_text(result, *cause);
+  std::string why = cause == nullptr ? "" : cause_text(result, *cause);
+  if (cause != nullptr && why.empty() && result.overloads.empty() &&
+      std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
+    why = "This run does not show the cause; napkin why tests each fault.";
+  }
   // Without a known cause, an overload is still worth its advice.
   const bool is_told =
       !why.empty() && (cause->kind != CauseKind::kUnsure || result.overloads.empty());

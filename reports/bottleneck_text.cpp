@@ -15,6 +15,23 @@ namespace napkin::reports {
 
 namespace {
 
+/// False if a sender called nearly as often before the phase. Then a few expensive calls of others
+/// may be the load.
+bool has_grown(const RunResult& result, const std::string& name, const Sender& most, Phase phase) {
+  const auto& senders = find_in(result.components, name, &ComponentResult::name)->senders;
+  const auto own = std::ranges::find_if(senders, [&most](const Sender& one) {
+    return one.component == most.component && one.operation == most.operation;
+  });
+  const auto width = own->sample.windows().width();
+  const auto rate = [&](auto since, auto until) {
+    return static_cast<double>(own->sample.total(since, until)) /
+           static_cast<double>((until - since).count());
+  };
+  const auto onset = phase.since / width * width;
+  return phase.since <= result.warm_up ||
+         (onset > 2 * width && rate(onset, phase.until) > 1.5 * rate(0 * width, onset));
+}
+
 /// With so many hits, the misses may follow the expiry of objects, and not the load.
 bool is_behind_a_cache(const RunResult& result, const std::string& name) {
   const auto mostly_hits = [](const NamedValue& value) {
@@ -206,7 +223,7 @@ std::string senders_text(const RunResult& result, const std::string& component, 
                                                               : std::nullopt;
   };
   const std::optional<Sender> most = main_sender(component);
-  if (!most) {
+  if (!most || !has_grown(result, component, *most, phase)) {
     return "";
   }
   const std::optional<Sender> before =

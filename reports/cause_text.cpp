@@ -106,6 +106,7 @@ std::string resource_cause_text(const RunResult& result,
 
 std::string unsure_text(const RunResult& result, const Cause& cause) {
   std::vector<std::string> clauses;
+  clauses.reserve(cause.others.size());
   for (const Cause& other : cause.others) {
     clauses.push_back(cause_clause(result, other) +
                       (other.share > 0 ? " (" + whole_percent(other.share) + ")" : ""));

@@ -37,7 +37,9 @@ class FixSearch {
       : trials_(trials), load_(std::move(load)), report_(report) {}
 
   void run() {
-    Attempt first = attempt({}, trials_.load(load_));
+    CompiledScenario written = trials_.load(load_);
+    written.plan.keys.run.trace = true;  // for its causes
+    Attempt first = attempt({}, std::move(written));
     report_.before = first.verdict;
     report_.shortfall = shortfall_of(first.result);
     bill_ = monthly_bill(first.scenario, report_.prices, {.run = &first.result});

@@ -47,9 +47,11 @@ std::string state_text(const RunResult& result, const TimelineEvent& event) {
 void add_events(RunView& view) {
   const RunResult& result = *view.result;
   for (const TimelineEvent& event : result.timeline) {
-    // A planned change without an end would shade all later faults.
-    const bool is_mark =
-        is_moment(event) || (event.verb.is_planned && !event.until && event.since.count() > 0);
+    // The settings of a controller, and other lasting ones, would shade all later faults.
+    const bool is_mark = event.target.empty()
+                             ? std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)
+                             : event.verb.is_planned && !event.verb.is_moment && !event.until &&
+                                   event.since.count() > 0;
     const auto until = is_mark ? event.since : end_of(result, event);
     const std::string state = state_text(result, event);
     if (!event.happened || event.since >= result.duration) {

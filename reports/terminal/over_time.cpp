@@ -13,6 +13,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
+#include "sim/stats/event_match.h"
 #include "sim/stats/operation_windows.h"
 
 namespace napkin::reports {
@@ -89,7 +90,13 @@ std::string drawn_events(std::span<const TimelineEvent> events, const Windows& w
 }
 
 void add_events(const RunResult& result, const Windows& windows, std::vector<std::string>& lines) {
-  const std::span<const TimelineEvent> events = result.timeline;
+  std::vector<TimelineEvent> timeline = result.timeline;
+  for (TimelineEvent& event : timeline) {
+    if (const auto end = end_of(result, event); end > event.since) {
+      event.until = end;
+    }
+  }
+  const std::span<const TimelineEvent> events = timeline;
   const std::size_t alone = events.size() > kEventsMax ? kEventsMax - 1 : events.size();
   for (std::size_t index = 0; index < alone; ++index) {
     lines.push_back(row(index == 0 ? "timeline" : "",

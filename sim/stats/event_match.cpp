@@ -8,7 +8,35 @@ namespace napkin {
 
 using std::chrono::nanoseconds;
 
+namespace {
+
+/// A resharding or a deployment lasts until its last step.
+nanoseconds end_of_change(const RunResult& result, const TimelineEvent& event) {
+  using enum DecisionType;
+  nanoseconds next = result.duration;
+  for (const TimelineEvent& other : result.timeline) {
+    if (other.verb.is_planned && other.since > event.since &&
+        other.components == event.components) {
+      next = std::min(next, other.since);
+    }
+  }
+  nanoseconds end = event.since;
+  for (const ComponentDecision& step : result.decisions) {
+    const bool is_step =
+        step.type == kPhaseBegun || step.type == kRolledOut || step.type == kRingChanged;
+    if (is_step && step.time < next && event.components.contains(step.component)) {
+      end = std::max(end, step.time);
+    }
+  }
+  return end;
+}
+
+}  // namespace
+
 nanoseconds end_of(const RunResult& result, const TimelineEvent& event) {
+  if (!event.until && event.verb.is_moment && event.verb.is_planned) {
+    return end_of_change(result, event);
+  }
   if (event.until || event.verb.is_moment) {
     return std::min(event.until.value_or(event.since), result.duration);
   }

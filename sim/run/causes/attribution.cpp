@@ -175,7 +175,7 @@ class Attributor {
     const auto is_near = [&](Time time) {
       return time <= onset + width && onset <= time + 2 * width;
     };
-    // An action, such as a deployment, goes on for a time that the timeline does not know.
+    // A planned change, such as a deployment, needs some time to take effect.
     const bool is_timely = is_near(event.since) || is_near(end_of(result_, event));
     const bool goes_on = event.verb.is_planned && !event.until && event.since <= onset &&
                          onset - event.since < result_.duration / 4;

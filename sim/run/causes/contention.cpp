@@ -170,8 +170,8 @@ std::string shorter_queue(const ScenarioPlan& plan,
       !cause.event || cause.until < result.duration) {
     return "";
   }
-  const bool is_over = end_of(result, *cause.event) < result.duration ||
-                       plan.keys.timeline.at(cause.event->entry).kind->name() == "do";
+  const bool is_over = end_of(result, *cause.event) < result.duration &&
+                       plan.keys.timeline.at(cause.event->entry).kind->name() != "remove";
   const ComponentModel model = model_of(plan, plan.part_index(), *plan.find_part(limit.component));
   Duration patience = kNever;
   for (const Victim& victim : result.victims) {

@@ -87,7 +87,7 @@ void declare(Declaration<Do>& keys) {
   });
 }
 
-const VerbRegistration<Do> registration({.is_planned = true});
+const VerbRegistration<Do> registration({.is_moment = true, .is_planned = true});
 
 }  // namespace
 }  // namespace napkin

@@ -34,7 +34,8 @@ def has_leaders(part: dict) -> bool:
 def evades(call: dict, callee: dict, is_silent: bool) -> bool:
     """Whether a caller stops sending to a lost server."""
     client = callee.get("client", {})
-    is_pushed = client.get("balance", callee.get("balance", "round_robin")) != "round_robin" or {"retry", "deadline"} & {*client}
+    balance = client.get("balance", callee.get("balance", "round_robin"))
+    is_pushed = balance != "round_robin" or "retry" in client or "deadline" in client
     if "workers" in call and callee["kind"] == "service" and not is_pushed:
         return True  # a dead worker fetches no messages
     if call.get("kind") == "balancer":

@@ -124,7 +124,8 @@ def outcome_of(seed):
         mistakes = []
         for turn, settings in enumerate((["get.arrivals.poisson=10/s"], ["get.arrivals.poisson=10/s", RETRY],
                                          ["get.arrivals.poisson=1/s"])):
-            victim = f"{draw.web}[0]" if (seed + turn) % 3 == 0 else "middle[0]"
+            web = ".".join([draw.web, *list(system["components"][draw.web].get("regions", []))[:1]])
+            victim = f"{web}[0]" if (seed + turn) % 3 == 0 else "middle[0]"
             mistakes += outage_mistake(file, victim, settings, counts)
     return counts, [f"Seed {seed}, {one}\n{json.dumps(system)}" for one in mistakes]
 

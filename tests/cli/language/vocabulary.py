@@ -67,7 +67,8 @@ def the_last_value_wins_under_either_name():
             ["service={instances: 6}"], "6"):
         assert explained(above, *settings)["components"]["service"]["replicas"] == count
     assert explained(above, "slo[0]=utilization(sql) < 1%")["expect"] == ["utilization(sql) < 1%"]
-    assert explained(above, "sql.like=patroni", "sql.failover_after=41s")["components"]["sql"]["fail_over_after"] == "41s"
+    store = explained(above, "sql.like=patroni", "sql.failover_after=41s")["components"]["sql"]
+    assert store["fail_over_after"] == "41s"
     both = napkin("validate", "s.yaml", text=SYSTEM.replace("kind: cache", "kind: cache, shards: 2, instances: 3"))
     assert both.returncode == 2, both.stderr
     assert "write only one of them" in both.stderr
@@ -86,8 +87,9 @@ def the_table_agrees_with_the_keys():
         for place in kinds if "*" in places else places.split():
             assert not common or not re.search(rf"^  {common} ", helps[place], re.M), f"{common} hides a key of {place}"
     # A new kind must offer the common name of each concept that it has.
+    concepts = r"^  (replicas|nodes|brokers|fail_over_after|check|breaker|idle_after) "
     for kind in kinds:
-        for key in re.findall(r"^  (replicas|nodes|brokers|fail_over_after|check|breaker|idle_after) ", helps[kind], re.M):
+        for key in re.findall(concepts, helps[kind], re.M):
             if (kind, key) == ("directory", "nodes"):
                 continue  # the entries of its table, and not its servers
             assert re.search(rf"Also accepted:[^.]*for\s{key}\b", helps[kind]), f"{kind}.{key} has no common name"

@@ -34,11 +34,11 @@ expect: [wrong_answers(truth) == 0]
 """
 
 
-def why(text, status, *arguments):
+def why(text, status, *arguments, command="why"):
     with tempfile.TemporaryDirectory() as folder:
         file = pathlib.Path(folder) / "s.yaml"
         file.write_text(text)
-        ended = subprocess.run([sys.argv[1], "why", file, *arguments], capture_output=True, text=True, timeout=60,
+        ended = subprocess.run([sys.argv[1], command, file, *arguments], capture_output=True, text=True, timeout=60,
                                check=False)
     assert ended.returncode == status, ended
     return ended.stdout
@@ -60,4 +60,5 @@ assert {trial["without"]: trial["confirms"] for trial in found["trials"]} == {"k
 assert "no cause to explain" in " ".join(why(SYSTEM, 0, "--set", "timeline=[]").split())
 assert "Confirmed: without" in why(SYSTEM, 0, "--set", "expect=[]")
 assert "Confirmed" not in why(SYSTEM, 4, "--max-events", "1000")
+assert "api.client.check" in why(SYSTEM, 0, "--fix", command="plan")
 assert not why(SYSTEM, 2, "--set", "api.replicas=many")

@@ -18,9 +18,9 @@ components: {feeds: {shards: 1, replicas: 1, replication: async, acknowledge_tim
 components: {feeds: {replication: async, acknowledge_timeout: null}}
 --- # too expensive: loses budget: largest item is feeds
 components: {feeds: {cores: 8}}
---- # pushes the posts of celebrities: loses hot_key: overloaded|waiting for feeds|lacks the item
+--- # pushes the posts of celebrities: loses hot_key: overloaded|feeds.* was full|lacks the item
 components: {fan_out: {on: {spread: [{call: graph.followers, as: followers}, {call: feeds.add, keys: followers}]}}}
---- # pulls from all authors: loses day: waiting for own_posts
+--- # pulls from all authors: loses day: own_posts.* was full
 components:
   {new_posts: null, texts: null, fan_out: null, feeds: null, posts: null,
    web: {on: {post: [{call: own_posts.add}], read: [{call: graph.following, as: followed},

@@ -57,7 +57,7 @@ components:
   links: {kind: cache, replicas: 3, copies: 3, cores: 1}
   popular: null
   web: {on: {open: [{call: links.get, as: url, not_found: [{return: not_found}]}, {return: ok, value: url}]}}
---- # has no cache for the hot link: loses hot_key: is overloaded
+--- # has no cache for the hot link: loses hot_key: links.* was full
 components:
   popular: null
   web: {on: {open: [{call: links.get, as: url, not_found: [{return: not_found}]}, {return: ok, value: url}]}}
