@@ -208,17 +208,17 @@ questions:
       - set:
           - expect=["bandwidth(devices) < 1Gbps"]
           - components.devices.on.change[1].steps[2].for_each_of=mine.missing
-        shows: {bandwidth(devices): 190M bit/s, completed(blocks.upload): 676}
+        shows: {bandwidth(devices): 197M bit/s, completed(blocks.upload): 700}
   - ask: What if a device gave up when another one was first?
     answer: Then some changes would stay on the device.
     runs:
       - set: ['components.devices.on.change[1].retry.retries=0']
-        shows: {error_rate(save_together): 11%}
+        shows: {error_rate(save_together): 9.96%}
   - ask: What if a device did not read its list when it is online again?
     answer: Some phones would keep old files.
     runs:
       - set: ['components.devices.on.catch_up=[{respond: ok}]']
-        shows: {items(offline): 20.4, added(old): 4.6}
+        shows: {items(offline): 21.2, added(old): 3.4}
   - ask: What if the API did not remove old versions from the cache?
     answer: Devices would get them, and try in vain to save.
     runs:

@@ -87,7 +87,7 @@ questions:
       idle more than half of the time.
     runs:
       - set: [params.workers=2, run.duration=80s]
-        shows: {lag(orders): 62.9s}
+        shows: {lag(orders): 65.5s}
   - ask: Does the dead office server leave orders that are written twice?
     answer: >-
       Yes, those that it had written but not yet acknowledged. So a write needs a key, and the same key again

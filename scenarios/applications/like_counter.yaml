@@ -127,7 +127,7 @@ questions:
       crash at 2.95 s does no harm.
     runs:
       - set: ['claims=[]', 'expect=[false_answers(queued) == 0]']
-        shows: {false_answers(queued): 202}
+        shows: {false_answers(queued): 184}
       - set: ['claims=[]', 'expect=[false_answers(queued) == 0]', params.crash_at=2.95s]
         shows: {false_answers(queued): 0}
   - ask: What if each like is written at once?

@@ -174,7 +174,7 @@ questions:
     answer: Many retries reach the other server, which does not know the key.
     runs:
       - set: [components.provider.replicas=2]
-        shows: {"booked_twice(charges, before 33s)": 51.2}
+        shows: {"booked_twice(charges, before 33s)": 46}
   - ask: How can two servers be safe?
     answer: They ask the same store for the keys.
     runs:

@@ -139,10 +139,10 @@ fails_without:
 
 questions:
   - ask: What if the users of a dead server connected again after exactly one second?
-    answer: 2,500 of them would wait in line. So clients must wait for a random time.
+    answer: 2,500 of them would wait in line at the three other servers. So clients must wait for a random time.
     runs:
       - set: [components.sockets.reconnect_after=1s]
-        shows: {p99(sockets.connect): 2.31s, queue_max(sockets): 2.33k}
+        shows: {p99(sockets.connect): 684ms, queue_max(sockets): 689}
   - ask: What if the phones polled every two seconds?
     answer: Messages would come after one second, for 5,000 polls a second.
     runs:

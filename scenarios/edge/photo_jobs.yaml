@@ -58,4 +58,4 @@ questions:
     answer: Fewer workers, and nobody waits for the copies.
     runs:
       - set: [components.fleet.keep=500]
-        shows: {lag(photos): 54s}
+        shows: {lag(photos): 45.4s}
