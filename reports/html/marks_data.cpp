@@ -12,6 +12,7 @@
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::reports::html {
 

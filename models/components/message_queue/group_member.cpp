@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/delivery_trace.h"
 #include "models/components/message_queue/leader_client.h"
 #include "sim/net/call.h"
