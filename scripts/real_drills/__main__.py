@@ -2,20 +2,21 @@
 
 import argparse
 import asyncio
-import json
 import signal
-import subprocess
 import sys
-import tempfile
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
 from .clients import FAILURES
 from .lab import DrillError, Lab
-from .load import Counts, Load, Outage
+from .ledger import MEASURES, Ledger, is_near, means_of
+from .load import IS_REHEARSAL, Counts, Load, Outage
+from .mongodb import ReplicaSet
 from .name_server import Gdnsd
-from .proxies import Haproxy, Nginx
-from .redis_drills import Cluster, Sentinel
+from .proxies import Haproxy, Nginx, Slowdown
+from .rabbitmq import QuorumQueue
+from .redis_drills import Cluster, LongCommand, Sentinel
+from .simulation import predict, simulate
 from .stores import Etcd, PostgresStandby
 
 Drill = Callable[[Lab], Awaitable[Counts]]
@@ -41,12 +42,21 @@ DRILLS: dict[str, Drill] = {
     "redis_cluster_reshard": Cluster(Load(60)),
     "etcd_kill": Etcd(Load(89, timeout=0.5)),
     "postgres_standby_kill": PostgresStandby(Load(45), Outage(20)),
+    "haproxy_slow_checked": Haproxy(Load(60, timeout=3), work=0.05, workers=1, checked="/", slowdown=Slowdown(0.5, 40)),
+    "mongodb_primary_kill": ReplicaSet(Load(50, timeout=2), {0: Outage()}),
+    "mongodb_primary_pause": ReplicaSet(Load(60, timeout=2), {0: Outage(30, pauses=True)}),
+    "mongodb_two_faults": ReplicaSet(Load(70, timeout=2), {1: Outage(), 2: Outage(15, pauses=True, at=25)}),
+    "rabbitmq_leader_kill": QuorumQueue(Load(50), {0: Outage()}, entry=1),
+    "rabbitmq_leader_pause": QuorumQueue(Load(60), {0: Outage(30, pauses=True)}, entry=1),
+    "rabbitmq_two_faults": QuorumQueue(Load(60), {1: Outage(), 2: Outage(15, pauses=True, at=20)}, entry=0),
+    "redis_py_long_command": LongCommand(Load(50), seconds=15),
 }
 LATENESS_MAX = 0.3  # seconds; a run whose client was later measures the machine instead of the servers
 ATTEMPTS = 2  # for a valid run
 SECONDS_MAX = 400  # of one run
 AGREES, DIFFERS, BROKEN, INVALID = 0, 1, 2, 3  # exit statuses
-ROW = "{:<24}{:>7}{:>8}{:>8}{:>8}{:>9}  {}"
+VERDICTS = {AGREES: "agrees", DIFFERS: "DIFFERS", INVALID: "not valid"}
+ROW = "{:<24}{:>7}{:>8}{:>8}{:>8}{:>8}{:>8}{:>9}  {}"
 
 
 def measure(drill: Drill, scratch: Path) -> Counts:
@@ -62,55 +72,73 @@ def measure(drill: Drill, scratch: Path) -> Counts:
         signal.pthread_sigmask(signal.SIG_SETMASK, held)
 
 
-def simulate(napkin: str, scenario: Path, scratch: Path) -> dict[str, float]:
-    """The values of the measures in the objectives of the scenario, such as "failed"."""
-    with tempfile.TemporaryDirectory(dir=scratch) as results:
-        try:
-            done = subprocess.run([napkin, "run", str(scenario), "--json", "--out", results],
-                                  capture_output=True, text=True, check=False)
-        except OSError as error:
-            raise DrillError(str(error)) from error
-    if done.returncode not in (0, 1, 3):  # the verdicts
-        raise DrillError(done.stderr.strip() or f"napkin ended with status {done.returncode}")
-    values = {one["text"].partition("(")[0]: one["value"] for one in json.loads(done.stdout)["expectations"]}
-    if "failed" not in values:
-        raise DrillError(f"{scenario} has no objective on failed requests")
-    return values
+def agrees(real: dict[str, int], simulated: dict[str, float], is_blind: bool) -> bool:
+    """Each count is within 30% or within 5. In a known drill that lost nothing, the model must lose nothing."""
+    if not is_blind and real.get("lost") == 0 and simulated.get("lost"):
+        return False
+    return all(is_near(count, simulated[name]) if name in simulated else count == 0 for name, count in real.items())
 
 
-def agrees(real: Counts, simulated: dict[str, float]) -> bool:
-    """Each count is within 30% or within 5. If the servers lost nothing, the model must lose nothing."""
-    def is_near(count: int, value: float) -> bool:
-        return abs(value - count) <= max(0.3 * count, 5)
+def print_row(title: str, real: Counts | None, simulated: dict[str, float], remark: str) -> None:
+    measured = real.by_measure() if real else {}
+    counts = [count for name in MEASURES for count in (measured.get(name), simulated.get(name))]
+    print(ROW.format(title, *("-" if count is None else f"{count:.0f}" for count in counts),
+                     f"{real.lateness:.2f} s" if real else "", remark).rstrip(), flush=True)
 
-    if real.lost is None or "lost" not in simulated:
-        return is_near(real.failed, simulated["failed"]) and not real.lost
-    has_same_loss = is_near(real.lost, simulated["lost"]) if real.lost else simulated["lost"] == 0
-    return is_near(real.failed, simulated["failed"]) and has_same_loss
+
+def print_first_prediction(name: str, ledger: Ledger) -> None:
+    first = ledger.predictions()[name]
+    print_row("  first prediction", None, means_of(first.counts),
+              first.time + ("; the scenario has changed since" if ledger.has_changed(name) else ""))
+
+
+def rehearse(name: str, scratch: Path) -> int:
+    IS_REHEARSAL.set(True)
+    real = measure(DRILLS[name], scratch)
+    is_clean = not any(real.by_measure().values())
+    print_row(name, real, {}, "works without the fault" if is_clean else "FAILS without the fault")
+    return AGREES if is_clean else BROKEN
 
 
 def compare(name: str, arguments: argparse.Namespace) -> int:
-    """Prints the row of a drill, and returns its exit status."""
-    try:
+    ledger = Ledger(arguments.scenarios / "blind")
+    is_blind = ledger.scenario(name).exists()
+    if is_blind:
+        counts = predict(arguments.napkin, ledger.scenario(name), arguments.scratch)
+        ledger.add_prediction(name, counts)
+        simulated = means_of(counts)
+    else:
         simulated = simulate(arguments.napkin, arguments.scenarios / f"{name}.yaml", arguments.scratch)
-        for _ in range(ATTEMPTS):
-            real = measure(DRILLS[name], arguments.scratch)
-            if real.lateness < LATENESS_MAX:
-                break
+    real, status = None, AGREES
+    for _ in range(0 if arguments.predict else ATTEMPTS):
+        real, status = measure(DRILLS[name], arguments.scratch), INVALID
+        if real.lateness < LATENESS_MAX:
+            status = AGREES if agrees(real.by_measure(), simulated, is_blind) else DIFFERS
+            if is_blind:
+                ledger.add_run(name, real.by_measure())
+            break
+    print_row(name, real, simulated, VERDICTS[status] if real else "")
+    if is_blind:
+        print_first_prediction(name, ledger)
+    return status
+
+
+def perform(name: str, arguments: argparse.Namespace) -> int:
+    """Prints the rows of a drill, and returns its exit status."""
+    try:
+        return rehearse(name, arguments.scratch) if arguments.rehearse else compare(name, arguments)
     except DrillError as error:
         print(f"{name} could not run: {error}", file=sys.stderr)
         return BROKEN
-    status = INVALID if real.lateness >= LATENESS_MAX else AGREES if agrees(real, simulated) else DIFFERS
-    counts = (real.failed, simulated["failed"], real.lost, simulated.get("lost"))
-    print(ROW.format(name, *("-" if count is None else f"{count:.0f}" for count in counts), f"{real.lateness:.2f} s",
-                     {AGREES: "agrees", DIFFERS: "DIFFERS", INVALID: "not valid"}[status]), flush=True)
-    return status
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="scripts/drills")
     parser.add_argument("patterns", nargs="*", metavar="PATTERN")
     parser.add_argument("--list", action="store_true")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--rehearse", action="store_true")
+    mode.add_argument("--predict", action="store_true")
     parser.add_argument("--scenarios", type=Path, default=Path(__file__).resolve().parents[2] / "scenarios/drills")
     parser.add_argument("--napkin", default="napkin", help=argparse.SUPPRESS)
     parser.add_argument("--scratch", type=Path, help=argparse.SUPPRESS)
@@ -126,9 +154,9 @@ def main() -> int:
         parser.error("start this program with scripts/drills")
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda received, _: sys.exit(128 + received))
-    print(f"{'':24}{'failed requests':>15}{'lost writes':>16}{'client':>9}")
-    print(ROW.format("drill", "real", "napkin", "real", "napkin", "late by", "").rstrip(), flush=True)
-    statuses = {compare(name, arguments) for name in names}
+    print(f"{'':24}{'failed requests':>15}{'lost writes':>16}{'duplicates':>16}{'client':>9}")
+    print(ROW.format("drill", *["real", "napkin"] * 3, "late by", "").rstrip(), flush=True)
+    statuses = {perform(name, arguments) for name in names}
     if INVALID in statuses:
         print(f"A run is valid only if the client is less than {LATENESS_MAX} s late. Use an idle machine.")
     return next((status for status in (BROKEN, DIFFERS, INVALID) if status in statuses), AGREES)

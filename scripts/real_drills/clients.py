@@ -1,10 +1,13 @@
-"""Minimal clients. A library would reconnect and retry on its own, and so hide the failures that a drill counts."""
+"""Minimal clients, which neither reconnect nor retry on their own, and the access to real client libraries."""
 
 import asyncio
 import contextlib
+import importlib
 import struct
 import time
 from collections.abc import Awaitable, Callable
+from types import ModuleType
+from typing import Any
 
 from .lab import HOST, DrillError
 
@@ -16,6 +19,27 @@ class ErrorReply(Exception):
 
 
 FAILURES = (OSError, EOFError, asyncio.TimeoutError, ErrorReply)
+
+
+def library(name: str) -> ModuleType:
+    """Only the drills that use a library need it."""
+    try:
+        return importlib.import_module(name)
+    except ImportError as error:
+        raise DrillError(f"{error}; with micromamba in the path, scripts/drills gets it from conda-forge") from error
+
+
+async def as_failure(errors: type[Exception] | tuple[type[Exception], ...], call: Awaitable[Any]) -> Any:
+    """The result of a call of a library, whose errors become one of FAILURES."""
+    try:
+        return await call
+    except errors as error:
+        raise ErrorReply(str(error)) from error
+
+
+async def is_listening(port: int) -> bool:
+    (await asyncio.open_connection(HOST, port))[1].close()
+    return True
 
 
 async def until_ready(attempt: Callable[[], Awaitable[object]]) -> None:

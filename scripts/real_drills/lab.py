@@ -76,7 +76,7 @@ class Server:
 
 
 class Lab:
-    """Owns a folder, ports and servers until close(). `scratch` may contain unpacked Debian packages."""
+    """Owns a folder, ports and servers until close(). `scratch` may contain unpacked packages."""
 
     def __init__(self, scratch: Path) -> None:
         self.folder = Path(tempfile.mkdtemp(prefix="drill-", dir=scratch))
@@ -86,7 +86,8 @@ class Lab:
         if self._user:
             os.chown(self.folder, self._user.pw_uid, self._user.pw_gid)
         programs = [str(root / folder) for root in (scratch, Path("/")) for folder in PROGRAM_FOLDERS]
-        libraries = [str(folder) for folder in scratch.glob("**/lib/*-linux-gnu*")]
+        programs.insert(0, str(scratch / "conda/bin"))
+        libraries = [str(folder) for root in (scratch, scratch / "usr") for folder in root.glob("lib/*-linux-gnu*")]
         # The servers get no variable of the user, which could name other addresses, such as PGHOST.
         self.environment = {"PATH": ":".join(programs), "LD_LIBRARY_PATH": ":".join(libraries), "LC_ALL": "C"}
 
@@ -118,13 +119,14 @@ class Lab:
         self.servers.append(Server(self, [sys.executable, "-S", str(script), *map(str, arguments)], None))
         return self.servers[-1]
 
-    async def run(self, program: str, *arguments: object) -> None:
-        """Runs a program to its end."""
+    async def run(self, program: str, *arguments: object) -> str:
+        """Runs a program to its end, and returns its output."""
         tool = self.start(program, *arguments)
         while tool.process.poll() is None:
             await asyncio.sleep(0.1)
         if tool.process.returncode != 0:
             raise DrillError(f"{program} failed:\n{tool.last_words()}")
+        return tool.log.read_text(errors="replace")
 
     def close(self) -> None:
         for server in reversed(self.servers):

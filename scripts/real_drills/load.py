@@ -5,6 +5,7 @@ import contextlib
 import random
 import time
 from collections.abc import Awaitable, Callable, Iterable, Sequence
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 
 from .clients import FAILURES
@@ -12,6 +13,7 @@ from .lab import Server
 
 FAULT_AT = 10  # seconds
 Fault = Callable[[], Awaitable[None]]  # begins with the load
+IS_REHEARSAL = ContextVar("IS_REHEARSAL", default=False)  # then no fault and no spike happens
 
 
 @dataclass
@@ -19,11 +21,16 @@ class Counts:
     sent: int = 0
     acknowledged: set[int] = field(default_factory=set)  # the numbers of the requests
     lost: int | None = None  # acknowledged writes that are gone; None: the requests store nothing
+    duplicated: int | None = None  # repeated deliveries; None: there is no consumer
     lateness: float = 0  # the longest delay of the client in sending a request, in seconds
 
     @property
     def failed(self) -> int:
         return self.sent - len(self.acknowledged)
+
+    def by_measure(self) -> dict[str, int]:
+        counts = {"failed": self.failed, "lost": self.lost, "duplicated": self.duplicated}
+        return {measure: count for measure, count in counts.items() if count is not None}
 
     def with_stored(self, numbers: Iterable[str]) -> "Counts":
         self.lost = len(self.acknowledged - set(map(int, numbers)))
@@ -36,10 +43,11 @@ class Outage:
 
     length: float | None = None
     pauses: bool = False
+    at: float = FAULT_AT
 
     def of(self, servers: Sequence[Server]) -> Fault:
         async def fault() -> None:
-            await asyncio.sleep(FAULT_AT)
+            await asyncio.sleep(self.at)
             for server in servers:
                 (server.pause if self.pauses else server.kill)()
             if self.length is not None:
@@ -47,6 +55,15 @@ class Outage:
                 for server in servers:
                     (server.resume if self.pauses else server.restart)()
         return fault
+
+
+Timeline = dict[int, Outage]  # by the number of the server; 0 leads at the start
+
+
+def faults_of(timeline: Timeline, servers: Sequence[Server]) -> Fault:
+    async def fault() -> None:
+        await asyncio.gather(*(outage.of([servers[number]])() for number, outage in timeline.items()))
+    return fault
 
 
 @dataclass(frozen=True)
@@ -66,12 +83,13 @@ class Load:
                 await asyncio.wait_for(request(number), self.timeout)
                 counts.acknowledged.add(number)
 
+        fault, spike = (None, 1.0) if IS_REHEARSAL.get() else (fault, self.spike)
         tasks = [asyncio.ensure_future(fault())] if fault else []
         while at < self.seconds:
             await asyncio.sleep(began + at - time.monotonic())
             counts.lateness = max(counts.lateness, time.monotonic() - began - at)
             tasks.append(asyncio.create_task(attempt(counts.sent)))
             counts.sent += 1
-            at = round(at + 1 / self.rate / (self.spike if FAULT_AT <= at < FAULT_AT + 10 else 1), 9)
+            at = round(at + 1 / self.rate / (spike if FAULT_AT <= at < FAULT_AT + 10 else 1), 9)
         await asyncio.gather(*tasks)
         return counts

@@ -1,11 +1,24 @@
 """nginx or HAProxy in front of four web servers."""
 
+import asyncio
 from dataclasses import dataclass
 from functools import partial
 
 from .clients import http, until_ready
 from .lab import HOST, Lab
-from .load import Counts, Load, Outage
+from .load import FAULT_AT, Counts, Load, Outage
+
+
+@dataclass(frozen=True)
+class Slowdown:
+    work: float  # seconds for each request
+    length: float
+
+    async def of(self, port: int, usual_work: float) -> None:
+        await asyncio.sleep(FAULT_AT)
+        await http(port, path=f"/work/{self.work}")
+        await asyncio.sleep(self.length)
+        await http(port, path=f"/work/{usual_work}")
 
 
 @dataclass(frozen=True)
@@ -17,6 +30,8 @@ class Proxy:
     work: float = 0.02  # seconds for each request
     workers: int = 1000  # of each server
     setting: str = ""  # a further line of the configuration
+    slowdown: Slowdown | None = None  # of one server, instead of an outage
+    checked: str = "/health"  # the path of the checks of HAProxy
 
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
         raise NotImplementedError
@@ -29,6 +44,8 @@ class Proxy:
         self.start(lab, front, ports)
         await until_ready(partial(http, front))
         fault = self.outage.of(servers[-self.hit:]) if self.outage else None
+        if self.slowdown:
+            fault = partial(self.slowdown.of, ports[-1], self.work)
         return await self.load.send(lambda _: http(front, self.method), fault)
 
 
@@ -52,7 +69,8 @@ class Nginx(Proxy):
 class Haproxy(Proxy):
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
         lines = ["global", "maxconn 400", "nbthread 1",
-                 "listen web", "mode http", f"bind {HOST}:{port}", "balance roundrobin", "option httpchk GET /health",
+                 "listen web", "mode http", f"bind {HOST}:{port}", "balance roundrobin",
+                 f"option httpchk GET {self.checked}",
                  "timeout client 30s", "timeout connect 1s", "timeout server 1s", self.setting,
                  *(f"server s{server} {HOST}:{server} check" for server in servers)]
         lab.start("haproxy", "-db", "-f", lab.write("haproxy.cfg", "\n".join(lines) + "\n"))

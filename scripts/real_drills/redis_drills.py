@@ -1,10 +1,11 @@
 """Redis with Sentinel, and Redis Cluster. No server has persistence."""
 
 import asyncio
+import contextlib
 from dataclasses import dataclass
 from typing import Literal
 
-from .clients import ErrorReply, Redis
+from .clients import FAILURES, ErrorReply, Redis, as_failure, library
 from .lab import HOST, Lab, Server
 from .load import FAULT_AT, Counts, Load, Outage
 
@@ -12,6 +13,19 @@ from .load import FAULT_AT, Counts, Load, Outage
 def start_redis(lab: Lab, port: int, *options: object) -> Server:
     return lab.start("redis-server", "--bind", HOST, "--port", port, "--save", "", "--dbfilename", f"{port}.rdb",
                      *options)
+
+
+async def start_sentinels(lab: Lab, primary: int) -> tuple[list[Redis], list[Server]]:
+    sentinels = [Redis(lab.port()) for _ in range(3)]
+    servers = [lab.start("redis-server", lab.write(f"{sentinel.port}.conf", f"""
+        bind {HOST}
+        port {sentinel.port}
+        sentinel monitor rows {HOST} {primary} 2
+        sentinel down-after-milliseconds rows 5000
+        """), "--sentinel") for sentinel in sentinels]
+    for sentinel in sentinels:
+        await sentinel.until_reply_has("info sentinel", "slaves=1,sentinels=3")
+    return sentinels, servers
 
 
 @dataclass(frozen=True)
@@ -31,15 +45,7 @@ class Sentinel:
         by_port = {announced: primary, replica.port: replica}
         start_redis(lab, replica.port, "--replicaof", HOST, announced)
         await replica.until_reply_has("info replication", "master_link_status:up")
-        sentinels = [Redis(lab.port()) for _ in range(3)]
-        targets["sentinels"] = [lab.start("redis-server", lab.write(f"{sentinel.port}.conf", f"""
-            bind {HOST}
-            port {sentinel.port}
-            sentinel monitor rows {HOST} {announced} 2
-            sentinel down-after-milliseconds rows 5000
-            """), "--sentinel") for sentinel in sentinels]
-        for sentinel in sentinels:
-            await sentinel.until_reply_has("info sentinel", "slaves=1,sentinels=3")
+        sentinels, targets["sentinels"] = await start_sentinels(lab, announced)
         has_failed = False
 
         async def write(number: int) -> None:
@@ -56,6 +62,34 @@ class Sentinel:
 
         counts = await self.load.send(write, self.outage.of(targets[self.target]))
         return counts.with_stored(await primary("smembers rows"))
+
+
+@dataclass(frozen=True)
+class LongCommand:
+    """A primary, a replica and three Sentinels, with redis-py. One command keeps the thread of the primary."""
+
+    load: Load
+    seconds: float
+
+    async def __call__(self, lab: Lab) -> Counts:
+        redis = library("redis.asyncio")
+        primary, replica = Redis(lab.port()), Redis(lab.port())
+        start_redis(lab, primary.port, "--enable-debug-command", "local")
+        start_redis(lab, replica.port, "--replicaof", HOST, primary.port)
+        await replica.until_reply_has("info replication", "master_link_status:up")
+        await primary("debug sleep 0")
+        sentinels, _ = await start_sentinels(lab, primary.port)
+        finder = redis.Sentinel([(HOST, sentinel.port) for sentinel in sentinels])
+
+        async def block() -> None:
+            await asyncio.sleep(FAULT_AT)
+            with contextlib.suppress(*FAILURES):
+                await primary(f"debug sleep {self.seconds}")
+
+        async with finder.master_for("rows") as client:
+            counts = await self.load.send(lambda row: as_failure(redis.RedisError, client.sadd("rows", row)), block)
+        _, port = await finder.discover_master("rows")
+        return counts.with_stored(await Redis(port)("smembers rows"))
 
 
 @dataclass(frozen=True)

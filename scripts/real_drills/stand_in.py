@@ -1,6 +1,7 @@
 """Servers that stand for an application or a network link.
 
-  stand_in.py web PORT SECONDS WORKERS   an HTTP server whose requests take this time; /health answers at once
+  stand_in.py web PORT SECONDS WORKERS   an HTTP server whose requests take this time; /health answers at once,
+                                         and /work/SECONDS changes the time
   stand_in.py relay PORT TO              forwards TCP connections to another port
 
 PORT may begin with a loopback address and a colon.
@@ -21,11 +22,16 @@ async def copy(source: asyncio.StreamReader, target: asyncio.StreamWriter) -> No
 
 async def main(mode: str, port: str, *settings: str) -> None:
     workers = asyncio.Semaphore(int(settings[1]) if mode == "web" else 1)
+    work = float(settings[0]) if mode == "web" else 0
 
     async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        if b"/health" not in await reader.readuntil(b"\r\n\r\n"):
+        nonlocal work
+        path = (await reader.readuntil(b"\r\n\r\n")).decode().split()[1]
+        if path.startswith("/work/"):
+            work = float(path.removeprefix("/work/"))
+        elif path != "/health":
             async with workers:
-                await asyncio.sleep(float(settings[0]))
+                await asyncio.sleep(work)
         writer.write(b"HTTP/1.0 200 OK\r\nContent-Length: 2\r\n\r\nok")
 
     async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -1,0 +1,32 @@
+"""The counts of napkin for the scenario of a drill."""
+
+import json
+import subprocess
+import tempfile
+from pathlib import Path
+
+from .lab import DrillError
+
+SEEDS = range(1, 6)
+
+
+def simulate(napkin: str, scenario: Path, scratch: Path, *options: str) -> dict[str, float]:
+    """The values of the measures in the objectives of the scenario, such as "failed"."""
+    with tempfile.TemporaryDirectory(dir=scratch) as results:
+        try:
+            done = subprocess.run([napkin, "run", str(scenario), "--json", "--out", results, *options],
+                                  capture_output=True, text=True, check=False)
+        except OSError as error:
+            raise DrillError(str(error)) from error
+    if done.returncode not in (0, 1, 3):  # the verdicts
+        raise DrillError(done.stderr.strip() or f"napkin ended with status {done.returncode}")
+    values = {one["text"].partition("(")[0]: one["value"] for one in json.loads(done.stdout)["expectations"]}
+    if "failed" not in values:
+        raise DrillError(f"{scenario} has no objective on failed requests")
+    return values
+
+
+def predict(napkin: str, scenario: Path, scratch: Path) -> dict[str, list[int]]:
+    """The values of these measures for each seed."""
+    runs = [simulate(napkin, scenario, scratch, f"--seed={seed}", "--set=run.replications=1") for seed in SEEDS]
+    return {measure: [round(run[measure]) for run in runs] for measure in runs[0]}
