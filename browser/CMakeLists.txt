@@ -3,6 +3,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/cli/*.cpp")
 # WebAssembly starts no other process and has no signal handlers. process.cpp measures its memory.
 list(FILTER sources EXCLUDE REGEX "/cli/(main|mpi/.*|commands/trust|process/(crash|machine))\\.cpp$")
 file(GLOB own CONFIGURE_DEPENDS "*.cpp")
+napkin_embed_text(cli/help/brief.txt cli/help/main_things.h napkin::cli::kBriefHelp)
 add_executable(napkin_browser ${sources})
 napkin_precompile(napkin_browser text)
 napkin_compile_together(napkin_browser)

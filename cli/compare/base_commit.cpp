@@ -5,10 +5,12 @@
 #include <fstream>
 #include <sstream>
 
+#ifndef __wasi__
 #include <fcntl.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 #include "cli/options.h"
 #include "sim/base/printable.h"
@@ -30,7 +32,7 @@ namespace fs = std::filesystem;
 /// Its streams are the files in, out and error of `folder`.
 bool run_to_success([[maybe_unused]] std::vector<std::string> words,
                     [[maybe_unused]] const fs::path& folder) {
-#ifdef __EMSCRIPTEN__
+#ifdef __wasi__
   return false;
 #else
   std::vector<char*> pointers(words.size() + 1);
@@ -80,12 +82,16 @@ std::string whole_text_of(const fs::path& file) {
 }
 
 BaseCommit::Scratch::Scratch() {
+#ifdef __wasi__
+  refuse_base("this build of napkin cannot start git", "use a native package");
+#else
   std::error_code error;
   std::string name = fs::absolute(fs::temp_directory_path(error) / "napkin-XXXXXX").string();
   if (error || mkdtemp(name.data()) == nullptr) {
     refuse_base("there is no temporary folder", "set TMPDIR to a writable folder");
   }
   folder = name;
+#endif
 }
 
 BaseCommit::Scratch::~Scratch() {
