@@ -25,10 +25,22 @@ function withDependencies(names) {
   return [...all].sort();
 }
 
+// A kind gets the shape of the first of these keys that it has, so a new kind needs no entry.
+const SHAPES_BY_KEY = {arrivals: 'people', on: 'stack', consumers: 'pipe', watch: 'note', disk: 'cylinder',
+  objects: 'cylinder', promise: 'note', to: 'hexagon', warm: 'pill', replicas: 'stack'};
+
+function shapesOfKinds() {
+  const {definitions} = JSON.parse(readFileSync(new URL('../scenarios/napkin.schema.json', import.meta.url), 'utf8'));
+  const kinds = Object.entries(definitions).filter(([name, one]) => name === `kind_${one.properties?.kind?.const}`);
+  return Object.fromEntries(kinds.map(([, {properties}]) =>
+    [properties.kind.const, Object.entries(SHAPES_BY_KEY).find(([key]) => key in properties)?.[1]]));
+}
+
 const built = await esbuild.build({
   entryPoints: [entry],
   outfile: `${output}.js`,
   nodePaths: [modules],
+  define: {KIND_SHAPES: JSON.stringify(shapesOfKinds())},
   bundle: true,
   minify: true,
   format: 'iife',

@@ -77,6 +77,9 @@ export interface JudgedRound {
   title: string;
   verdict: 'met' | 'missed' | 'inconclusive';
   text: string;
+  /** What happened to one request. Attempts of earlier releases lack it, and also the other optional fields. */
+  story?: string[];
+  real_loads?: {component: string, busy: number}[];
   runs: number;
   runs_lost: number;
   fingerprint: string | null;
@@ -92,6 +95,8 @@ export interface Judgement {
   seed: number;
   cost: number | null;
   budget: number;
+  par?: number | null;
+  grades?: {name: string, verdict: JudgedRound['verdict']}[];
   currency: string;
   rounds: JudgedRound[];
 }

@@ -125,10 +125,20 @@ export class Editor {
     });
   }
 
+  /** One step to undo, which has only the part that differs. */
   replace(text: string): void {
-    if (text === this.text) return;
-    const changes = {from: 0, to: this.text.length, insert: text};
-    this.view.dispatch({changes, annotations: isolateHistory.of('full')});
+    const old = this.text;
+    if (text === old) return;
+    let [from, kept] = [0, 0];
+    while (old[from] === text[from]) ++from;
+    while (from + kept < Math.min(old.length, text.length) && old.at(-1 - kept) === text.at(-1 - kept)) ++kept;
+    const changes = {from, to: old.length - kept, insert: text.slice(from, text.length - kept)};
+    this.view.dispatch({changes, effects: EditorView.scrollIntoView(from, {yMargin: 40}),
+      annotations: isolateHistory.of('full')});
+  }
+
+  reveal(anchor: number, head = anchor): void {
+    this.view.dispatch({selection: {anchor, head}, effects: EditorView.scrollIntoView(anchor, {y: 'start'})});
   }
 
   mark(mistakes: Mistake[]): void {

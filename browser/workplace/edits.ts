@@ -22,29 +22,29 @@ function rootOf(text: string): YAMLMap | undefined {
   return errors.length === 0 && isMap(contents) ? contents : undefined;
 }
 
-function pairOf(map: YAMLMap, key: string): Pair | undefined {
+export function pairOf(map: YAMLMap, key: string): Pair | undefined {
   return map.items.find(pair => isScalar(pair.key) && pair.key.value === key);
 }
 
 /** The position after the last letter of a node, without the comments behind it. */
-function endOf(node: unknown): number {
+export function endOf(node: unknown): number {
   if ((isMap(node) || isSeq(node)) && !node.flow && node.items.length > 0) {
     return isMap(node) ? endOfPair(node.items.at(-1)!) : endOf(node.items.at(-1));
   }
   return (node as Node).range![1];
 }
 
-function endOfPair(pair: Pair): number {
+export function endOfPair(pair: Pair): number {
   return endOf(pair.value ?? pair.key);
 }
 
-function endOfLine(text: string, position: number): number {
+export function endOfLine(text: string, position: number): number {
   const end = text.indexOf('\n', text[position - 1] === '\n' ? position - 1 : position);
   return end < 0 ? text.length : end;
 }
 
 /** Adds an item to a list, or a key with its value to a map. */
-function appended(text: string, parent: YAMLMap | YAMLSeq, item: string): Edit {
+export function appended(text: string, parent: YAMLMap | YAMLSeq, item: string): Edit {
   const start = parent.range![0];
   if (parent.flow) {
     if (parent.items.length === 0) return {from: start + 1, insert: item};

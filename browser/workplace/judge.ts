@@ -31,7 +31,7 @@ const BAD_INPUT = 2;
 export class Judge {
   /** Called when the text in the editor has got its exit status. `refusal` is the reason why a lesson rejects it. */
   onVerdict: (status: number, refusal?: string) => void = () => {};
-  private readonly replay: Replay;
+  readonly replay: Replay;
   private seconds = Infinity;
   private runs = 0;
 
@@ -80,6 +80,7 @@ export class Judge {
     this.parts.tabs.reveal('report');
     if (!this.replay.isCurrent) return void this.run({moment});
     this.replay.seek(moment);
+    if (moment.t !== undefined) this.replay.onMove(moment.t);
   }
 
   /** `napkin check` refuses a change that the task of a lesson does not allow. `napkin run` then tries it. */

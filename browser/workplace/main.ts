@@ -1,13 +1,16 @@
-// napkin.html: a workplace with an editor on the left and the answers of napkin on the right.
+// napkin.html: a workplace with the scenario on the left, drawn or as text, and the answers of napkin on the right.
 //
 // The page contains the command line as a WebAssembly program (program.ts). The desk holds the open scenario, and the
 // shelf keeps all work in the browser. Each panel asks one command about the scenario on the desk.
 import {redo, redoDepth, undo, undoDepth} from '@codemirror/commands';
 import {decompress} from 'fzstd';
+import {Board} from '../drawing/board.ts';
+import {currentView, showView} from '../drawing/views.ts';
 import {button} from '../report/dom.ts';
 import {bytesOf} from './base64.ts';
 import type {Contents} from './contents.ts';
 import {Desk} from './desk.ts';
+import {inLatestEdition} from './editions.ts';
 import {Editor, explanation} from './editor.ts';
 import {keepHelp} from './help.ts';
 import {Jobs} from './jobs.ts';
@@ -18,7 +21,7 @@ import type {Parts} from './parts.ts';
 import {keepCapacity, keepComparison, keepEstimate} from './planning.ts';
 import {Program} from './program.ts';
 import {QuestionColumn} from './question.ts';
-import type {Moment} from './replay.ts';
+import type {Moment, Replay} from './replay.ts';
 import {Rounds} from './rounds.ts';
 import {Language} from './schema.ts';
 import type {Schema} from './schema.ts';
@@ -30,21 +33,22 @@ import {Tabs} from './tabs.ts';
 import {Teaching} from './teaching.ts';
 import {byId} from './text.ts';
 import type {OnHelp} from './text.ts';
+import {EMPTY_SHEET, welcome} from './welcome.ts';
 import './workplace.css';
+import '../drawing/drawing.css';
 
 function onClick(id: string, act: () => unknown): void {
   byId(id).addEventListener('click', () => void act());
 }
 
-async function loadParts(): Promise<Parts> {
+async function loadParts(): Promise<Parts & {mistakes: Mistakes}> {
   const bytes = decompress(bytesOf(byId('module').textContent)) as Uint8Array<ArrayBuffer>;
   const program = new Program(await WebAssembly.compile(bytes), byId('worker').textContent);
   const contents = await program.json<Contents>('--page', 'contents');
-  for (const {name, start} of contents.questions) contents.files[`answers/${name}.yaml`] = start;
+  for (const {name, start} of contents.questions) {
+    contents.files[`answers/${name}.yaml`] = inLatestEdition(start, contents.files[`questions/${name}.yaml`]);
+  }
   const desk = new Desk(new Editor(byId('editor')), new Shelf(contents.files), contents);
-  void program.json<Schema>('schema').then(schema => {
-    desk.editor.vocabulary = {language: new Language(schema), contents};
-  });
   const jobs = new Jobs(program);
   const mistakes = new Mistakes(desk, program);
   const mayRun = async () => {
@@ -54,7 +58,7 @@ async function loadParts(): Promise<Parts> {
     jobs.say('Not run', 'missed', `The scenario has ${count === 1 ? 'a mistake' : `${count} mistakes`}.`);
     return false;
   };
-  return {program, desk, jobs, tabs: new Tabs(), mayRun};
+  return {program, desk, jobs, tabs: new Tabs(), mayRun, mistakes};
 }
 
 /** The title, the buttons above the editor, and the explanation below it. */
@@ -95,6 +99,31 @@ function onKeys(actions: Record<string, () => unknown>): void {
   });
 }
 
+function keepDrawing(parts: Parts & {mistakes: Mistakes}, onHelp: OnHelp, replays: Replay[]): void {
+  const {desk, program, mistakes} = parts;
+  const board = new Board(parts, onHelp);
+  mistakes.onFound = positions => board.mark(positions);
+  for (const replay of replays) {
+    replay.onShow = showing => board.playback.load(showing);
+    replay.onMove = t => board.playback.follow(t);
+  }
+  void program.json<Schema>('schema').then(schema => {
+    desk.editor.vocabulary = {language: new Language(schema), contents: desk.contents};
+    if (desk.work) board.read();
+  });
+  onClick('export', () => {
+    if (currentView() === 'text') showView('both');
+    saveFile(desk.fileName.replace(/yaml$/, 'svg'), board.canvas.exported(titleOf(desk.work)), 'image/svg+xml');
+  });
+  // The editor and the fields have these keys themselves.
+  addEventListener('keydown', event => {
+    const act = (event.ctrlKey || event.metaKey) && {z: event.shiftKey ? redo : undo, y: redo}[event.key.toLowerCase()];
+    if (!act || (event.target as Element).closest('input, .cm-editor, dialog')) return;
+    event.preventDefault();
+    act(desk.editor.view);
+  });
+}
+
 async function start(): Promise<void> {
   const parts = await loadParts();
   const {desk, jobs, program, tabs} = parts;
@@ -106,7 +135,8 @@ async function start(): Promise<void> {
     jobs.say('');
     desk.open(work);
     tabs.show(desk.question ? 'rounds' : 'report');
-    if (await teaching.show()) await (desk.question ? rounds.resume(moment) : judge.run({moment}));
+    if (!await teaching.show() || desk.work.text === EMPTY_SHEET) return;
+    await (desk.question ? rounds.resume(moment) : judge.run({moment}));
   };
   const rounds = new Rounds(parts, open);
   new QuestionColumn(parts, onHelp).onQuestion = question => rounds.offerReference(question);
@@ -116,7 +146,9 @@ async function start(): Promise<void> {
     tabs.reveal(desk.question ? 'rounds' : 'report');
     return desk.question ? rounds.judge() : judge.run();
   };
+  const save = () => saveFile(desk.fileName, desk.work.text, 'application/yaml');
   keepEditorFrame(desk, onHelp);
+  keepDrawing(parts, onHelp, [judge.replay, rounds.replay]);
   keepSliders(desk, () => void (tabs.current === 'estimate' || desk.question || judge.run()));
   keepEstimate(parts);
   keepCapacity(parts);
@@ -124,7 +156,8 @@ async function start(): Promise<void> {
   keepShareDialog(desk, () => (desk.question ? rounds : judge).moment);
   acceptFiles(parts, open);
   onClick('run', run);
-  onClick('save', () => saveFile(desk));
+  onClick('save', save);
+  onClick('home', () => welcome(desk, open));
   onClick('scenarios', () => library.show());
   onClick('lessons', () => library.show('Lessons'));
   onClick('questions', () => library.show('Questions'));
@@ -136,13 +169,16 @@ async function start(): Promise<void> {
   onKeys({
     'Ctrl+Enter': run,
     'Ctrl+.': () => jobs.stop(),
-    'Ctrl+s': () => saveFile(desk),
+    'Ctrl+s': save,
     'Ctrl+o': () => byId('open').click(),
     'Ctrl+k': () => library.show(),
     'F1': () => onHelp(desk.editor.explainAt()?.topic ?? ''),
   });
-  if (!await followLinks(desk, open)) void open(desk.shelf.current() ?? desk.shelf.shipped(FIRST_SCENARIO));
+  const {isNewTab} = desk.shelf;
+  const hasLink = await followLinks(desk, open);
+  if (!hasLink) void open(desk.shelf.current() ?? desk.shelf.shipped(FIRST_SCENARIO));
   document.body.inert = false;
+  if (isNewTab && !hasLink) welcome(desk, open);
 }
 
 start().catch(error => {

@@ -1,4 +1,5 @@
 // Checks the scenario while the user types, and shows each mistake at its place and in a list.
+import {currentView, showView} from '../drawing/views.ts';
 import {html} from '../report/dom.ts';
 import type {Desk} from './desk.ts';
 import {rangeOf} from './editor.ts';
@@ -11,6 +12,8 @@ const READING_SECONDS_MAX = 20;
 const LISTED_MAX = 20;
 
 export class Mistakes {
+  /** Called with the positions of the mistakes in the text. */
+  onFound: (positions: number[]) => void = () => {};
   private checked?: {version: string, found: Promise<Mistake[]>};
   private pause?: number;
 
@@ -45,6 +48,7 @@ export class Mistakes {
     const {editor, fileName} = this.desk;
     const isHere = (mistake: Mistake) => mistake.file === fileName && mistake.line > 0;
     editor.mark(found.filter(isHere));
+    this.onFound(found.filter(isHere).map(mistake => rangeOf(editor.view.state.doc, mistake).from));
     byId('mistakes').replaceChildren(...found.slice(0, LISTED_MAX).map(mistake => {
       const place = isHere(mistake) ? `Line ${mistake.line}` : mistake.line > 0 && `${mistake.file}:${mistake.line}`;
       const entry = html(isHere(mistake) ? 'button' : 'div', {},
@@ -52,7 +56,8 @@ export class Mistakes {
       if (isHere(mistake)) {
         entry.addEventListener('click', () => {
           const {from, to} = rangeOf(editor.view.state.doc, mistake);
-          editor.view.dispatch({selection: {anchor: from, head: to}, scrollIntoView: true});
+          if (currentView() === 'drawing') showView('both');
+          editor.reveal(from, to);
           editor.view.focus();
         });
       }

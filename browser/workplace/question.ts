@@ -2,6 +2,7 @@
 // While the editor holds an answer, the page offers only the tabs that fit it.
 import {button, html} from '../report/dom.ts';
 import type {CheckedEstimate, Named, Question} from './contents.ts';
+import {secondEdition} from './editions.ts';
 import type {Parts} from './parts.ts';
 import {byId, printed} from './text.ts';
 import type {OnHelp} from './text.ts';
@@ -28,13 +29,16 @@ export class QuestionColumn {
   }
 
   private get wanted(): string {
-    return JSON.stringify([this.parts.desk.work.id, this.parts.desk.question]);
+    return JSON.stringify([this.parts.desk.work.id, this.parts.desk.question, this.parts.desk.edition]);
   }
 
   /** Runs `napkin --page` in the folder of the answer, where the file of a teacher's question is. */
-  private ask(...words: string[]) {
+  private ask(request: string, name: string, ...words: string[]) {
     const {desk, program} = this.parts;
-    return program.run({...desk.command([]), words: ['--page', ...words]},
+    const command = desk.command([]);
+    const second = desk.edition === 2 && secondEdition(name, `${desk.work.name}.yaml`, desk.files);
+    if (second) command.files![second.path] = second.text;
+    return program.run({...command, words: ['--page', request, second ? `/scenarios/${second.path}` : name, ...words]},
       {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
   }
 

@@ -1,5 +1,6 @@
 // The report of a run in a panel, and the messages between the page and its replay.
 import {Answer} from './answer.ts';
+import type {JudgedRound} from './contents.ts';
 import type {Desk} from './desk.ts';
 import type {Outcome} from './program.ts';
 
@@ -17,7 +18,21 @@ export interface Action {
   act(address: string, t: number): void;
 }
 
+/** A report, for the drawing to play. */
+export interface Showing {
+  report: string;
+  /** Of the desk when the run began. */
+  version: string;
+  t?: number;
+  round?: JudgedRound;
+  /** Moves the replay in the report. */
+  seek(t: number): void;
+}
+
 export class Replay extends Answer {
+  onShow: (showing: Showing) => void = () => {};
+  /** Called when the user moves the replay in the report. */
+  onMove: (t: number) => void = () => {};
   /** Where the replay is. */
   moment: Moment = {};
   actions: Action[] = [];
@@ -32,10 +47,11 @@ export class Replay extends Answer {
     });
   }
 
-  override show(outcome: Outcome, version: string, moment?: Moment): void {
+  override show(outcome: Outcome, version: string, moment?: Moment, round?: JudgedRound): void {
     this.wanted = moment;
     this.isReady = false;
     super.show(outcome, version);
+    this.onShow({report: this.frame?.srcdoc ?? '', version, t: moment?.t, round, seek: t => this.seek({t})});
   }
 
   seek(moment?: Moment): void {
@@ -54,6 +70,7 @@ export class Replay extends Answer {
       this.seek(this.wanted);
     } else if (type === 'moment' && typeof t === 'number') {
       this.moment = {t, view: typeof view === 'string' ? view : undefined};
+      if (document.activeElement === this.frame) this.onMove(t);
     } else if (type === 'action' && typeof t === 'number' && typeof address === 'string') {
       this.actions.find(action => action.id === id)?.act(address, t);
     }

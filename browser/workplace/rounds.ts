@@ -1,4 +1,5 @@
 // The tabs "Rounds" and "Replay": judge an answer with `napkin judge`, list the attempts, and show the run of a round.
+import {currentView} from '../drawing/views.ts';
 import {button, html} from '../report/dom.ts';
 import type {JudgedRound, Judgement, Question} from './contents.ts';
 import {settingEdit} from './edits.ts';
@@ -9,18 +10,13 @@ import {Replay} from './replay.ts';
 import type {Moment} from './replay.ts';
 import type {Open} from './sharing.ts';
 import type {Attempt} from './shelf.ts';
-import {byId, printed} from './text.ts';
+import {byId, price, printed} from './text.ts';
 
 type Judged = Attempt & {judgement: Judgement, seed: string};
 
 const HINTS_MAX = 20;
 const SIGNS: Record<string, [sign: string, tone: string, word: string]> = {
   met: ['✓', 'met', 'passed'], missed: ['✗', 'missed', 'lost'], inconclusive: ['?', 'open', 'undecided']};
-
-function price(amount: number | null, {currency}: Judgement): string {
-  return amount === null ? 'an unknown price'
-    : amount.toLocaleString('en-US', {style: 'currency', currency, maximumFractionDigits: amount < 100 ? 2 : 0});
-}
 
 function score({passed, rounds}: Judgement): string {
   return `${passed} of ${rounds.length} rounds`;
@@ -32,7 +28,7 @@ function judgementIn({output}: Outcome): Judgement | undefined {
 }
 
 export class Rounds {
-  private readonly replay: Replay;
+  readonly replay: Replay;
   private readonly choice = byId<HTMLSelectElement>('round');
   /** The reports that the commands wrote, by the version of the answer and the round. */
   private readonly reports = new Map<string, string>();
@@ -158,11 +154,16 @@ export class Rounds {
     this.choice.value = round.name;
     byId('cause').textContent = round.text;
     byId('watched').hidden = false;
-    tabs.reveal('replay');
-    this.choice.focus({preventScroll: true});
+    // The drawing plays the round itself, if it shows this attempt.
+    if (currentView() === 'text' || tabs.current === 'replay' || !this.isCurrent(attempt)) {
+      tabs.reveal('replay');
+      this.choice.focus({preventScroll: true});
+    } else {
+      byId('steps').focus();
+    }
     const files = {'report.html': this.reports.get(version + round.name)!};
     this.replay.show({status: 0, output: '', errors: '', files}, version,
-      moment.t === undefined ? {t: round.moment_ns! / 1e9, view: round.view ?? undefined} : moment);
+      moment.t === undefined ? {t: round.moment_ns! / 1e9, view: round.view ?? undefined} : moment, round);
   }
 
   /** `messages` are the warnings or mistakes of the last command. */
@@ -180,8 +181,11 @@ export class Rounds {
   private verdicts(attempt: Judged): HTMLElement[] {
     const {judgement} = attempt;
     return [html('h2', {}, `${score(judgement)} passed`),
+      html('p', {class: 'grades'}, ...(judgement.grades ?? []).map(({name, verdict}) =>
+        html('b', {class: SIGNS[verdict][1]}, `${SIGNS[verdict][0]} ${name}`))),
       html('p', {class: 'faint'}, `Attempt ${attempt.number}, with seed ${attempt.seed || judgement.seed}: `
-        + `${price(judgement.cost, judgement)} a month, of at most ${price(judgement.budget, judgement)}.`),
+        + `${price(judgement.cost, judgement)} a month, of at most ${price(judgement.budget, judgement)}.`,
+      typeof judgement.par === 'number' && ` Par is ${price(judgement.par, judgement)}.`),
       html('ol', {}, ...judgement.rounds.map((round, index) => this.roundItem(attempt, round, index)))];
   }
 
@@ -245,8 +249,9 @@ export class Rounds {
     const {desk, program} = this.parts;
     const {id, name, files} = desk.work;
     const answers = JSON.stringify(desk.question);
+    const bare = `napkin: 1\nanswers: ${answers}\nedition: ${desk.edition}\n`;
     const outcome = await program.run(
-      desk.command(['judge', desk.fileName, '--reference'], {[desk.fileName]: `napkin: 1\nanswers: ${answers}\n`}, ''));
+      desk.command(['judge', desk.fileName, '--reference'], {[desk.fileName]: bare}, ''));
     if (!outcome || id !== desk.work.id) return;
     const written = outcome.output;
     const {from = 0, to = from, insert = ''} = settingEdit(written, `answers=${answers}`) ?? {};

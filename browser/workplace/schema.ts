@@ -76,6 +76,14 @@ export class Language {
     return [...new Set(names)].map(name => ({name, about: path.at(-1) === 'kind' ? this.aboutKind(name) : about}));
   }
 
+  isList(data: unknown, path: Path): boolean {
+    return this.at(data, path).some(schema => schema.type === 'array');
+  }
+
+  isQuantity(data: unknown, path: Path): boolean {
+    return this.at(data, path).some(schema => /\/(count|duration|number)$/.test(schema.$ref ?? ''));
+  }
+
   private aboutKind(kind: unknown): string {
     return this.root.definitions?.[`kind_${String(kind)}`]?.description ?? 'the kind of the component';
   }

@@ -2,6 +2,7 @@
 import {html} from '../report/dom.ts';
 import type {Question} from './contents.ts';
 import type {Desk} from './desk.ts';
+import {inLatestEdition} from './editions.ts';
 import {codeIn, isAddress, linkTo, sharedIn} from './links.ts';
 import type {Parts} from './parts.ts';
 import {dataOf} from './place.ts';
@@ -112,7 +113,7 @@ async function openQuestion({desk, program}: Parts, open: Open, fileName: string
   if (outcome?.status !== 0) {
     return notify(`The question cannot be read. ${printed(outcome?.errors ?? '').textContent.split('\n')[0]}`);
   }
-  const text = (JSON.parse(outcome.output) as Question).start;
+  const text = inLatestEdition((JSON.parse(outcome.output) as Question).start, files[`own/${fileName}`]);
   const name = `own/${fileName.replace(/\.\w+$/, '')}_answer`;
   open(desk.adopt({name, text, seed: '', lesson: '', files}, 'file'));
 }
@@ -157,8 +158,8 @@ export function acceptFiles(parts: Parts, open: Open): void {
   }, {capture: true});
 }
 
-export function saveFile(desk: Desk): void {
-  const href = URL.createObjectURL(new Blob([desk.work.text], {type: 'application/yaml'}));
-  html('a', {href, download: desk.fileName}).click();
+export function saveFile(download: string, text: string, type: string): void {
+  const href = URL.createObjectURL(new Blob([text], {type}));
+  html('a', {href, download}).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

@@ -37,6 +37,8 @@ export interface Work extends Start {
   /** The number of hints that the candidate has read, by round. */
   hints?: Record<string, number>;
   isSolved?: boolean;
+  /** How far the user has moved each box of the drawing. */
+  shifts?: Record<string, {x: number, y: number}>;
   /** The state of the editor, with the steps to undo. */
   editor?: unknown;
   savedAt: number;
@@ -138,6 +140,11 @@ export class Shelf {
     const work = this.find(tried(() => sessionStorage.getItem(CURRENT) ?? localStorage.getItem(CURRENT)) ?? '');
     const isShipped = work?.origin === 'shipped' && `${work.name}.yaml` in this.shippedFiles;
     return isShipped ? this.shipped(work.name, work.lesson) : work;
+  }
+
+  /** False after a reload. */
+  get isNewTab(): boolean {
+    return !tried(() => sessionStorage.getItem(CURRENT));
   }
 
   setCurrent(id: string): void {

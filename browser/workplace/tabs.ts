@@ -5,6 +5,7 @@ export type TabName = 'report' | 'rounds' | 'replay' | 'estimate' | 'capacity' |
 
 export class Tabs {
   current: TabName = 'report';
+  onReveal = () => {};
   private readonly buttons = [...byId('tabs').querySelectorAll<HTMLElement>('[role=tab]')];
   private readonly listeners: [TabName, () => void][] = [];
 
@@ -46,6 +47,7 @@ export class Tabs {
 
   /** Also scrolls to the tabs, which are below the editor on a phone. */
   reveal(name: TabName): void {
+    this.onReveal();
     this.show(name);
     byId('results').scrollIntoView({block: 'nearest'});
   }

@@ -40,6 +40,11 @@ export function printed(text: string, onHelp?: OnHelp): HTMLElement {
   return block;
 }
 
+export function price(amount: number | null, {currency}: {currency: string}): string {
+  return amount === null ? 'an unknown price'
+    : amount.toLocaleString('en-US', {style: 'currency', currency, maximumFractionDigits: amount < 100 ? 2 : 0});
+}
+
 /** Tells the user something that needs no answer. */
 export function notify(text: string): void {
   const notice = html('div', {class: 'notice'}, html('p', {}, text));

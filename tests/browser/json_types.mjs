@@ -48,6 +48,7 @@ function outputsOfCommands() {
   assert.match(notices.join(), /"refusal":"unknown kind.*"details":"1 of \d+ rounds"/);
   return [...outputsOfRun('tests/browser/inside.yaml'), ...outputsOfRun('scenarios/first/failover.yaml'),
     ['workplace/editor', 'Mistake[]', printed('validate', 'wrong.yaml', '--json')],
+    ['drawing/figures', 'Estimate', printed('estimate', 'first/three_tier', '--json')],
     ['workplace/contents', 'Judgement', printed('judge', 'answer.yaml', '--json', '--hint')],
     ...notices.map(json => ['workplace/program', 'Notice', json])];
 }

@@ -221,7 +221,7 @@ task('the keyboard reaches everything', async user => {
   await user.beginSmall();
   await user.report.locator('[data-address]').first().waitFor();
   const reached = new Set();
-  for (let step = 0; step < 20; ++step) {
+  for (let step = 0; step < 25; ++step) {
     if (await user.page.evaluate(() => document.activeElement.matches('.cm-content'))) {
       await user.page.keyboard.press('Escape');
     }

@@ -30,15 +30,22 @@ run: {seed: 1, duration: 10s}
 expect: [p99(get) < 100ms]
 `;
 
-class User {
+export class User {
   constructor(page) {
     this.page = page;
     this.report = page.frameLocator('#report iframe');
   }
 
-  async visit(address = ADDRESS) {
+  async arrive(address = ADDRESS) {
     await this.page.goto(address);
     await this.page.waitForSelector('body:not([inert])');
+  }
+
+  /** Goes past the first choice to the YAML. */
+  async visit(address = ADDRESS) {
+    await this.page.addInitScript(() => window === top && localStorage.setItem('napkin.view', 'text'));
+    await this.arrive(address);
+    if (await this.page.isVisible('#welcome')) await this.page.click('#resume');
   }
 
   async reload() {
@@ -121,7 +128,7 @@ class User {
   }
 }
 
-export async function doTasks() {
+export async function doTasks(Person = User) {
   const browser = await launch();
   for (const {name, steps} of tasks.filter(one => new RegExp(process.env.TASKS ?? '').test(one.name))) {
     const complaints = [];
@@ -133,7 +140,7 @@ export async function doTasks() {
       page.on('console', message => complaints.push(message.text()));
       page.on('pageerror', error => complaints.push(error.stack));
       page.on('request', request => /^(file|data|blob|about):/.test(request.url()) || complaints.push(request.url()));
-      return new User(page);
+      return new Person(page);
     };
     const start = Date.now();
     try {

@@ -1,0 +1,142 @@
+// What the user does with boxes and arrows, as changes of the text. The keys of a kind decide, and never its name.
+import type {Language, Path} from '../workplace/schema.ts';
+import {USERS, isWithin, textsIn} from './design.ts';
+import type {Design, Flow, Link, Part} from './design.ts';
+import {Refusal} from './draft.ts';
+import type {Draft} from './draft.ts';
+import {keysIn, listIn} from './values.ts';
+import type {Keys, Value} from './values.ts';
+
+/** The keys that take a new arrow. The first one that a kind has counts. */
+const OUTLETS = ['calls', 'on', 'consumers', 'behind', 'origin', 'to', 'deliver', 'push'];
+
+function keysOfKind(language: Language, kind: string) {
+  return language.keys({components: {one: {kind}}}, ['components', 'one']);
+}
+
+/** Nothing for a part that calls no other one. */
+export function outletOf(language: Language, part: Part): string | undefined {
+  if (part.path.length === 0) return part.id === USERS ? 'entry' : undefined;
+  const keys = keysOfKind(language, part.kind);
+  return OUTLETS.find(outlet => keys.some(({name}) => name === outlet)
+    && !language.isQuantity({components: {one: {kind: part.kind}}}, ['components', 'one', outlet]));
+}
+
+export function freeName(wanted: string, taken: string[]): string {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); ++number) name = `${wanted}_${number}`;
+  return name;
+}
+
+/** The steps of a new operation. A question sets the CPU time itself. */
+export const firstSteps = (design: Design): Value[] => [design.data.answers ? {return: 'ok'} : {work: '1ms'}];
+
+/** Returns the name of the new part. */
+export function addPart(draft: Draft, design: Design, language: Language, kind: string): string {
+  const name = freeName(kind, design.parts.flatMap(part => [part.name, part.group ?? '']));
+  const keys: Keys = {kind};
+  for (const key of keysOfKind(language, kind)) {
+    if (key.name === 'arrivals') keys.arrivals = {poisson: '100/s'};
+    if (key.name === 'on' && key.isRequired) keys.on = {handle: firstSteps(design)};
+  }
+  draft.set(['components', name], keys);
+  return name;
+}
+
+/** A new step goes before the reply that ends its list. */
+export function addStep(draft: Draft, list: Path, step: Keys): void {
+  const steps = listIn(draft.get(list));
+  draft.insert(list, step, steps.length - Number('return' in keysIn(steps.at(-1))));
+}
+
+/** `addresses` has one operation, or several for a part that passes requests on. */
+export function connect(draft: Draft, language: Language, from: Part, addresses: string[], flow?: Flow): void {
+  const outlet = outletOf(language, from)!;
+  const path = [...from.path, outlet];
+  const [call] = addresses;
+  if (outlet === 'on') return addStep(draft, flow?.path ?? [...path, 'handle'], {call});
+  if (outlet === 'consumers') return draft.insert(path, {call});
+  if (outlet === 'behind') return draft.set([...path, 'call'], call);
+  if (outlet === 'calls' && from.keys.requests) return draft.insert([...from.path, 'requests'], {call});
+  draft.set(path, takesAll(language, from) ? addresses : call);
+}
+
+/** Puts a new queue between a step and the operation that it calls. */
+export function addQueue(draft: Draft, design: Design, kind: string, {from, address, path}: Link): void {
+  const name = freeName(kind, design.parts.flatMap(part => [part.name, part.group ?? '']));
+  draft.set([...from.path.slice(0, -1), name], {kind, consumers: [{call: address}]});
+  draft.set(path, `${name}.publish`);
+}
+
+/** True if an arrow from this part stands for all operations of its target, as that of a balancer does. */
+export function takesAll(language: Language, {kind}: Part): boolean {
+  return language.isList({components: {one: {kind}}}, ['components', 'one', 'to']);
+}
+
+/** Removes the address, with the step or consumer that it belongs to. */
+export function removeLink(draft: Draft, {path}: Link): void {
+  draft.remove(['call', 'publish'].includes(String(path.at(-1))) ? path.slice(0, -1) : path);
+}
+
+function removeKeys(draft: Draft, part: Part): void {
+  const isLastHeld = part.holder && Object.keys(keysIn(part.holder.keys.holds)).length === 1;
+  draft.remove(isLastHeld ? part.path.slice(0, -1) : part.path);
+}
+
+/** Also removes the arrows that lead to the part. */
+export function removePart(draft: Draft, design: Design, part: Part): void {
+  const arrows = design.links.filter(link => link.to === part && !isWithin(link.path, part.path));
+  arrows.reverse().forEach(link => removeLink(draft, link));
+  removeKeys(draft, part);
+}
+
+function checkName(name: string, taken: string[]): void {
+  if (!/^[a-z]\w*$/i.test(name)) throw new Refusal(`Expected a name of letters, digits and _, found "${name}".`);
+  if (taken.includes(name)) throw new Refusal(`The name ${name} is taken.`);
+}
+
+const literal = (text: string) => text.replace(/\W/g, '\\$&');
+
+/** Calls, objectives and faults follow the new name. */
+export function renamePart(draft: Draft, design: Design, part: Part, name: string): void {
+  checkName(name, design.parts.filter(one => one.group === part.group).map(one => one.name));
+  const rewrite = (text: string, path: Path, next: string) => next === text || draft.set(path, next);
+  for (const {address, path} of design.links.filter(link => link.to === part)) {
+    rewrite(address, path, address.replace(new RegExp(`(?<=^|\\.)${literal(part.name)}\\b`), name));
+  }
+  const mention = new RegExp(`(?<=^|\\()${literal(part.id)}(?=$|[.,)[])`, 'g');
+  for (const [text, path] of ['expect', 'timeline', 'claims'].flatMap(key => textsIn(design.data[key], [key]))) {
+    rewrite(text, path, text.replace(mention, () => part.id.slice(0, -part.name.length) + name));
+  }
+  draft.rename(part.path, name);
+}
+
+export function renameFlow(draft: Draft, design: Design, flow: Flow, name: string): void {
+  checkName(name, Object.keys(keysIn(flow.part.keys.on)));
+  const servers = new Set([flow.part]);
+  for (const server of servers) {
+    for (const {from, to, address, path} of design.links) {
+      if (to !== server || !address.endsWith(`.${flow.name}`)) continue;
+      draft.set(path, address.slice(0, -flow.name.length) + name);
+      if (Array.isArray(from.keys.to)) servers.add(from);
+    }
+  }
+  draft.rename(flow.path, name);
+}
+
+/** Moves a part into the servers of `holder`, or onto servers of its own. */
+export function movePart(draft: Draft, part: Part, holder?: Part): void {
+  const path = [...holder ? [...holder.path, 'holds'] : part.holder!.path.slice(0, -1), part.name];
+  if (draft.get(path)) throw new Refusal(`The name ${part.name} is taken there.`);
+  draft.set(path, part.keys);
+  removeKeys(draft, part);
+}
+
+/** Drops the product, and the keys that the new kind does not have. */
+export function changeKind(draft: Draft, language: Language, part: Part, kind: string): void {
+  const known = keysOfKind(language, kind).map(({name}) => name);
+  draft.set([...part.path, 'kind'], kind);
+  for (const key of Object.keys(part.keys)) {
+    if (key === 'like' || !known.includes(key)) draft.remove([...part.path, key]);
+  }
+}

@@ -1,0 +1,48 @@
+// The palette above the drawing, and the line below it.
+import {h} from 'preact';
+import type {ComponentChild} from 'preact';
+import {pathsOf, shapeOf} from '../report/shapes.ts';
+import type {Shape} from '../report/shapes.ts';
+import type {Explained} from '../workplace/schema.ts';
+import type {Board} from './board.ts';
+import {menu, press} from './controls.ts';
+import {wordsOf} from './picture.ts';
+
+/** In the order of a request. Each place gets the most usual kind that has this shape. */
+const PLACES: Shape[] = ['people', 'hexagon', 'stack', 'pill', 'cylinder', 'cylinder', 'pipe'];
+
+function iconOf(shape: Shape): ComponentChild {
+  const [outline, trim] = pathsOf(shape, 50, shape === 'people' ? 26 : 36);
+  return h('svg', {'class': `part ${shape}`, 'viewBox': '-11 -15 72 60', 'aria-hidden': true},
+    h('path', {class: 'outline', d: outline}), trim && h('path', {class: 'trim', d: trim}));
+}
+
+export function paletteOf(board: Board): ComponentChild {
+  const {kinds} = board;
+  const offered = kinds.offered(board.design);
+  const hasProduct = ({name}: Explained) => Number(board.desk.contents.products.some(({kind}) => kind === name));
+  const left = offered.toSorted((one, other) =>
+    hasProduct(other) - hasProduct(one) || kinds.usesOf(other.name) - kinds.usesOf(one.name));
+  const usual = PLACES.flatMap(shape => {
+    const index = left.findIndex(({name}) => shapeOf(name) === shape);
+    return index < 0 ? [] : left.splice(index, 1);
+  });
+  return [usual.map(({name, about}) => press([iconOf(shapeOf(name)), wordsOf(name)], () => board.add(name),
+    {'title': about, 'aria-label': `Add ${wordsOf(name)}`})),
+  menu('more …', 'Add another kind',
+    {Kinds: offered.filter(one => left.includes(one)).map(({name}) => [wordsOf(name), () => board.add(name)])})];
+}
+
+export function legendOf(board: Board): ComponentChild {
+  const {design, canvas} = board;
+  const plain = (label: string, act: () => void, name?: string) =>
+    press(label, act, {'class': 'plain', 'aria-label': name, 'title': name});
+  return [
+    h('p', {}, h('span', {id: 'total'}, board.playback.isShown ? board.playback.summary : board.figures.summary),
+      design.undrawn.length > 0 && h('span', {id: 'undrawn'},
+        'Only in the YAML: ', design.undrawn.map((key, index) =>
+          [index > 0 && ', ', press(key, () => board.showText([key]), {class: 'link'})]))),
+    plain('−', () => canvas.zoomBy(0.8), 'Zoom out'), plain('+', () => canvas.zoomBy(1.25), 'Zoom in'),
+    plain('Fit', () => canvas.fit()), plain('Tidy', () => board.tidy()),
+  ];
+}

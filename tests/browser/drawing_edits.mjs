@@ -1,0 +1,108 @@
+// The parts of the drawing that need no browser: how it reads a scenario, and how it changes the text.
+import assert from 'node:assert/strict';
+import {readFileSync, readdirSync} from 'node:fs';
+import {createRequire} from 'node:module';
+import {test} from 'node:test';
+import {fileURLToPath} from 'node:url';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const {outputFiles: [bundle]} = createRequire(`${root}build/node/package.json`)('esbuild').buildSync({
+  stdin: {
+    contents: ['actions', 'design', 'draft', 'kinds'].map(name => `export * from './${name}.ts';`).join(''),
+    resolveDir: `${root}browser/drawing`,
+  },
+  nodePaths: [`${root}build/node/node_modules`], bundle: true, format: 'esm', write: false,
+  footer: {js: '//# sourceURL=drawing.js'},
+});
+const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+
+const SHIPPED = Object.fromEntries(readdirSync(`${root}scenarios`, {recursive: true})
+  .filter(path => path.endsWith('.yaml')).map(path => [path, readFileSync(`${root}scenarios/${path}`, 'utf8')]));
+
+function edited(text, edit, files = {}) {
+  const draft = new page.Draft(text, 'a.yaml', files);
+  edit(draft, new page.Design('a.yaml', {...files, 'a.yaml': text}));
+  return draft.text;
+}
+
+test('a change follows the style of its place, and comments stay', () => {
+  for (const [text, [method, ...values], expected] of [
+    ['a:  # why\n  b: 1  # one\n', ['set', ['a', 'c'], '{x}'], 'a:  # why\n  b: 1  # one\n  c: "{x}"\n'],
+    ['a:  # why\n  b: 1\nc: 2\n', ['remove', ['a', 'b']], 'a: {}  # why\nc: 2\n'],
+    ['a:\nc: 2\n', ['set', ['a', 'b'], '1'], 'a: {b: 1}\nc: 2\n'],
+    ['a: {b: 1,  # one\n  c: 2}\n', ['remove', ['a', 'c']], 'a: {b: 1  # one\n  }\n'],
+    ['a:\n  - b: 1\n    c: 2\n', ['remove', ['a', 0, 'b']], 'a:\n  - c: 2\n'],
+    ['a:\n- x  # one\n# two\n- y\n', ['insert', ['a'], 'z', 1], 'a:\n- x  # one\n- z\n# two\n- y\n'],
+    ['a:\n- x  # one\n- y\n', ['swap', ['a'], 0], 'a:\n- y\n- x  # one\n'],
+    ['a: &s {b: 1, c: 2}\nd: *s\n', ['set', ['d', 'b'], '3'], 'a: &s {b: 1, c: 2}\nd: {b: 3, c: 2}\n'],
+  ]) assert.equal(edited(text, draft => draft[method](...values)), expected);
+  assert.throws(() => edited('a: &s {b: 1}\nd: *s\n', draft => draft.remove(['a'])), page.Refusal);
+});
+
+test('an inherited value is overridden, and an inherited list is copied', () => {
+  const added = edit => edited('extends: b.yaml\n', edit, {'b.yaml': 'a: {b: 1, c: [x, y]}'}).split('\n')[1];
+  assert.equal(added(draft => draft.set(['a', 'b'], '2')), 'a: {b: 2}');
+  assert.equal(added(draft => draft.remove(['a', 'b'])), 'a: {b: null}');
+  assert.equal(added(draft => draft.set(['a', 'c', 1], 'z')), 'a: {c: [x, z]}');
+  assert.equal(added(draft => draft.remove(['a', 'c', 0])), 'a: {c: [y]}');
+});
+
+test('calls, objectives and faults follow a new name', () => {
+  const text = name => `components:\n  a: {calls: ${name}.db}  # db\n  ${name}: {kind: sql}\n`
+    + `timeline: [{kill: "${name}.shard[0]"}]\nexpect: [lost(${name}) == 0, lost(db2) == 0]\n`;
+  assert.equal(edited(text('db'), (draft, design) => page.renamePart(draft, design, design.part('db'), 'rows')),
+    text('rows'));
+});
+
+test('the help of each kind that has operations names them in a known form', () => {
+  const help = name => readFileSync(`${root}docs/reference/topics/${name}`, 'utf8');
+  assert.deepEqual(page.operationsInHelp(help('cache.md')), ['get', 'put', 'delete']);
+  assert.deepEqual(page.operationsInHelp(help('lists.md')), ['add', 'newest', 'remove', 'take']);
+  for (const name of readdirSync(`${root}docs/reference/topics`).filter(one => /^Operations:/m.test(help(one)))) {
+    assert.match(page.operationsInHelp(help(name)).join(), /^\w+(,\w+)*$/, name);
+  }
+});
+
+test('in each shipped scenario, each box has a kind and each arrow a target', () => {
+  // Questions and tiers call parts that only their users have.
+  for (const file of Object.keys(SHIPPED).filter(name => !/^questions\/\w+\.yaml|^whole\/tiers/.test(name))) {
+    const {parts, links} = new page.Design(file, SHIPPED);
+    assert.deepEqual(parts.filter(({kind}) => !/^\w+$/.test(kind)).map(({id}) => id), [], file);
+    assert.deepEqual(links.filter(({to}) => !to).map(({address}) => address), [], file);
+  }
+});
+
+/** The letters of `before` that lie between the first and the last difference. */
+function lost(before, after) {
+  let [from, kept] = [0, 0];
+  while (from < before.length && before[from] === after[from]) ++from;
+  while (from + kept < Math.min(before.length, after.length) && before.at(-1 - kept) === after.at(-1 - kept)) ++kept;
+  return before.slice(from, before.length - kept);
+}
+
+test('in each part and operation of each shipped file, a new key or step changes no other letter', () => {
+  let count = 0;
+  for (const [file, text] of Object.entries(SHIPPED)) {
+    const design = new page.Design(file, SHIPPED);
+    const check = (path, expected, edit, undo) => {
+      const [draft, place] = [new page.Draft(text, file, SHIPPED), `${file}: ${path.join('.')}`];
+      const old = draft.get(path);
+      edit(draft);
+      assert.deepEqual(draft.get(path), expected(old), place);
+      assert.match(lost(text, draft.text), /^(\*\w+|"\{\w+\}"| \[\])?$/, place);  // aliases and parameters are copied
+      undo(draft);
+      assert.deepEqual(draft.get(path), old, place);
+      assert.deepEqual(draft.text.match(/#.*/g), text.match(/#.*/g), place);
+      ++count;
+    };
+    for (const {path} of design.parts.filter(part => part.path.length > 0)) {
+      const key = [...path, 'new'];
+      check(path, old => ({...old, new: '7'}), draft => draft.set(key, '7'), draft => draft.remove(key));
+    }
+    for (const {path} of design.flows) {
+      const step = {wait: '7ms'};
+      check(path, old => [step, ...old], draft => draft.insert(path, step, 0), draft => draft.remove([...path, 0]));
+    }
+  }
+  assert.ok(count > 2000, String(count));
+});
