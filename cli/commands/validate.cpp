@@ -14,7 +14,6 @@
 #include "reports/files/json.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/product_gaps.h"
 
 namespace napkin::cli {
 
@@ -70,7 +69,6 @@ int validate(const ValidateArguments& arguments) {
       continue;
     }
     if (!arguments.json) {
-      loaded.plan.warnings = joined(loaded.plan.warnings, touched_gaps(loaded.plan));
       print_warnings(loaded.plan);
     }
     if (!arguments.json && !arguments.quiet) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
@@ -27,8 +28,25 @@ std::string product_value_text(const ProductValue& value) {
          name_row("", details, kDetailColumn);
 }
 
+std::string labelled_paragraph(std::string_view label, std::string text) {
+  text.erase(text.find_last_not_of(".\n ") + 1);
+  return wrap(fmt::format("{}: {}.", label, text), kProductWidth) + "\n\n";
+}
+
+std::string gap_text(const ProductGap& gap) {
+  std::vector<std::string> paths = gap.when;
+  if (gap.above) {
+    paths.push_back("more than " + format_quantity(QuantityKind::kRate, *gap.above));
+  }
+  return std::string(trimmed(gap.what)) +
+         (paths.empty() ? "" : fmt::format(" A run warns of it at: {}.", fmt::join(paths, ", ")));
+}
+
 std::string product_text(const Product& product) {
   std::string text = wrap(product.title + ". " + product.about, kProductWidth) + "\n\n";
+  text += labelled_paragraph("Client", product.client);
+  text += labelled_paragraph("Measured in faults",
+                             product.checked_by.empty() ? "never" : product.checked_by);
   text += wrap(fmt::format("{{kind: {}, like: {}}} sets the keys below. The scenario and --set "
                            "override them, and napkin help {} explains them.",
                            product.kind,
@@ -39,12 +57,14 @@ std::string product_text(const Product& product) {
   for (const ProductValue& value : product.values) {
     text += product_value_text(value);
   }
+  text += product.keeps.empty() ? "" : "\nDefaults of the kind that it keeps:\n\n";
+  for (const KeptDefaults& kept : product.keeps) {
+    text += name_row(
+        "-", fmt::format("{}: {}", fmt::join(kept.keys, ", "), trimmed(kept.why)), kDetailColumn);
+  }
   text += product.gaps.empty() ? "" : "\nNot modelled:\n\n";
   for (const ProductGap& gap : product.gaps) {
-    const std::string warning =
-        fmt::format(" A run warns of it after {}.", fmt::join(gap.when, ", "));
-    text += name_row(
-        "-", std::string(trimmed(gap.what)) + (gap.when.empty() ? "" : warning), kDetailColumn);
+    text += name_row("-", gap_text(gap), kDetailColumn);
   }
   return text;
 }

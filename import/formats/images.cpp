@@ -12,13 +12,9 @@ namespace napkin::traced {
 
 namespace {
 
-/// Those of the product files, and two stores that have only a kind.
 const std::vector<ImageProduct>& image_products() {
-  static const std::vector<ImageProduct> kAll = joined(
-      collected(products(),
-                [](const Product& one) { return ImageProduct{one.images, one.name, one.kind}; }),
-      {{{"rabbitmq"}, "rabbitmq", kind_for("rabbitmq")},
-       {{"mongo"}, "mongodb", kind_for("mongodb")}});
+  static const std::vector<ImageProduct> kAll = collected(
+      products(), [](const Product& one) { return ImageProduct{one.images, one.name, one.kind}; });
   return kAll;
 }
 

@@ -8,6 +8,7 @@
 #include "models/components/balancer_machine.h"
 #include "sim/base/printable.h"
 #include "sim/component/directory.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -26,6 +27,9 @@ void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
   }
   if (options.check) {
     options.check->check_call(options.to, places);
+    if (options.fail_open_below > 0) {
+      places.error("fail_open_below", "check has its own fail_open_below", "write it there");
+    }
   }
   if (options.eject && options.fleet.eject_for == Duration::zero()) {
     places.error(
@@ -70,9 +74,14 @@ void declare(Declaration<Balancer::Options>& keys) {
       .otherwise("10s")
       .role(KeyRole::kTimeout)
       .help("how long one attempt waits for its reply");
-  keys.duration("connect_timeout", &Options::connect_timeout)
+  keys.key("connect_timeout", &Options::connect_timeout, call_timeout_value())
       .more_than("0s")
       .help("an unreachable instance counts as refusing after this time; default: no such limit");
+  keys.boolean("keep_alive", &Options::keep_alive)
+      .help(
+          "with connect_timeout: connections stay open, so a request needs no round trip first; "
+          "default: false");
+  keys.go_with({"keep_alive"}, {"connect_timeout"});
   keys.boolean("cancels", &Options::cancels)
       .otherwise("false")
       .help("end an attempt when the caller gives up; the instance continues to work on it");
@@ -86,6 +95,11 @@ void declare(Declaration<Balancer::Options>& keys) {
       .help("which failed requests eject an instance; default: one refused or reset connection");
   keys.object("check", &Options::check)
       .help("active health checks of each instance; default: only failed requests eject one");
+  keys.ratio("fail_open_below", &Options::fail_open_below)
+      .otherwise("0%")
+      .acts_unless("check")
+      .help(
+          "without check: all instances get requests while a smaller share of them is not ejected");
   keys.duration("learns_after", &Options::learns_after)
       .help("delay until it knows that a replica of a service is ready or gone; default: 0s");
   keys.duration("avoided_for", &Options::avoided_for)
@@ -154,7 +168,9 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
   if (chooses_its_server(*behind_)) {
     for (const auto& [key, is_set] :
          {std::pair("next_server", options_.next_server.value_or(false)),
-          std::pair("connect_timeout", options_.connect_timeout.has_value())}) {
+          std::pair("connect_timeout",
+                    options_.connect_timeout &&
+                        options_.connect_timeout->node.mark().origin() != Origin::kProduct)}) {
       if (is_set) {
         warnings.push_back(fmt::format("{}.{} has no effect; write it in the section client of {}",
                                        name(),
@@ -205,6 +221,10 @@ void declare(Measures<Balancer>& measures) {
 }
 
 std::vector<Safeguard> Balancer::safeguards() const {
+  if (options_.check && options_.check->only_connects &&
+      region().decisions().has_path(this, kHungServer.of_caller)) {
+    return {check_by_callers(), {Safeguard::Against::kDeadCallee, "check.only_connects=false"}};
+  }
   const bool helps = !options_.check || (options_.check->every > 2s && !options_.check->call);
   return {check_by_callers(), {Safeguard::Against::kDeadCallee, helps ? kQuickCheck : ""}};
 }

@@ -5,6 +5,7 @@
 #include <string>    // string
 #include <vector>    // vector
 
+#include "models/common/calls/call_timeout.h"
 #include "models/common/client/callee.h"
 #include "models/common/servers/fleet.h"
 #include "models/common/servers/health_check.h"
@@ -27,7 +28,8 @@ class Balancer final : public WithClients<> {
     FleetKeys fleet;
     Law cost;
     Duration timeout{0};
-    std::optional<Duration> connect_timeout;
+    std::optional<CallTimeout> connect_timeout;
+    std::optional<bool> keep_alive;
     bool cancels = false;
     std::optional<bool> next_server;
     std::optional<BalancerRetryKeys> retry;
@@ -35,6 +37,12 @@ class Balancer final : public WithClients<> {
     std::optional<HealthCheckKeys> check;
     std::optional<Duration> learns_after;
     std::optional<Duration> avoided_for;
+    double fail_open_below = 0;
+
+    /// All instances get requests while a smaller share of them is healthy.
+    [[nodiscard]] double panic_share() const {
+      return check ? check->fail_open_below : fail_open_below;
+    }
   };
 
   [[nodiscard]] static Profile profile(const Options& options);

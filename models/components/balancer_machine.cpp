@@ -3,12 +3,28 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/model_path.h"
+
 namespace napkin::components {
 
 namespace {
 
 /// The retries of a balancer that has only `next_server`.
 constexpr std::int64_t kNextServersMax = 15;
+
+/// Counts a retry until it ends, also by a crash.
+class RetryInProgress {
+ public:
+  explicit RetryInProgress(std::int64_t& count) : count_(count) { ++count_; }
+
+  ~RetryInProgress() { --count_; }
+
+  RetryInProgress(const RetryInProgress&) = delete;
+  RetryInProgress& operator=(const RetryInProgress&) = delete;
+
+ private:
+  std::int64_t& count_;
+};
 
 /// A dead instance does not mean a dead balancer: HTTP 502.
 Reply as_gateway(Reply reply) {
@@ -23,8 +39,15 @@ ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& s
   ClientKeys keys{.learns_after = options.learns_after,
                   .balance = options.fleet.balance.value_or("round_robin"),
                   .next_server = options.next_server,
-                  .connect_timeout = options.connect_timeout,
+                  .connect_timeout = options.connect_timeout
+                                         ? std::optional(options.connect_timeout->time)
+                                         : std::nullopt,
+                  .keep_alive = options.keep_alive,
                   .eject_for = options.fleet.eject_for};
+  if (section.connect_timeout && options.connect_timeout &&
+      options.connect_timeout->node.mark().origin() == Origin::kProduct) {
+    keys.connect_timeout.reset();  // the scenario wins over the product
+  }
   if (options.check) {
     keys.check = options.check->rules();
   }
@@ -34,6 +57,7 @@ ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& s
   }
   return keys.over({.next_server = section.next_server,
                     .connect_timeout = section.connect_timeout,
+                    .keep_alive = section.keep_alive,
                     .timeouts = section.timeouts,
                     .probe = section.probe,
                     .check = section.check});
@@ -63,7 +87,7 @@ bool evades(const Balancer::Options& options, ClientKeys keys, bool is_silent) {
   if (options.cancels) {
     keys.timeouts = 0;  // an attempt may end before its timeout
   }
-  const bool may_fail_open = options.check && options.check->fail_open_below > 0.01;
+  const bool may_fail_open = options.panic_share() > 0.01;
   return !may_fail_open && keys.evades(is_silent);
 }
 
@@ -122,7 +146,7 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
                     .health = rules},
       FleetClient::Balancing{.weights = options_.fleet.weights,
                              .random = choices_,
-                             .fail_open_below = check ? check->fail_open_below : 0});
+                             .fail_open_below = options_.panic_share()});
   uplink_->start();
 }
 
@@ -147,6 +171,7 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
   ++requests_;
   const Time began = now();
   std::vector<Endpoint*> tried;
+  std::optional<RetryInProgress> retry;
   while (true) {
     const Time sent = now();
     const Reply reply = co_await Call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
@@ -154,12 +179,15 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
     if (!status || is_answer(*status)) {
       co_return as_gateway(reply);
     }
+    retry.reset();
     tried.push_back(chosen);
     chosen = choose_for_retry(request, *status, tried, now() - began);
     if (chosen == nullptr) {
       co_return as_gateway(reply);
     }
     ++retries_;
+    retry.emplace(retrying_);
+    note_path(host(), "retried");
     if (chosen == tried.back() && *status == Status::kRefused) {
       const Time refused = now();
       co_await host().sleep(retry_.wait);
@@ -196,6 +224,9 @@ Endpoint* Balancer::Machine::choose_for_retry(const Request& request,
                                               Status status,
                                               const std::vector<Endpoint*>& tried,
                                               Duration age) {
+  if (retry_.at_once && retrying_ >= *retry_.at_once) {
+    return nullptr;
+  }
   if (!retry_.allows_retry(
           {.status = status,
            .attempts = std::ssize(tried),

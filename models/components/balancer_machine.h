@@ -65,6 +65,7 @@ class Balancer::Machine final : public Endpoint {
   RandomStream choices_;
   std::int64_t requests_ = 0;  // that were passed on
   std::int64_t retries_ = 0;
+  std::int64_t retrying_ = 0;  // requests whose retry is in progress
 };
 
 }  // namespace napkin::components

@@ -40,6 +40,10 @@ void declare(Declaration<BalancerRetryKeys>& keys) {
   keys.duration("within", &Keys::within)
       .more_than("0s")
       .help("no retry begins after this time from the first attempt; default: no limit");
+  keys.count("at_once", &Keys::at_once)
+      .at_least(1)
+      .at_most(1000000)
+      .help("retries in progress on each replica; further failures are final; default: no limit");
   keys.list_of("not_idempotent", &Keys::not_idempotent, values::text())
       .help(
           "operations that must not run twice, like a POST; they are sent again only after a "

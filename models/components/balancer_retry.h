@@ -21,6 +21,7 @@ struct BalancerRetryKeys {
   Duration wait{0};
   std::optional<Duration> within{};
   std::vector<std::string> not_idempotent{};  ///< operations, as "order" or as "web.order"
+  std::optional<std::int64_t> at_once{};
 
   /// The state of a request after a failed attempt.
   struct Failure {

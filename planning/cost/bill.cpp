@@ -251,22 +251,34 @@ class BillWriter {
   /// Services that are paid by use.
   void add_requests() {
     for (const Traffic::Operation& operation : load_.traffic().operations()) {
+      if (const std::string item = price_of(plan_, *operation.part).requests;
+          !item.empty() && is_in_system(*operation.part)) {
+        // Each consumer has a queue of its own, to which a message is sent, received and deleted.
+        add_requests(
+            operation, item, std::max<std::int64_t>(3 * std::ssize(operation.profile->calls), 1));
+      }
       const Profile::Charges::Requests* const charge = charge_of(operation);
       if (charge == nullptr || rate_of(operation) <= 0) {
         continue;
       }
-      const double requests = in_a_month(operation.part->name, rate_of(operation)) *
-                              static_cast<double>(charge->stores ? regions_of(*operation.part) : 1);
-      const double each = price(charge->item);
-      bill_.transfer_dollars +=
-          add(operation.part->name,
-              charge->operation + " requests",
-              requests / 1e6 * each,
-              fmt::format("{} a month × {} a million", amount(requests, ""), price_text(each)));
+      add_requests(operation, charge->item, charge->stores ? regions_of(*operation.part) : 1);
       if (charge->stores) {
         add_new_objects(operation);
       }
     }
+  }
+
+  void add_requests(const Traffic::Operation& operation,
+                    std::string_view item,
+                    std::int64_t times) {
+    const double requests =
+        in_a_month(operation.part->name, rate_of(operation)) * static_cast<double>(times);
+    const double each = price(item);
+    bill_.transfer_dollars +=
+        add(operation.part->name,
+            operation.profile->name + " requests",
+            requests / 1e6 * each,
+            fmt::format("{} a month × {} a million", amount(requests, ""), price_text(each)));
   }
 
   void add_fees() {

@@ -60,6 +60,9 @@ void add_component(const ScenarioPlan& plan,
                    FleetCost& cost) {
   const ScenarioPlan::Part& part = *component.part;
   const ProductPrice managed = price_of(plan, part);
+  if (!managed.requests.empty()) {
+    return;
+  }
   if (!managed.hour.empty()) {
     cost.machines.push_back({part.name, 1, managed.hour, prices.dollars(managed.hour)});
     return;

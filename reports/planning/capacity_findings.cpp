@@ -334,7 +334,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   }
   answer.note(search_text(report));
   answer.note(effort_text(report.effort) + ".");
-  answer.note(report.load() ? check_text(report, scenario) : "");
+  answer.add_command(report.load() ? check_text(report, scenario) : "");
   return answer;
 }
 

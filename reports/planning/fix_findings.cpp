@@ -90,10 +90,10 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   }
   answer.note(effort_text(report.effort) + ".");
   if (!report.fixes.empty()) {
-    answer.note(command_line("Check: napkin check",
-                             scenario.file,
-                             joined(joined(scenario.settings, report.load),
-                                    joined(report.fixes.front().settings, report.settled))));
+    answer.add_command(command_line("Check: napkin check",
+                                    scenario.file,
+                                    joined(joined(scenario.settings, report.load),
+                                           joined(report.fixes.front().settings, report.settled))));
   }
   return answer;
 }

@@ -196,6 +196,7 @@ bool is_in_a_zone(const Host& host) {
 
 void record_decision(Region& region, DecisionType type, const Host& subject, std::int64_t value) {
   const auto* const owner = dynamic_cast<const Component*>(subject.owner());
+  region.decisions().add_path(subject.owner(), to_string(type));
   region.decisions().add({.time = region.kernel().now(),
                           .type = type,
                           .component = owner == nullptr ? subject.name() : owner->name(),

@@ -41,6 +41,17 @@ struct LoadShape {
   Duration day{0};             ///< after which the curve repeats; 0: it does not
   Duration day_start{0};       ///< the place in such a curve at which a run begins
 
+  std::vector<KeyChange> evenly{};  ///< turn its random arrivals into evenly spaced ones
+
+  /// One of several requests of its users.
+  struct Request {
+    std::string operation;  ///< as in results
+    std::string share_key;
+    double share = 0;
+  };
+
+  std::vector<Request> mix{};  ///< empty unless each request has a share
+
   std::string spikes_key{};
   std::vector<Spike> spikes{};
 

@@ -70,6 +70,9 @@ class Endpoint {
   /// so it may change only reports. The host may be down.
   virtual void on_unheard(const Receipt& receipt);
 
+  /// True if the operating system answers for the process, by `handle_at_once`.
+  [[nodiscard]] virtual bool answers_while_paused() const { return false; }
+
   [[nodiscard]] Host& host() const { return host_; }
 
   [[nodiscard]] const std::string& address() const { return address_; }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/model_path.h"
 #include "sim/net/region.h"
 #include "sim/net/user_links.h"
 
@@ -46,6 +47,9 @@ void Host::crash(CrashManner manner, DiskFate disk) {
   serves_ = false;
   runs_background_ = false;
   crash_manner_ = manner;
+  if (manner == CrashManner::kPowerFails) {
+    note_path(*this, "lost_power");
+  }
   tasks_.kill_all();
   if (paused()) {
     resume();
@@ -63,6 +67,7 @@ void Host::restart() {
     return;
   }
   up_ = true;
+  note_path(*this, "came_back");
   serves_ = true;
   for (HostListener* const listener : listeners_) {
     listener->host_restarted();
@@ -130,6 +135,9 @@ void Host::resume() {
 
 void Host::set_speed(double speed) {
   NAPKIN_ASSERT(speed > 0);
+  if (speed < 1) {
+    note_path(*this, "slowed");
+  }
   speed_ = speed;
   use_speed();
 }

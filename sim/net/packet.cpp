@@ -5,6 +5,7 @@
 
 #include "sim/net/attempt.h"
 #include "sim/net/late_replies.h"
+#include "sim/net/model_path.h"
 #include "sim/net/traffic_book.h"
 #include "sim/net/world.h"
 
@@ -206,7 +207,9 @@ void Packet::arrive_at_server() {
   if (stopped_at(host)) {
     return;
   }
-  if (wait_out_pause(host)) {
+  if (host.paused() && !to_.server->answers_while_paused()) [[unlikely]] {
+    host.hold(*this);
+    kHungServer.note(host.region(), caller_, host.owner());
     if (arrived_ == Time{0}) {
       arrived_ = host.kernel().now();
       report_silence(host.region(), true);
@@ -228,6 +231,7 @@ void Packet::arrive_at_server() {
     miss_server(host.region(), false);  // no reset is sent, so the caller times out
     return;
   }
+  kRefusingServer.note(host.region(), caller_, host.owner());
   const Reply refusal = Reply::failed(Status::kRefused);
   if (!routed_on_arrival_ || !is_routed_again(refusal)) {
     send_back(refusal);

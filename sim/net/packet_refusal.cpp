@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "sim/net/model_path.h"
 #include "sim/net/packet.h"
 
 namespace napkin {
@@ -52,6 +53,10 @@ bool Packet::is_routed_again(const Reply& reply) {
 }
 
 void Packet::miss_server(Region& here, bool was_lost) {
+  if (!was_lost) {
+    kUnreachableServer.note(
+        here, caller_, to_.server == nullptr ? to_.callee() : to_.server->host().owner());
+  }
   Duration connects_for =
       to_.target == nullptr || was_lost ? kNever : to_.target->patience().connect;
   if (connects_for != kNever && connects_first() && posted_ > Time{0} &&

@@ -36,6 +36,7 @@ class Region {
     LinkOptions same_host = LinkOptions::same_host();  ///< or on one machine
     LinkOptions same_zone = LinkOptions::same_zone();
     LinkOptions same_city = LinkOptions::same_city();  ///< between zones
+    bool is_place = false;                             ///< of users, without a data centre
   };
 
   /// Counts of the messages that its hosts sent. At the end of a run, over all regions: sent =

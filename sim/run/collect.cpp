@@ -11,7 +11,6 @@
 
 #include "sim/base/ranges.h"
 #include "sim/base/version.h"
-#include "sim/compile/product_gaps.h"
 #include "sim/component/resource.h"
 #include "sim/model/assumptions.h"
 #include "sim/run/abandoned.h"
@@ -413,9 +412,6 @@ RunResult collect(const ScenarioPlan& plan,
     if (const std::string draw = component->lasting_draw(); !draw.empty()) {
       add_once(result.lasting_draws, draw);
     }
-  }
-  for (const Diagnostic& gap : touched_gaps(plan)) {
-    result.warnings.push_back(gap.message);
   }
   add_calls(plan, result.components);
   collect_clues(plan, components, world, result);

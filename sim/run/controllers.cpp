@@ -208,8 +208,9 @@ class Controllers::Loop {
   };
 
   struct Health {
-    std::size_t live = 0;  ///< instances; of several components, the largest number
-    bool is_whole = true;  ///< all members are live
+    std::size_t live = 0;      ///< instances; of several components, the largest number
+    std::size_t starting = 0;  ///< likewise
+    bool is_whole = true;      ///< all members are live or starting
   };
 
   void schedule(const InstanceKeeper& keeper, Time when, std::function<void()> action) {
@@ -223,7 +224,8 @@ class Controllers::Loop {
     for (InstanceKeeper& keeper : changed_) {
       const InstanceKeeper::Census census = keeper.inspect(now);
       health.live = std::max(health.live, census.live);
-      health.is_whole = health.is_whole && census.live == census.members;
+      health.is_whole = health.is_whole && census.live + census.starting == census.members;
+      health.starting = std::max(health.starting, census.starting);
       for (const std::size_t index : census.failed) {
         schedule(keeper, when, [&keeper, index] { keeper.replace(index); });
         cool_until_ = std::max(cool_until_, add_checked(when, control_.cool_down));
@@ -232,8 +234,9 @@ class Controllers::Loop {
     return health;
   }
 
-  /// While instances are starting or not live, the measure understates the demand. Then the size
-  /// does not fall.
+  /// While instances are dead or silent, the measure understates the demand. Then the size does
+  /// not fall. Starting ones are left out, so that one which never gets ready does not hold the
+  /// others.
   void follow(double measured, const Health& health, Time now) {
     if (health.live == 0) {
       return;
@@ -241,6 +244,8 @@ class Controllers::Loop {
     double wanted = size_for(control_, measured, static_cast<double>(health.live));
     if (!health.is_whole || !changes_.empty()) {
       wanted = std::max(wanted, size_);
+    } else if (wanted < size_) {
+      wanted = std::min(wanted + static_cast<double>(health.starting), size_);
     }
     const double higher = up_.allow(now, size_, wanted);
     const double lower = down_.allow(now, size_, wanted);
@@ -292,6 +297,7 @@ class Controllers::Loop {
     }
     keeper.resize(static_cast<std::int64_t>(by));
     Region& region = component.region();
+    region.decisions().add_path(&component, to_string(DecisionType::kScaled));
     region.decisions().add({.time = region.kernel().now(),
                             .type = DecisionType::kScaled,
                             .component = component.name(),

@@ -62,7 +62,9 @@ class Damping {
       changed += change.value;
     }
     const double by_share = std::ceil((size - changed) * rules_.share.value_or(0) - 1e-9);
-    return std::max(by_share, static_cast<double>(rules_.instances.value_or(0))) - sign_ * changed;
+    const double step =
+        std::max(by_share, static_cast<double>(rules_.instances.value_or(0))) - sign_ * changed;
+    return std::max(step, static_cast<double>(rules_.up_to.value_or(0)) - size);
   }
 
   double sign_;

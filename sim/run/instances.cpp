@@ -61,7 +61,8 @@ InstanceKeeper::Census InstanceKeeper::inspect(Time now) {
       failures_.erase(index);
       continue;
     }
-    if (host.up() && !host.serves()) {  // it is starting
+    if (host.up() && !host.serves()) {
+      ++census.starting;
       failures_.erase(index);
       continue;
     }

@@ -26,6 +26,7 @@ class InstanceKeeper {
   struct Census {
     std::size_t members = 0;
     std::size_t live = 0;
+    std::size_t starting = 0;
     std::vector<std::size_t> failed;  ///< members to replace; each needs a call of `replace`
   };
 

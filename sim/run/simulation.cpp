@@ -20,6 +20,7 @@
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
 #include "sim/run/one_way_messages.h"
+#include "sim/run/product_gaps.h"
 #include "sim/run/stop_reason.h"
 #include "sim/run/watch/replay_watch.h"
 #include "sim/spec/lines.h"
@@ -125,6 +126,7 @@ void Simulation::build_regions() {
   for (const ScenarioPlan::Region& region : plan_.regions) {
     Region::Options options;
     options.name = region.name;
+    options.is_place = region.is_place();
     options.zones = static_cast<std::uint32_t>(region.keys.zones);
     options.same_host = line_options(region.keys.same_machine, LinkOptions::same_host());
     options.same_zone = line_options(region.keys.same_zone, LinkOptions::same_zone());
@@ -227,6 +229,7 @@ RunResult Simulation::simulate() {
   result.replication = options_.replication;
   result.warm_up = warm_up;
   result.warm_up_rule = "as written";
+  warn_of_products(plan_, components_, result);
   measurement_->finish(result.duration);
   if (complete && check_alarm.has_stopped_a_check()) {
     // The alarm is set, so the guard ends the run and finds the cause.

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/scenario/places.h"
@@ -61,7 +62,8 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
 }
 
 ProductPrice read_product_price(const Node& map, std::string_view name) {
-  require_keys(map, name, {}, {"machines", "storage", "hour", "unit", "free_between_zones"});
+  require_keys(
+      map, name, {}, {"machines", "storage", "hour", "unit", "requests", "free_between_zones"});
   const std::string free = map.at("free_between_zones").text();
   require_of_product(free.empty() || free == "replication" || free == "all",
                      name,
@@ -70,9 +72,25 @@ ProductPrice read_product_price(const Node& map, std::string_view name) {
           .storage = map.at("storage") ? map.at("storage").text() : ProductPrice{}.storage,
           .hour = map.at("hour").text(),
           .unit = map.at("unit").text(),
+          .requests = map.at("requests").text(),
           .party = free.empty()    ? Party::kServer
                    : free == "all" ? Party::kManagedBalancer
                                    : Party::kManagedStore};
+}
+
+ProductGap read_product_gap(const Node& item, std::string_view name) {
+  require_keys(item, name, {"what"}, {"when", "behind", "above"});
+  ProductGap gap{item.at("what").text(),
+                 collected(item.at("when").items(), &Node::text),
+                 item.at("behind").text() == "true"};
+  if (const Node above = item.at("above")) {
+    const auto rate = parse_quantity(above.text(), QuantityKind::kRate);
+    if (!rate) {
+      refuse_product(name, "above must be a rate");
+    }
+    gap.above = rate->value;
+  }
+  return gap;
 }
 
 /// Adds the file `name` to a product, after the files that it extends.
@@ -91,13 +109,23 @@ void add_product_file(const std::vector<ProductFile>& files,
   require_keys(root,
                name,
                {"title", "kind", "about", "values"},
-               {"extends", "gaps", "images", "synonyms", "priced_as", "structures"});
+               {"extends",
+                "gaps",
+                "images",
+                "synonyms",
+                "priced_as",
+                "structures",
+                "client",
+                "keeps",
+                "checked_by"});
   if (const Node base = root.at("extends")) {
     add_product_file(files, base.text(), depth + 1, product);
   }
   product.title = root.at("title").text();
   product.kind = root.at("kind").text();
   product.about = root.at("about").text();
+  product.client = root.at("client") ? root.at("client").text() : product.client;
+  product.checked_by = root.at("checked_by").text();
   product.images = collected(root.at("images").items(), &Node::text);
   product.synonyms = collected(root.at("synonyms").items(), &Node::text);
   product.structures = collected(root.at("structures").items(), &Node::text);
@@ -108,10 +136,12 @@ void add_product_file(const std::vector<ProductFile>& files,
     product.values.push_back(std::move(value));
   }
   for (const Node& item : root.at("gaps").items()) {
-    require_keys(item, name, {"what"}, {"when", "behind"});
-    product.gaps.push_back({item.at("what").text(),
-                            collected(item.at("when").items(), &Node::text),
-                            item.at("behind").text() == "true"});
+    product.gaps.push_back(read_product_gap(item, name));
+  }
+  for (const Node& item : root.at("keeps").items()) {
+    require_keys(item, name, {"keys", "why"}, {});
+    product.keeps.push_back(
+        {collected(item.at("keys").items(), &Node::text), item.at("why").text()});
   }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,16 +26,24 @@ struct ProductValue {
 /// A behaviour of a product that is not modelled.
 struct ProductGap {
   std::string what;
-  std::vector<std::string> when;  ///< the verbs and actions of a timeline that touch it
-  bool is_behind = false;         ///< they also touch it at the components that it calls or changes
+  std::vector<std::string> when;  ///< the paths of the model that raise it, see model_path.h
+  bool is_behind = false;         ///< they are those of the components that it calls or changes
+  std::optional<double> above{};  ///< more requests per second raise it, too
+};
+
+/// Defaults of the kind that are right for a product.
+struct KeptDefaults {
+  std::vector<std::string> keys;
+  std::string why;
 };
 
 /// The items of the price list for a product that a provider runs.
 struct ProductPrice {
   std::string machines{};  ///< the start of their names; empty: general-purpose machines
   std::string storage = "block.storage";
-  std::string hour{};  ///< instead of machines: the price of the whole service
-  std::string unit{};  ///< for each GiB that it sends in an hour
+  std::string hour{};      ///< instead of machines: the price of the whole service
+  std::string unit{};      ///< for each GiB that it sends in an hour
+  std::string requests{};  ///< instead of machines: for a million requests
   Party party = Party::kServer;
 };
 
@@ -46,9 +55,12 @@ struct Product {
   std::string about;
   std::vector<ProductValue> values;
   std::vector<ProductGap> gaps;
+  std::string client{};  ///< its usual client library
+  std::vector<KeptDefaults> keeps{};
   // A product inherits none of these from the one that it extends.
   std::vector<std::string> images{};    ///< the beginnings of the names of its container images
   std::vector<std::string> synonyms{};  ///< other names, for help and hints
+  std::string checked_by{};             ///< the measurements of its faults; empty: there are none
   ProductPrice priced_as{};
   std::vector<std::string> structures{};  ///< further kinds, which get only its fixed values
 };

@@ -29,13 +29,22 @@ void declare(Declaration<StepRules>& keys) {
       .more_than("0s")
       .otherwise("15s")
       .help("with instances or share: the period");
-  keys.go_with({"per"}, {"instances", "share"});
+  keys.count("up_to", &StepRules::up_to)
+      .at_least(1)
+      .at_most(10000)
+      .help("in scale_up: a size that these limits always allow; default: none");
+  keys.go_with({"per", "up_to"}, {"instances", "share"});
 }
 
 void declare(Declaration<ScalingRules>& keys) {
   keys.about("How a controller changes a number of instances");
   keys.object("scale_up", &ScalingRules::up).help("with keep: delays and limits growth");
   keys.object("scale_down", &ScalingRules::down).help("with keep: delays and limits shrinking");
+  keys.check([](const ScalingRules& rules, const KeyPlaces& places) {
+    if (rules.down && rules.down->up_to) {
+      places.error("scale_down", "up_to has no effect in scale_down", "remove up_to");
+    }
+  });
   keys.duration("replace_after", &ScalingRules::replace_after)
       .optional()
       .help(

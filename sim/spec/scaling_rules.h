@@ -18,6 +18,7 @@ struct StepRules {
   std::optional<std::int64_t> instances;
   std::optional<double> share;  ///< of the instances at the start of the period
   Duration per{0};
+  std::optional<std::int64_t> up_to{};  ///< a size that the limits always allow
 };
 
 struct ScalingRules {

@@ -110,6 +110,9 @@ std::vector<InSyncReplicas::Replica> InSyncReplicas::lagging(Time now) const {
 }
 
 void InSyncReplicas::raise_high_watermark() {
+  if (options_.holds_below_min && in_sync_count_ < options_.in_sync_min) {
+    return;
+  }
   std::uint64_t lowest = log_end_;
   for (const auto& [replica, follower] : followers_) {
     if (follower.is_in_sync) {

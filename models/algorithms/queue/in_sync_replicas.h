@@ -33,6 +33,9 @@ class InSyncReplicas final {
     std::size_t in_sync_min = 1;
     /// A follower that has not reached the end of the leader's log for this time is out of sync.
     Time lag_max = std::chrono::seconds(30);
+    /// With fewer than `in_sync_min` replicas in sync, the high watermark stands still, as in
+    /// Kafka 4.
+    bool holds_below_min = false;
   };
 
   /// The condition for acknowledging a record to its producer.

@@ -15,6 +15,9 @@ struct CallTimeout {
 
 [[nodiscard]] Value<CallTimeout> call_timeout_value();
 
+/// A duration, or `word` for kNever.
+[[nodiscard]] Value<Duration> duration_or(const std::string& word);
+
 template <class Options>
 void declare_timeout(Declaration<Options>& keys, CallTimeout Options::* member) {
   keys.key("timeout", member, call_timeout_value())

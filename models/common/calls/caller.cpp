@@ -118,6 +118,13 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   if (policy_.deadline) {
     request.deadline = std::min(request.deadline, add_checked(kernel.now(), *policy_.deadline));
   }
+  if (const Duration linger = client_.keys->linger.value_or(0s); linger > 0s) {
+    const Time since = kernel.now();
+    batch_leaves_ = since < batch_leaves_ ? batch_leaves_ : add_checked(since, linger);
+    co_await host_.sleep(
+        std::max(std::min(batch_leaves_, request.deadline) - since, Duration::zero()));
+    host_.note(request.trace, TimeCause::kWork, since);
+  }
   Lease connection;
   if (pool_ != nullptr && pool_->slots() != nullptr) {
     const Time since = kernel.now();
@@ -163,7 +170,9 @@ bool Caller::may_retry() {
 bool Caller::is_final(Status status) const {
   const bool is_wanted_conflict =
       status == Status::kConflict && policy_.retry && policy_.retry->conflicts;
-  return !schedule_ || (is_answer(status) && !is_wanted_conflict);
+  const bool is_left_out = policy_.retry && !policy_.retry->after.empty() &&
+                           std::ranges::count(policy_.retry->after, status) == 0;
+  return !schedule_ || ((is_answer(status) || is_left_out) && !is_wanted_conflict);
 }
 
 bool Caller::may_send() {

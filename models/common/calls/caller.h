@@ -91,7 +91,8 @@ class alignas(64) Caller {
   bool stays_on_device_;  // steps on a device call other steps on the same device
   Counts counts_;
   PolicyKeys policy_;
-  bool is_tied_;  // false for servers of another region, and for non-service components
+  bool is_tied_;          // false for servers of another region, and for non-service components
+  Time batch_leaves_{0};  // with client.linger
   RandomStream random_;
   std::optional<algorithms::RetrySchedule> schedule_;
   std::optional<algorithms::RetryBudget> budget_;

@@ -31,7 +31,7 @@ Client::Client(const Setup& setup)
       keys_(setup.keys),
       check_call_(setup.check_call) {
   set_serial(callee_.serial());
-  set_connects_first(keys_->connect_timeout.has_value());
+  set_connects_first(keys_->connect_timeout && !keys_->keep_alive.value_or(false));
 }
 
 Client::~Client() = default;

@@ -19,6 +19,8 @@ void declare_calls(Declaration<ClientKeys>& keys) {
       .help("retry failed calls and one-way messages, unless the call has its own retry");
   keys.boolean("cancels", &ClientKeys::cancels)
       .help("a step ends its call when its own caller gives up; default: false");
+  keys.duration("linger", &ClientKeys::linger)
+      .help("how long a call waits for further ones, which then leave with it; default: 0s");
 }
 
 void declare_choice(Declaration<ClientKeys>& keys) {
@@ -26,8 +28,8 @@ void declare_choice(Declaration<ClientKeys>& keys) {
   using Entry = ClientKeys::Entry;
   keys.key("balance", &ClientKeys::balance, balance_value())
       .help(
-          "of a service or a balancer: how the next server is chosen; default: round_robin, for "
-          "users random");
+          "of a service, a balancer or a key_value: how the next server is chosen; default: "
+          "round_robin, for users and in a key_value random");
   keys.choice<Learns>("learns",
                       &ClientKeys::learns,
                       {{"registry", Learns::kFromRegistry},
@@ -60,6 +62,11 @@ void declare_failures(Declaration<ClientKeys>& keys) {
       .help(
           "each request connects first, which takes a round trip; a host that is unreachable or "
           "farther away counts as refusing after this time; default: connections are open");
+  keys.boolean("keep_alive", &ClientKeys::keep_alive)
+      .help(
+          "with connect_timeout: connections stay open, so a request needs no round trip first; "
+          "default: false");
+  keys.go_with({"keep_alive"}, {"connect_timeout"});
   keys.duration("eject_for", &ClientKeys::eject_for)
       .help("time until a failed server is probed; 0s: none is ejected; default: 1s, queue: 250ms");
   keys.count("timeouts", &ClientKeys::timeouts)
@@ -140,6 +147,7 @@ Value<std::string> balance_value() {
        {"ip_hash", "ip_hash"},
        {"least_connections", "least_connections"},
        {"least_latency", "least_latency"},
+       {"least_request", "power_of_two_choices"},
        {"maglev", "maglev"},
        {"power_of_two_choices", "power_of_two_choices"},
        {"power_of_two_choices_latency", "power_of_two_choices_latency"},
@@ -158,7 +166,7 @@ ClientKeys ClientKeys::over(const ClientKeys& base) const {
   fill(&ClientKeys::learns, &ClientKeys::learns_after, &ClientKeys::balance, &ClientKeys::entry);
   fill(&ClientKeys::next_server, &ClientKeys::connect_timeout, &ClientKeys::eject_for);
   fill(&ClientKeys::timeouts, &ClientKeys::probe, &ClientKeys::check, &ClientKeys::views);
-  fill(&ClientKeys::unreachable_after);
+  fill(&ClientKeys::unreachable_after, &ClientKeys::linger, &ClientKeys::keep_alive);
   return keys;
 }
 
@@ -166,7 +174,7 @@ bool ClientKeys::evades(bool is_silent) const {
   if (balance == "by_number") {
     return false;
   }
-  if (check) {
+  if (check && !(is_silent && check->only_connects)) {
     return true;
   }
   const bool stays_away = ejects() && probes_in_background();
@@ -187,7 +195,7 @@ std::vector<std::string> ClientKeys::unused_with(const ClientChoices& choices) c
   need(choices.of_list, {"learns", "learns_after"});
   need(choices.of_entry, {"entry"});
   need(choices.of_next, {"next_server"});
-  need(true, {"views", "connect_timeout", "eject_for", "timeouts", "probe", "check"});
+  need(true, {"views", "connect_timeout", "keep_alive", "eject_for", "timeouts", "probe", "check"});
   return unused;
 }
 

@@ -21,6 +21,7 @@ struct CheckRules {
   std::int64_t failures = 1;     ///< in a row
   std::int64_t successes = 1;    ///< in a row
   bool counts_from_end = false;  ///< `every` begins when the last check has ended
+  bool only_connects = false;
 };
 
 void declare(Declaration<CheckRules>& keys);
@@ -44,12 +45,14 @@ struct ClientKeys {
   std::optional<Duration> deadline{};
   std::optional<RetryKeys> retry{};
   std::optional<bool> cancels{};
+  std::optional<Duration> linger{};
   std::optional<Learns> learns{};
   std::optional<Duration> learns_after{};
   std::optional<std::string> balance{};
   std::optional<Entry> entry{};
   std::optional<bool> next_server{};
   std::optional<Duration> connect_timeout{};
+  std::optional<bool> keep_alive{};
   std::optional<Duration> eject_for{};
   std::optional<std::int64_t> timeouts{};
   std::optional<Probing> probe{};
@@ -64,7 +67,7 @@ struct ClientKeys {
 
   /// True if a call needs more than one attempt with the timeout of its caller.
   [[nodiscard]] bool guards_calls() const {
-    return timeout || deadline || retry || cancels.value_or(false);
+    return timeout || deadline || retry || linger || cancels.value_or(false);
   }
 
   [[nodiscard]] bool tries_next_server() const { return next_server.value_or(true); }

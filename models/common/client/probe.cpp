@@ -29,7 +29,9 @@ Probe::Probe(Endpoint& server, const Setup& setup, RandomStream& phases, Report 
       setup_(setup),
       phases_(phases),
       report_(std::move(report)),
-      port_(server),
+      port_(server,
+            setup.rules.only_connects ? LivenessPort::Needs::kOpenPort
+                                      : LivenessPort::Needs::kProcess),
       timer_(asker().kernel()) {}
 
 void Probe::start(Duration delay) {

@@ -15,17 +15,40 @@
 
 namespace napkin::components {
 
-/// Answers the checks that name no operation. Only a live process answers, and it needs no core.
+/// True if work on the host would have to wait.
+[[nodiscard]] inline bool has_no_free_core(Host& host) {
+  return host.cores().jobs() >= host.cores().servers();
+}
+
+/// Answers the checks that name no operation.
 class LivenessPort final : public Endpoint {
  public:
-  explicit LivenessPort(const Endpoint& server) : Endpoint(server.host(), server.address()) {}
+  enum class Needs : std::uint8_t {
+    kOpenPort,  ///< which a paused process still has
+    kProcess,   ///< that runs
+    kCore,      ///< as in a program with one thread
+  };
+
+  explicit LivenessPort(const Endpoint& server, Needs needs = Needs::kProcess)
+      : Endpoint(server.host(), server.address()), needs_(needs) {}
 
   /// Awaitable for a process of `from`: true if the port answers within `timeout`.
   [[nodiscard]] Task<bool> answers(Host& from, Duration timeout);
 
-  std::optional<Reply> handle_at_once(const Request&, const Packet&) override { return Reply{}; }
+  std::optional<Reply> handle_at_once(const Request&, const Packet&) override {
+    return needs_ == Needs::kCore && has_no_free_core(host()) ? std::nullopt
+                                                              : std::optional(Reply{});
+  }
 
-  Task<Reply> handle(const Request&, Packet&) override { co_return Reply{}; }
+  Task<Reply> handle(const Request&, Packet&) override {
+    co_await host().work(Duration::zero());
+    co_return Reply{};
+  }
+
+  [[nodiscard]] bool answers_while_paused() const override { return needs_ == Needs::kOpenPort; }
+
+ private:
+  Needs needs_;
 };
 
 /// The checks of one server.

@@ -1,5 +1,7 @@
 #include "models/common/client/retry_keys.h"
 
+#include "models/common/client/server_health.h"
+
 // In the namespace of the struct, which belongs to the algorithms, so that the compiler finds it.
 namespace napkin::algorithms {
 
@@ -60,6 +62,10 @@ void declare(Declaration<RetryKeys>& keys) {
   keys.about("How a failed call is retried");
   keys.topic("retry");
   keys.include(&RetryKeys::schedule);
+  keys.key("after", &RetryKeys::after, failures_value())
+      .at_least(1)
+      .optional()
+      .help("failures that cause a retry; default: all");
   keys.boolean("conflicts", &RetryKeys::conflicts)
       .otherwise("false")
       .help("also retry after a conflict, as with optimistic concurrency");

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "models/algorithms/resilience/retry_schedule.h"
+#include "sim/net/request.h"
 #include "sim/schema/declaration.h"
 
 namespace napkin::components {
@@ -12,6 +14,7 @@ struct RetryKeys {
   algorithms::RetrySchedule::Options schedule;
   std::optional<double> budget;  ///< retries per first attempt
   bool conflicts = false;        ///< also retry after a conflict
+  std::vector<Status> after{};   ///< empty: all failures
 };
 
 void declare(Declaration<RetryKeys>& keys);

@@ -44,6 +44,9 @@ void declare(Declaration<EjectKeys>& keys) {
       .more_than("0%")
       .otherwise("100%")
       .help("no further instance is ejected while this share is ejected");
+  keys.choice<bool>("rounds", &EjectKeys::rounds_down, {{"up", false}, {"down", true}})
+      .otherwise("up")
+      .help("at_most to whole instances; down: 10% of fewer than ten is none");
   keys.duration("longest", &EjectKeys::longest)
       .more_than("0s")
       .help(
@@ -207,8 +210,12 @@ ServerHealth::Change ServerHealth::on_check(std::size_t index, bool is_up) {
 
 bool ServerHealth::may_eject() const {
   const double most = rules_.keys.at_most;
+  const auto share_of = [this](std::size_t servers) {
+    return static_cast<double>(servers) / static_cast<double>(in_use_);
+  };
   return (rules_.keys.single || in_use_ > 1) &&
-         (most >= 1 || static_cast<double>(ejected_) / static_cast<double>(in_use_) < most);
+         (most >= 1 ||
+          (rules_.keys.rounds_down ? share_of(ejected_ + 1) <= most : share_of(ejected_) < most));
 }
 
 /// Counts a further ejection. Each period in rotation has cancelled one of the earlier ones.

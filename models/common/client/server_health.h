@@ -29,6 +29,7 @@ struct EjectKeys {
   bool trial = false;
   bool single = true;
   double at_most = 1;                 ///< share of the instances in use
+  bool rounds_down = false;           ///< that share, to whole instances
   std::optional<Duration> longest{};  ///< empty: all ejections have the same length
   std::optional<Duration> every{};    ///< ejections end only at multiples of this time
 };

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/component/component.h"
+#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"
 
@@ -34,7 +35,8 @@ RaftServer::RaftServer(Host& host,
                        std::uint32_t count,
                        std::uint32_t number,
                        const algorithms::RaftOptions& options,
-                       StateMachine& machine)
+                       StateMachine& machine,
+                       const std::string& group)
     : host_(host),
       servers_(servers),
       count_(count),
@@ -43,7 +45,7 @@ RaftServer::RaftServer(Host& host,
       machine_(machine),
       message_(host.region().world().operations().id("raft")),
       admit_(host.region().world().operations().id("admit")),
-      seeds_(host.region().seed(), host.name(), "elections") {
+      seeds_(host.region().seed(), host.name(), "elections" + group) {
   begin(now());
   host.add_listener(*this);
   host.run_in_background([this] { return keep_time(); });
@@ -74,6 +76,21 @@ void RaftServer::start_with_leader() {
     saved_.voted_for = NodeId{0};
   }
   begin(has_first_votes_ ? now() - options_.election_timeout_max : now());
+}
+
+void RaftServer::hasten_election(Duration delay) {
+  if (has_vote() && !leads()) {
+    skipped_ += std::max(raft_->next_deadline() - now() - delay, Duration::zero());
+    earlier_.notify();
+  }
+}
+
+std::uint64_t RaftServer::bytes_of(std::span<const Raft::Entry> entries) const {
+  std::uint64_t bytes = kMessageBytes;
+  for (const Raft::Entry& entry : entries) {
+    bytes += kEntryBytes + (entry.is_no_op ? 0 : machine_.bytes_of(entry.command));
+  }
+  return bytes;
 }
 
 void RaftServer::take_first_votes() {
@@ -110,7 +127,7 @@ Task<void> RaftServer::keep_time() {
     if (wakes_at_ <= now()) {
       proceed(raft_->tick(now()));
     } else {
-      co_await earlier_.wait(host_.tasks(), wakes_at_);
+      co_await earlier_.wait(host_.tasks(), wakes_at_ - skipped_);
     }
   }
 }
@@ -244,7 +261,7 @@ Task<void> RaftServer::save() {
   const std::uint64_t term = state.term;
   const std::optional<NodeId> voted_for = state.voted_for;
   std::vector<Raft::Entry> entries = state.log.slice(first, last + 1 - first);
-  co_await host_.write_durably(kMessageBytes + kEntryBytes * entries.size());
+  co_await host_.write_durably(bytes_of(entries));
   saved_.term = term;
   saved_.voted_for = voted_for;
   saved_.log.truncate_from(first);
@@ -257,11 +274,11 @@ void RaftServer::send(const Raft::Messages& messages) {
   for (const Raft::Message& message : messages) {
     const auto* const append =
         std::get_if<algorithms::BasicRaftAppendRequest<Content>>(&message.body);
-    const std::size_t entries = append == nullptr ? 0 : append->entries.size();
     post(host_,
          *servers_[algorithms::number_of(message.to) % count_],
          {.operation = message_,
-          .bytes = kMessageBytes + kEntryBytes * static_cast<std::uint32_t>(entries),
+          .bytes =
+              append == nullptr ? kMessageBytes : message_bytes(host_, bytes_of(append->entries)),
           .content = Content::of(message)});
   }
 }

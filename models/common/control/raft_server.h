@@ -3,7 +3,9 @@
 #include <cstdint>   // uint32_t, uint64_t
 #include <memory>    // unique_ptr
 #include <optional>  // optional
-#include <vector>    // vector
+#include <span>
+#include <string>
+#include <vector>  // vector
 
 #include "models/algorithms/consensus/raft.h"
 #include "sim/net/endpoint.h"
@@ -52,22 +54,31 @@ class RaftServer final : private HostListener {
     /// This server has become the leader.
     virtual void lead() {}
 
+    /// The size of the data in an entry, for the network and the disk.
+    [[nodiscard]] virtual std::uint64_t bytes_of(const Content& /*entry*/) const { return 0; }
+
    protected:
     ~StateMachine() = default;
   };
 
   /// `servers` are the endpoints of the group, this one at the place `number`; there will be
   /// `count` of them when the run begins. All arguments except `options` must outlive it.
+  /// `group` tells the groups of one host apart.
   RaftServer(Host& host,
              const std::vector<Endpoint*>& servers,
              std::uint32_t count,
              std::uint32_t number,
              const algorithms::RaftOptions& options,
-             StateMachine& machine);
+             StateMachine& machine,
+             const std::string& group = "");
 
   /// Starts as if the group had elected its first server before the run. Requires: each server of
   /// the group calls it, before its first event.
   void start_with_leader();
+
+  /// The leader is known to be gone, so the election timeout ends within `delay`. Requires: the
+  /// group has no leases.
+  void hasten_election(Duration delay);
 
   /// Handles a message of the group. Returns nothing if the request is something else.
   std::optional<Reply> receive(const Request& request);
@@ -119,7 +130,10 @@ class RaftServer final : private HostListener {
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
 
-  [[nodiscard]] Time now() const { return host_.kernel().now(); }
+  [[nodiscard]] std::uint64_t bytes_of(std::span<const Raft::Entry> entries) const;
+
+  /// The clock of the algorithm.
+  [[nodiscard]] Time now() const { return host_.kernel().now() + skipped_; }
 
   Host& host_;
   const std::vector<Endpoint*>& servers_;
@@ -145,6 +159,7 @@ class RaftServer final : private HostListener {
   std::uint64_t known_term_ = 0;
   bool known_lead_ = false;
   bool has_first_votes_ = false;  // see start_with_leader()
+  Duration skipped_{0};           // by hasten_election()
   Time wakes_at_{0};
   Signal earlier_;  // something is due before wakes_at_
   Signal changed_;  // entries were applied, reads were decided, or the leader has changed

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/common/control/election_timing.h"
 #include "models/common/replication/caller_view.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/model_path.h"
 #include "sim/net/packet.h"
 
 namespace napkin::components {
@@ -34,15 +36,8 @@ void thin_out(Times& times, Time now) {
   times.erase(kept + 1, exact);
 }
 
-/// As in the paper and in etcd: timeouts from one to two times the shortest, and two heartbeats in
-/// that time. A candidate asks for votes once in each timeout.
 algorithms::RaftOptions raft_options(const ReplicationKeys& keys) {
-  algorithms::RaftOptions options;
-  options.election_timeout_min = std::max<Duration>(keys.fail_over_after / 2, 1ms);
-  options.election_timeout_max = 2 * options.election_timeout_min;
-  options.heartbeat_period = keys.heartbeat_every.value_or(options.election_timeout_min / 2);
-  options.asks_again = false;
-  return options;
+  return ElectionTiming{keys.fail_over_after, keys.election_jitter, keys.heartbeat_every}.options();
 }
 
 /// The state of a member after an entry.
@@ -186,16 +181,24 @@ void RaftMember::apply(RaftServer::Place place, const Content& entry) {
     waiting_.pop_front();
   }
   if (!raft_.leads()) {
-    host().tasks().spawn(work_as_replica(storage() == nullptr ? Content() : entry));
+    ++relayed_;
+    unworked_.push_back(storage() == nullptr ? Content() : entry);
+    if (unworked_.size() == 1) {
+      host().tasks().spawn(work_as_replica());
+    }
   }
 }
 
-/// `entry` is empty if all data is in memory.
-Task<void> RaftMember::work_as_replica(Content entry) {
-  co_await host().work(rules_.apply.sample_duration(costs_));
-  if (!entry.empty()) {
-    co_await storage()->change(entry.as<structures::Command>());
+/// The apply thread: a state machine takes its entries one after another.
+Task<void> RaftMember::work_as_replica() {
+  applying_time_.set(host().kernel().now(), 1);
+  for (; !unworked_.empty(); unworked_.pop_front()) {
+    co_await host().work(rules_.apply.sample_duration(costs_));
+    if (!unworked_.front().empty()) {
+      co_await storage()->change(unworked_.front().as<structures::Command>());
+    }
   }
+  applying_time_.set(host().kernel().now(), 0);
 }
 
 /// The entries of the log build the data again. Without any, all changes were made outside of the
@@ -218,6 +221,7 @@ Content RaftMember::image(std::uint64_t entries) const {
 
 void RaftMember::restore(const Content& image) {
   const auto& state = image.as<Image>();
+  note_path(host(), "copied_all");
   log_ = state.log;
   structure_ = state.structure ? state.structure->copy() : nullptr;
 }
@@ -228,6 +232,8 @@ void RaftMember::lead() {
 }
 
 void RaftMember::host_crashed(DiskFate disk) {
+  unworked_.clear();
+  applying_time_.set(host().kernel().now(), 0);
   if (structure_ && disk == DiskFate::kLost) {
     structure_ = make_();
   }

@@ -53,9 +53,9 @@ class RaftMember final : public StoreMember,
   }
 
   /// Entries have an effect as soon as they are committed; their work follows.
-  [[nodiscard]] std::int64_t relayed() const override { return 0; }
+  [[nodiscard]] std::int64_t relayed() const override { return relayed_; }
 
-  [[nodiscard]] std::int64_t backlog() const override { return 0; }
+  [[nodiscard]] std::int64_t backlog() const override { return std::ssize(unworked_); }
 
   [[nodiscard]] Duration age_of_last(std::uint64_t count) const override;
 
@@ -91,7 +91,7 @@ class RaftMember final : public StoreMember,
 
   Task<Reply> read(const Request& request) override;
   Task<Reply> write(const Request& request, Packet& packet) override;
-  [[nodiscard]] Task<void> work_as_replica(Content entry);
+  [[nodiscard]] Task<void> work_as_replica();
 
   void apply(RaftServer::Place place, const Content& entry) override;
   void reset() override;
@@ -107,6 +107,9 @@ class RaftMember final : public StoreMember,
   std::unique_ptr<structures::Structure> structure_;  // null if the log has no content
   std::deque<Waiting> waiting_;                       // in the order of the log
   std::deque<Applied> applied_at_;                    // of the last entries with a change
+  std::deque<Content>
+      unworked_;  // entries for the apply thread; each is empty if all data is in memory
+  std::int64_t relayed_ = 0;
   RaftServer raft_;
   ForwardPort port_;
 };

@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "models/common/calls/call_timeout.h"
+#include "models/common/control/election_timing.h"
 #include "models/common/control/membership.h"
 
 namespace napkin::components {
@@ -10,32 +12,35 @@ using algorithms::ReplicationMode;
 
 namespace {
 
-/// A duration, or `never` for kNever.
-Value<Duration> duration_or_never() {
-  Value<Duration> duration = values::duration();
-  duration.info.choices = {"never"};
-  return {
-      duration.info,
-      [read = duration.read](const Node& node, const ValueInfo& known, const ReadContext& context) {
-        const bool is_never = node.is_scalar() && node.text() == "never";
-        return is_never ? std::optional(kNever) : read(node, known, context);
-      }};
-}
-
-void declare_fail_over(Declaration<ReplicationKeys>& keys) {
+void declare_heartbeats(Declaration<ReplicationKeys>& keys) {
   using Keys = ReplicationKeys;
-  keys.key("fail_over_after", &Keys::fail_over_after, duration_or_never())
-      .otherwise("5s")
-      .help(
-          "silence of a primary until the group NAME.control, three hosts, promotes a replica; "
-          "without the following keys also the lease of the primary, and the whole outage; never: "
-          "the shard waits for its primary; with raft: longest time without a message of the "
-          "leader until a replica starts an election, by chance down to half of it");
   keys.duration("heartbeat_every", &Keys::heartbeat_every)
       .at_least("1ms")
       .help(
           "time between the heartbeats of a server; the silence counts from the last one; default: "
           "a twentieth of fail_over_after, with raft a quarter");
+  keys.boolean("heartbeats_wait", &Keys::heartbeats_wait)
+      .otherwise("false")
+      .acts_unless("replication", {"raft"})
+      .acts_unless("replicas", {"1"})
+      .except_with("needs_all_shards", "true")
+      .help(
+          "heartbeats wait for a free core, as in a program with one thread; so a long command can "
+          "cause a fail-over");
+}
+
+void declare_fail_over(Declaration<ReplicationKeys>& keys) {
+  using Keys = ReplicationKeys;
+  keys.key("fail_over_after", &Keys::fail_over_after, duration_or("never"))
+      .otherwise("5s")
+      .help(
+          "silence of a primary until the group NAME.control, three hosts, promotes a replica; "
+          "without the following keys also the lease of the primary, and the whole outage; never: "
+          "the shard waits for its primary; with raft: longest time without a message of the "
+          "leader until a replica starts an election, less election_jitter");
+  declare_election_jitter(keys, &Keys::election_jitter);
+
+  declare_heartbeats(keys);
   keys.duration("demote_after", &Keys::demote_after)
       .more_than("0s")
       .help(
@@ -127,11 +132,10 @@ void check_times(const ReplicationKeys& keys, const KeyPlaces& places) {
     places.error("fail_over_after", "raft always elects a new leader", "write a time, such as 2s");
   }
   // Two heartbeats must fit into the shortest silence that has an effect.
-  const Duration longest = keys.fail_over_after / (keys.replication ? 2 : 4);
-  if (keys.heartbeat_every && *keys.heartbeat_every > longest) {
-    places.error("heartbeat_every",
-                 keys.replication ? "expected at most half of fail_over_after"
-                                  : "expected at most a quarter of fail_over_after");
+  if (!keys.replication) {
+    ElectionTiming{keys.fail_over_after, keys.election_jitter, keys.heartbeat_every}.check(places);
+  } else if (keys.heartbeat_every && *keys.heartbeat_every > keys.fail_over_after / 2) {
+    places.error("heartbeat_every", "expected at most half of fail_over_after");
   }
   if (keys.demote_after && *keys.demote_after > keys.fail_over_after) {
     places.error("demote_after",
@@ -178,7 +182,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .acts_with("replication", {"semi_sync"})
       .acts_unless("replicas", {"1"})
       .help("with semi_sync: replicas that must have received a write");
-  keys.key("acknowledge_timeout", &Keys::acknowledge_timeout, duration_or_never())
+  keys.key("acknowledge_timeout", &Keys::acknowledge_timeout, duration_or("never"))
       .more_than("0s")
       .otherwise("1s")
       .acts_unless("replication", {"async"})

@@ -32,6 +32,9 @@ struct ReplicationKeys {
   Law restart_takes{};
   bool replaces_empty_primary = true;
   bool needs_all_shards = false;
+  double election_jitter = 0.5;
+  bool heartbeats_wait = false;  ///< for a core
+
   std::optional<Law> ship{};  ///< CPU time of a primary for each record and replica
   std::optional<ClientKeys> client{};
 

@@ -6,6 +6,7 @@
 
 #include "models/common/replication/caller_view.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/model_path.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -71,8 +72,7 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
     return join(request.content.as<LogHistory>());
   }
   if (request.operation == lead_) {
-    follow(request.content.as<Leadership>());
-    return Reply{.content = Content::of(report())};
+    return is_blocked() ? std::nullopt : std::optional(obey(request));
   }
   const bool is_accepted = request.operation == copy_ || request.operation == send_backup_ ||
                            request.operation == load_backup_ || may_serve(request.operation);
@@ -85,6 +85,9 @@ Task<Reply> ShardMember::handle(const Request& request, Packet& packet) {
   }
   if (request.operation == copy_) {
     return receive_data(request);
+  }
+  if (request.operation == lead_) [[unlikely]] {
+    return obey_later(request);
   }
   if (request.operation == send_backup_) [[unlikely]] {
     return send_backup(request);
@@ -198,6 +201,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
     if (copy.term != term_ || !takes_part()) {
       co_return refusal();
     }
+    note_path(host(), "copied_all");
     relayed_ -= backlog();
     log_.restart(copy.terms, copy.position);
     data_->replace(copy.structure->copy(), copy.position);

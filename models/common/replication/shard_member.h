@@ -79,6 +79,10 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<void> send_heartbeat(Endpoint& control);
   [[nodiscard]] Time next_heartbeat() const;
+  /// True if messages about its role must wait for a core.
+  [[nodiscard]] bool is_blocked() const;
+  [[nodiscard]] Reply obey(const Request& decision);
+  [[nodiscard]] Task<Reply> obey_later(const Request& decision);
   [[nodiscard]] MemberReport report() const;
   void follow(const Leadership& decision);
   [[nodiscard]] bool ignores(const Leadership& decision);

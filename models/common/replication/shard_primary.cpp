@@ -8,6 +8,7 @@
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -33,6 +34,9 @@ void ShardMember::lead(std::uint32_t members) {
   const ReplicationKeys& keys = rules_.replication;
   is_primary_ = true;
   const bool is_promoted = std::exchange(last_primary_, number_) != number_;
+  if (!is_promoted && crashed_at_ >= Time{0} && log_.durable.records > 0) {
+    note_path(host(), "led_after_restart");
+  }
   prepare_to_serve(is_promoted, is_promoted);
   joined_ = term_;
   log_.cut(log_.durable);  // it has confirmed no more

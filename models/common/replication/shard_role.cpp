@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/common/client/probe.h"
 #include "models/common/replication/shard_member.h"
 #include "sim/component/component.h"
 #include "sim/net/call.h"
@@ -55,7 +56,24 @@ Time ShardMember::next_heartbeat() const {
   return now + times_.period - (now + phase_) % times_.period;
 }
 
+bool ShardMember::is_blocked() const {
+  return rules_.replication.heartbeats_wait && has_no_free_core(host());
+}
+
+Reply ShardMember::obey(const Request& decision) {
+  follow(decision.content.as<Leadership>());
+  return Reply{.content = Content::of(report())};
+}
+
+Task<Reply> ShardMember::obey_later(const Request& decision) {
+  co_await host().work(Duration::zero());
+  co_return obey(decision);
+}
+
 Task<void> ShardMember::send_heartbeat(Endpoint& control) {
+  if (is_blocked()) {
+    co_await host().work(Duration::zero());
+  }
   const Time end_of_lease = add_checked(host().kernel().now(), times_.lease());
   const Request heartbeat{.operation = report_,
                           .bytes = kHeartbeatBytes,

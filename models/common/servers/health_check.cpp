@@ -14,6 +14,10 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .help(
           "operation that a check calls, with its work and its calls; default: a check needs only "
           "a live process");
+  keys.boolean("only_connects", &HealthCheckKeys::only_connects)
+      .otherwise("false")
+      .acts_unless("call")
+      .help("a check only opens a connection, so a paused process passes it");
   keys.duration("every", &HealthCheckKeys::every)
       .more_than("0s")
       .otherwise("5s")
@@ -46,6 +50,11 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .otherwise("0%")
       .help("all instances get requests while a smaller share of them is healthy");
   keys.check([](const HealthCheckKeys& options, const KeyPlaces& places) {
+    if (options.only_connects && options.call) {
+      places.error("only_connects",
+                   "expected either call or only_connects, found both",
+                   "remove one of them");
+    }
     if (options.waits_a_period && places.given("timeout")) {
       places.error("waits_a_period",
                    "expected either timeout or waits_a_period, found both",
@@ -75,7 +84,8 @@ CheckRules HealthCheckKeys::rules() const {
           .timeout = waits_a_period ? every : timeout,
           .failures = failures,
           .successes = successes,
-          .counts_from_end = counted_from == CountedFrom::kEnd};
+          .counts_from_end = counted_from == CountedFrom::kEnd,
+          .only_connects = only_connects};
 }
 
 std::optional<OperationId> HealthCheckKeys::operation(const Directory& directory) const {

@@ -19,6 +19,7 @@ struct HealthCheckKeys {
   CountedFrom counted_from = CountedFrom::kStart;
   Duration timeout{0};
   bool waits_a_period = false;
+  bool only_connects = false;
   std::int64_t failures = 1;   ///< in a row
   std::int64_t successes = 1;  ///< in a row
   double fail_open_below = 0;  ///< share of healthy instances

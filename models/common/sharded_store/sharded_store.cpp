@@ -103,7 +103,10 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
     add_endpoint(*members_.back());
     addresses.members.push_back(members_.back().get());
     if (addresses.voters != nullptr) {
-      addresses.vote_ports.push_back(std::make_shared<LivenessPort>(*members_.back()));
+      addresses.vote_ports.push_back(std::make_shared<LivenessPort>(
+          *members_.back(),
+          options_.rules.replication.heartbeats_wait ? LivenessPort::Needs::kCore
+                                                     : LivenessPort::Needs::kProcess));
     }
   }
   if (control_) {

@@ -131,7 +131,7 @@ std::vector<Backlog> ShardedStore::backlogs() const {
 /// The apply thread of each member. More shards give each of them fewer writes.
 void ShardedStore::add_resources(Time now, std::vector<ResourceState>& resources) const {
   Component::add_resources(now, resources);
-  if (replicas() == 1 || uses_raft()) {
+  if (replicas() == 1) {
     return;
   }
   for (const auto& one : members_) {

@@ -15,6 +15,8 @@ CacheOptions edge_of(const Cdn::Options& options) {
   edge.memory.policy = "lru";
   edge.memory.memory = options.memory;
   edge.memory.ttl = options.ttl;
+  edge.stale_for = options.stale_for;
+  edge.error_ttl = options.error_ttl;
   edge.warm = options.warm;
   edge.behind.emplace();
   edge.behind->call = options.origin;
@@ -53,6 +55,16 @@ void declare(Declaration<Cdn::Options>& keys) {
       .otherwise("24h")
       .role(KeyRole::kLifetime)
       .help("how long an edge keeps an object");
+  keys.duration("stale_for", &Options::stale_for)
+      .more_than("0s")
+      .help(
+          "keep expired objects for this time, and return them if the origin fails; without "
+          "error_ttl also while another request asks it; default: they are dropped");
+  keys.duration("error_ttl", &Options::error_ttl)
+      .more_than("0s")
+      .help(
+          "after not_found or a failure of the origin, an edge repeats its answer for this time; "
+          "default: each request asks again");
   keys.object("warm", &Options::warm)
       .help("objects that each edge has from the start; default: it is empty");
   keys.bandwidth("bandwidth", &Options::bandwidth)

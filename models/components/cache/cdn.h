@@ -13,7 +13,7 @@ namespace napkin::components {
 class Cdn final : public Cache {
  public:
   static constexpr std::string_view kKind = "cdn";
-  static constexpr std::string_view kSynonyms = "cloudfront akamai fastly cloudflare";
+  static constexpr std::string_view kSynonyms = "akamai fastly cloudflare";
   static constexpr Site kSite = Site::kNearCallers;
 
   struct Options {
@@ -21,6 +21,8 @@ class Cdn final : public Cache {
     CallTimeout timeout;
     std::int64_t memory = 1;
     Duration ttl{0};
+    std::optional<Duration> stale_for;
+    std::optional<Duration> error_ttl;
     std::optional<WarmKeys> warm;
     std::optional<double> bandwidth;
     double transfer_price = 0;

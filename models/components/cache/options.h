@@ -33,6 +33,8 @@ struct CacheOptions {
   std::optional<Duration> lease;
   bool renew_early = false;
   std::optional<Duration> stale_for;
+  std::optional<Duration> error_ttl;  ///< only a CDN has this key
+
   std::optional<double> transfer_price;  ///< dollars for a GB of replies
   Duration eject_for{0};
   std::optional<ClientKeys> client;

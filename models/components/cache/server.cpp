@@ -91,7 +91,11 @@ const CachedObject* CacheServer::find(std::uint64_t key) {
 const CachedObject* CacheServer::find_in_memory(std::uint64_t key) {
   const CachedObject* const object = memory_.get(key, now());
   const bool is_stale = options_.stale_for && object != nullptr && now() >= fresh_until(key);
-  return is_stale ? nullptr : object;
+  if (!is_stale) [[likely]] {
+    return object;
+  }
+  const auto excused = excused_until_.find(key);
+  return excused != excused_until_.end() && now() < excused->second ? object : nullptr;
 }
 
 Time CacheServer::fresh_until(std::uint64_t key) const {
@@ -101,7 +105,8 @@ Time CacheServer::fresh_until(std::uint64_t key) const {
 
 /// An expired or deleted object that `stale_for` still keeps.
 const CachedObject* CacheServer::find_stale(std::uint64_t key) {
-  return options_.stale_for ? memory_.get(key, now()) : nullptr;
+  const CachedObject* const object = options_.stale_for ? memory_.get(key, now()) : nullptr;
+  return object != nullptr && options_.error_ttl && !object->reply.ok() ? nullptr : object;
 }
 
 void CacheServer::keep(std::uint64_t key, const CachedObject& object) {
@@ -172,7 +177,7 @@ Task<Reply> CacheServer::get(const Request& request) {
 Task<Reply> CacheServer::get_missing(const Request& request) {
   Lease lease;
   while (leases_ && !(lease = leases_->on_miss(request.key, now()))) {
-    if (const CachedObject* const stale = find_stale(request.key)) {
+    if (const CachedObject* const stale = options_.error_ttl ? nullptr : find_stale(request.key)) {
       co_return reply_with(*stale);
     }
     const Time since = now();
@@ -219,7 +224,19 @@ Task<Reply> CacheServer::read_store(Request request, Lease lease) {
   if (reply.status == Status::kRefused || reply.status == Status::kReset) {
     reply.status = Status::kUnavailable;  // the store is down, not the cache
   }
+  if (options_.error_ttl && may_keep && !reply.ok() && now() < request.deadline) {
+    keep_error(request.key, reply, *options_.error_ttl);
+  }
   co_return reply;
+}
+
+/// The store is not asked for this key during `time`. A stale object stands in for a failure.
+void CacheServer::keep_error(std::uint64_t key, const Reply& reply, Duration time) {
+  if (!is_answer(reply.status) && find_stale(key) != nullptr) {
+    excused_until_[key] = add_checked(now(), time);
+  } else {
+    put_until(key, {.reply = reply}, add_checked(now(), time));
+  }
 }
 
 void CacheServer::renew_if_due(const Request& request, const CachedObject& object) {
@@ -246,6 +263,7 @@ bool CacheServer::end_lease(std::uint64_t key, Lease lease) {
 }
 
 void CacheServer::host_crashed(DiskFate) {
+  excused_until_.clear();
   memory_.clear();
   counts_.lost += std::ranges::count_if(
       unwritten_, [](const auto& entry) { return entry.second.is_acknowledged; });

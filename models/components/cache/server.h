@@ -71,6 +71,7 @@ class CacheServer final : public KeyedServer, private HostListener {
   void keep(std::uint64_t key, const CachedObject& object);
   void put_until(std::uint64_t key, const CachedObject& object, Time end);
   void remove(std::uint64_t key);
+  void keep_error(std::uint64_t key, const Reply& reply, Duration time);
   [[nodiscard]] Reply reply_with(const CachedObject& object);
 
   Task<Reply> get(const Request& request);
@@ -115,9 +116,10 @@ class CacheServer final : public KeyedServer, private HostListener {
   std::map<std::uint64_t, Unwritten> unwritten_;
   std::optional<algorithms::FillLeases> leases_;
   KeyQueues waiting_;
-  std::unique_ptr<Caller> reader_;  // null: callers read the store themselves
-  std::unique_ptr<Caller> writer_;  // null: callers write the store themselves
-  bool may_read_ring_ = false;      // see ring_note.h
+  std::unique_ptr<Caller> reader_;               // null: callers read the store themselves
+  std::unique_ptr<Caller> writer_;               // null: callers write the store themselves
+  bool may_read_ring_ = false;                   // see ring_note.h
+  std::map<std::uint64_t, Time> excused_until_;  // stale objects that stand in for a failed store
   Counts counts_;
   bool has_restarted_ = false;  // other servers may have objects that this one lost
 };

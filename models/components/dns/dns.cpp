@@ -16,6 +16,9 @@ const ComponentRegistration<Dns> registration;
 /// Resolvers give up a longer chain of names.
 constexpr int kAliasesMax = 8;
 
+/// An address is healthy while a larger share of the checkers reach it, as in Amazon Route 53.
+constexpr double kReachedShareMin = 0.18;
+
 /// Callers keep their address, unless they are told to count timeouts or to leave it.
 ClientKeys client_keys_of_name(const ClientKeys& written) {
   return written.over(
@@ -38,6 +41,13 @@ Dns::~Dns() = default;
 
 void Dns::connect(const Directory& directory) {
   const Directory by_full_name = directory.seen_from({});
+  for (Component* const copy : by_full_name.find_all(name().substr(0, name().rfind('.')))) {
+    auto* const other = dynamic_cast<Dns*>(copy);
+    if (other != nullptr && other != this && region().options().is_place &&
+        other->region().options().is_place) {
+      other_places_.push_back(other);
+    }
+  }
   checker_ =
       std::make_unique<HealthChecker>(*hosts().front(), options_.check.rules(), std::nullopt);
   for (std::size_t index = 0; index < options_.destinations.size(); ++index) {
@@ -151,6 +161,38 @@ void Dns::fill(Record& record,
 }
 
 void Dns::on_check(Address& address, bool is_up) {
+  if (other_places_.empty()) {
+    set_health(address, is_up);
+    return;
+  }
+  const Endpoint& server = *address.server;
+  count_vote(server, *this, is_up);
+  if (std::exchange(address.is_reached, is_up) != is_up) {
+    for (Dns* const other : other_places_) {
+      region().notify(other->region(), Duration::zero(), [=, this, &server] {
+        other->count_vote(server, *this, is_up);
+      });
+    }
+  }
+}
+
+void Dns::count_vote(const Endpoint& server, const Dns& checker, bool is_up) {
+  std::set<const Dns*>& missing = missed_by_[&server];
+  if (is_up) {
+    missing.erase(&checker);
+  } else {
+    missing.insert(&checker);
+  }
+  const double reached =
+      1 - static_cast<double>(missing.size()) / static_cast<double>(other_places_.size() + 1);
+  for (Address& address : addresses_) {
+    if (address.server == &server) {
+      set_health(address, reached > kReachedShareMin);
+    }
+  }
+}
+
+void Dns::set_health(Address& address, bool is_up) {
   if (address.is_up == is_up || !address.is_member) {
     return;
   }

@@ -4,7 +4,8 @@
 #include <deque>    // deque
 #include <map>      // map
 #include <memory>   // unique_ptr
-#include <string>   // string
+#include <set>
+#include <string>  // string
 #include <unordered_map>
 #include <vector>  // vector
 
@@ -19,7 +20,8 @@ namespace napkin::components {
 /// A name with addresses in several regions. Callers send their requests straight to the address
 /// that their resolver has cached.
 ///
-/// The name server is in no data centre. It checks the addresses from where its callers are. A
+/// The name server is in no data centre. It checks the addresses from where its callers are. The
+/// copies in the places of users share their results, so the loss of one line moves nobody. A
 /// resolver keeps its answer for the time to live, so a caller goes on calling a dead address until
 /// this time is over. A lookup takes no time.
 class Dns final : public WithClients<> {
@@ -76,9 +78,10 @@ class Dns final : public WithClients<> {
     Endpoint* server = nullptr;  ///< null: the component is another name, as in a CNAME
     std::size_t destination = 0;
     double distance = 0;
-    double weight = 1;      ///< its share of the weight of its destination
-    bool is_up = true;      ///< by its health checks
-    bool is_member = true;  ///< false: its instance was removed
+    double weight = 1;       ///< its share of the weight of its destination
+    bool is_up = true;       ///< by its health checks
+    bool is_member = true;   ///< false: its instance was removed
+    bool is_reached = true;  ///< by the checks of this copy
   };
 
   struct Resolver {
@@ -114,6 +117,8 @@ class Dns final : public WithClients<> {
   [[nodiscard]] bool fails_open(const Record& record) const;
   [[nodiscard]] std::ptrdiff_t open_records() const;
   void on_check(Address& address, bool is_up);
+  void count_vote(const Endpoint& server, const Dns& checker, bool is_up);
+  void set_health(Address& address, bool is_up);
 
   Options options_;
   RandomStream random_;
@@ -124,6 +129,8 @@ class Dns final : public WithClients<> {
   std::map<std::vector<std::size_t>, Record> records_;  // by their destinations
   std::map<OperationId, Record*> record_of_;
   std::unique_ptr<HealthChecker> checker_;
+  std::vector<Dns*> other_places_;
+  std::unordered_map<const Endpoint*, std::set<const Dns*>> missed_by_;  // never iterated
   std::int64_t lookups_ = 0;
   bool has_distant_callers_ = false;
   bool has_loop_ = false;

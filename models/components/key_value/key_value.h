@@ -29,7 +29,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
  public:
   static constexpr std::string_view kKind = "key_value";
   static constexpr std::string_view kSynonyms =
-      "dynamodb dynamo scylla scylladb riak mongodb mongo couchbase nosql kv key-value keyvalue "
+      "dynamodb dynamo scylla scylladb riak couchbase nosql kv key-value keyvalue "
       "hbase bigtable";
   static constexpr bool kSpansRegions = true;
   static constexpr std::int64_t kNodesMax = kKeyValueNodesMax;

@@ -162,6 +162,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
                                         const Gather& answers,
                                         Quorum quorum);
   [[nodiscard]] Quorum quorum_of(QuorumSize size, std::span<const algorithms::NodeId> owners) const;
+  [[nodiscard]] bool can_reach_write_quorum(std::uint64_t key) const;
   [[nodiscard]] bool is_near(algorithms::NodeId node) const;
 
   // Messages of other nodes.

@@ -153,6 +153,13 @@ void declare_repair(Declaration<Options>& keys) {
       .help(
           "sloppy: if an owner is down, the next node on the ring keeps its copies for it and "
           "counts for r and w; the store accepts more, and promises nothing");
+  keys.choice<bool>(
+          "without_quorum", &Options::refuses_without_quorum, {{"tries", false}, {"refuses", true}})
+      .otherwise("tries")
+      .acts_unless("quorum", {"sloppy"})
+      .help(
+          "what a coordinator does with a write if too few copies seem to be up; tries: it stores "
+          "and sends the write, and keeps hints; refuses: it does nothing");
   keys.choice<Options::Versions>("versions",
                                  &Options::versions,
                                  {{"last_writer", Options::Versions::kLastWriter},
@@ -344,7 +351,15 @@ void declare(Declaration<KeyValueOptions>& keys) {
   keys.include(&Options::host);
   keys.check(check_quorum);
   keys.check([](const Options& options, const KeyPlaces& places) {
-    check_client(options.client, {}, places);
+    check_client(options.client, {.of_balance = true}, places);
+    const std::string balance =
+        options.client ? options.client->balance.value_or("random") : "random";
+    if (balance != "random" && balance != "least_connections" &&
+        balance != "power_of_two_choices") {
+      places.error_at(options.client->node.at("balance"),
+                      "this algorithm cannot choose among the owners of a key",
+                      "write random, power_of_two_choices or least_connections");
+    }
   });
 }
 

@@ -78,6 +78,7 @@ struct KeyValueOptions {
   QuorumSize w;
   ReadFrom read_from = ReadFrom::kAll;
   std::optional<SpeculationDelay> speculate_after;  ///< nothing: never
+  bool refuses_without_quorum = false;
   bool is_sloppy = false;  ///< other nodes stand in for owners that are down
   ReadRepair read_repair = ReadRepair::kAfterAnswer;
   Promise promise = Promise::kAuto;

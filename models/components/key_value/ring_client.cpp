@@ -13,18 +13,43 @@ class KeyValue::RingClient final : public Client {
       : Client(setup),
         options_(store.options_),
         shared_(store.view_in(setup.host.region())),
-        ring_(shared_.ring) {}
+        ring_(shared_.ring),
+        compared_(owners_compared_by(store.client_keys()->balance.value_or("random"))) {}
 
  private:
   [[nodiscard]] const KeyValueRing& ring() const { return ring_.as<KeyValueRing>(); }
 
-  /// An owner of the key, if possible in the region of the host.
+  [[nodiscard]] static std::size_t owners_compared_by(const std::string& balance) {
+    return balance == "random" ? 1 : balance == "power_of_two_choices" ? 2 : SIZE_MAX;
+  }
+
+  std::int64_t& in_progress_at(const Endpoint& node) {
+    in_progress_.resize(std::max(in_progress_.size(), node.index() + 1));
+    return in_progress_[node.index()];
+  }
+
   Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) override {
+    Endpoint* const chosen = coordinator_of(request, avoid, now);
+    if (compared_ > 1) {
+      ++in_progress_at(*chosen);
+    }
+    return chosen;
+  }
+
+  void release(const Endpoint& chosen, std::optional<Duration>) override {
+    if (compared_ > 1) {
+      --in_progress_at(chosen);
+    }
+  }
+
+  /// An owner of the key, if possible in the region of the host.
+  Endpoint* coordinator_of(const Request& request, const Endpoint* avoid, Time now) {
     const KeyValueRing& known = ring();
     const std::span<const algorithms::NodeId> owners = known.owners(request.key);
     const std::size_t first = shared_.random.below(owners.size());
     Endpoint* elsewhere = nullptr;
-    for (std::size_t step = 0; step < owners.size(); ++step) {
+    Endpoint* least_busy = nullptr;
+    for (std::size_t step = 0, left = compared_; step < owners.size() && left > 0; ++step) {
       const algorithms::NodeId owner = owners[(first + step) % owners.size()];
       Endpoint& node = known.member(owner);
       if (&node == avoid || known.is_absent(owner) ||
@@ -32,9 +57,15 @@ class KeyValue::RingClient final : public Client {
         continue;
       }
       if (&node.host().region() == &host().region()) {
-        return &node;
+        const std::int64_t fewest = least_busy == nullptr ? 0 : in_progress_at(*least_busy);
+        least_busy = least_busy == nullptr || in_progress_at(node) < fewest ? &node : least_busy;
+        --left;
+      } else if (elsewhere == nullptr) {
+        elsewhere = &node;
       }
-      elsewhere = elsewhere == nullptr ? &node : elsewhere;
+    }
+    if (least_busy != nullptr) {
+      return least_busy;
     }
     if (!options_.copies.empty() || options_.is_sloppy) {
       if (Endpoint* const coordinator = coordinator_near(avoid, now)) {
@@ -87,6 +118,8 @@ class KeyValue::RingClient final : public Client {
   const Options& options_;
   View& shared_;
   Content ring_;
+  std::size_t compared_;                   // owners, by their requests in progress
+  std::vector<std::int64_t> in_progress_;  // by node
 };
 
 std::unique_ptr<Client> KeyValue::make_client(const Client::Setup& setup) {

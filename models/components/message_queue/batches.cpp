@@ -74,6 +74,9 @@ Task<void> MessageQueue::Broker::work_on(std::shared_ptr<Batch> batch, QueueWork
     if (leads_in(partition, batch->term)) {
       if (is_done) {
         acknowledge(partition, batch->consumer, delivery);
+      } else if (!batch->has_expired && keys(batch->consumer).waits_for_timeout()) {
+        const Time end = add_checked(batch->fetched, keys(batch->consumer).timeout.time);
+        host().tasks().spawn(put_back_at(end, partition, batch->term, batch->consumer, delivery));
       } else if (!batch->has_expired) {
         put_back(partition, batch->consumer, delivery);
       }

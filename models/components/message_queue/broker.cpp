@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "models/components/message_queue/consensus.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -18,7 +19,7 @@ constexpr Duration kLease = Law::kDurationMax;
 algorithms::DeliveryQueue::Options retries_of(const ConsumerKeys& keys) {
   return {.lease = kLease,
           .attempts_max = static_cast<std::uint32_t>(keys.attempts),
-          .retry_delays = {keys.retry_delay},
+          .retry_delays = {keys.pause()},
           .retries_first = true};
 }
 
@@ -56,6 +57,8 @@ MessageQueue::Broker::Broker(MessageQueue& queue, Host& host, std::uint32_t numb
   host.add_listener(*this);
 }
 
+MessageQueue::Broker::~Broker() = default;
+
 MessageQueue::Broker::Partition& MessageQueue::Broker::add_partition(std::uint32_t number) {
   std::vector<algorithms::DeliveryQueue::Options> consumers;
   for (const ConsumerKeys& keys : queue_.options_.consumers) {
@@ -79,7 +82,19 @@ void MessageQueue::Broker::start() {
   if (queue_.options_.flush_every > Duration::zero()) {
     host().run_in_background([this] { return flush_for_ever(); });
   }
-  follow(queue_.in(host().region()).first);
+  const Content& first = queue_.in(host().region()).first;
+  for (std::uint32_t number = 0; number < queue_.raft_groups_.size(); ++number) {
+    const BrokerList& brokers = first.as<QueueState>().partitions[number].brokers;
+    if (has_broker(brokers, number_)) {
+      Partition& partition = add_partition(number);
+      partition.brokers = brokers;
+      partition.consensus =
+          raft_members_.emplace_back(std::make_unique<Consensus>(*this, partition)).get();
+    }
+  }
+  if (!queue_.options_.uses_raft()) {
+    follow(first);
+  }
   if (queue_.elects()) {
     start_heartbeats();
   }
@@ -87,6 +102,21 @@ void MessageQueue::Broker::start() {
 
 void MessageQueue::Broker::start_heartbeats() {
   host().run_in_background([this] { return send_heartbeats(); });
+}
+
+Reply MessageQueue::Broker::redirection(std::uint32_t partition) const {
+  if (queue_.options_.uses_raft()) {
+    return partitions_.at(partition).consensus->redirection();
+  }
+  return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
+          .is_redirect = true,
+          .content = decisions_};
+}
+
+void MessageQueue::Broker::share_progress(Partition& partition) {
+  if (partition.consensus != nullptr) {
+    partition.consensus->share_progress();
+  }
 }
 
 Task<Reply> MessageQueue::Broker::handle(const Request& request, Packet& packet) {
@@ -100,7 +130,7 @@ void MessageQueue::Broker::on_unheard(const Receipt& receipt) {
 
 Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Packet& packet) {
   if (led(queue_.partition_of(request.key)) == nullptr) {
-    co_return redirection();
+    co_return redirection(queue_.partition_of(request.key));
   }
   packet.reply_early(Reply{});
   EarlyReply early(queue_.book_);
@@ -115,7 +145,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   const Options& options = queue_.options_;
   Partition* const found = led(queue_.partition_of(request.key));
   if (found == nullptr) {
-    co_return redirection();
+    co_return redirection(queue_.partition_of(request.key));
   }
   Partition& partition = *found;
   const Duration cost = options.publish.sample_duration(costs_);
@@ -123,13 +153,13 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  if (options.flush_every == Duration::zero() && host().disk() != nullptr) {
+  if (options.flush_every == Duration::zero() && host().disk() != nullptr && !options.uses_raft()) {
     const Time since = host().kernel().now();
     co_await host().write_durably(request.bytes);  // before a consumer can have it
     host().note(request.trace, TimeCause::kWaiting, since);
   }
   if (!partition.followers) {
-    co_return redirection();
+    co_return redirection(queue_.partition_of(request.key));
   }
   expire(partition);
   if (partition.log.length() >= static_cast<std::size_t>(options.length)) {
@@ -137,6 +167,9 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
       co_return Reply::failed(Status::kOverloaded);
     }
     partition.log.drop_oldest(host().kernel().now());
+  }
+  if (partition.consensus != nullptr) {
+    co_return co_await partition.consensus->publish(request, packet);
   }
   const std::optional<Message> message = store(partition, request);
   if (!message) {
@@ -155,14 +188,22 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   co_return Reply{.value = end - 1};
 }
 
+Message MessageQueue::Broker::message_of(const Request& request) const {
+  Message message{.request = request, .published = host().kernel().now()};
+  if (request.content.holds<RequestNumber>()) {
+    message.number = request.content.as<RequestNumber>().value;
+  }
+  message.request.content = Content();
+  message.request.trace = TraceRef{};  // the trace ends with the reply
+  message.request.deadline = kTimeMax;
+  return message;
+}
+
 /// Appends a message, unless it is known. Nothing if there are not enough replicas.
 std::optional<Message> MessageQueue::Broker::store(Partition& partition, const Request& request) {
   const Options& options = queue_.options_;
   const Time now = host().kernel().now();
-  Message message{.request = request, .published = now};
-  if (request.content.holds<RequestNumber>()) {
-    message.number = request.content.as<RequestNumber>().value;
-  }
+  Message message = message_of(request);
   if (options.idempotent && partition.log.has_number(message.number, now)) {
     return partition.log.find(message.number).value_or(message);
   }
@@ -173,9 +214,6 @@ std::optional<Message> MessageQueue::Broker::store(Partition& partition, const R
     ++counts_.unreplicated;
     return std::nullopt;
   }
-  message.request.content = Content();
-  message.request.trace = TraceRef{};  // the trace ends with the reply
-  message.request.deadline = kTimeMax;
   queue_.book_.open(partition.number, partition.log.terms().starts().back().epoch, message);
   partition.log.append(message);
   ++counts_.published;

@@ -21,10 +21,11 @@ namespace napkin::components {
 /// It knows only its own state and the messages that it received. The control group decides which
 /// broker leads a partition, see QueueControl. Followers fetch the log from the leader. With
 /// `acknowledge: all`, a publisher gets its reply when all in-sync replicas have the message.
-/// Consumers get a message at that time, regardless of `acknowledge`.
+/// Consumers get a message at that time, regardless of `acknowledge`. With Raft, see Consensus.
 class MessageQueue::Broker final : public Endpoint, private HostListener {
  public:
   Broker(MessageQueue& queue, Host& host, std::uint32_t number);
+  ~Broker() override;
 
   void connect(const Directory& directory);
   /// Starts the background processes.
@@ -77,6 +78,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
  private:
   using Term = std::uint64_t;
+  class Consensus;
 
   /// Its copy of a partition.
   struct Partition {
@@ -90,9 +92,12 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
     Term term = 0;       // the latest one that it knows
     BrokerList brokers;  // with a copy; without this broker, the log is out of use
 
+    Consensus* consensus = nullptr;  // null without Raft
+
     // In memory.
-    std::uint64_t version = 0;  // of the latest decision that it knows
-    BrokerList in_sync;         // by that decision
+    PartitionLog::Offset high_watermark = 0;  // the last one that it has heard of
+    std::uint64_t version = 0;                // of the latest decision that it knows
+    BrokerList in_sync;                       // by that decision
     std::uint32_t leader = kNoBroker;
     std::uint64_t role = 0;                  // rises whenever it stops leading or following
     std::vector<std::int64_t> active;        // delivery processes, by consumer
@@ -133,11 +138,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   // Messages.
   /// Rejects a message for another broker, and names the leaders that it knows. After a restart, it
   /// refuses all messages until the control group has answered.
-  [[nodiscard]] Reply redirection() const {
-    return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
-            .is_redirect = true,
-            .content = decisions_};
-  }
+  [[nodiscard]] Reply redirection(std::uint32_t partition) const;
 
   [[nodiscard]] Task<Reply> publish(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> publish_unconfirmed(const Request& request, Packet& packet);
@@ -146,6 +147,10 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
                                               PartitionLog::Offset end,
                                               Time deadline);
   void expire(Partition& partition);
+  /// The message of a request, without an id.
+  [[nodiscard]] Message message_of(const Request& request) const;
+  /// Consumers have finished messages of the partition.
+  static void share_progress(Partition& partition);
   // Deliveries, see deliveries.cpp.
   using Outcome = WorkerClient::Outcome;
 
@@ -170,6 +175,11 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
                    const PartitionLog::Delivery& delivery);
   /// The message returns after `retry_delay`, or becomes a dead letter.
   void put_back(Partition& partition, std::size_t consumer, const PartitionLog::Delivery& delivery);
+  Task<void> put_back_at(Time time,
+                         Partition& partition,
+                         Term term,
+                         std::size_t consumer,
+                         PartitionLog::Delivery delivery);
   Task<void> wake_later(Partition& partition, std::size_t consumer);
   Task<void> flush_for_ever();
 
@@ -206,6 +216,8 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
+  [[nodiscard]] Task<void> open_after(Duration delay);
+  void open();
 
   MessageQueue& queue_;
   std::uint32_t number_;
@@ -218,6 +230,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   std::vector<std::unique_ptr<WorkerClient>> pulls_;  // by consumer; null if the broker calls it
   std::vector<Duration> timeouts_;                    // by consumer
   std::map<std::uint32_t, Partition> partitions_;     // by number; none is ever removed
+  std::vector<std::unique_ptr<Consensus>> raft_members_;
   std::uint64_t starts_ = 0;
   Content decisions_;  // the latest ones of the control group
   Counts counts_;

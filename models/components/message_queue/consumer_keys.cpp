@@ -25,9 +25,11 @@ void declare(Declaration<ConsumerKeys>& keys) {
       .at_most(1000000)
       .otherwise("5")
       .help("maximum deliveries of a message; after that it is a dead letter");
-  keys.duration("retry_delay", &ConsumerKeys::retry_delay)
+  keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
       .otherwise("1s")
-      .help("pause before a failed message is delivered again");
+      .help(
+          "pause before a failed message is delivered again; timeout: it returns when the timeout "
+          "of its delivery ends, as with a visibility timeout");
   keys.bytes("bytes", &ConsumerKeys::bytes)
       .at_most("4095MiB")
       .otherwise("200B")

@@ -4,6 +4,7 @@
 
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/delivery_trace.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -88,10 +89,15 @@ Task<void> MessageQueue::Broker::deliver(Partition& partition,
   for (std::int64_t number = 1;; ++number) {
     auto worker = std::make_unique<QueueWorker>(workers(consumer));
     Outcome outcome = Outcome::kNotTaken;
+    Time returns{0};  // if the attempt fails
+
     while (outcome == Outcome::kNotTaken) {
       co_await take(*worker, consumer, delivery.tried);
       const bool is_done = leads_in(partition, term) && !partition.log.is_open(consumer, delivery);
       outcome = Outcome::kDone;
+      returns = options.waits_for_timeout()
+                    ? add_checked(host().kernel().now(), timeouts_[consumer])
+                    : Time{0};
       if (!is_done) {
         outcome = co_await attempt(partition, term, consumer, delivery, *worker);
       }
@@ -108,17 +114,22 @@ Task<void> MessageQueue::Broker::deliver(Partition& partition,
       acknowledge(partition, consumer, delivery);
       co_return;
     }
+    if (!options.in_order && returns > now) {
+      host().tasks().spawn(put_back_at(returns, partition, term, consumer, delivery));
+      co_return;
+    }
     if (!options.in_order) {
       put_back(partition, consumer, delivery);
       co_return;
     }
     if (number >= options.attempts) {
       partition.log.bury(consumer, delivery, now);
+      share_progress(partition);
       ++counts_.dead;
       record_decision(host().region(), DecisionType::kDeadLetter, host());
       co_return;
     }
-    const Time again = add_checked(now, options.retry_delay);
+    const Time again = std::max(returns, add_checked(now, options.pause()));
     do {  // a late acknowledgement ends the wait
       co_await partition.acknowledged.wait(host().tasks(), again);
     } while (host().kernel().now() < again && leads_in(partition, term) &&
@@ -133,8 +144,20 @@ void MessageQueue::Broker::put_back(Partition& partition,
     host().tasks().spawn(wake_later(partition, consumer));
   } else {
     ++counts_.dead;
+    share_progress(partition);
     queue_.late_batches_[consumer].on_done(1);
     record_decision(host().region(), DecisionType::kDeadLetter, host());
+  }
+}
+
+Task<void> MessageQueue::Broker::put_back_at(Time time,
+                                             Partition& partition,
+                                             Term term,
+                                             std::size_t consumer,
+                                             PartitionLog::Delivery delivery) {
+  co_await host().sleep(std::max(time - host().kernel().now(), Duration::zero()));
+  if (leads_in(partition, term)) {
+    put_back(partition, consumer, delivery);
   }
 }
 
@@ -143,6 +166,7 @@ void MessageQueue::Broker::acknowledge(Partition& partition,
                                        const PartitionLog::Delivery& delivery) {
   if (partition.log.acknowledge(consumer, delivery, host().kernel().now())) {
     ++counts_.delivered;
+    share_progress(partition);
     queue_.late_batches_[consumer].on_done(1);
   }
 }
@@ -210,6 +234,9 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   if (result == Outcome::kNotTaken) {
     queue_.book_.unsent(partition.number, delivery.message, consumer, is_duplicate);
   } else {
+    if (result != Outcome::kDone) {
+      note_path(host(), "handler_failed");
+    }
     const Status failure = result == Outcome::kLate ? Status::kTimeout : Status::kUnavailable;
     trace.end(request.operation, result == Outcome::kDone ? Status::kOk : failure);
   }
@@ -219,7 +246,7 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
 
 Task<void> MessageQueue::Broker::wake_later(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
-  co_await host().sleep(keys(consumer).retry_delay);
+  co_await host().sleep(keys(consumer).pause());
   if (leads_in(partition, term)) {
     wake(partition, consumer);
   }

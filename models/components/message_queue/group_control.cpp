@@ -39,6 +39,11 @@ void declare(Declaration<GroupKeys>& keys) {
                          {"sticky", Strategy::kSticky}})
       .otherwise("range")
       .help("how partitions are assigned; sticky: members keep theirs if possible");
+  keys.boolean("static_members", &GroupKeys::has_static_members)
+      .otherwise("true")
+      .help(
+          "a member that restarts gets its partitions back; false: it is a new member, and the "
+          "group waits for the session of the old one");
   keys.duration("max_poll_interval", &GroupKeys::max_poll_interval)
       .at_least("1ms")
       .help(

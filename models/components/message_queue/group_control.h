@@ -22,6 +22,7 @@ struct GroupKeys {
   algorithms::ConsumerGroup::Strategy assign = algorithms::ConsumerGroup::Strategy::kRange;
   std::optional<Duration> max_poll_interval{};
   std::optional<std::int64_t> max_poll_records{};
+  bool has_static_members = true;
 
   /// True if a member takes its messages in batches.
   [[nodiscard]] bool polls() const { return max_poll_interval || max_poll_records; }
@@ -78,9 +79,9 @@ struct GroupRecord {
 /// Coordinates the consumer groups of a queue, as a topic of its control group.
 ///
 /// If a member joins, leaves or is silent, the partitions are assigned again. All members stop
-/// reading first, and none of them reads until the last one has stopped. A member that restarts
-/// within its session timeout gets its partitions back, and the others go on. Source: eager
-/// rebalancing and static members (KIP-345) of Kafka.
+/// reading first, and none of them reads until the last one has stopped. A static member that
+/// restarts within its session timeout gets its partitions back, and the others go on. Source:
+/// eager rebalancing and static members (KIP-345) of Kafka.
 ///
 /// The members, and which of them read, are in the log of the control group. Only its leader knows
 /// the heartbeats, so a new leader counts the silence from its own election.

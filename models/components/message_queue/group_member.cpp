@@ -45,6 +45,11 @@ const ConsumerKeys& MessageQueue::Member::keys() const {
   return queue_.options_.consumers[consumer_];
 }
 
+void MessageQueue::Member::host_crashed(DiskFate) {
+  constexpr std::uint64_t kIdsOfOneStart = std::uint64_t{1} << 40U;
+  id_ += keys().group->has_static_members ? 0 : kIdsOfOneStart;
+}
+
 /// Runs from each start of the host until its next crash.
 Task<void> MessageQueue::Member::take_part() {
   generation_ = 0;
@@ -237,6 +242,9 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     trace.end(request.operation, reply.status);
+    if (!is_answer(reply.status)) {
+      host().region().decisions().add_path(&queue_, "handler_failed");
+    }
     if (is_answer(reply.status) || attempt == keys().attempts) {
       positions_[partition].dead += is_answer(reply.status) ? 0 : 1;
       if (!has_left_) {  // else another member will do it again
@@ -244,7 +252,9 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
       }
       co_return true;
     }
-    co_await host().sleep(keys().retry_delay);
+    const Duration left = keys().timeout.time - (host().kernel().now() - began);
+    co_await host().sleep(keys().waits_for_timeout() ? std::max(left, Duration::zero())
+                                                     : keys().pause());
   }
   co_return false;
 }
@@ -349,46 +359,6 @@ Task<void> MessageQueue::watch_instances(std::uint32_t control_host) {
   while (true) {
     co_await control_->host(control_host).host().sleep(kPeriod);
     add_members();
-  }
-}
-
-void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
-  Component::report_warnings(warnings);
-  if (options_.has_provider) {
-    warnings.push_back(control_->assumption());
-  }
-  std::int64_t unreplicated = 0;
-  for (const auto& broker : brokers_) {
-    unreplicated += broker->counts().unreplicated;
-  }
-  if (unreplicated > 0) {
-    warnings.push_back(
-        fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
-                    "sync than in_sync_min ({})",
-                    name(),
-                    unreplicated,
-                    options_.in_sync_min));
-  }
-  if (!order_.is_done) {
-    warnings.push_back(fmt::format(
-        "the added or removed brokers of {} have not taken over by the end of the run", name()));
-  }
-  for (std::size_t consumer = 0; consumer < has_members_.size(); ++consumer) {
-    const ConsumerKeys& keys = options_.consumers[consumer];
-    if (keys.has_group() && !has_members(consumer)) {
-      warnings.push_back(
-          fmt::format("{}: group has no effect, because {} is not a service of the same region",
-                      name(),
-                      keys.call.component));
-    }
-    if (const auto late =
-            late_batches_[consumer].warning(keys.call.text(),
-                                            keys.batch_time().value_or(Duration::zero()),
-                                            keys.group ? "max_poll_interval" : "timeout",
-                                            keys.group ? "max_poll_records" : "batch",
-                                            book_.duplicated() > 0)) {
-      warnings.push_back(*late);
-    }
   }
 }
 

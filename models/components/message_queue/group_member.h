@@ -93,7 +93,7 @@ class MessageQueue::Member final : private HostListener {
 
   [[nodiscard]] bool polls() const { return keys().group->polls(); }
 
-  void host_crashed(DiskFate) override {}
+  void host_crashed(DiskFate) override;
 
   void host_restarted() override {}
 

@@ -10,11 +10,12 @@ LeaderView& MessageQueue::LeaderClient::leaders() {
 }
 
 std::uint32_t MessageQueue::LeaderClient::broker_for(std::uint32_t partition) {
-  if (!queue_.elects()) {
+  if (!leaders_change()) {
     return partition % queue_.layout_.brokers;
   }
   advance(now());
-  return leaders().choose(partition, static_cast<std::uint32_t>(queue_.brokers_.size()), now());
+  return leaders().choose(
+      partition, queue_.elects() ? static_cast<std::uint32_t>(queue_.brokers_.size()) : 0, now());
 }
 
 Endpoint* MessageQueue::LeaderClient::choose(const Request& request, const Endpoint*, Time) {
@@ -23,14 +24,14 @@ Endpoint* MessageQueue::LeaderClient::choose(const Request& request, const Endpo
 
 /// The partition may have moved, and then one more broker must name its place.
 std::size_t MessageQueue::LeaderClient::choices(const Request&) const {
-  return queue_.elects() ? queue_.layout_.replicas + 1 : 1;
+  return leaders_change() ? queue_.layout_.replicas + 1 : 1;
 }
 
 void MessageQueue::LeaderClient::learn(const Endpoint& server,
                                        const Reply& reply,
                                        Duration latency,
                                        Time now) {
-  if (queue_.elects()) {
+  if (leaders_change()) {
     leaders().on_outcome(static_cast<std::uint32_t>(server.index()), reply, latency, now);
   }
 }
@@ -42,7 +43,9 @@ std::unique_ptr<Client> MessageQueue::make_client(const Client::Setup& setup) {
 /// Any partition may have a copy on each lost broker.
 bool MessageQueue::outlives(const HostLoss& loss) const {
   const auto lost = static_cast<std::int64_t>(loss.count_of(endpoints()));
-  return options_.replicas - lost >= options_.in_sync_min && callers_evade(loss) &&
+  const std::int64_t needed =
+      options_.uses_raft() ? options_.replicas / 2 + 1 : options_.in_sync_min;
+  return options_.replicas - lost >= needed && callers_evade(loss) &&
          (!control_ || control_->outlives(loss));
 }
 

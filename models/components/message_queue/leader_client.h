@@ -27,6 +27,10 @@ class MessageQueue::LeaderClient final : public Client {
 
   [[nodiscard]] LeaderView& leaders();
 
+  [[nodiscard]] bool leaders_change() const {
+    return queue_.elects() || queue_.options_.uses_raft();
+  }
+
   MessageQueue& queue_;
   std::optional<LeaderView> leaders_;  // made in the region that chooses
 };

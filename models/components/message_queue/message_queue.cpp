@@ -46,8 +46,11 @@ Profile MessageQueue::profile(const Options& options) {
   const auto copies = static_cast<double>(options.replicas - 1);  // besides the leader
   Profile profile = options.host.profile("brokers", options.brokers);
   const bool has_groups = std::ranges::any_of(options.consumers, &ConsumerKeys::has_group);
-  if (copies > 0 || has_groups) {
+  if ((copies > 0 && !options.by_raft) || has_groups) {
     profile.instance_steps.front().roles = ControlGroup::roles();
+  }
+  if (options.uses_raft()) {
+    profile.instance_steps.front().roles.emplace_back("leader");
   }
   profile.instances = "nodes";
   Profile::Operation publish{.name = "publish",
@@ -129,7 +132,9 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
     group_operations_.emplace(context.world.operations());
     add_control();
   }
-  if (layout_.replicas > 1) {
+  if (options_.uses_raft()) {
+    raft_groups_.assign(layout_.partitions, std::vector<Endpoint*>(layout_.replicas));
+  } else if (layout_.replicas > 1) {
     add_elections(in(region()).first);
   }
 }
@@ -187,10 +192,15 @@ void MessageQueue::add_elections(const Content& first) {
 /// A queue without replicas needs elections only from its first change on. They continue with the
 /// terms that the brokers have counted for themselves.
 std::int64_t MessageQueue::resize(std::int64_t by) {
+  if (options_.uses_raft()) {
+    has_refused_resize_ = true;
+    return 0;
+  }
   const std::int64_t before = order_.brokers;
   const std::int64_t after =
       within_limit(*hosts().front(),
-                   std::max(std::min(before + by, options_.partitions), options_.replicas),
+                   std::max(std::min(before + by, std::max(options_.partitions, options_.brokers)),
+                            options_.replicas),
                    kBrokersMax,
                    "a queue has at most 1,000 brokers; write larger ones");
   if (after == before) {
@@ -255,10 +265,16 @@ std::uint32_t MessageQueue::partition_of(std::uint64_t key) const {
 }
 
 /// `mail.control[1]` is a host of the control group, and `mail.control.leader` its leader.
+/// `mail.leader` is the latest leader of the first partition.
 std::vector<Host*> MessageQueue::find_hosts(const Address& address) const {
   const std::span steps(address.steps());
   if (steps.size() > depth() + 1 && steps[depth() + 1].name == "control") {
     return control_ ? control_->find_hosts(steps.subspan(depth() + 1)) : std::vector<Host*>{};
+  }
+  if (steps.size() > depth() + 1 && steps[depth() + 1].name == "leader") {
+    const BrokerList copies = layout_.brokers_of(0);
+    const auto term = [this](std::uint32_t broker) { return brokers_[broker]->term_of(0); };
+    return {&brokers_[*std::ranges::max_element(copies, {}, term)]->host()};
   }
   return Component::find_hosts(address);
 }
@@ -274,116 +290,6 @@ void MessageQueue::restart_statistics() {
 void MessageQueue::restart_peaks() {
   Component::restart_peaks();
   book_.restart_peaks(kernel().now());
-}
-
-std::string MessageQueue::layout() const {
-  const std::string copies =
-      layout_.replicas > 1 ? fmt::format(" x {}", layout_.replicas) : std::string();
-  return fmt::format("{} partitions{} on {} brokers", layout_.partitions, copies, order_.brokers);
-}
-
-std::vector<Backlog> MessageQueue::backlogs() const {
-  Backlog backlog;
-  backlog.name = name();
-  for (const auto& broker : brokers_) {
-    for (const OperationCounts& requests : broker->Endpoint::counts()) {
-      backlog.turned_away += requests.by_status[static_cast<std::size_t>(Status::kOverloaded)];
-    }
-    backlog.arrived += broker->counts().published;
-  }
-  backlog.waiting = options_.consumers.empty() ? 0 : book_.waiting();  // stored, and not owed
-  // A group commits only now and then, and a message that it has handled is no backlog.
-  if (!is_spread_ && !members_.empty()) {
-    std::int64_t owed = 0;
-    for (std::size_t consumer = 0; consumer < options_.consumers.size(); ++consumer) {
-      owed += recorders()[consumer]->in_flight();
-    }
-    backlog.waiting = std::min(backlog.waiting, owed);
-  }
-  backlog.done = backlog.arrived - backlog.waiting - (book_.lost() - book_.unstored());
-  backlog.turned_away += book_.lost();
-  backlog.arrived += backlog.turned_away;
-  return {backlog};
-}
-
-void MessageQueue::audit(std::vector<AuditLine>& lines) const {
-  lines.push_back(
-      {.name = fmt::format("messages of {} are conserved", name()), .ok = book_.balances()});
-}
-
-void declare(Measures<MessageQueue>& measures) {
-  using Broker = MessageQueue::Broker;
-  declare_copies(measures);
-  const auto counted = [](std::int64_t Broker::Counts::* count) {
-    return [count](const MessageQueue& queue, std::size_t broker) {
-      return Reading(queue.brokers_[broker]->counts().*count);
-    };
-  };
-  const auto lag = [](const MessageQueue& queue) {
-    return Reading(queue.book_.lag(queue.kernel().now()));
-  };
-  measures.highest("lag", "", lag)
-      .unit(QuantityKind::kDuration)
-      .of_run()
-      .direction(Direction::kLowerIsBetter)
-      .over_time([](const MessageQueue& queue) {
-        return Reading(queue.book_.oldest(queue.kernel().now()).count());
-      })
-      .help("the longest time that a message waited until all consumers were done with it");
-  measures
-      .highest("queue_max",
-               "messages",
-               [](const MessageQueue& queue) { return Reading(queue.book_.longest()); })
-      .of_run();
-  measures
-      .level("length",
-             "messages",
-             [](const MessageQueue& queue, std::size_t broker) {
-               return Reading(static_cast<std::int64_t>(queue.brokers_[broker]->length()));
-             })
-      .over_time()
-      .rule(LevelRule::kBacklog)
-      .help("messages that not all consumers are done with");
-  measures
-      .level("stored",
-             "",
-             [](const MessageQueue& queue) {
-               return Reading(queue.book_.bytes() * queue.options_.replicas);
-             })
-      .unit(QuantityKind::kBytes)
-      .help("bytes that a store holds, with all copies");
-  const auto lost = [](const MessageQueue& queue) { return Reading(queue.book_.lost()); };
-  measures.total("lost", "messages", lost)
-      .of_run()
-      .direction(Direction::kLowerIsBetter)
-      .help("items that were accepted and are gone");
-  measures.total("dead", "messages", counted(&Broker::Counts::dead))
-      .of_run()
-      .direction(Direction::kLowerIsBetter)
-      .help("messages given up after their last attempt");
-  const auto again = [](const MessageQueue& queue) { return Reading(queue.book_.duplicated()); };
-  measures.total("duplicated", "messages", again)
-      .of_run()
-      .direction(Direction::kLowerIsBetter)
-      .help("deliveries of a message after the first one");
-  const auto grouped = [](std::int64_t GroupRecord::* count) {
-    return [count](const MessageQueue& queue) { return Reading(queue.group_record_.*count); };
-  };
-  measures.total("rebalances", "", grouped(&GroupRecord::rebalances))
-      .of_run(0)
-      .help("assignments of partitions to the members of consumer groups");
-  measures.level("idle", "members", grouped(&GroupRecord::idle))
-      .of_run(0)
-      .help("members of consumer groups that have no partition");
-  measures.total("published", "messages", counted(&Broker::Counts::published))
-      .help("messages that were accepted");
-  measures.total("delivered", "messages", counted(&Broker::Counts::delivered))
-      .help("messages that a consumer has worked on");
-}
-
-std::vector<Safeguard> MessageQueue::safeguards() const {
-  const bool helps = options_.replicas > 1 && options_.acknowledge != Acknowledge::kAll;
-  return {{Safeguard::Against::kLostWrites, helps ? "acknowledge=all" : ""}};
 }
 
 }  // namespace napkin::components

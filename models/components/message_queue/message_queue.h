@@ -30,7 +30,8 @@ struct ConsumerKeys {
   std::int64_t workers = 1;
   bool in_order = true;
   std::int64_t attempts = 1;
-  Duration retry_delay{0};
+  Duration retry_delay{0};  ///< kNever: see waits_for_timeout()
+
   std::int64_t bytes = 0;
   CallTimeout timeout;
   std::optional<GroupKeys> group;
@@ -43,6 +44,14 @@ struct ConsumerKeys {
   }
 
   [[nodiscard]] bool has_group() const { return group.has_value(); }
+
+  /// True if a failed message returns only at the end of its timeout.
+  [[nodiscard]] bool waits_for_timeout() const { return retry_delay == kNever; }
+
+  /// The pause after an attempt has failed or has reached its timeout.
+  [[nodiscard]] Duration pause() const {
+    return waits_for_timeout() ? Duration::zero() : retry_delay;
+  }
 };
 
 void declare(Declaration<ConsumerKeys>& keys);
@@ -73,7 +82,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
  public:
   static constexpr std::string_view kKind = "queue";
   static constexpr std::string_view kSynonyms =
-      "rabbitmq sqs pubsub pulsar nats kinesis activemq broker message_queue topic stream";
+      "pubsub pulsar kinesis activemq broker message_queue topic stream";
   static constexpr bool kSpansRegions = true;
   static constexpr std::int64_t kBrokersMax = 1000;
 
@@ -86,10 +95,15 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::int64_t brokers = 1;
     std::int64_t partitions = 1;
     std::int64_t replicas = 1;  ///< of each partition, including the leader
+    bool by_raft = false;
     Acknowledge acknowledge = Acknowledge::kAll;
     std::int64_t in_sync_min = 1;
     Duration lag_max{0};
     Duration fail_over_after{0};
+    double election_jitter = 0;
+    std::optional<Duration> heartbeat_every;
+    std::optional<Law> after_crash;
+    Law restart_takes;
     std::optional<Duration> return_leaders_every;
     std::optional<bool> has_provider;  ///< which runs its control group
     bool idempotent = false;
@@ -99,11 +113,17 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     WhenFull when_full = WhenFull::kReject;
     std::optional<Duration> retention;
     Duration flush_every{0};
+    bool has_page_cache = false;
     std::optional<DiskOptions> disk;  ///< without one, a flush takes no time
     Law publish;
     Law deliver;
     std::vector<ConsumerKeys> consumers;
     HostKeys host;
+
+    [[nodiscard]] bool uses_raft() const { return by_raft && replicas > 1; }
+
+    /// A further broker would hold no copy.
+    [[nodiscard]] std::int64_t useful_brokers() const { return partitions + replicas - 1; }
   };
 
   [[nodiscard]] static Profile profile(const Options& options);
@@ -168,7 +188,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
 
   [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
 
-  /// False while each partition is bound to one broker.
+  /// True if the control group chooses the leaders.
   [[nodiscard]] bool elects() const { return !elections_.empty(); }
 
   void add_region(Region& region);
@@ -197,7 +217,9 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   MessageBook book_;
   std::vector<InRegion> regions_;  // by number
   std::vector<std::unique_ptr<Broker>> brokers_;
-  std::vector<Endpoint*> ports_;  // of the brokers, for messages between them
+  std::vector<Endpoint*> ports_;                     // of the brokers, for messages between them
+  std::vector<std::vector<Endpoint*>> raft_groups_;  // by partition; none without Raft
+  bool has_refused_resize_ = false;
   QueueOrder order_;
   std::unique_ptr<ControlGroup> control_;  // null without elections and consumer groups
   std::vector<std::unique_ptr<QueueControl>> elections_;  // by control host, or none

@@ -1,9 +1,65 @@
+#include "models/common/control/election_timing.h"
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/message_queue.h"
 
 namespace napkin::components {
 
 namespace {
+
+void declare_raft(Declaration<MessageQueue::Options>& keys) {
+  using Options = MessageQueue::Options;
+  keys.choice<bool>("replication", &Options::by_raft, {{"in_sync", false}, {"raft", true}})
+      .otherwise("in_sync")
+      .acts_unless("replicas", {"1"})
+      .help(
+          "in_sync: a message waits for all copies that keep up, and a control group chooses the "
+          "leaders; raft: it waits for most copies, which elect their leader themselves");
+  declare_election_jitter(keys, &Options::election_jitter);
+  keys.duration("heartbeat_every", &Options::heartbeat_every)
+      .at_least("1ms")
+      .acts_with("replication", {"raft"})
+      .acts_unless("replicas", {"1"})
+      .help(
+          "with raft: time between the heartbeats of a leader; default: half of the shortest "
+          "election timeout");
+  keys.law("after_crash", &Options::after_crash)
+      .acts_with("replication", {"raft"})
+      .acts_unless("replicas", {"1"})
+      .help(
+          "with raft: time until a follower starts an election if the leader's connection is "
+          "reset; default: it waits for its timeout");
+  for (const char* const key : {"in_sync_min", "lag_max", "return_leaders_every"}) {
+    keys.included(key).acts_unless("replication", {"raft"});
+  }
+  keys.check([](const Options& options, const KeyPlaces& places) {
+    if (!options.uses_raft()) {
+      return;
+    }
+    ElectionTiming{options.fail_over_after, options.election_jitter, options.heartbeat_every}.check(
+        places);
+    if (options.flush_every > Duration::zero()) {
+      places.error(
+          "flush_every", "raft flushes each message before it counts", "remove flush_every");
+    }
+  });
+}
+
+void declare_crashes(Declaration<MessageQueue::Options>& keys) {
+  using Options = MessageQueue::Options;
+  keys.duration("flush_every", &Options::flush_every)
+      .otherwise("0s")
+      .help(
+          "how often messages are flushed to disk; 0s: each message, before it is acknowledged; "
+          "promise of 0s with acknowledge: all: no accepted message is lost, unless a disk is lost "
+          "or retention ends");
+  keys.boolean("page_cache", &Options::has_page_cache)
+      .otherwise("false")
+      .acts_unless("flush_every", {"0s"})
+      .help("messages that are not flushed survive the death of the process, but not power_fails");
+  keys.law("restart_takes", &Options::restart_takes)
+      .otherwise("0s")
+      .help("time in which a restarted broker refuses calls");
+}
 
 void declare_replication(Declaration<MessageQueue::Options>& keys) {
   using Options = MessageQueue::Options;
@@ -22,14 +78,14 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .otherwise("all")
       .help(
           "when a publisher gets its reply; none: at once; leader: when the leader has the "
-          "message; all: when all in-sync replicas have it");
+          "message; all: when all in-sync replicas have it, with raft most replicas");
   keys.count("in_sync_min", &Options::in_sync_min)
       .at_least(1)
       .at_most(16)
       .otherwise("1")
-      .acts_with("acknowledge", {"all"})
       .help(
-          "with acknowledge: all: copies that must be in sync; with fewer, messages are rejected");
+          "copies that must be in sync; with fewer, consumers get no new messages, and "
+          "acknowledge: all rejects them");
   keys.duration("lag_max", &Options::lag_max)
       .more_than("0s")
       .otherwise("10s")
@@ -41,7 +97,7 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
       .help(
           "time between the first missing heartbeat of a broker and the choice of other leaders; "
           "the control group, such as NAME.control[0], receives 20 heartbeats in this time, and "
-          "decides");
+          "decides; with raft: the longest election timeout");
   keys.choice<bool>("control", &Options::has_provider, {{"provider", true}})
       .help(
           "the control group is outside all zones and regions; default: its three hosts stand "
@@ -60,7 +116,7 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
 }
 
 void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) {
-  if (options.brokers > options.partitions) {
+  if (options.brokers > options.useful_brokers()) {
     places.error("brokers", "expected at least one partition per broker");
   }
   if (options.replicas > options.brokers) {
@@ -69,10 +125,11 @@ void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) 
   if (options.in_sync_min > options.replicas) {
     places.error("in_sync_min", "expected at most the number of replicas");
   }
-  if (options.has_provider && options.replicas == 1 &&
+  if (options.has_provider && (options.replicas == 1 || options.by_raft) &&
       std::ranges::none_of(options.consumers, &ConsumerKeys::has_group)) {
-    places.error(
-        "control", "this queue needs no control group", "write replicas: 3, or remove control");
+    places.error("control",
+                 "this queue needs no control group",
+                 options.by_raft ? "remove control" : "write replicas: 3, or remove control");
   }
   if (options.return_leaders_every && options.replicas == 1) {
     places.error("return_leaders_every",
@@ -113,6 +170,7 @@ void declare(Declaration<MessageQueue::Options>& keys) {
       .otherwise("4")
       .help("number of partitions; messages with the same key stay in order");
   declare_replication(keys);
+  declare_raft(keys);
   keys.count("length", &Options::length)
       .at_least(1)
       .at_most(100000000)
@@ -127,12 +185,8 @@ void declare(Declaration<MessageQueue::Options>& keys) {
   keys.duration("retention", &Options::retention)
       .more_than("0s")
       .help("how long a message may wait; default: forever");
-  keys.duration("flush_every", &Options::flush_every)
-      .otherwise("0s")
-      .help(
-          "how often messages are flushed to disk; 0s: each message, before it is acknowledged; "
-          "promise of 0s with acknowledge: all: no accepted message is lost, unless a disk is lost "
-          "or retention ends");
+
+  declare_crashes(keys);
   keys.law("publish", &Options::publish)
       .otherwise("50us")
       .help("CPU time to accept a message; without disk, including its flush");

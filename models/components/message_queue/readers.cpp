@@ -30,7 +30,7 @@ Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
   const ReadQuestion question = request.content.as<ReadQuestion>();
   Partition* const found = led(question.partition);
   if (found == nullptr) {
-    co_return redirection();
+    co_return redirection(question.partition);
   }
   Partition& partition = *found;
   if (!accepts(partition, question.consumer, question.generation)) {
@@ -38,17 +38,19 @@ Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
   }
   const Term term = partition.term;
   const PartitionLog& log = partition.log;
-  // A new leader may not have all messages that the member has read.
+  // Without Raft, a new leader may not have all messages that the member has read.
   const PartitionLog::Offset from =
-      question.from ? log.terms().common_end(log.end(), question.terms, *question.from)
-                    : log.finished(question.consumer);
+      !question.from ? log.finished(question.consumer)
+      : partition.consensus != nullptr
+          ? std::min(*question.from, log.end())
+          : log.terms().common_end(log.end(), question.terms, *question.from);
   const Time until = add_checked(host().kernel().now(), kReadPoll);
   while (leads_in(partition, term) && partition.followers->high_watermark() <= from &&
          host().kernel().now() < until) {
     co_await partition.committed.wait(host().tasks(), until);
   }
   if (!leads_in(partition, term)) {
-    co_return redirection();
+    co_return redirection(question.partition);
   }
   expire(partition);
   const PartitionLog::Offset end = std::max(from, partition.followers->high_watermark());
@@ -70,7 +72,7 @@ Task<Reply> MessageQueue::Broker::accept_offset(const Request& request) {
   const OffsetCommit offset = request.content.as<OffsetCommit>();
   Partition* const found = led(offset.partition);
   if (found == nullptr) {
-    co_return redirection();
+    co_return redirection(offset.partition);
   }
   Partition& partition = *found;
   if (!accepts(partition, offset.consumer, offset.generation)) {
@@ -80,6 +82,7 @@ Task<Reply> MessageQueue::Broker::accept_offset(const Request& request) {
       partition.log.commit(offset.consumer, offset.next, host().kernel().now());
   counts_.delivered += done - offset.dead;
   counts_.dead += offset.dead;
+  share_progress(partition);
   queue_.late_batches_[offset.consumer].on_done(done);
   for (std::int64_t dead = 0; dead < offset.dead; ++dead) {
     record_decision(host().region(), DecisionType::kDeadLetter, host());

@@ -144,7 +144,9 @@ void MessageQueue::Broker::adopt(Partition& partition, const PartitionState& sta
 void MessageQueue::Broker::lead(Partition& partition, const PartitionState& state) {
   partition.leader = number_;
   partition.log.lead(state.term);
-  track_followers(partition, state.in_sync, partition.log.first());
+  track_followers(partition,
+                  state.in_sync,
+                  std::clamp(partition.high_watermark, partition.log.first(), partition.log.end()));
   commit(partition);
 }
 
@@ -158,7 +160,8 @@ void MessageQueue::Broker::track_followers(Partition& partition,
       number_,
       others,
       InSyncReplicas::Options{.in_sync_min = static_cast<std::size_t>(queue_.options_.in_sync_min),
-                              .lag_max = queue_.options_.lag_max},
+                              .lag_max = queue_.options_.lag_max,
+                              .holds_below_min = true},
       InSyncReplicas::Takeover{.log_end = partition.log.end(),
                                .high_watermark = committed,
                                .in_sync = std::move(in_sync)},
@@ -201,7 +204,7 @@ Task<Reply> MessageQueue::Broker::wait_for_replicas(Partition& partition,
   if (leads_in(partition, term)) {
     co_return Reply::failed(Status::kTimeout);
   }
-  Reply reply = redirection();
+  Reply reply = redirection(partition.number);
   reply.is_redirect = false;  // the next leader may have the message
   co_return reply;
 }
@@ -237,7 +240,9 @@ Task<Reply> MessageQueue::Broker::supply(const Request& request) {
   }
   PartitionLog::Piece piece = partition.log.piece(question.from, kMessagesMax);
   const std::uint32_t bytes = message_bytes(host(), piece.bytes());
-  co_return Reply{.bytes = bytes, .content = Content::of(std::move(piece))};
+  co_return Reply{.bytes = bytes,
+                  .value = partition.followers->high_watermark(),
+                  .content = Content::of(std::move(piece))};
 }
 
 /// Follows the leader of one term: compares the logs, then fetches the missing messages. A later
@@ -297,6 +302,7 @@ Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
     }
   }
   partition.log.store(piece);
+  partition.high_watermark = std::min(reply.value, partition.log.end());
   if (flushes) {
     partition.log.flush();
   }
@@ -313,6 +319,10 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
     partition.leader = kNoBroker;
     std::ranges::fill(partition.active, 0);
     std::ranges::fill(partition.generations, 0);
+    partition.high_watermark = 0;
+    if (queue_.options_.has_page_cache && host().crash_manner() == CrashManner::kProcessDies) {
+      partition.log.flush();
+    }
     partition.log.crash(disk == DiskFate::kLost);
     if (was_alone) {
       partition.log.lead(partition.term);  // no other broker has the lost messages
@@ -320,9 +330,25 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
   }
 }
 
-/// With elections, a broker learns its roles from the answer to its first heartbeat.
 void MessageQueue::Broker::host_restarted() {
-  if (!queue_.elects()) {
+  if (queue_.options_.restart_takes.mean() <= 0) {
+    open();
+    return;
+  }
+  host().set_serving(false);
+  host().tasks().spawn(open_after(queue_.options_.restart_takes.sample_duration(costs_)));
+}
+
+Task<void> MessageQueue::Broker::open_after(Duration delay) {
+  co_await host().sleep(delay);
+  open();
+  host().set_serving(true);
+  record_decision(host().region(), DecisionType::kRestarted, host());
+}
+
+/// With elections, a broker learns its roles from the answer to its first heartbeat.
+void MessageQueue::Broker::open() {
+  if (!queue_.elects() && !queue_.options_.uses_raft()) {
     for (auto& [number, partition] : partitions_) {
       lead(partition, {.term = ++partition.term});
     }

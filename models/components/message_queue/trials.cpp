@@ -20,7 +20,7 @@ std::vector<Tolerance> tolerances_of(const MessageQueue::Options& options) {
   }
   // A move changes the leader, which has the only copy of a message with `acknowledge: leader`.
   std::vector<std::string> moves;
-  if (options.acknowledge == Acknowledge::kAll || !keeps_all) {
+  if (!options.uses_raft() && (options.acknowledge == Acknowledge::kAll || !keeps_all)) {
     moves = {R"(add: {{to: "{}", nodes: 2}})", R"(remove: {{from: "{}", nodes: 1}})"};
   }
   return {{.faults = harmless_faults(), .more = moves, .promises = promises}};

@@ -5,6 +5,7 @@
 
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/net/model_path.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -56,7 +57,7 @@ Task<Reply> ObjectServer::get(const Request& request, Time awaited_until) {
   }
   Status status = Status::kNotFound;
   for (Bucket::Peer& peer : bucket_.peers) {
-    if (object || request.operation == ask_) {
+    if (object || options_.copy_takes || request.operation == ask_) {
       break;
     }
     Request question{.operation = ask_,
@@ -88,8 +89,10 @@ Task<Reply> ObjectServer::write(const Request& request) {
                  .written = now(),
                  .writer = bucket_.number()});
   for (Bucket::Peer& peer : bucket_.peers) {
-    peer.unsent[request.key] = now();
-    host().tasks().spawn(start_copy(peer, request.key));
+    const Duration delay = options_.copy_takes ? options_.copy_takes->sample_duration(random_) : 0s;
+    peer.unsent[request.key] = add_checked(now(), delay);
+    host().tasks().spawn(start_copy(peer, request.key, delay));
+    note_path(host(), "copied");
   }
   co_return Reply{};
 }
@@ -129,7 +132,10 @@ Task<bool> ObjectServer::copy(Bucket::Peer& peer, std::uint64_t key) {
   co_return reply.ok();
 }
 
-Task<void> ObjectServer::start_copy(Bucket::Peer& peer, std::uint64_t key) {
+Task<void> ObjectServer::start_copy(Bucket::Peer& peer, std::uint64_t key, Duration delay) {
+  if (delay > 0s) {
+    co_await host().sleep(delay);
+  }
   static_cast<void>(co_await copy(peer, key));
 }
 

@@ -26,7 +26,7 @@ class ObjectServer final : public Endpoint {
   Task<Reply> write(const Request& request);
   Task<Reply> ask(Bucket::Peer& peer, Request request, Time awaited_until = kTimeMax);
   Task<bool> copy(Bucket::Peer& peer, std::uint64_t key);
-  Task<void> start_copy(Bucket::Peer& peer, std::uint64_t key);
+  Task<void> start_copy(Bucket::Peer& peer, std::uint64_t key, Duration delay = 0s);
   Task<void> repeat_copies(Bucket::Peer& peer);
 
   Bucket& bucket_;

@@ -45,6 +45,10 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .more_than("0bps")
       .otherwise("800Mbps")
       .help("of each request; all requests together have no limit");
+  keys.law("copy_takes", &Options::copy_takes)
+      .help(
+          "with several regions: time until a change is copied; the others answer with what they "
+          "have meanwhile; default: it is copied at once, and a missing object is fetched");
   declare_client(keys, &Options::client);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);

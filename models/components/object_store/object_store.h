@@ -23,13 +23,14 @@ class ObjectServer;
 class ObjectStore final : public WithClients<> {
  public:
   static constexpr std::string_view kKind = "object_store";
-  static constexpr std::string_view kSynonyms = "s3 gcs blob blobs bucket minio";
+  static constexpr std::string_view kSynonyms = "gcs blob blobs bucket minio";
   static constexpr bool kSpansRegions = true;
 
   struct Options {
     std::int64_t objects = 0;
     Law bytes;
     Law latency;
+    std::optional<Law> copy_takes;
     double bandwidth = 0;  ///< bits per second of each request
     std::optional<ClientKeys> client;
   };

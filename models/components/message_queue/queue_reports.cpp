@@ -1,0 +1,166 @@
+// The measures and warnings of a queue. This code reads all brokers, but decides nothing.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "models/common/control/control_group.h"
+#include "models/components/message_queue/broker.h"
+#include "models/components/message_queue/group_member.h"
+
+namespace napkin::components {
+
+std::string MessageQueue::layout() const {
+  const std::string copies =
+      layout_.replicas > 1 ? fmt::format(" x {}", layout_.replicas) : std::string();
+  return fmt::format("{} partitions{} on {} brokers", layout_.partitions, copies, order_.brokers);
+}
+
+std::vector<Backlog> MessageQueue::backlogs() const {
+  Backlog backlog;
+  backlog.name = name();
+  for (const auto& broker : brokers_) {
+    for (const OperationCounts& requests : broker->Endpoint::counts()) {
+      backlog.turned_away += requests.by_status[static_cast<std::size_t>(Status::kOverloaded)];
+    }
+    backlog.arrived += broker->counts().published;
+  }
+  backlog.waiting = options_.consumers.empty() ? 0 : book_.waiting();  // stored, and not owed
+  // A group commits only now and then, and a message that it has handled is no backlog.
+  if (!is_spread_ && !members_.empty()) {
+    std::int64_t owed = 0;
+    for (std::size_t consumer = 0; consumer < options_.consumers.size(); ++consumer) {
+      owed += recorders()[consumer]->in_flight();
+    }
+    backlog.waiting = std::min(backlog.waiting, owed);
+  }
+  backlog.done = backlog.arrived - backlog.waiting - (book_.lost() - book_.unstored());
+  backlog.turned_away += book_.lost();
+  backlog.arrived += backlog.turned_away;
+  return {backlog};
+}
+
+void MessageQueue::audit(std::vector<AuditLine>& lines) const {
+  lines.push_back(
+      {.name = fmt::format("messages of {} are conserved", name()), .ok = book_.balances()});
+}
+
+void declare(Measures<MessageQueue>& measures) {
+  using Broker = MessageQueue::Broker;
+  declare_copies(measures);
+  const auto counted = [](std::int64_t Broker::Counts::* count) {
+    return [count](const MessageQueue& queue, std::size_t broker) {
+      return Reading(queue.brokers_[broker]->counts().*count);
+    };
+  };
+  const auto lag = [](const MessageQueue& queue) {
+    return Reading(queue.book_.lag(queue.kernel().now()));
+  };
+  measures.highest("lag", "", lag)
+      .unit(QuantityKind::kDuration)
+      .of_run()
+      .direction(Direction::kLowerIsBetter)
+      .over_time([](const MessageQueue& queue) {
+        return Reading(queue.book_.oldest(queue.kernel().now()).count());
+      })
+      .help("the longest time that a message waited until all consumers were done with it");
+  measures
+      .highest("queue_max",
+               "messages",
+               [](const MessageQueue& queue) { return Reading(queue.book_.longest()); })
+      .of_run();
+  measures
+      .level("length",
+             "messages",
+             [](const MessageQueue& queue, std::size_t broker) {
+               return Reading(static_cast<std::int64_t>(queue.brokers_[broker]->length()));
+             })
+      .over_time()
+      .rule(LevelRule::kBacklog)
+      .help("messages that not all consumers are done with");
+  measures
+      .level("stored",
+             "",
+             [](const MessageQueue& queue) {
+               return Reading(queue.book_.bytes() * queue.options_.replicas);
+             })
+      .unit(QuantityKind::kBytes)
+      .help("bytes that a store holds, with all copies");
+  const auto lost = [](const MessageQueue& queue) { return Reading(queue.book_.lost()); };
+  measures.total("lost", "messages", lost)
+      .of_run()
+      .direction(Direction::kLowerIsBetter)
+      .help("items that were accepted and are gone");
+  measures.total("dead", "messages", counted(&Broker::Counts::dead))
+      .of_run()
+      .direction(Direction::kLowerIsBetter)
+      .help("messages given up after their last attempt");
+  const auto again = [](const MessageQueue& queue) { return Reading(queue.book_.duplicated()); };
+  measures.total("duplicated", "messages", again)
+      .of_run()
+      .direction(Direction::kLowerIsBetter)
+      .help("deliveries of a message after the first one");
+  const auto grouped = [](std::int64_t GroupRecord::* count) {
+    return [count](const MessageQueue& queue) { return Reading(queue.group_record_.*count); };
+  };
+  measures.total("rebalances", "", grouped(&GroupRecord::rebalances))
+      .of_run(0)
+      .help("assignments of partitions to the members of consumer groups");
+  measures.level("idle", "members", grouped(&GroupRecord::idle))
+      .of_run(0)
+      .help("members of consumer groups that have no partition");
+  measures.total("published", "messages", counted(&Broker::Counts::published))
+      .help("messages that were accepted");
+  measures.total("delivered", "messages", counted(&Broker::Counts::delivered))
+      .help("messages that a consumer has worked on");
+}
+
+std::vector<Safeguard> MessageQueue::safeguards() const {
+  const bool helps = options_.replicas > 1 && options_.acknowledge != Acknowledge::kAll;
+  return {{Safeguard::Against::kLostWrites, helps ? "acknowledge=all" : ""}};
+}
+
+void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
+  Component::report_warnings(warnings);
+  if (options_.has_provider) {
+    warnings.push_back(control_->assumption());
+  }
+  std::int64_t unreplicated = 0;
+  for (const auto& broker : brokers_) {
+    unreplicated += broker->counts().unreplicated;
+  }
+  if (unreplicated > 0) {
+    warnings.push_back(
+        fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
+                    "sync than in_sync_min ({})",
+                    name(),
+                    unreplicated,
+                    options_.in_sync_min));
+  }
+  if (has_refused_resize_) {
+    warnings.push_back(
+        name() + " has kept its brokers, because partitions do not move with replication: raft");
+  }
+  if (!order_.is_done) {
+    warnings.push_back(fmt::format(
+        "the added or removed brokers of {} have not taken over by the end of the run", name()));
+  }
+  for (std::size_t consumer = 0; consumer < has_members_.size(); ++consumer) {
+    const ConsumerKeys& keys = options_.consumers[consumer];
+    if (keys.has_group() && !has_members(consumer)) {
+      warnings.push_back(
+          fmt::format("{}: group has no effect, because {} is not a service of the same region",
+                      name(),
+                      keys.call.component));
+    }
+    if (const auto late =
+            late_batches_[consumer].warning(keys.call.text(),
+                                            keys.batch_time().value_or(Duration::zero()),
+                                            keys.group ? "max_poll_interval" : "timeout",
+                                            keys.group ? "max_poll_records" : "batch",
+                                            book_.duplicated() > 0)) {
+      warnings.push_back(*late);
+    }
+  }
+}
+
+}  // namespace napkin::components
