@@ -4,6 +4,7 @@ import type {ComponentChild} from 'preact';
 import type {ReplayData} from '../report/data.ts';
 import {Moment} from '../report/moment.ts';
 import {moment as momentText} from '../report/units.ts';
+import {inWords} from '../report/words.ts';
 import type {Showing} from '../workplace/replay.ts';
 import type {Board} from './board.ts';
 import {press} from './controls.ts';
@@ -15,7 +16,8 @@ const EVENTS_SHOWN = 4;
 
 function dataIn(report: string): ReplayData | undefined {
   return [...report.matchAll(/<script[^>]* class="data"[^>]*>(.*?)<\/script>/gs)]
-    .filter(([, json]) => json.includes('"marksLeftOut":')).map(([, json]) => JSON.parse(json) as ReplayData)[0];
+    .filter(([, json]) => json.includes('"marksLeftOut":'))
+    .map(([, json]) => inWords(JSON.parse(json) as ReplayData))[0];
 }
 
 export class Playback {

@@ -2,6 +2,7 @@
 import {ROLES, type Component, type Instance} from './data';
 import {setAttribute, setText, svg} from './dom';
 import {heatOf, isOut, nameWithin, type Load, type Moment} from './moment';
+import {marginsOf, pathsOf, shapeOf} from './shapes';
 import {loadText, shortened, withPrefix, withUnit} from './units';
 
 const INSET = 12;
@@ -35,6 +36,8 @@ export class Box {
   readonly element: SVGGElement;
   readonly width: number;
   height = 68;
+  /** With the parts of its shape that extend beyond the text. */
+  readonly outer: {width: number; height: number};
   private readonly cells: Cell[] = [];
   /** All bars of one colour are one path, and so are the crosses. Hundreds of elements would be slow to change. */
   private readonly paths = ['calm', 'warm', 'full', 'cross'].map(name => svg('path', {class: `over ${name}`}));
@@ -54,12 +57,17 @@ export class Box {
       this.addCells(rows, instances, left, most);
     }
     this.height += places.length > 0 ? 6 : component.series.length > 0 ? 0 : -12;
-    this.element = svg('g', {tabindex: 0, role: 'button', 'data-view': name},
+    const shape = shapeOf(kind);
+    const [outline, trim] = pathsOf(shape, this.width, this.height);
+    const margins = marginsOf(shape);
+    this.outer = {width: this.width + 2 * margins.x, height: this.height + margins.y};
+    this.element = svg('g', {tabindex: 0, role: 'button', 'data-view': name, 'data-shape': shape},
       svg('title', {}, [name, tag, component.note].filter(Boolean).join(', ')),
-      svg('rect', {class: 'outline', width: this.width, height: this.height, rx: 9}),
+      svg('path', {class: 'outline', d: outline}), trim && svg('path', {class: 'outline trim', d: trim}),
       svg('text', {x: INSET, y: 23, class: 'title'}, shortened(name, 18)),
-      svg('text', {x: INSET, y: 42, class: 'kind'}, shortened(kind, 16) + (count > 1 ? ` × ${count}` : '')),
-      tag && svg('text', {x: 2, y: -6, class: component.isBad ? 'label bad' : 'label'}, tag),
+      svg('text', {x: INSET, y: 42, class: 'kind'},
+        shortened(kind.replaceAll('_', ' '), 16) + (count > 1 ? ` × ${count}` : '')),
+      tag && svg('text', {x: 2, y: -6 - margins.y, class: component.isBad ? 'label bad' : 'label'}, tag),
       this.load, this.status, rows, ...this.paths);
   }
 

@@ -147,7 +147,7 @@ export class Diagram {
       ranksep: isAcross ? (this.foldedRegions.size > 0 ? 100 : 16) : 30, marginx: 4, marginy: 22});
     regions.forEach((_, index) => graph.setNode(`region ${index}`, {}));
     this.boxes.forEach((box, index) => {
-      graph.setNode(`box ${index}`, {width: box.width, height: box.height});
+      graph.setNode(`box ${index}`, box instanceof Box ? {...box.outer} : {width: box.width, height: box.height});
       const region = box instanceof Box ? regions.indexOf(box.component.region) : -1;
       if (region >= 0) graph.setParent(`box ${index}`, `region ${region}`);
     });
@@ -194,8 +194,10 @@ export class Diagram {
     if (layout === this.shown) return;
     this.shown = layout;
     this.picture.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
-    layout.boxes.forEach(({x, y, ...size}, index) =>
-      this.boxes[index].element.setAttribute('transform', `translate(${x - size.width / 2} ${y - size.height / 2})`));
+    this.boxes.forEach((box, index) => {
+      const {x, y, height} = layout.boxes[index];
+      box.element.setAttribute('transform', `translate(${x - box.width / 2} ${y + height / 2 - box.height})`);
+    });
     layout.calls.forEach((route, index) => this.arrows[index].place(layout, route));
     const foldable = foldableRegions(this.data);
     this.regions.replaceChildren(...layout.regions.map(([name, {x, y, width: across, height}]) =>

@@ -7,6 +7,7 @@ import {Clock} from './clock';
 import type {ReplayData} from './data';
 import {html} from './dom';
 import {Replay} from './replay';
+import {inWords} from './words';
 
 const dataIn = (element: Element): unknown => JSON.parse(element.querySelector('.data')?.textContent ?? '');
 
@@ -14,7 +15,7 @@ const figures = [...document.querySelectorAll<HTMLElement>('figure.chart')]
   .map(figure => ({figure, data: dataIn(figure) as ChartData}));
 const overTime = figures.filter(({data}) => data.overTime);
 const root = document.getElementById('replay');
-const run = root && dataIn(root) as ReplayData;
+const run = root && inWords(dataIn(root) as ReplayData);
 const times = overTime.flatMap(({data}) => data.series.flatMap(series => series.x ?? []));
 const clock = run ? new Clock(run.duration, run.warmUp, run.bands)
   : new Clock(times.reduce((last, time) => Math.max(last, time), 0));

@@ -31,6 +31,22 @@ function changeOf(rings: Ring[], ring: Ring): [before: number[], after: number[]
   return [(earlier ?? ring).owners, ring.owners];
 }
 
+/** One key to follow: a key that moves, or else one whose owner is out of service, or else any. */
+function exampleOf(component: Component, moment: Moment, ring: Ring, [before, after]: number[][]) {
+  const conditionOf = (owner: number) => moment.conditionAt(component, ring.names[owner]);
+  const nameOf = (owner: number) => nameWithin(component, ring.names[owner] ?? '');
+  const out = ring.names.map((_, owner) => isOut(conditionOf(owner)));
+  const key = [after.findIndex((one, index) => one !== before[index]), ring.owners.findIndex(one => out[one])]
+    .find(index => index >= 0) ?? ring.owners.length >> 3;
+  const owner = ring.owners[key];
+  const angle = 2 * Math.PI * (key + 0.5) / ring.owners.length;
+  const move = before[key] === after[key] ? ''
+    : ring.next.length > 0 ? ` It is moving to ${nameOf(after[key])}.` : ` It came from ${nameOf(before[key])}.`;
+  return {owner, dot: svg('circle', {class: 'key', cx: 70 * Math.sin(angle), cy: -70 * Math.cos(angle), r: 7}),
+    text: `The key at the dot belongs to ${nameOf(owner)}${out[owner] ? `, which is ${conditionOf(owner)}` : ''}.` +
+      `${move} The wide arcs have the same owner.`};
+}
+
 export function ringView(component: Component, moment: Moment): HTMLElement | null {
   const rings = moment.rings(component);
   const ring = rings.at(-1);
@@ -48,16 +64,19 @@ export function ringView(component: Component, moment: Moment): HTMLElement | nu
       html('b', {}, was === is ? is : `${was} → ${is}`),
       isOut(conditions[owner]) && html('span', {class: 'bad'}, conditions[owner]));
   });
+  const example = exampleOf(component, moment, ring, [before, after]);
   const middle = movedShare > 0 ? [wholePercent(movedShare), isMoving ? 'are moving' : 'have moved']
     : [String(owners.length), owners.length === 1 ? 'owner' : 'owners'];
   return html('div', {class: 'view half'},
     html('h4', {}, 'Owners of the keys', html('small', {},
       `${ring.owners.length} sample keys around the ring; shares are approximate.` +
       (movedShare > 0 ? ' Outside: new owners.' : ''))),
+    html('p', {class: 'example'}, example.text),
     html('div', {class: 'ring'},
       svg('svg', {viewBox: '-100 -100 200 200', width: 200, height: 200, role: 'img', 'aria-label': middle.join(' ')},
-        ...arcs(ring.owners, 70, owner => (isOut(conditions[owner]) ? 'owned out' : 'owned')),
-        ...arcs(moved, 92, () => 'moved'),
+        ...arcs(ring.owners, 70, owner =>
+          `owned${owner === example.owner ? '' : ' other'}${isOut(conditions[owner]) ? ' out' : ''}`),
+        ...arcs(moved, 92, () => 'moved'), example.dot,
         svg('text', {y: 2, class: 'big'}, middle[0]), svg('text', {y: 22}, middle[1])),
       html('ul', {}, ...keys, owners.length > OWNERS_MAX && html('li', {}, `and ${owners.length - OWNERS_MAX} more`))));
 }

@@ -33,7 +33,7 @@ export function pathsOf(shape: Shape, width: number, height: number): [outline: 
     }
     case 'hexagon': return [`M9 0H${width - 9}L${width + 8} ${half}L${width - 9} ${height}H9L-8 ${half}Z`, ''];
     case 'stack': return [box, `M7 0q0-4 6-4H${width - 13}q6 0 6 4M15-4q0-4 6-4H${width - 21}q6 0 6 4`];
-    case 'pill': return [rounded(-8, width + 16, height, Math.min(half, 34)), ''];
+    case 'pill': return [rounded(-8, width + 16, height, Math.min(half, 30)), ''];
     case 'cylinder':
       return [`M0-4A${middle} 8 0 0 1 ${width}-4V${height - 3}A${middle} 8 0 0 1 0 ${height - 3}Z`,
         `M0-4A${middle} 8 0 0 0 ${width}-4`];

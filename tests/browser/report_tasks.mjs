@@ -107,6 +107,14 @@ test('the flash sale opens at its backlog', async () => {
   assert.match(await text('figcaption'), /order: latency.*orders: length/);
 });
 
+test('each kind has its shape, and the end of a fault is told in words', async () => {
+  await open('three_tier');
+  assert.deepEqual(await page.$$eval('[data-shape]', boxes => boxes.map(box => box.dataset.shape)),
+    ['people', 'hexagon', 'stack', 'cylinder']);
+  await open('failover');
+  assert.match(await text('.strip title'), /25s: rows (primary|node 0) came back/);
+});
+
 test('the inside views show an election, a ring, moving rows and a rebalance', async () => {
   await open('inside', 't=2&view=votes');
   assert.match(await text('.logs p'), /^No member leads/);
@@ -115,7 +123,9 @@ test('the inside views show an election, a ring, moving rows and a rebalance', a
   assert.match(await text('[data-view=votes] .place'), /zone 0.*zone 1.*zone 2/);
   await follow('t=3.5&view=carts');
   assert.match(await text('.ring li'), /carts 1\d+%cut off/);
+  assert.match(await text('.example'), /belongs to carts 1, which is cut off/);
   await follow('t=1.5&view=rows');
+  assert.match(await text('.example'), /belongs to shard [0-2]\. It is moving to shard 3/);
   assert.equal(await text('.stages [aria-current]'), 'copy rows');
   // A fourth shard gets a quarter of the keys. 360 samples have a standard error of 2.3%.
   assert.ok(Math.abs(numberIn(await text('.ring .big'), /(\d+)%/) - 25) < 7);
