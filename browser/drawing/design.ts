@@ -40,7 +40,7 @@ export interface Flow {
 
 export const USERS = 'the users';
 const CALLING_KEYS = ['call', 'calls', 'publish', 'to', 'origin', 'deliver', 'on_connect', 'push', 'write', 'entry'];
-const DRAWN_SECTIONS = ['napkin', 'name', 'about', 'answers', 'edition', 'entry', 'lesson', 'components', 'groups'];
+const DRAWN_SECTIONS = ['napkin', 'name', 'about', 'answers', 'edition', 'entry', 'lesson', 'components'];
 
 export const isWithin = (path: Path, above: Path) => above.every((step, index) => path[index] === step);
 

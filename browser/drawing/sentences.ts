@@ -16,7 +16,7 @@ const PHRASES = new Map(Object.entries({
   respond: 'Reply _ now, and go on', fail: 'Fail with _', set: 'Set _', for_each_of: 'For each item of _',
   for_each: 'For each number below _', repeat: 'Repeat _ times', while: 'while _', when: 'If _',
   share: 'In _ of the cases', key: 'for _', keys: 'for all of _', value: 'with _', user: 'to the user _',
-  first: 'at most _ items', as: 'and get _', at_once: 'with _ at once', timeout: 'within _',
+  first: 'at most _ items', as: 'and get _', at_once: 'with _ at once', timeout: 'within _', retry: 'and retry _',
 }));
 const NAMING_KEYS = ['key', 'keys', 'value', 'user', 'for_each_of'];
 /** These keys hold further steps. */
@@ -43,7 +43,8 @@ function controlOf(board: Board, flow: Flow, value: Value, path: Path): Componen
   if (inner.length === 1 && typeof inner[0][1] === 'string' && key !== 'set') {
     const [[name, text]] = inner;
     return [h(Field, {...entry, value: shown(text),
-      write: next => next ? board.write([...path, name], typed(next)) : board.write(path)}), ` (${wordsOf(name)})`];
+      write: next => next ? board.write([...path, name], typed(next)) : board.write(path)}),
+    name === 'retries' ? ' times' : ` (${wordsOf(name)})`];
   }
   const terms = ['when', 'while'].includes(key) && entry.value.match(/^([\w.]+) ([<>]=?|[=!]=) (\S+)$/)?.slice(1);
   if (terms) {

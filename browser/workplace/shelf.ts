@@ -108,7 +108,9 @@ export class Shelf {
       id: name, origin: 'shipped', name, text, original: text, seed: '', lesson, files: {}, attempts: [], savedAt: 0};
     const kept = this.find(name);
     const isOutdated = kept && !isChanged(kept) && kept.original !== text;
-    return kept && !isOutdated ? {...kept, lesson} : fresh;
+    if (kept && !isOutdated) return {...kept, lesson};
+    // A new answer to start from must not cost a candidate the earlier attempts and estimates.
+    return kept && name.startsWith('answers/') ? {...kept, text, original: text, editor: undefined} : fresh;
   }
 
   /** A work with exactly this start: a new one, unless one exists. */

@@ -194,6 +194,17 @@ task('saved work and links of earlier releases open as drawings', async (_, anot
   }
 });
 
+task('an untouched answer of edition 1 moves to edition 2 with its estimates', async user => {
+  const [id, text] = ['answers/shortener', 'napkin: 1\nanswers: shortener\n'];
+  const work = {id, name: id, origin: 'shipped', text, original: text, seed: '', lesson: '', files: {}, attempts: [],
+    estimates: {'How many clicks arrive in a second?': '12k'}};
+  await user.page.addInitScript(entries => window === top && Object.assign(localStorage, entries),
+    {[`napkin.work.${id}`]: JSON.stringify(work)});
+  await user.begin('URL shortener');
+  await user.see('.guess p', 'Right');
+  assert.match(await user.text(), /^edition: 2$/m);
+});
+
 task('each new answer and its question are those of napkin init', async user => {
   await user.begin('empty sheet');
   const design = text => text.slice(text.search(/^napkin:/m)).replace(/^name:.*/m, '');
