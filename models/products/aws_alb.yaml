@@ -4,6 +4,7 @@ about: >-
   Only health checks eject a target, and no request is repeated. If all targets are unhealthy, all of them get requests.
 synonyms: [alb]
 priced_as: {hour: balancer.hour, unit: balancer.unit, free_between_zones: all}
+client: any HTTP client
 values:
   - key: timeout
     value: 60s
@@ -49,11 +50,33 @@ values:
     basis: documented
     source: "User Guide for Application Load Balancers, Health checks"
     note: This share means that no target is healthy. A target group can set a higher one.
+  - key: connect_timeout
+    value: 10s
+    basis: documented
+    source: User Guide for Application Load Balancers, Troubleshooting, HTTP 504
+  - key: keep_alive
+    value: true
+    basis: assumed
+    note: Connections to the targets stay open.
+keeps:
+  - keys: [balance]
+    why: The default algorithm of a target group is round robin.
+  - keys: [retry, eject, fail_open_below]
+    why: No request is repeated, and only checks eject a target.
+  - keys: [check.only_connects, check.counted_from, check.waits_a_period]
+    why: A check is an HTTP request at a fixed interval, with a timeout of its own.
+  - keys: [requests, cancels]
+    why: The balancer has no limit of requests. That an attempt outlasts its caller is assumed.
+  - keys: [learns_after]
+    why: The delay depends on the tool that changes the list of servers.
+  - keys: [client, avoided_for]
+    why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
-  - what: A request to an unreachable target waits for timeout, unless the scenario has connect_timeout.
-    when: [isolate, partition]
+  - what: >-
+      A new target gets requests as soon as it is ready. A real one must first pass a check; learns_after can stand for
+      that time.
+    when: [started, scaled, replaced, rolled_out]
     behind: true
-  - what: A new target gets requests as soon as it is ready. A real one must first pass a check; learns_after can stand for that time.
-    when: [add]
-    behind: true
-  - what: The balancer does not add nodes of its own when the load grows. Slow start is not modelled.
+  - what: The balancer does not add nodes of its own when the load grows.
+    when: [busy_cores]
+  - what: Slow start, which is off by default, is not modelled.

@@ -5,16 +5,19 @@ about: >-
   the replication factor. `r` and `w` are the consistency levels: 1 for ONE, 2 for QUORUM with three
   copies, and `local` for LOCAL_QUORUM.
 images: [cassandra, scylla]
+client: the Java driver 4
 values:
   - key: r
     value: 1
-    setting: consistency level of reads
-    basis: assumed
-    note: The usual drivers begin with ONE or LOCAL_ONE.
+    setting: basic.request.consistency
+    basis: documented
+    source: Java driver 4, reference.conf
+    note: The driver begins with LOCAL_ONE.
   - key: w
     value: 1
-    setting: consistency level of writes
-    basis: assumed
+    setting: basic.request.consistency
+    basis: documented
+    source: Java driver 4, reference.conf
   - key: read_from
     value: quorum
     basis: documented
@@ -63,24 +66,72 @@ values:
     basis: assumed
   - key: client.check
     value: {every: 30s, timeout: 5s, failures: 1}
-    setting: heartbeat of the driver
+    setting: advanced.heartbeat
+    basis: documented
+    source: Java driver 4, reference.conf
+    note: The driver closes the connections to a node that misses a heartbeat.
+  - key: without_quorum
+    value: refuses
+    setting: UnavailableException
     basis: assumed
-    note: A driver closes the connections to a node that misses a heartbeat.
+    note: A coordinator that knows of too few live copies stores nothing.
+  - key: client.balance
+    value: power_of_two_choices
+    setting: slow-replica-avoidance
+    basis: documented
+    source: Java driver 4, DefaultLoadBalancingPolicy
+  - key: client.timeout
+    value: 2s
+    setting: basic.request.timeout
+    basis: documented
+    source: Java driver 4, reference.conf
+  - key: client.connect_timeout
+    value: 5s
+    setting: advanced.connection.connect-timeout
+    basis: documented
+    source: Java driver 4, reference.conf
+  - key: client.keep_alive
+    value: true
+    basis: assumed
+    note: Connections stay open.
+keeps:
+  - keys: [shard_by, virtual_nodes]
+    why: Cassandra places 16 tokens of a node for an even load (num_tokens). Many random ones stand for this.
+  - keys: [versions]
+    why: The latest time stamp wins.
+  - keys: [compare_every, tree_depth, dead_after]
+    why: Only an operator repairs the copies, or replaces a dead node.
+  - keys: [heartbeat]
+    why: Nodes gossip once per second.
+  - keys: [requests]
+    why: Requests wait for a thread.
+  - keys: [client.next_server, eject_for, client.probe, client.timeouts]
+    why: >-
+      The driver uses the next node, and connects again in the background, first after 1 s. A timeout closes no
+      connection.
+  - keys: [client.retry, client.deadline, client.linger]
+    why: The driver sends at once, and repeats no statement after its own timeout.
 gaps:
   - what: >-
       A node counts as down after a fixed number of missed heartbeats. Cassandra adapts this time
       (phi_convict_threshold).
-    when: [pause, isolate, partition]
+    when: [peer_hung, peer_unreachable]
+  - what: >-
+      The driver compares two owners, and sends a heartbeat every 30 s. The real one also avoids an owner with ten
+      unanswered requests, and sends its heartbeat after 30 s without a reply.
+    when: [hung, unreachable]
+  - what: >-
+      The driver finds a restarted node within 1 s. The real one doubles its pause up to 60 s, unless the cluster
+      announces the node.
+    when: [came_back]
   - what: A coordinator does not prefer the copies that have answered fastest (dynamic_snitch).
-    when: [slow, slow_link, degrade]
-  - what: >-
-      A write is durable when it is acknowledged. Cassandra flushes its commit log later
-      (commitlog_sync).
-  - what: >-
-      A joining node answers before it has all its keys. In Cassandra, it first streams them.
-    when: [add, remove]
-  - what: Hints are kept for longer than max_hint_window.
-  - what: >-
-      The 16 tokens of a node (num_tokens) are placed for an even load. The default of virtual_nodes
-      stands for this.
-  - what: A digest costs as much as a full read. There are no lightweight transactions and no scans.
+    when: [slowed]
+  - what: A write is durable when it is acknowledged. Cassandra flushes its commit log later (commitlog_sync).
+    when: [lost_power]
+  - what: A joining node answers before it has all its keys. In Cassandra, it first streams them.
+    when: [ring_changed]
+  - what: Hints are kept for longer than the three hours of max_hint_window.
+    when: [hints]
+  - what: A digest costs as much as a full read.
+    when: [busy_cores]
+  - what: There are no lightweight transactions and no scans.

@@ -1,9 +1,10 @@
-title: Envoy with the v3 API
+title: Envoy 1.28 or newer
 kind: balancer
 about: >-
   An HTTP route to one cluster. Retries, outlier detection and health checks are off until they are configured. Write
   eject_for: 30s for outlier detection, and retry or check for the others.
 images: [envoy]
+client: any HTTP client
 values:
   - key: timeout
     value: 15s
@@ -60,7 +61,6 @@ values:
     setting: max_ejection_percent
     basis: documented
     source: "Envoy API, outlier_detection.proto"
-    note: One host can always be ejected. Newer versions have the setting always_eject_one_host for this.
   - key: eject.longest
     value: 300s
     setting: max_ejection_time
@@ -76,9 +76,56 @@ values:
     setting: healthy_panic_threshold
     basis: documented
     source: "Envoy documentation, Panic threshold"
+  - key: connect_timeout
+    value: 5s
+    setting: Cluster.connect_timeout
+    basis: documented
+    source: Envoy API, cluster.proto
+  - key: keep_alive
+    value: true
+    basis: assumed
+    note: Each cluster has a pool of open connections.
+  - key: retry?.at_once
+    value: 3
+    setting: max_retries
+    basis: documented
+    source: Envoy API, circuit_breaker.proto
+  - key: eject.rounds
+    value: down
+    setting: always_eject_one_host
+    basis: documented
+    source: Envoy pull requests 27909 and 34796
+    note: 10% of fewer than ten hosts is none. With this setting, or before Envoy 1.28, write up.
+  - key: fail_open_below
+    value: 50%
+    setting: healthy_panic_threshold
+    basis: documented
+    source: Envoy documentation, Panic threshold
+  - key: check?.counted_from
+    value: end
+    basis: assumed
+    note: The interval begins when a check has ended.
+keeps:
+  - keys: [balance]
+    why: The default lb_policy is ROUND_ROBIN.
+  - keys: [retry.after, retry.wait]
+    why: retry_on has no default; refused is connect-failure. The back-off is a gap.
+  - keys: [eject.count, eject.trial, eject.single]
+    why: Failures count in a row, a host returns without a trial, and only at_most protects a single host.
+  - keys: [check.every, check.timeout, check.failures, check.successes, check.waits_a_period, check.only_connects]
+    why: Envoy requires the type, times and thresholds of a check, so copy yours.
+  - keys: [learns_after]
+    why: The delay depends on the tool that changes the list of servers.
+  - keys: [client, avoided_for]
+    why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
-  - what: A request to an unreachable host waits for timeout, unless the scenario has connect_timeout.
-    when: [isolate, partition]
+  - what: >-
+      With least_request, a request that waits for a connection counts as active. Envoy may not count it, and then
+      prefers an unreachable host.
+    when: [callee_unreachable]
+  - what: A successful check does not end an ejection by outlier detection, and no host is ejected by its success rate.
+    when: [ejected]
     behind: true
-  - what: The panic threshold acts only with check. A successful check does not end an ejection by outlier detection.
-  - what: Ejection by success rate, the limit max_retries, retry budgets and the back-off of retries are not modelled.
+  - what: A retry begins at once. Envoy first waits for a random time, up to 25 ms before the first retry.
+    when: [retried]
+  - what: Retry budgets, priorities and localities are not modelled.

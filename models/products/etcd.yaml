@@ -2,6 +2,8 @@ title: etcd 3.4
 kind: sql
 about: A Raft group with linearizable reads.
 images: [etcd]
+client: the Go client, clientv3 3.4
+checked_by: scenarios/drills/etcd_*.yaml
 values:
   - key: replication
     value: raft
@@ -26,11 +28,38 @@ values:
     value: 30us
     basis: assumed
   - key: client.entry
-    value: follower
-    basis: measured
-    source: "docs/accuracy.md, Blind drills"
-    note: The client of the drills writes to a member that does not hang.
+    value: any
+    setting: round robin balancer
+    basis: documented
+    source: etcd pull request 9860
+    note: The client uses all members in turn.
+  - key: client.timeouts
+    value: 0
+    setting: DialKeepAliveTime
+    basis: assumed
+    note: Without this setting, a hung member keeps its share of the requests.
+keeps:
+  - keys: [election_jitter]
+    why: An election begins after one to two election timeouts.
+  - keys: [read_from]
+    why: A linearizable read needs the leader.
+  - keys: [log_length]
+    why: A member that lacks too much of the log gets a full copy.
+  - keys: [requests, max_connections]
+    why: etcd sets no limit of connections.
+  - keys: [client.timeout, client.deadline]
+    why: The client has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.next_server, client.eject_for, client.probe]
+    why: gRPC skips a member without a connection, and connects again in the background, first after 1 s.
+  - keys: [client.connect_timeout, client.keep_alive, client.check]
+    why: No request waits for a new connection, and nothing checks an open one.
+  - keys: [client.retry, client.linger]
+    why: The client sends at once, and repeats no write that may have run.
 gaps:
-  - what: "Each caller stays with one follower. For a client that uses all members in turn, write client: {entry: any}."
-    when: [pause, isolate, partition]
+  - what: >-
+      A read fails if its member dies, and so does each call while no member runs. The Go client repeats the read, and
+      waits for a member.
+    when: [refused]
+  - what: The leader does the work of all reads. In etcd, the member that gets a read does most of it.
+    when: [busy_cores]
   - what: Watches, leases, compaction and the limit of the size of the database are not modelled.

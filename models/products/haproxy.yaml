@@ -1,9 +1,11 @@
 title: HAProxy 2.6
 kind: balancer
 about: >-
-  HAProxy in HTTP mode, with check on each server. Only checks eject a server. A refused connection is tried again at the
-  same server. For option redispatch, write retry: {to: other}.
+  HAProxy in HTTP mode, with check on each server. Only checks eject a server. A refused connection is tried again at
+  the same server. For option redispatch, write retry: {to: other}.
 images: [haproxy]
+client: any HTTP client
+checked_by: scenarios/drills/haproxy_*.yaml
 values:
   - key: balance
     value: weighted
@@ -66,12 +68,41 @@ values:
     setting: rise
     basis: documented
     source: "HAProxy 2.6 configuration manual, rise"
+  - key: check.only_connects
+    value: true
+    setting: option httpchk
+    basis: documented
+    source: HAProxy 2.6 configuration manual, check
+    note: A hung server passes such a check. With option httpchk, write false.
+  - key: connect_timeout
+    value: 5s
+    setting: timeout connect
+    basis: documented
+    source: haproxy.cfg of Debian 12
+  - key: keep_alive
+    value: true
+    setting: http-reuse
+    basis: assumed
+    note: Connections to the servers stay open.
+keeps:
+  - keys: [cancels]
+    why: Without option abortonclose, an attempt outlasts its caller.
+  - keys: [next_server, retry.within, retry.at_once]
+    why: Only retries limits the attempts.
+  - keys: [eject, fail_open_below, check.fail_open_below]
+    why: Only checks eject a server. Without a healthy one, the answer is HTTP 503.
+  - keys: [check.timeout]
+    why: Without timeout check, a check waits for inter.
+  - keys: [requests]
+    why: maxconn follows from the limit of open files.
+  - keys: [learns_after]
+    why: The delay depends on the tool that changes the list of servers.
+  - keys: [client, avoided_for]
+    why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
-  - what: >-
-      A request to an unreachable host waits for timeout and counts as sent, so it is not repeated. For timeout connect,
-      write connect_timeout.
-    when: [isolate, partition]
-    behind: true
-  - what: A check without option httpchk only opens a connection, so a paused server passes it. Here it fails.
   - what: With other algorithms than roundrobin, option redispatch changes the server only for the last retry.
-  - what: maxconn of a server with its queue, slowstart, fastinter, downinter, observe and backup servers are not modelled.
+    when: [retried]
+  - what: Requests above the limit are rejected. Above maxconn, HAProxy lets them wait.
+    when: [busy_requests]
+  - what: >-
+      maxconn of a server with its queue, slowstart, fastinter, downinter, observe and backup servers are not modelled.

@@ -1,4 +1,4 @@
-title: Apache Kafka 4.0 with its Java clients
+title: Apache Kafka 4.0
 kind: queue
 about: >-
   One topic with the default settings of broker, producer and consumer. Calls and one-way messages to the
@@ -6,6 +6,7 @@ about: >-
   `replicas` for the replication factor, which is 1 by default.
 images: [kafka, cp-kafka]
 priced_as: {machines: kafka., storage: kafka.storage, free_between_zones: replication}
+client: the Java producer and consumer 4.0
 values:
   - key: fail_over_after
     value: 9s
@@ -108,19 +109,68 @@ values:
     setting: max.poll.records
     basis: documented
     source: "Kafka source, ConsumerConfig"
+  - key: page_cache
+    value: true
+    basis: assumed
+    note: The operating system keeps what a dead process has written.
+  - key: restart_takes
+    value: 10s
+    basis: assumed
+    note: The start of the JVM, and the recovery of small logs.
+  - key: client.linger
+    value: 5ms
+    setting: linger.ms
+    basis: documented
+    source: Kafka source, ProducerConfig
+  - key: client.connect_timeout
+    value: 10s
+    setting: socket.connection.setup.timeout.ms
+    basis: documented
+    source: Kafka source, CommonClientConfigs
+  - key: client.keep_alive
+    value: true
+    basis: assumed
+    note: Connections stay open.
+  - key: consumers[].timeout
+    value: 5min
+    setting: max.poll.interval.ms
+    basis: assumed
+    note: A message has no time limit of its own. If you raise max_poll_interval, raise this one too.
+  - key: consumers[].attempts
+    value: 1M
+    basis: assumed
+    note: Kafka has no dead letters. This is the largest number of napkin.
+  - key: consumers[].group?.static_members
+    value: false
+    setting: group.instance.id
+    basis: assumed
+    note: A restarted process is a new member. With this setting, write true.
+keeps:
+  - keys: [replication, control]
+    why: Followers fetch from the leader, and three controllers choose among the in-sync replicas.
+  - keys: [requests]
+    why: A broker lets requests wait, and rejects none.
+  - keys: [publisher.retry.backoff, publisher.retry.multiplier, publisher.retry.after, publisher.retry.budget]
+    why: The producer repeats all temporary failures, and doubles its wait each time.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe, client.check]
+    why: After a failure or a timeout, the producer asks another broker for the leaders. It sends no heartbeats.
+  - keys: ["consumers[].in_order", "consumers[].batch"]
+    why: A consumer reads each partition in order. Its batches are those of group.
+  - keys: ["consumers[].retry_delay"]
+    why: The application decides about a failed message.
 gaps:
-  - what: >-
-      Each crash loses the messages that a broker has not flushed. Kafka keeps them in the page cache
-      unless the machine fails. This matters only if no in-sync replica survives.
   - what: No broker shuts down in a controlled way, which would move its leaders first.
-    when: [restart]
+    when: [came_back]
   - what: >-
-      Partitions move to added brokers at once, with only their unconsumed messages. In Kafka, an
-      operator starts the move, and it copies the whole retained log.
-    when: [add, remove]
+      Partitions move to added brokers at once, with only their unconsumed messages. In Kafka, an operator starts the
+      move, and it copies the whole retained log.
+    when: [scaled]
   - what: >-
-      A member that restarts within its session timeout gets its partitions back at once. Kafka does
-      so only with group.instance.id.
-  - what: The application decides about failed messages. Write attempts and timeout of each consumer.
-  - what: Producers send no batches, and their buffer has no limit (batch.size, linger.ms, buffer.memory).
+      A failed message is repeated until it succeeds. In Kafka the application decides, so write attempts and
+      retry_delay of the consumer.
+    when: [handler_failed]
+  - what: Each message costs a request, also in a batch. A real broker needs less CPU time for a batch (batch.size).
+    when: [busy_cores]
+  - what: The buffer of a producer has no limit. A real producer blocks when 32 MiB wait (buffer.memory).
+    when: [hung, unreachable, refused]
   - what: A replica that is not in sync never becomes the leader (unclean.leader.election.enable).

@@ -4,6 +4,7 @@ about: >-
   Scales the pods of a Deployment in proportion to a measure, and ignores deviations of up to 10%.
   The scenario gives watch, keep, change, from and to.
 synonyms: [kubernetes, k8s, hpa]
+client: none, because nothing calls a controller
 values:
   - key: every
     value: 15s
@@ -21,14 +22,19 @@ values:
     basis: documented
     source: "Kubernetes source, pkg/controller/podautoscaler/config/v1alpha1/defaults.go"
     note: Within 15 s, all surplus pods may be removed.
+  - key: scale_up?.instances
+    value: 4
+    setting: behavior.scaleUp.policies (type Pods)
+    basis: documented
+    source: Kubernetes source, pkg/apis/autoscaling/v2/defaults.go
+    note: "Only an HPA with behavior has this policy. For such an HPA, write scale_up: {}."
+  - key: scale_up?.up_to
+    value: 1
+    basis: assumed
+    note: With behavior, only its policies limit a step.
   - key: scale_up.window
     value: 0s
     setting: behavior.scaleUp.stabilizationWindowSeconds
-    basis: documented
-    source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
-  - key: scale_up.instances
-    value: 4
-    setting: behavior.scaleUp.policies (type Pods)
     basis: documented
     source: "Kubernetes source, pkg/apis/autoscaling/v2/defaults.go"
   - key: scale_up.share
@@ -50,18 +56,31 @@ values:
     setting: tolerationSeconds
     basis: assumed
     source: "50 s until a silent node is not ready, and 5 min until its pods are evicted"
+  - key: scale_up.up_to
+    value: 4
+    setting: scaleUpLimitMinimum
+    basis: documented
+    source: Kubernetes source, pkg/controller/podautoscaler/horizontal.go
+    note: Without behavior, a step reaches twice the pods, or four.
+keeps:
+  - keys: [scale_down.instances, scale_down.share, scale_down.per]
+    why: All surplus pods may be removed within 15 s.
 gaps:
   - what: >-
-      The pods of a silent node get requests until they are replaced, unless they are paused and have
-      the key readiness. Kubernetes stops the requests when the node is no longer ready.
-    when: [pause, isolate]
+      The pods of a silent node get requests until they are replaced, unless they are paused and have the key readiness.
+      Kubernetes stops the requests when the node is no longer ready.
+    when: [hung, unreachable]
     behind: true
   - what: >-
-      A killed pod is replaced at the next interval. For a container that restarts in place with a
-      back-off, write crash instead of kill, and give the service a start_up.
-    when: [kill]
+      A killed pod is replaced at the next interval. For a container that restarts in place with a back-off, write crash
+      instead of kill, and give the service a start_up.
+    when: [replaced]
     behind: true
-  - what: The measure is up to date. The metrics of a real cluster are 15 to 60 s old.
-  - what: The utilisation is a share of the cores or of cpu_limit, and ends at 100%. Kubernetes divides by the CPU request.
+  - what: The measure is up to date, and a new pod always finds a node. Real metrics are 15 to 60 s old.
+    when: [scaled]
+    behind: true
+  - what: >-
+      The utilisation is a share of the cores or of cpu_limit, and ends at 100%. Kubernetes divides by the CPU request.
+    when: [busy_cores]
+    behind: true
   - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).
-  - what: The cluster always has a node for a new pod.

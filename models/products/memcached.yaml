@@ -3,6 +3,8 @@ kind: cache
 about: Servers that do not know each other. The client library chooses the server of a key.
 images: [memcached]
 priced_as: {machines: cache., free_between_zones: replication}
+client: HashClient of pymemcache 3.5
+checked_by: tests/cli/products/drills/memcached_*.yaml
 values:
   - key: cores
     value: 4
@@ -26,21 +28,42 @@ values:
   - key: shard_by
     value: ring
     basis: assumed
-    note: Most client libraries offer consistent hashing.
+    note: pymemcache has rendezvous hashing, and most other libraries a ring. Both move only the keys of a dead server.
   - key: client.next_server
     value: false
-    basis: measured
-    source: "docs/accuracy.md, Blind drills"
-    note: With HashClient of pymemcache, the request that finds a dead server fails.
+    setting: ignore_exc
+    basis: documented
+    source: pymemcache, client/hash.py
+    note: The request that finds a dead server fails.
   - key: client.timeouts
     value: 3
-    basis: measured
-    source: "docs/accuracy.md, Blind drills"
-    note: Fitted to this drill, in which pymemcache drops a hung server.
+    setting: retry_attempts
+    basis: documented
+    source: pymemcache, client/hash.py
+    note: The first failure and two further attempts.
+  - key: eject_for
+    value: 60s
+    setting: dead_timeout
+    basis: documented
+    source: pymemcache, client/hash.py
+  - key: client.probe
+    value: requests
+    basis: documented
+    source: pymemcache, client/hash.py
+    note: A server returns after dead_timeout, even if it is still dead.
+keeps:
+  - keys: [copies]
+    why: One server has each object.
+  - keys: [client.timeout, client.deadline]
+    why: pymemcache has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, pymemcache sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      The next server takes the keys of a dead one until that one answers a probe. pymemcache probes with requests
-      after 60 s, and other client libraries fail these keys instead.
-    when: [kill]
+      One refused request ejects a server. pymemcache tries it twice more, 1 s apart, and reports misses meanwhile.
+      Other libraries never move its keys.
+    when: [refused]
   - what: Memory has no slab classes and no overhead for each object.
+    when: [evicted]
   - what: Idle connections do not count against the limit of connections.
+    when: [busy_requests]

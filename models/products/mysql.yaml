@@ -4,6 +4,8 @@ about: MySQL with replication of its binary log, and no tool that promotes a rep
 images: [mysql, mariadb, percona-server]
 synonyms: [mariadb]
 priced_as: {machines: db., storage: db.storage, free_between_zones: replication}
+client: the C client library, as in mysqlclient 2
+checked_by: scenarios/drills/mariadb_*.yaml
 values:
   - key: replication
     value: async
@@ -41,6 +43,26 @@ values:
     value: 60us
     basis: assumed
     note: The value of postgresql.
+keeps:
+  - keys: [read_from]
+    why: Reads go to the primary, unless the application sends them elsewhere.
+  - keys: [control, promote, heartbeat_every, demote_after, promotion_takes, discovery_takes, step_down_after,
+           empty_primary]
+    why: These depend on the tool that promotes a replica.
+  - keys: [needs_all_shards, requests, heartbeats_wait]
+    why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
+  - keys: [log_length]
+    why: The length depends on the disk space for the log.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: The library knows one server. With replicas, these keys stand for the proxy that finds the source.
+  - keys: [client.timeout, client.deadline]
+    why: The library has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, the library sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: A replica applies the log on one thread. MySQL 8 has several.
+    when: [busy_log]
+  - what: >-
+      Callers find a new source themselves. Real ones need a proxy or a DNS name; write its delay as discovery_takes.
+    when: [promoted]
   - what: Locks and isolation levels are not modelled.

@@ -4,6 +4,8 @@ about: >-
   nginx as a reverse proxy with an upstream group. It has no active checks. After a failed connection or a timeout, it
   ejects the server and sends the request to the next one. Name the POST requests in retry.not_idempotent.
 images: [nginx]
+client: any HTTP client
+checked_by: scenarios/drills/nginx_*.yaml
 values:
   - key: balance
     value: weighted
@@ -77,11 +79,31 @@ values:
     basis: documented
     source: "nginx source, ngx_http_upstream_round_robin.c"
     note: nginx compares whole seconds, so an ejection lasts up to 1 s longer than fail_timeout.
+  - key: connect_timeout
+    value: 60s
+    setting: proxy_connect_timeout
+    basis: documented
+    source: nginx source, defaults of the upstream modules
+  - key: keep_alive
+    value: false
+    setting: keepalive
+    basis: assumed
+    note: Each request opens a connection. With keepalive in the upstream group, write true.
+keeps:
+  - keys: [next_server, retry.wait, retry.within, retry.at_once]
+    why: A failed request goes to the next server at once, until all have been tried.
+  - keys: [eject.at_most, eject.rounds, eject.longest, fail_open_below]
+    why: All servers can be ejected, each time for fail_timeout. The answer is then HTTP 502.
+  - keys: [check]
+    why: Active checks need the commercial version.
+  - keys: [learns_after]
+    why: The delay depends on the tool that changes the list of servers.
+  - keys: [client, avoided_for]
+    why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      A request to an unreachable host waits for timeout and counts as sent, so a POST is not repeated. For
-      proxy_connect_timeout, write connect_timeout.
-    when: [isolate, partition]
+      A replica of the balancer has one view of its servers. In nginx, each worker process has its own ejections, unless
+      the group has a zone, and a failure lowers the weight of a server for a while.
+    when: [ejected]
     behind: true
-  - what: Each worker process has its own ejections, unless the group has a zone. A replica of the balancer has one view.
-  - what: Backup servers, max_conns, and the lower weight of a server after a failure are not modelled.
+  - what: Backup servers and max_conns are not modelled.

@@ -5,6 +5,7 @@ about: >-
   Patroni holds a leader key in etcd, which is NAME.control here. The verb kill ends PostgreSQL and its Patroni. The
   verb crash ends only PostgreSQL, which Patroni restarts in place.
 images: [patroni, spilo]
+checked_by: scenarios/drills/patroni_*.yaml
 values:
   - key: replicas
     value: 2
@@ -48,13 +49,21 @@ values:
     note: >-
       With semi_sync: Patroni releases a dead standby in its next loop, on average after half of loop_wait. For
       synchronous_mode_strict, write never.
+keeps:
+  - keys: [control, promote, discovery_takes, step_down_after, empty_primary]
+    why: >-
+      Three members of etcd hold the leader key, each standby with data may take it, and libpq finds the new primary
+      itself.
 gaps:
   - what: >-
-      A replica that lags more than maximum_lag_on_failover is promoted too. With synchronous_mode, so is a replica
-      that was not synchronous.
-    when: [isolate, partition, slow, slow_link]
+      A replica that lags more than maximum_lag_on_failover is promoted too. With synchronous_mode, so is a replica that
+      was not synchronous.
+    when: [lost]
   - what: >-
       Patroni hangs together with its PostgreSQL, and there is no watchdog. If only PostgreSQL hangs, a real Patroni
       keeps the leader key.
-    when: [pause]
-  - what: A restart in place has no limit (primary_start_timeout). The leader key does not expire while etcd is down.
+    when: [hung]
+  - what: A restart in place has no limit (primary_start_timeout).
+    when: [led_after_restart]
+  - what: The leader key does not expire while etcd is down.
+    when: [stepped_down]

@@ -6,6 +6,8 @@ about: >-
 images: [postgres, postgis, timescaledb, pgvector]
 synonyms: [postgres, pg]
 priced_as: {machines: db., storage: db.storage, free_between_zones: replication}
+client: libpq 15, with all servers in its connection string
+checked_by: scenarios/drills/postgres_*.yaml
 values:
   - key: replication
     value: async
@@ -37,7 +39,32 @@ values:
     basis: measured
     source: CPU time of the WAL sender of PostgreSQL 15 for each commit of pgbench, at 400 commits per second
     note: At 100 commits per second, the time was 120 us.
+keeps:
+  - keys: [read_from]
+    why: Reads go to the primary, unless the application sends them elsewhere.
+  - keys: [acknowledgements]
+    why: A plain list in synchronous_standby_names waits for one standby.
+  - keys: [control, promote, heartbeat_every, demote_after, promotion_takes, discovery_takes, step_down_after,
+           empty_primary, fencing]
+    why: These depend on the tool that promotes a standby.
+  - keys: [needs_all_shards, requests, heartbeats_wait]
+    why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
+  - keys: [log_length]
+    why: The length depends on the disk space for the log.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: >-
+      With target_session_attrs, a new connection tries the servers until it finds the primary. A pool drops a failed
+      connection.
+  - keys: [client.timeout, client.deadline]
+    why: libpq has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, libpq sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: No connections are reserved for superusers, and a connection needs no memory.
-  - what: Locks, isolation levels and vacuum are not modelled. A query on a standby never conflicts with the log.
+    when: [busy_connections, refused_connection]
+  - what: >-
+      After a timeout, a caller tries the other servers. Without connect_timeout, libpq keeps waiting for a silent one.
+    when: [hung, unreachable]
   - what: A standby that needs a new copy receives only the writes of the run, and needs no operator.
+    when: [copied_all]
+  - what: Locks, isolation levels and vacuum are not modelled. A query on a standby never conflicts with the log.

@@ -5,6 +5,7 @@ about: >-
   s in all. Amazon publishes only this total, so its parts are assumed.
 synonyms: [rds]
 priced_as: {machines: db., storage: db.storage, free_between_zones: replication}
+client: libpq 15 or the C library of MySQL, with the DNS name of the instance
 values:
   - key: replicas
     value: 2
@@ -44,9 +45,29 @@ values:
     setting: TTL of the DNS record
     basis: assumed
     note: Add the time for which the clients cache DNS answers.
+  - key: restart_takes
+    value: 30s
+    basis: assumed
+    note: The start and the crash recovery of a database with little load.
+keeps:
+  - keys: [acknowledgements, promote, fencing, step_down_after, empty_primary]
+    why: There is one standby, and only one of the two servers runs the database.
+  - keys: [heartbeat_every]
+    why: Amazon does not publish it, and fail_over_after includes it.
+  - keys: [max_connections]
+    why: The limit depends on the instance class.
+  - keys: [needs_all_shards, requests, heartbeats_wait]
+    why: Shards do not know each other, only connections are limited, and a long query delays no heartbeat.
+  - keys: [log_length]
+    why: The length depends on the disk space for the log.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: A fail-over ends all connections, and new ones follow the DNS name after discovery_takes.
+  - keys: [client.timeout, client.deadline]
+    why: The library has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, the library sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
-  - what: >-
-      No drill has checked the times of a fail-over. Large transactions make a real one longer, and RDS replaces a
-      dead server by itself.
-    when: [kill, crash, pause, isolate, partition]
+  - what: Large transactions make a real fail-over or restart longer, and RDS replaces a dead server by itself.
+    when: [promoted, continued_alone, led_after_restart]
   - what: The limit of connections depends on the instance class. Write it as max_connections.
+    when: [busy_cores]

@@ -6,6 +6,8 @@ about: >-
 images: [redis, valkey]
 structures: [counters, idempotency_keys, limits, lists, members, sorted_sets, tickets]
 priced_as: {machines: cache., free_between_zones: replication}
+client: redis-py 4.3
+checked_by: tests/cli/products/drills/redis_restart.yaml
 values:
   - key: cores
     value: 1
@@ -24,8 +26,23 @@ values:
     setting: maxmemory-policy = allkeys-lru
     basis: assumed
     note: The usual setting of a cache.
+keeps:
+  - keys: [copies]
+    why: One server has each object.
+  - keys: [shard_by, client.next_server, eject_for, client.probe, client.timeouts]
+    why: >-
+      redis-py knows one server, and connects again for the next command. Several servers stand for a ring of the
+      application, which skips a dead one.
+  - keys: [client.timeout, client.deadline]
+    why: redis-py has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: A full cache always evicts. With the default policy noeviction, Redis rejects writes. Its LRU takes samples.
+    when: [evicted]
   - what: Idle connections do not count against the limit of connections.
-  - what: A restarted server is empty, or as a structure loses nothing. With its default snapshots, Redis loads the last one.
-    when: [kill, crash]
+    when: [busy_requests]
+  - what: >-
+      A restarted server is empty, or as a structure loses nothing. With its default snapshots, Redis loads the last
+      one.
+    when: [came_back]

@@ -2,6 +2,8 @@ title: Redis Cluster 7.0
 kind: sql
 about: Redis with 16,384 slots on several primaries, most of which must agree on a fail-over.
 priced_as: {machines: cache., free_between_zones: replication}
+client: RedisCluster of redis-py 4.3
+checked_by: scenarios/drills/redis_cluster_*.yaml
 values:
   - key: cores
     value: 1
@@ -69,11 +71,46 @@ values:
   - key: empty_primary
     value: stays
     basis: assumed
+  - key: heartbeats_wait
+    value: true
+    basis: assumed
+    note: The thread that runs the commands also answers the pings.
+  - key: client.retry
+    value: {after: [refused, reset, unavailable], retries: 12, backoff: fixed, base: 250ms, jitter: none}
+    setting: cluster_error_retry_attempts
+    basis: documented
+    source: redis-py 4.3, cluster.py
+    note: Three rounds with four pauses each. For a client that repeats nothing, write null.
+keeps:
+  - keys: [read_from]
+    why: Reads go to the primary, unless the application sends them elsewhere.
+  - keys: [acknowledgements, acknowledge_timeout]
+    why: These are the arguments of WAIT, which the application chooses.
+  - keys: [max_connections, log_length]
+    why: requests stands for maxclients, and the log for repl-backlog-size.
+  - keys: [client.timeout, client.deadline]
+    why: redis-py has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [heartbeat_every, demote_after, step_down_after, promote, discovery_takes]
+    why: The node timeout is both the detection and the lease. Each replica may be promoted, and all nodes announce it.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: The client follows MOVED, and reads the slots again after failures and timeouts.
+  - keys: [client.connect_timeout, client.keep_alive, client.check, client.linger]
+    why: By default, redis-py sends at once, with no connect timeout and no health checks.
 gaps:
   - what: A crash keeps all writes, or none with disk_lost. Without appendonly, Redis returns to its last snapshot.
-    when: [kill, crash]
-  - what: Real slots move one after another, with no second copy and no steps of the reads.
-    when: [reshard]
+    when: [led_after_restart]
   - what: >-
-      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured
-      in bytes.
+      Callers leave a silent node after one timeout, and redis-py after five. Lettuce, the usual Java client, stays with
+      it until TCP gives up after about 15 min, unless it refreshes the topology.
+    when: [hung, unreachable]
+  - what: >-
+      The first vote always succeeds, and callers repeat a command for 3 s. A real split vote costs four node timeouts,
+      and redis-py gives up sooner after CLUSTERDOWN.
+    when: [suspected, promoted]
+  - what: >-
+      Real slots move one after another, with no second copy and no steps of the reads. redis-cli stops if a node fails.
+    when: [phase_begun]
+  - what: >-
+      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured in
+      bytes.
+    when: [copied_all]

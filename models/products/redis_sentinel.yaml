@@ -4,6 +4,8 @@ about: >-
   A Redis primary with replicas. The Sentinels are NAME.control. A primary needs no Sentinel to accept writes, so a
   network fault can lose many of them.
 priced_as: {machines: cache., free_between_zones: replication}
+client: Sentinel of redis-py 4.3
+checked_by: scenarios/drills/redis_kill.yaml and three further drills
 values:
   - key: cores
     value: 1
@@ -62,14 +64,44 @@ values:
     setting: master-reboot-down-after-period = 0
     basis: documented
     source: sentinel.conf of Redis 7.0
+  - key: heartbeats_wait
+    value: true
+    basis: assumed
+    note: The thread that runs the commands also answers the pings.
+keeps:
+  - keys: [read_from]
+    why: Reads go to the primary, unless the application sends them elsewhere.
+  - keys: [acknowledgements, acknowledge_timeout]
+    why: These are the arguments of WAIT, which the application chooses.
+  - keys: [max_connections, log_length]
+    why: requests stands for maxclients, and the log for repl-backlog-size.
+  - keys: [client.timeout, client.deadline]
+    why: redis-py has no time limit of its own. The timeout of a call stands for that of the application.
+  - keys: [control, promote, needs_all_shards, demote_after, discovery_takes]
+    why: >-
+      Three Sentinels watch each primary separately, may promote each replica, and name it at once. No primary stops by
+      itself.
+  - keys: [heartbeat_every]
+    why: A Sentinel pings once per second, which is near a twentieth of 30 s.
+  - keys: [restart_takes]
+    why: Redis loads a small data set at once.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: After a failure or a timeout, the client asks a Sentinel for the primary.
+  - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
+    why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: A crash keeps all writes, or none with disk_lost. Without appendonly, Redis returns to its last snapshot.
-    when: [kill, crash]
+    when: [led_after_restart]
   - what: >-
-      Callers find a new primary by trying the servers. A client that subscribes to the Sentinels leaves an old
-      primary earlier.
-    when: [isolate, partition]
-  - what: The quorum is two of three Sentinels. failover-timeout does not delay a second fail-over.
+      Callers find a new primary by trying the servers. A client that subscribes to the Sentinels leaves an old primary
+      earlier.
+    when: [stepped_down]
   - what: >-
-      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured
-      in bytes.
+      A fail-over begins as soon as it can. After a split vote or a failed attempt, real Sentinels wait for twice
+      failover-timeout.
+    when: [promoted]
+  - what: >-
+      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured in
+      bytes.
+    when: [copied_all]
+  - what: The quorum is always two of three Sentinels.

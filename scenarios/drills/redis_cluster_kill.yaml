@@ -6,7 +6,8 @@ about: >-
   requests were 324, 340.
 components:
   users: {kind: clients, arrivals: {constant: 20/s}, calls: rows.write, timeout: 1s}
-  rows: {kind: sql, like: redis_cluster, fail_over_after: 5s, rows: 1k}
+  rows: {kind: sql, like: redis_cluster, fail_over_after: 5s, rows: 1k,
+         client: {retry: null}}   # the client of the drill repeats nothing
 run: {seed: 1, duration: 40s}
 timeline:
   - {at: 10s, kill: "rows.shard[1].primary", for: 20s}

@@ -2,7 +2,8 @@
 napkin: 1
 name: Kubernetes HPA and a backlog
 about: >-
-  A backlog of jobs asks for 100 pods. In 15 s, the autoscaler at most doubles the pods or adds four.
+  A backlog of jobs asks for 100 pods. In 15 s, an autoscaler with the section behavior at most doubles the pods
+  or adds four.
 components:
   users: {kind: clients, arrivals: {poisson: 80/s}, calls: jobs.publish}
   jobs:
@@ -18,6 +19,7 @@ components:
     from: 2
     to: 100
     takes: 0s
+    scale_up: {}          # behavior, with its default policies
 run: {seed: 1, duration: 40s}
 expect:
   - instances(workers, 0s..20s) == 6

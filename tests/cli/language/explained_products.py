@@ -18,9 +18,11 @@ PRODUCTS = pathlib.Path(sys.argv.pop(1)) / "models/products"
 KINDS = {
     "balancer": ("page", {"to": ["web.page"], "retry": {}, "check": {}, "eject_for": "1s"}),
     "cache": ("get", {}),
+    "cdn": ("get", {"origin": "web.page"}),
     "controller": (None, {"watch": "utilisation(web)", "keep": "50%", "change": "web.replicas", "to": 3}),
     "key_value": ("put", {"nodes": 3}),
-    "queue": ("publish", {"brokers": 3, "consumers": [{"call": "web.page", "group": {}}]}),
+    "object_store": ("put", {}),
+    "queue": ("publish", {"consumers": [{"call": "web.page", "group": {}}]}),
     "sql": ("write", {"replicas": 3}),
 }
 WEB = {"kind": "service", "on": {"page": [{"wait": "800ms"}]}}
@@ -91,7 +93,7 @@ class Explained(unittest.TestCase):
         for name in names:
             kind, paths = read_product(name)
             usual = KINDS[kind][1]
-            least = {key: value for key, value in usual.items() if key in ("to", "watch", "keep", "change")}
+            least = {key: value for key, value in usual.items() if key in ("to", "watch", "keep", "change", "origin")}
             variants = [usual, least] + [with_null(usual, path) for path in sorted(paths)]
             few = components_of(name, variants[:4])
             for place, scenario in {

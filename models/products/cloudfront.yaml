@@ -1,0 +1,39 @@
+title: Amazon CloudFront
+kind: cdn
+about: >-
+  A distribution with one origin that sends no cache headers. An edge keeps errors for 10 s, and serves expired objects
+  while the origin fails.
+client: any HTTP client
+values:
+  - key: ttl
+    value: 24h
+    setting: DefaultTTL
+    basis: documented
+    source: CloudFront API Reference
+  - key: timeout
+    value: 30s
+    setting: OriginReadTimeout
+    basis: documented
+    source: CloudFront API Reference
+  - key: error_ttl
+    value: 10s
+    setting: ErrorCachingMinTTL
+    basis: documented
+    source: CloudFront Developer Guide, HTTP 4xx and 5xx status codes from the origin
+  - key: stale_for
+    value: 1y
+    basis: documented
+    source: CloudFront Developer Guide, HTTP 4xx and 5xx status codes from the origin
+    note: If the origin fails, an edge serves an expired object until it is evicted.
+gaps:
+  - what: >-
+      An edge asks a silent origin once. CloudFront tries three times, so a hung origin costs 90 s (ConnectionAttempts).
+    when: [callee_hung]
+  - what: >-
+      Each edge fetches whole objects from the origin. CloudFront has regional caches and revalidates expired objects,
+      so its origin has less load.
+    when: [busy_cores]
+    behind: true
+  - what: The users of a dead edge reach no other one. CloudFront sends them to the next edge.
+    when: [refused, hung, unreachable]
+  - what: Origin groups, cache headers and functions at the edge are not modelled.

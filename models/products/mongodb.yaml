@@ -1,0 +1,94 @@
+title: MongoDB 8, a replica set
+kind: sql
+about: >-
+  Three members that elect their primary, with the write concern majority. A call waits for a primary, so write the time
+  limit of the application as its deadline.
+images: [mongo]
+synonyms: [mongo]
+client: PyMongo 4
+checked_by: scenarios/drills/mongodb_*.yaml
+values:
+  - key: replication
+    value: raft
+    setting: "w: majority"
+    basis: documented
+    source: MongoDB manual, default write concern since 5.0
+  - key: replicas
+    value: 3
+    basis: assumed
+    note: The usual size.
+  - key: fail_over_after
+    value: 11500ms
+    setting: 1.15 times electionTimeoutMillis
+    basis: documented
+    source: MongoDB manual, Replica Set Elections
+    note: The timeout is 10 s, and a random offset is added.
+  - key: election_jitter
+    value: 13%
+    setting: replElectionTimeoutOffsetLimitFraction
+    basis: assumed
+    note: The offset is up to 15% of the timeout, so an election begins after 10 to 11.5 s.
+  - key: heartbeat_every
+    value: 2s
+    setting: heartbeatIntervalMillis
+    basis: documented
+    source: MongoDB manual, Replica Set Elections
+  - key: ship
+    value: 60us
+    basis: assumed
+    note: The value of postgresql.
+  - key: client.timeout
+    value: 30s
+    setting: socketTimeoutMS
+    basis: assumed
+    note: A call has no limit, but the monitor ends the calls to a server that is silent for 20 to 30 s.
+  - key: client.retry
+    value: {after: [refused, reset, unavailable], retries: 60, backoff: fixed, base: 500ms, jitter: none}
+    setting: serverSelectionTimeoutMS
+    basis: documented
+    source: PyMongo 3.11, common.py
+    note: A call waits 30 s for a primary, and the driver looks for one every 500 ms.
+  - key: client.connect_timeout
+    value: 20s
+    setting: connectTimeoutMS
+    basis: documented
+    source: PyMongo 3.11, common.py
+  - key: client.keep_alive
+    value: true
+    basis: assumed
+    note: Connections stay open.
+  - key: client.check
+    value: {every: 2s, timeout: 5s, failures: 1}
+    basis: assumed
+    note: Stands for the monitors, which find a new primary before a call to the old one has failed.
+keeps:
+  - keys: [read_from, client.entry]
+    why: The default read preference is primary, and no member forwards a request.
+  - keys: [log_length]
+    why: A member that lacks too much of the log gets a full copy.
+  - keys: [requests, max_connections]
+    why: The limit of connections follows from that of open files.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: The driver monitors all members in the background, and sends to the one that is the primary.
+  - keys: [client.deadline, client.linger]
+    why: The driver sends at once, and timeoutMS is off.
+gaps:
+  - what: >-
+      A call that was sent to a silent primary fails after its timeout. PyMongo 4 repeats it once at the new primary.
+    when: [hung, unreachable]
+  - what: >-
+      A repeated write can run twice, and no primary hands over before it stops. MongoDB recognises a retryable write,
+      and a clean shutdown needs no election timeout.
+    when: [elected]
+  - what: A restarted member works at once. A real one needs seconds to start and to recover.
+    when: [came_back]
+  - what: >-
+      A read needs a primary with a majority. With the read concern local, a real primary answers until it steps down.
+    when: [peer_refused, peer_hung, peer_unreachable]
+  - what: >-
+      A secondary applies the log on one thread. MongoDB has several, and slows the writes when the majority lags (flow
+      control).
+    when: [busy_log]
+  - what: There is no mongos, and all rows move in one step. The balancer of MongoDB moves one range after another.
+    when: [phase_begun]
+  - what: Arbiters, priorities, indexes and write conflicts are not modelled.

@@ -1,0 +1,107 @@
+title: NATS 2.9, a stream of JetStream
+kind: queue
+about: >-
+  Three replicas on files, and pull consumers that acknowledge each message. For a single server, write brokers: 1.
+synonyms: [jetstream]
+client: nats.go 1.22
+checked_by: tests/cli/products/drills/nats_*.yaml
+values:
+  - key: replication
+    value: raft
+    basis: documented
+    source: NATS 2.9, server/raft.go
+  - key: brokers
+    value: 3
+    basis: assumed
+    note: The usual size.
+  - key: replicas
+    value: 3
+    setting: num_replicas
+    basis: assumed
+    note: The usual value in a cluster. A stream without this setting has one.
+  - key: partitions
+    value: 1
+    basis: assumed
+    note: A stream has one leader.
+  - key: fail_over_after
+    value: 9s
+    setting: maxElectionTimeout
+    basis: documented
+    source: NATS 2.9, server/raft.go
+  - key: election_jitter
+    value: 55.6%
+    setting: minElectionTimeout
+    basis: documented
+    source: NATS 2.9, server/raft.go
+    note: An election begins after 4 to 9 s.
+  - key: heartbeat_every
+    value: 1s
+    setting: hbInterval
+    basis: documented
+    source: NATS 2.9, server/raft.go
+  - key: length
+    value: 100M
+    basis: assumed
+    note: There is no limit by default. This is the largest one of napkin.
+  - key: when_full
+    value: drop_oldest
+    setting: discard
+    basis: assumed
+  - key: publisher.timeout
+    value: 5s
+    setting: defaultRequestWait
+    basis: documented
+    source: nats.go 1.22, js.go
+  - key: publisher.retry
+    value: {after: [refused, unavailable], retries: 2, backoff: fixed, base: 250ms, jitter: none}
+    setting: DefaultPubRetryAttempts
+    basis: documented
+    source: nats.go 1.22, js.go
+    note: The client repeats a message only if no leader has received it.
+  - key: consumers[].in_order
+    value: false
+    basis: assumed
+    note: Each free worker takes the next message.
+  - key: consumers[].timeout
+    value: 30s
+    setting: AckWait
+    basis: documented
+    source: NATS 2.9, server/consumer.go
+  - key: consumers[].attempts
+    value: 1M
+    setting: MaxDeliver
+    basis: documented
+    source: NATS 2.9, server/consumer.go
+    note: There is no limit. This is the largest one of napkin.
+  - key: consumers[].retry_delay
+    value: timeout
+    basis: assumed
+    note: A message without an acknowledgement returns after AckWait. For a consumer that sends Nak, write 0s.
+keeps:
+  - keys: [acknowledge]
+    why: The reply comes when most replicas have the message.
+  - keys: [after_crash, restart_takes]
+    why: A follower always waits for its timeout, and a server with small streams starts at once.
+  - keys: [idempotent]
+    why: Only messages with the header Nats-Msg-Id are stored once.
+  - keys: [retention, requests]
+    why: A stream has no max_age, and a server no limit of requests.
+  - keys: [publisher.deadline, client.linger]
+    why: The client sends at once, and its two retries add at most 500 ms.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe, client.check, client.connect_timeout,
+           client.keep_alive]
+    why: The server of the publisher finds the leader, over routes that stay open.
+  - keys: ["consumers[].group", "consumers[].batch"]
+    why: Workers share the messages, and take one at a time unless the application asks for more.
+gaps:
+  - what: >-
+      Clients are connected to a server that answers. If their own server is silent, nats.go notices that after 4 to 6
+      min.
+    when: [hung, unreachable, peer_hung, peer_unreachable]
+  - what: An acknowledged message is on disk. NATS flushes once per minute, so a loss of power can lose it.
+    when: [lost_power]
+  - what: >-
+      Deliveries follow the leader of the stream. A real consumer has a leader of its own, so the death of any server
+      can stop it for an election.
+    when: [refused, peer_refused]
+  - what: Subjects, core NATS without streams, and the limit of 1,000 open deliveries (MaxAckPending) are not modelled.

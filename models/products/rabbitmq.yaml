@@ -1,0 +1,113 @@
+title: RabbitMQ 3.10, a quorum queue
+kind: queue
+about: >-
+  Three nodes, with confirms and manual acknowledgements. A publish waits for a leader, so write the time limit of the
+  application as its deadline.
+images: [rabbitmq]
+synonyms: [rabbit, amqp]
+client: pika 1.2 with publisher confirms
+checked_by: scenarios/drills/rabbitmq_*.yaml
+values:
+  - key: replication
+    value: raft
+    setting: "x-queue-type: quorum"
+    basis: documented
+    source: RabbitMQ documentation, Quorum Queues
+  - key: brokers
+    value: 3
+    basis: assumed
+    note: The usual size.
+  - key: replicas
+    value: 3
+    setting: quorum_cluster_size
+    basis: documented
+    source: rabbit.app of RabbitMQ 3.10
+  - key: partitions
+    value: 1
+    basis: assumed
+    note: A queue has one leader.
+  - key: fail_over_after
+    value: 11s
+    setting: poll_interval of aten
+    basis: documented
+    source: ra 2.2, ra_server_proc.erl
+    note: A poll every 5 s finds a silent node, and an election begins 5 to 6 s later.
+  - key: election_jitter
+    value: 54.5%
+    basis: documented
+    source: ra 2.2, ra_server_proc.erl
+    note: So an election begins after 5 to 11 s.
+  - key: heartbeat_every
+    value: 100ms
+    setting: heartbeat_interval of aten
+    basis: documented
+    source: aten.app of RabbitMQ 3.10
+  - key: after_crash
+    value: {uniform: {low: 100ms, high: 600ms}}
+    basis: documented
+    source: ra 2.2, ra_server_proc.erl
+  - key: restart_takes
+    value: 5s
+    basis: assumed
+    note: The start of a node with short queues.
+  - key: length
+    value: 100M
+    basis: assumed
+    note: There is no limit by default. This is the largest one of napkin.
+  - key: idempotent
+    value: true
+    basis: assumed
+    note: The queue recognises a message that the node of the publisher sends again.
+  - key: publisher.timeout
+    value: 1s
+    basis: assumed
+    note: pika waits without a limit. Attempts of this length stand for its node, which follows a new leader.
+  - key: publisher.retry
+    value: {retries: 1000, backoff: fixed, base: 100ms, jitter: none, after: [refused, reset, time_out, unavailable]}
+    basis: assumed
+    note: The node of the publisher holds a message until a leader confirms it, here for at least 100 s.
+  - key: consumers[].in_order
+    value: false
+    basis: assumed
+    note: Each free worker takes the next message.
+  - key: consumers[].timeout
+    value: 30min
+    setting: consumer_timeout
+    basis: documented
+    source: rabbit.app of RabbitMQ 3.10
+  - key: consumers[].attempts
+    value: 1M
+    setting: delivery-limit
+    basis: assumed
+    note: There is no limit. For RabbitMQ 4, write 20.
+  - key: consumers[].retry_delay
+    value: 0s
+    basis: assumed
+    note: A rejected message returns at once.
+keeps:
+  - keys: [acknowledge]
+    why: A confirm means that most members have the message on disk.
+  - keys: [retention, when_full, requests]
+    why: Messages do not expire, and only memory and disk limit a queue.
+  - keys: [publisher.deadline, client.linger]
+    why: pika sends at once, and waits for the confirm without a limit.
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe, client.check, client.connect_timeout,
+           client.keep_alive]
+    why: The node of the publisher finds the leader, over connections that stay open.
+  - keys: ["consumers[].group", "consumers[].batch"]
+    why: Workers share the messages, and take one at a time unless the application asks for more.
+gaps:
+  - what: >-
+      Publishers and consumers are connected to a node that survives. If their own node dies, pika raises an error and
+      does not connect again. If it hangs, pika notices that after 65 to 130 s.
+    when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
+  - what: >-
+      A silent consumer keeps one message for each worker until timeout. RabbitMQ takes all its prefetched messages back
+      when its heartbeats are missing, after about 60 s.
+    when: [callee_hung, callee_unreachable]
+  - what: >-
+      All cores serve a queue, and a full broker rejects messages. A real queue has one process, and blocks its
+      publishers.
+    when: [busy_cores]
+    above: 20k/s
+  - what: Exchanges, classic queues, streams, prefetch and the alarms for memory and disk are not modelled.

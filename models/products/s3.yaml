@@ -1,0 +1,49 @@
+title: Amazon S3 Standard
+kind: object_store
+about: One bucket in each region. With several regions, a new object is not found elsewhere until its copy has arrived.
+client: boto3 1.26
+values:
+  - key: copy_takes
+    value: {p50: 15s, p99: 2min}
+    setting: Cross-Region Replication
+    basis: assumed
+    note: Amazon says that most objects arrive in seconds, and with Replication Time Control 99.99% in 15 min.
+  - key: client.timeout
+    value: 60s
+    setting: read_timeout
+    basis: documented
+    source: botocore 1.29, endpoint.py
+  - key: client.retry
+    value: {retries: 4, backoff: exponential, base: 1s, jitter: full}
+    setting: retry mode legacy
+    basis: documented
+    source: botocore 1.29, _retry.json
+  - key: client.connect_timeout
+    value: 60s
+    setting: connect_timeout
+    basis: documented
+    source: botocore 1.29, endpoint.py
+  - key: client.keep_alive
+    value: true
+    basis: assumed
+    note: Connections stay open.
+keeps:
+  - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
+    why: These stand for S3 itself, which hides the loss of a zone.
+  - keys: [latency]
+    why: Assumed for callers in the same region. Amazon names 100 to 200 ms for small objects, which is the tail here.
+  - keys: [client.deadline, client.linger, client.check]
+    why: boto3 sends at once, limits only each attempt, and checks no server.
+gaps:
+  - what: >-
+      Requests have no limit. S3 allows 3,500 writes or 5,500 reads per second for each prefix, and answers 503 while it
+      scales.
+    above: 3500/s
+  - what: >-
+      Puts and deletes are copied in all directions. A rule of S3 has one direction, and by default copies no deletes.
+    when: [copied]
+  - what: >-
+      If its region fails, a caller uses the nearest other one, as with a Multi-Region Access Point. boto3 stays with
+      its bucket.
+    when: [refused, hung, unreachable]
+  - what: Listings, versions, multipart uploads and storage classes are not modelled.

@@ -1,0 +1,109 @@
+title: Amazon SQS, a standard queue
+kind: queue
+about: >-
+  A queue without order, paid by request. The timeout of a consumer is the visibility timeout. For a dead-letter queue,
+  write attempts.
+priced_as: {requests: queue.requests, free_between_zones: all}
+client: boto3 1.26
+values:
+  - key: brokers
+    value: 3
+    basis: assumed
+    note: Three brokers stand for the servers of Amazon in several zones.
+  - key: replicas
+    value: 3
+    basis: assumed
+  - key: partitions
+    value: 1
+    basis: assumed
+  - key: control
+    value: provider
+    basis: assumed
+  - key: fail_over_after
+    value: 2s
+    basis: assumed
+    note: Amazon does not publish it. The retries of the client hide it.
+  - key: cores
+    value: 10k
+    fixed: true
+    basis: assumed
+    note: A standard queue has practically no limit of throughput.
+  - key: publish
+    value: {p50: 10ms, p99: 50ms}
+    basis: assumed
+    note: The latency of the service.
+  - key: length
+    value: 100M
+    basis: assumed
+    note: There is no limit by default. This is the largest one of napkin.
+  - key: retention
+    value: 4d
+    setting: MessageRetentionPeriod
+    basis: documented
+    source: Amazon SQS API Reference, CreateQueue
+  - key: publisher.timeout
+    value: 60s
+    setting: read_timeout
+    basis: documented
+    source: botocore 1.29, endpoint.py
+  - key: publisher.retry
+    value: {retries: 4, backoff: exponential, base: 1s, jitter: full}
+    setting: retry mode legacy
+    basis: documented
+    source: botocore 1.29, _retry.json
+  - key: client.connect_timeout
+    value: 60s
+    setting: connect_timeout
+    basis: documented
+    source: botocore 1.29, endpoint.py
+  - key: client.keep_alive
+    value: true
+    basis: assumed
+    note: Connections stay open.
+  - key: client.check
+    value: {every: 2s, timeout: 1s, failures: 1}
+    basis: assumed
+    note: Stands for the front end of Amazon, which avoids a silent server.
+  - key: consumers[].in_order
+    value: false
+    basis: assumed
+    note: Each free worker takes the next message.
+  - key: consumers[].timeout
+    value: 30s
+    setting: VisibilityTimeout
+    basis: documented
+    source: Amazon SQS API Reference, CreateQueue
+  - key: consumers[].retry_delay
+    value: timeout
+    setting: VisibilityTimeout
+    basis: documented
+    source: Amazon SQS API Reference, CreateQueue
+    note: A message that is not deleted returns when this time has passed since its receipt.
+  - key: consumers[].attempts
+    value: 1M
+    setting: maxReceiveCount
+    basis: documented
+    source: Amazon SQS API Reference, CreateQueue
+    note: Without a RedrivePolicy there is no limit.
+keeps:
+  - keys: [replication, acknowledge, flush_every, page_cache]
+    why: An accepted message is durable in several zones.
+  - keys: [in_sync_min, lag_max, return_leaders_every, restart_takes, client.next_server, client.eject_for,
+           client.timeouts, client.probe]
+    why: Amazon does not publish how it replaces a server. With these values, the queue survives the loss of a zone.
+  - keys: [idempotent]
+    why: A standard queue stores a repeated message again.
+  - keys: [when_full, requests]
+    why: The backlog and the requests have no limit.
+  - keys: [publisher.deadline, client.linger]
+    why: boto3 sends at once, and limits only each attempt.
+  - keys: ["consumers[].group", "consumers[].batch"]
+    why: Workers share the messages, and take one at a time unless the application asks for more.
+gaps:
+  - what: The brokers only stand for the service. Amazon does not publish what callers see when its servers fail.
+    when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
+  - what: A late acknowledgement always counts. SQS may ignore a delete with an old receipt handle.
+    when: [duplicated]
+  - what: The messages in flight have no limit. SQS allows about 120,000, which is 4,000 per second for 30 s.
+    above: 4k/s
+  - what: FIFO queues, delays, empty polls and the rare duplicates of a healthy queue are not modelled.
