@@ -6,7 +6,7 @@ about: >-
 images: [mongo]
 synonyms: [mongo]
 client: PyMongo 4
-checked_by: scenarios/drills/mongodb_*.yaml
+checked_by: scenarios/drills/blind/mongodb_*.yaml
 values:
   - key: replication
     value: raft

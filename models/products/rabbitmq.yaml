@@ -6,7 +6,7 @@ about: >-
 images: [rabbitmq]
 synonyms: [rabbit, amqp]
 client: pika 1.2 with publisher confirms
-checked_by: scenarios/drills/rabbitmq_*.yaml
+checked_by: scenarios/drills/blind/rabbitmq_*.yaml
 values:
   - key: replication
     value: raft

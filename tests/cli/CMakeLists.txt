@@ -56,6 +56,12 @@ add_test(NAME CommandLine.ReportsAMistakeWhereItWasWritten
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/mistake_places.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+add_test(NAME Products.SetOrKeepEachDefault
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
+add_test(NAME Products.WarnOfTheirGaps
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
+add_test(NAME Products.AgreeWithDrillsAndManuals
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)

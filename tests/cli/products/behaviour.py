@@ -1,0 +1,47 @@
+"""behaviour.py NAPKIN: the products agree with real servers (drills) and with their manuals (documented).
+
+The objectives of a drill are the mean of its real runs, give or take 30% or 5.
+"""
+import json
+import pathlib
+import unittest
+
+from product_runs import HERE, Tree, output_of, result_of
+
+# The drills that the model misses, with the reason. One that begins to agree must leave this table.
+DISAGREEING = {"cluster_reshard_kill": "the model goes on resharding, and redis-cli stops"}
+
+
+def documented(name: str) -> Tree:
+    return result_of((HERE / f"documented/{name}.yaml").read_text(encoding="utf-8"))
+
+
+class Behaviour(unittest.TestCase):
+    def expect_verdict(self, path: pathlib.Path, verdict: str) -> None:
+        with self.subTest(path.stem):
+            answer = json.loads(output_of(path.read_text(encoding="utf-8"), "check", "--json", "-j", "1"))
+            values = [(one["text"], one["value"]) for one in answer["scenarios"][0]["objectives"]]
+            self.assertEqual(answer["verdict"], verdict, values)
+
+    def test_drills(self) -> None:
+        paths = sorted(HERE.glob("drills/*.yaml"))
+        self.assertEqual(len(paths), 24)
+        for path in paths:
+            self.expect_verdict(path, "missed" if path.stem in DISAGREEING else "met")
+
+    def test_documented_behaviour(self) -> None:
+        paths = [path for path in sorted(HERE.glob("documented/*.yaml")) if path.stem != "redis_blocked"]
+        self.assertGreaterEqual(len(paths), 26)
+        for path in paths:
+            self.expect_verdict(path, "met")
+
+    def test_a_long_command_of_redis_causes_one_fail_over(self) -> None:
+        decisions = documented("redis_blocked")["decisions"]
+        self.assertEqual(sum(one["count"] for one in decisions if one["type"] == "promoted"), 1)
+
+    def test_a_run_that_is_more_hopeful_than_an_incident_names_the_reason(self) -> None:
+        for name, reason in ("redis_silent_replica", "Lettuce"), ("envoy_reboot", "least_request"):
+            self.assertIn(reason, "\n".join(documented(name)["warnings"]))
+
+
+unittest.main()

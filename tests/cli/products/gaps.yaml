@@ -1,0 +1,102 @@
+# Changes of the systems in systems.yaml.
+cases:
+  busy: {it: {cores: 1}, timeline: [{at: 1s, slow: it, speed: 0.02%}]}
+  slow: {timeline: [{at: 1s, slow: "it[1]", speed: 10%}]}
+  few_requests: {it: {requests: 1}, timeline: [{at: 1s, slow: it, speed: 0.01%}]}
+  few_connections: {it: {max_connections: 1, write: 200ms}}
+  little_memory: {it: {memory: 1kB}}
+  high_rate: {users: {arrivals: {constant: 5k/s}}, duration: 1s}
+  dies: {timeline: [{at: 2s, kill: it}]}
+  server_dies: {timeline: [{at: 2s, kill: "it[0]"}]}
+  server_restarts: {timeline: [{at: 2s, kill: "it[0]", for: 2s}]}
+  server_hangs: {timeline: [{at: 2s, pause: "it[0]"}]}
+  server_loses_power: {timeline: [{at: 2s, kill: "it[0]", power_fails: true}]}
+  server_joins: {timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
+  primary_dies: {timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
+  primary_hangs: {timeline: [{at: 2s, pause: "it.shard[0].primary"}]}
+  primary_crashes: {duration: 40s, timeline: [{at: 2s, crash: "it.shard[0].primary"}]}
+  primary_is_cut_off: {duration: 70s, timeline: [{at: 2s, isolate: "it.shard[0].primary", for: 40s}]}
+  quick_fail_over: {it: {fail_over_after: 2s}, timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
+  stale_replica_is_promoted:
+    duration: 50s
+    timeline: [{at: 1s, isolate: "it.shard[0].node[1]", for: 5s}, {at: 5s, kill: "it.shard[0].primary"}]
+  control_dies: {duration: 40s, timeline: [{at: 2s, kill: it.control}]}
+  replica_misses_the_log: {it: {rows: 100, log_length: 5}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", for: 5s}]}
+  slow_log: {it: {apply: 45ms}}
+  reshard: {it: {rows: 100}, timeline: [{at: 2s, do: it.reshard, with: {shards: 4}}]}
+  two_regions: {regions: {east: {}, west: {}}, it: {regions: [east, west]}}
+  web_dies: {web: {replicas: 10}, timeline: [{at: 2s, kill: "web[0]"}]}
+  retried: {it: {retry: {}}, timeline: [{at: 2s, kill: "web[0]"}]}
+  pod_dies: {duration: 50s, timeline: [{at: 2s, kill: "web[0]"}]}
+  web_hangs: {timeline: [{at: 2s, pause: "web[0]"}]}
+  web_loses_power: {timeline: [{at: 2s, kill: "web[0]", power_fails: true}]}
+  web_grows: {web: {start_up: 1s}, timeline: [{at: 2s, add: {to: web, replicas: 1}}]}
+  web_is_busy: {duration: 50s, users: {users: 1M}, web: {on: {page: [{work: 140ms}]}}}
+  web_fails: {web: {on: {page: [{fail: unavailable}]}}}
+  web_is_late: {it: {consumers: [{call: web.page, workers: 99, timeout: 1s}]}, web: {on: {page: [{wait: 1500ms}]}}}
+# For each product: some words of each gap, and the case that must warn of it.
+gaps:
+  aws_alb: {A new target: web_grows, nodes of its own: busy}
+  cassandra:
+    phi_convict_threshold: server_hangs
+    compares two owners: server_hangs
+    restarted node: server_restarts
+    dynamic_snitch: slow
+    commitlog_sync: server_loses_power
+    joining node: server_joins
+    max_hint_window: server_dies
+    digest: busy
+  cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
+  envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}
+  etcd: {repeats the read: primary_dies, work of all reads: busy}
+  haproxy: {redispatch: web_dies, Above maxconn: few_requests}
+  kafka:
+    controlled way: server_restarts
+    added brokers: server_joins
+    failed message: web_fails
+    batch.size: busy
+    buffer.memory: server_hangs
+  kubernetes_hpa: {silent node: web_hangs, killed pod: pod_dies, up to date: web_is_busy, CPU request: web_is_busy}
+  memcached: {twice more: server_dies, slab: little_memory, Idle connections: few_requests}
+  mongodb:
+    silent primary: primary_hangs
+    retryable write: primary_dies
+    read concern: primary_is_cut_off
+    flow control: slow_log
+    restarted member: primary_crashes
+    mongos: reshard
+  mysql: {one thread: slow_log, new source: quick_fail_over}
+  nats: {own server: server_hangs, loss of power: server_loses_power, leader of its own: server_dies}
+  nginx: {worker process: web_dies}
+  patroni:
+    maximum_lag_on_failover: stale_replica_is_promoted
+    watchdog: primary_hangs
+    primary_start_timeout: primary_crashes
+    etcd is down: control_dies
+  postgresql: {superusers: few_connections, keeps waiting: primary_hangs, new copy: replica_misses_the_log}
+  rabbitmq: {own node: server_dies, silent consumer: web_hangs, one process: busy}
+  rds_multi_az: {Large transactions: primary_crashes, instance class: busy}
+  redis: {noeviction: little_memory, Idle connections: few_requests, snapshots: server_restarts}
+  redis_cluster:
+    snapshot: primary_crashes
+    Lettuce: primary_hangs
+    split vote: quick_fail_over
+    Real slots: reshard
+    full copy: replica_misses_the_log
+  redis_sentinel:
+    snapshot: primary_crashes
+    subscribes: primary_is_cut_off
+    failover-timeout: quick_fail_over
+    full copy: replica_misses_the_log
+  s3: {prefix: high_rate, all directions: two_regions, Access Point: dies}
+  sqs: {only stand for: server_dies, receipt handle: web_is_late, in flight: high_rate}
+# For each kind: a case whose result depends on the product.
+faults:
+  balancer: web_dies
+  cache: server_dies
+  cdn: web_hangs
+  controller: web_is_busy
+  key_value: server_dies
+  object_store: dies
+  queue: server_dies
+  sql: primary_dies
