@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from real_drills.ledger import MEASURES, Ledger, is_near
+
 from .job import ROOT, Job, RenewError
 from .record import Record, marked_record, read
 
@@ -19,7 +21,7 @@ GROUPS = {"theory": "queueing theory", "published": "publications", "field": "me
 VERDICTS = {"met": "met", "confirmed": "met", "qualified": "met", "missed": "missed", "refuted": "missed",
             "inconclusive": "inconclusive"}
 LIGHT_LOAD = 0.7  # of the real capacity
-ALLOWED_SHARE, ALLOWED_COUNT = 0.3, 5  # a count agrees within this share of the real mean, or within this distance
+BLIND = "scenarios/drills/blind"
 
 
 @dataclass
@@ -44,8 +46,7 @@ class Count:
     simulated: float  # the mean of the seeds
 
     def agrees(self) -> bool:
-        mean = statistics.mean(self.real)
-        return abs(self.simulated - mean) <= max(ALLOWED_SHARE * mean, ALLOWED_COUNT)
+        return is_near(statistics.mean(self.real), self.simulated)
 
     def cells(self) -> list[str]:
         return [", ".join(map(str, self.real)), f"{self.simulated:.0f}"]
@@ -53,7 +54,7 @@ class Count:
 
 @dataclass
 class RecordedDrill:
-    """A drill without a shipped scenario. The counts of napkin are those of the day of the drill."""
+    """A drill that napkin trust does not repeat. The counts of napkin are those of the day of the drill."""
     title: str
     is_blind: bool
     has_product: bool  # for the tested server
@@ -72,6 +73,26 @@ def read_recorded_drills() -> list[RecordedDrill]:
             drill.counts[row["count"]] = Count([int(one) for one in row["real"].split()],
                                                statistics.mean(map(int, row["napkin"].split())))
     return list(drills.values())
+
+
+def title_of(scenario: Path) -> str:
+    return str(re.findall(r"^name: (.*)", read(scenario), re.M)[0])
+
+
+def read_ledger(ledger: Ledger) -> list[RecordedDrill]:
+    """The measured drills, each with its first prediction."""
+    drills = []
+    for name, first in ledger.predictions().items():
+        if runs := ledger.runs(name):
+            scenario = ledger.scenario(name)
+            title = f"[{title_of(scenario)}](../{BLIND}/{scenario.name})"
+            if ledger.has_changed(name):
+                title += " (edited after the prediction)"
+            counts = {MEASURES[measure]: Count([run.counts[measure][0] for run in runs],
+                                               statistics.mean(first.counts.get(measure, [0])))
+                      for measure in runs[0].counts}
+            drills.append(RecordedDrill(title, True, "like:" in read(scenario), counts))
+    return drills
 
 
 def read_rows(text: str) -> list[Row]:
@@ -146,10 +167,14 @@ def agreeing(drills: list[RecordedDrill]) -> int:
     return sum(drill.agrees() for drill in drills)
 
 
-def drills_headline(drills: dict[str, list[Row]], known: list[RecordedDrill], blind: list[RecordedDrill]) -> str:
-    return (f"- {agreeing(blind)} of {len(blind)} [blind drills](docs/accuracy.md#blind-drills) agree with real "
-            "servers. napkin predicted the damage of each fault\n  before the measurement, as it does for you. "
-            "Some errors are too hopeful.\n"
+def score(earlier: list[RecordedDrill], latest: list[RecordedDrill]) -> str:
+    return (f"{agreeing(earlier + latest)} of {len(earlier + latest)} first predictions agree with real servers: "
+            f"{agreeing(earlier)} of {len(earlier)} by napkin 0.2.0, and {agreeing(latest)} of {len(latest)} since.")
+
+
+def drills_headline(drills: dict[str, list[Row]], known: list[RecordedDrill], blind_score: str) -> str:
+    return (f"- {blind_score}\n  In these [blind drills](docs/accuracy.md#blind-drills), napkin predicted the damage "
+            "of each fault before the measurement,\n  as it does for you. Some errors are too hopeful.\n"
             f"- {sum(map(agrees, drills.values())) + agreeing(known)} of {len(drills) + len(known)} "
             "[known drills](docs/accuracy.md#known-drills) agree. The models were built with these drills, so this "
             "shows\n  a fit, and no prediction.")
@@ -161,14 +186,18 @@ def verdict_cell(is_agreed: bool) -> str:
 
 def blind_table(drills: list[RecordedDrill]) -> str:
     with_product = [drill for drill in drills if drill.has_product]
-    lines = [f"{agreeing(drills)} of {len(drills)} drills agree. In {len(with_product)} drills, napkin has a product "
-             f"for the tested server, and {agreeing(with_product)} of these agree.", "",
-             "| drill | failed requests, real | napkin | other count | real | napkin | agrees |",
-             "|---|---:|---:|---|---:|---:|---|"]
+    summary = f"{agreeing(drills)} of {len(drills)} drills agree."
+    if with_product != drills:
+        summary += (f" In {len(with_product)} drills, napkin had a product for the tested server, and "
+                    f"{agreeing(with_product)} of these agree.")
+    lines = [summary, "",
+             "| drill | failed requests, real | napkin | lost writes, real | napkin | duplicates, real | napkin "
+             "| agrees |", "|---|---:|---:|---:|---:|---:|---:|---|"]
     for drill in drills:
-        others = [[name, *count.cells()] for name, count in drill.counts.items() if name != "failed requests"]
-        (other,) = others or [["", "", ""]]
-        cells = [drill.title, *drill.counts["failed requests"].cells(), *other, verdict_cell(drill.agrees())]
+        cells = [drill.title]
+        for name in MEASURES.values():
+            cells += drill.counts[name].cells() if name in drill.counts else ["", ""]
+        cells.append(verdict_cell(drill.agrees()))
         lines.append(f"| {' | '.join(cells)} |")
     return "\n".join(lines)
 
@@ -180,8 +209,7 @@ def drills_table(drills: dict[str, list[Row]], recorded: list[RecordedDrill]) ->
         real = {name: counts for name, *counts in csv.reader(file)}
     for name, drill in drills.items():
         path = f"scenarios/drills/{name}.yaml"
-        title = re.findall(r"^name: (.*)", (ROOT / path).read_text(encoding="utf-8"), re.M)[0]
-        cells = [f"[{title}](../{path})"]
+        cells = [f"[{title_of(ROOT / path)}](../{path})"]
         for measure, counts in zip(("failed", "lost"), real[name]):
             simulated = next((row.cells[1] for row in drill if row.cells[0].startswith(measure)), "")
             cells += [counts.replace(" ", ", "), simulated]
@@ -219,8 +247,11 @@ def records(_: Job) -> Iterator[Record]:
     recorded = read_recorded_drills()
     known = [drill for drill in recorded if not drill.is_blind]
     blind = [drill for drill in recorded if drill.is_blind]
+    latest = read_ledger(Ledger(ROOT / BLIND))
     yield marked_record(TRUST, {"counts": counts_table(rows)})
     yield marked_record(ROOT / "README.md",
-                        {"headline": headline(systems) + "\n" + drills_headline(drills, known, blind)})
-    yield marked_record(ROOT / "docs/accuracy.md", {"blind": blind_table(blind), "drills": drills_table(drills, known),
+                        {"headline": headline(systems) + "\n" + drills_headline(drills, known, score(blind, latest))})
+    yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind, latest)}**",
+                                                    "latest": blind_table(latest),
+                                                    "blind": blind_table(blind), "drills": drills_table(drills, known),
                                                     "errors": errors_table(systems)})
