@@ -7,6 +7,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "models/structures/structure_kind.h"
+#include "sim/base/ranges.h"
+#include "sim/component/component_kind.h"
+#include "sim/schema/design_decisions.h"
 #include "sim/schema/schema.h"
 #include "sim/spec/scenario_keys.h"
 
@@ -66,6 +70,32 @@ void share_keys(SchemaJson& definitions) {
   }
 }
 
+/// Only the operations that do not depend on the scenario.
+SchemaJson operations_of_kind(const ComponentKind& kind) {
+  if (const auto* const structure = structures::StructureKinds::find(kind.name)) {
+    return collected(structure->operations(), &structures::OperationInfo::name);
+  }
+  Diagnostics ignored;  // of the required keys
+  return kind.read(Node(), ReadContext(ignored), {}).profile.operation_names();
+}
+
+/// What a graphical editor needs beside the keys.
+SchemaJson described_kinds() {
+  SchemaJson kinds;
+  for (const ComponentKind* const kind : ComponentKinds::all()) {
+    SchemaJson decisions = SchemaJson::object();
+    for (const DesignDecision& decision : decisions_about(kind->name, kind->keys())) {
+      SchemaJson& one = decisions[decision.key];
+      one["question"] = decision.question;
+      for (const auto& [value, words] : decision.answers) {
+        one["answers"][value] = words;
+      }
+    }
+    kinds[kind->name] = {{"operations", operations_of_kind(*kind)}, {"decisions", decisions}};
+  }
+  return kinds;
+}
+
 }  // namespace
 
 std::string scenario_schema() {
@@ -73,6 +103,7 @@ std::string scenario_schema() {
       json_schema(declaration_of<ScenarioKeys>().info(), "Scenario of napkin");
   SchemaJson schema = SchemaJson::parse(compact);
   share_keys(schema["definitions"]);
+  schema["x-kinds"] = described_kinds();
   return in_lines(schema, 0) + "\n";
 }
 

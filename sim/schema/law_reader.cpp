@@ -291,7 +291,11 @@ std::optional<Law> read_law(const Node& node, QuantityKind unit, const ReadConte
   const std::size_t mistakes_before = context.diagnostics.count();
   ArgumentReader reader(*kind, unit, context);
   const bool bare = named && !names_parameters(*kind, first.value);
-  if (bare) {
+  if (bare && kind->bare().kind == Kind::kValues && first.value.is_scalar() &&
+      !first.value.is_null() && !parse_any_quantity(first.value.text())) {
+    reader.read_map(
+        Node::map({{std::string(kFile), first.value.mark(), first.value}}, first.value.mark()));
+  } else if (bare) {
     reader.read(kind->bare().name, kind->bare(), first.value);
   } else {
     reader.read_map(named ? first.value : node);
