@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "import/calibration/step_simulator.h"
 #include "reports/files/json.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -59,6 +60,58 @@ reports::Findings with_low_load_bound(reports::Findings findings,
       cpus.front().component,
       reports::whole_percent(cpus.front().utilisation)));
   return findings;
+}
+
+EvidenceCheck check_against_evidence(const ScenarioPlan& plan,
+                                     LoadRequest scenario,
+                                     const planning::Runner& runner) {
+  if (!plan.root.at("evidence")) {
+    return {};
+  }
+  scenario.slice.clear();
+  std::erase_if(scenario.settings, [](const std::string& one) {
+    return one.starts_with("run.") || one.starts_with("run=");
+  });
+  const std::string missed = traced::missed_evidence(scenario, runner);
+  if (missed.empty() || scenario.settings.empty()) {
+    return {missed, failed_load(plan)};
+  }
+  std::erase_if(scenario.settings,
+                [](const std::string& one) { return !one.starts_with("evidence"); });
+  return {traced::missed_evidence(scenario, runner)};
+}
+
+void print_missed_evidence(const std::string& missed, bool as_json) {
+  if (as_json) {
+    fmt::print("{}\n", reports::Json(reports::Json::Object{{"missed_evidence", missed}}).pretty());
+    return;
+  }
+  fmt::print("{}\n{}\n",
+             wrap("No answer: the model misses its evidence: " + printable(missed) + ".", 80),
+             wrap("Correct the facts, add the limit that the model lacks, or use napkin calibrate. "
+                  "To plan another system than the measured one, change it with --set, or remove "
+                  "the section evidence.",
+                  80));
+}
+
+OpenWaits::OpenWaits(const ScenarioPlan& plan, double confirmed, double asked) {
+  constexpr double kRounding = 1.001;
+  for (const auto& [name, load] : evidence_keys(plan).waits) {
+    if (confirmed > load * kRounding) {
+      enough_for = names.empty() ? load : enough_for;
+      names.push_back(name);
+      decide_verdict = decide_verdict || asked > load * kRounding;
+    }
+  }
+}
+
+std::string OpenWaits::text() const {
+  return fmt::format(
+      "This answer is an upper bound. It assumes no limit for {}: the requests that can be in a "
+      "wait at once. A lock or a pool there may be the limit from {} on. Give the number with "
+      "--set, or use napkin calibrate.",
+      fmt::join(names, ", "),
+      format_quantity(QuantityKind::kRate, enough_for));
 }
 
 }  // namespace napkin::cli

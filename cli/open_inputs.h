@@ -15,4 +15,31 @@ namespace napkin::cli {
                                                     const ScenarioPlan& plan,
                                                     const planning::CapacityReport& report);
 
+/// How a scenario stands to its section `evidence`.
+struct EvidenceCheck {
+  std::string missed{};  ///< how the model misses a measurement; empty if it does not
+  std::optional<double> failed_load{};  ///< of the real system, unless `--set` has made another one
+};
+
+/// The measurements are those of the file, so `--set` may try another system. It may also mend the
+/// model. Throws ScenarioError and CalibrationStopped.
+[[nodiscard]] EvidenceCheck check_against_evidence(const ScenarioPlan& plan,
+                                                   LoadRequest scenario,
+                                                   const planning::Runner& runner);
+
+void print_missed_evidence(const std::string& missed, bool as_json);
+
+/// The unknown places that may be too few for the load of an answer.
+struct OpenWaits {
+  /// The loads are requests of users per second: the largest one that the answer confirms, and the
+  /// one that its verdict is about.
+  OpenWaits(const ScenarioPlan& plan, double confirmed, double asked);
+
+  [[nodiscard]] std::string text() const;
+
+  std::vector<std::string> names;
+  double enough_for = 0;
+  bool decide_verdict = false;
+};
+
 }  // namespace napkin::cli

@@ -130,7 +130,9 @@ void add_option(CLI::App& app, const Option& option) {
 /// Parser of the command line. The chosen command is one of its subcommands.
 class Parser {
  public:
-  explicit Parser(const Program& program) : app_(program.about, program.name) {
+  /// `takes_lists`: an option for files takes all names that follow it.
+  explicit Parser(const Program& program, bool takes_lists = false)
+      : app_(program.about, program.name) {
     app_.set_version_flag("--version", program.version);
     app_.set_help_all_flag("--help-all", "Help on every command");
     app_.footer(program.footer);
@@ -143,6 +145,10 @@ class Parser {
       added->footer(command.footer.empty() ? program.footer : command.footer);
       for (const Option& option : command.options) {
         add_option(*added, option);
+        if (takes_lists && !option.is_argument() && option.type() == "FILE" &&
+            std::holds_alternative<std::vector<std::string>*>(option.value)) {
+          added->get_options().back()->allow_extra_args();
+        }
       }
     }
   }
@@ -162,6 +168,18 @@ class Parser {
  private:
   CLI::App app_;
 };
+
+/// Reads `--facts a b`. This is the second attempt, because in `--facts a NAME` the name is no
+/// file.
+const Command* chosen_with_lists(const Program& program, int argc, char** argv) {
+  Parser parser(program, true);
+  try {
+    parser.app().parse(argc, argv);
+  } catch (const CLI::Error&) {
+    return nullptr;
+  }
+  return parser.chosen(program);
+}
 
 std::function<int()> printing(const std::string& text) {
   return [text] {
@@ -202,6 +220,10 @@ std::function<int()> read_command_line(const Program& program, int argc, char** 
     return printing(text.str());
   } catch (const CLI::ParseError& error) {
     const bool is_unexpected = dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr;
+    if (const Command* const command =
+            is_unexpected ? chosen_with_lists(program, argc, argv) : nullptr) {
+      return command->run;
+    }
     throw UsageError(usage_message(program,
                                    {.text = error.what(),
                                     .command = parser.chosen(program),

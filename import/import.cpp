@@ -9,6 +9,8 @@
 #include "import/formats/input_file.h"
 #include "import/self_check.h"
 #include "import/traces/facts_file.h"
+#include "import/traces/open_waits.h"
+#include "import/traces/queues.h"
 #include "import/writing/scenario_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -76,6 +78,16 @@ std::string valid_text(const ImportOptions& options, WrittenScenario written) {
 Imported import_manifests(const ImportOptions& options, const std::string& name) {
   std::vector<std::string> notes;
   const std::vector<Deployed> deployed = read_deployed(options.facts, notes);
+  for (const Deployed& one : deployed) {
+    const auto text = [](const std::optional<double>& value, const Citation& at) {
+      return value ? fmt::format("{} ({})", *value, at.origin) : "open";
+    };
+    notes.push_back(fmt::format("{}: replicas {}, cores {}.",
+                                one.name,
+                                one.autoscaler ? text(one.autoscaler->from, {"its autoscaler"})
+                                               : text(one.replicas, one.replicas_at),
+                                text(one.cores, one.cores_at)));
+  }
   notes.push_back(fmt::format(
       "The manifests give a skeleton with {}. Its load, calls and times are placeholders, so plan "
       "names no capacity. Add --from-traces to measure them.",
@@ -85,8 +97,9 @@ Imported import_manifests(const ImportOptions& options, const std::string& name)
 }
 
 Imported import_traces(const ImportOptions& options, const std::string& name) {
-  const Requests requests = read_requests(options);
+  Requests requests = read_requests(options);
   const Facts facts = read_facts(options.facts, requests);
+  find_queues(requests, facts);
   const auto [model, check] = best_model(requests, facts, options);
   const std::vector<std::string> read =
       joined(joined({fmt::format("Read {} spans in {} traces, recorded over {}.",
@@ -103,12 +116,36 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
         "leaves that out, and the results of a run include it.",
         reports::duration(check.before_span)));
   }
+  EvidenceKeys evidence = check.evidence(rate_of(requests, facts));
+  if (std::ranges::any_of(model.rows, [](const EntryRow& row) {
+        return row.latencies.empty() && row.failed == 0;
+      })) {
+    evidence.traced.reset();  // a run also has users whose latency the traces lack
+  }
+  if (evidence.differs) {
+    verdict.emplace_back(
+        "plan names no capacity from a model that misses its traces. Check the facts.");
+  }
+  for (const OpenWait& wait : open_waits(requests, facts, model, rate_of(requests, facts))) {
+    verdict.push_back(
+        fmt::format("How many requests can wait in {0} at once? The traces show at least {1}, so a "
+                    "capacity above {2} is an upper bound. Answer in the facts, as {0}: {{places: "
+                    "NUMBER or none}}, or use napkin calibrate.",
+                    requests.components[wait.component].name,
+                    wait.fewest,
+                    reports::with_unit(wait.enough_for, "1/s")));
+  }
   Imported imported{
       .scenario = valid_text(
           options,
-          scenario_text(requests, facts, model, {.name = name, .remarks = joined(read, verdict)})),
-      .report =
-          fmt::format("{}\n{}\n{}", paragraphs_of(read), check.table(), paragraphs_of(verdict))};
+          scenario_text(requests,
+                        facts,
+                        model,
+                        {.name = name, .remarks = joined(read, verdict), .evidence = evidence})),
+      .report = fmt::format("{}\n{}\n{}",
+                            paragraphs_of(read) + facts_table_text(facts, requests),
+                            check.table(),
+                            paragraphs_of(verdict))};
   if (const std::vector<std::string> open = open_questions(facts, requests); !open.empty()) {
     imported.questions = facts_file_text(facts, requests);
     imported.report += "\nplan names no capacity without these facts:\n";

@@ -22,6 +22,7 @@ namespace napkin::traced {
 namespace {
 
 constexpr std::array kCheckedShares{0.5, 0.9, 0.99};
+constexpr double kBeyondMin = 10;  // traced requests above a percentile
 
 Latencies latencies_of(const EntryRow& row) {
   Latencies result{.requests = row.latencies.size() + row.failed};
@@ -123,7 +124,6 @@ std::vector<std::string> paths_to(Node node, const Mark& mark) {
 }  // namespace
 
 double SelfCheck::worst_difference() const {
-  constexpr double kBeyondMin = 10;  // traced requests above a percentile
   double worst = 0;
   for (const CheckedRow& row : rows) {
     for (std::size_t index = 0; index < kCheckedShares.size(); ++index) {
@@ -170,6 +170,31 @@ std::vector<std::string> SelfCheck::verdict() const {
     sentences.push_back(fmt::format("Operations without a simulated request: {}.", unchecked));
   }
   return sentences;
+}
+
+EvidenceKeys SelfCheck::evidence(double load) const {
+  constexpr std::array kMembers{&MeasuredLoad::p50, &MeasuredLoad::p90, &MeasuredLoad::p99};
+  if (rows.empty()) {
+    return {};
+  }
+  const Latencies& all = rows.front().traced;
+  MeasuredLoad traced{.load = load,
+                      .errors = all.failed,
+                      .unseen = std::min(std::round(100 * unseen) / 100, 100.0)};
+  Samples errors;
+  for (std::size_t index = 0; index < kMembers.size(); ++index) {
+    if (all.percentiles[index] >= 1 &&
+        static_cast<double>(all.requests) * (1 - kCheckedShares[index]) >= kBeyondMin) {
+      traced.*kMembers[index] = Law::to_duration(all.percentiles[index]);
+      errors.push_back(std::abs(difference_of(rows.front(), index)));
+    }
+  }
+  EvidenceKeys evidence{.traced = errors.empty() ? std::nullopt : std::optional(traced)};
+  if (mean_of(errors) > kEvidenceErrorMax) {
+    evidence.differs =
+        fmt::format("its latencies differ from the traces by {:.0f}%", 100 * mean_of(errors));
+  }
+  return evidence;
 }
 
 std::string SelfCheck::table() const {
@@ -251,6 +276,7 @@ SelfCheck check_model(const Requests& requests,
   }
   SelfCheck check;
   std::map<std::string, EntryRow> simulated;
+  Samples whole;
   for (const Trace& trace : result.traces) {
     const double before = time_before_span(trace, entries);
     check.before_span += before / static_cast<double>(result.traces.size());
@@ -259,9 +285,16 @@ SelfCheck check_model(const Requests& requests,
     } else {
       simulated[trace.operation].latencies.push_back(static_cast<double>(trace.latency.count()) -
                                                      before);
+      whole.push_back(static_cast<double>(trace.latency.count()));
     }
   }
   check.rows = compared(model.rows, simulated);
+  for (std::size_t index = 0; index < kCheckedShares.size() && !check.rows.empty(); ++index) {
+    check.unseen = std::max(check.unseen,
+                            quantile_of(whole, kCheckedShares[index]) /
+                                    std::max(check.rows.front().simulated.percentiles[index], 1.0) -
+                                1);
+  }
   if (!result.overloads.empty()) {
     check.trouble =
         fmt::format("At the traced load, {} is overloaded in the simulation. Check its facts.",

@@ -32,6 +32,7 @@ struct CheckedRow {
 struct SelfCheck {
   std::vector<CheckedRow> rows;  ///< the most frequent operation first; "all" if there are several
   double before_span = 0;        ///< mean simulated time before the first span starts
+  double unseen = 0;             ///< the largest share by which that time raises a percentile
   std::string trouble;           ///< why the run does not show the traced load; may be empty
 
   /// The largest relative difference of a percentile that enough traces support.
@@ -39,6 +40,9 @@ struct SelfCheck {
 
   /// One sentence for each operation that differs, or one that says that none does.
   [[nodiscard]] std::vector<std::string> verdict() const;
+
+  /// The percentiles that enough traces support, as the evidence of a scenario with this load.
+  [[nodiscard]] EvidenceKeys evidence(double load) const;
 
   /// For a terminal.
   [[nodiscard]] std::string table() const;

@@ -10,6 +10,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/measure_table.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin {
 
@@ -20,16 +21,6 @@ constexpr std::string_view kUsualName = "load";
 Quantity scaled(const Quantity& quantity, double factor) {
   const double value = round_to_digits(quantity.value * factor, 6);
   return make_quantity(quantity.kind, is_whole(quantity.kind) ? std::max(1.0, value) : value);
-}
-
-double requests_of_users(const ScenarioPlan& plan) {
-  double rate = 0;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    for (const Profile::Source& source : part.plan.profile.sources) {
-      rate += source.per_second;
-    }
-  }
-  return rate;
 }
 
 }  // namespace

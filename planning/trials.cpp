@@ -13,6 +13,7 @@
 #include "sim/compile/slice.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/model/system_model.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin::planning {
 
@@ -61,6 +62,21 @@ void lengthen(ScenarioPlan& plan, const RunSize& size) {
   run.duration *= times;
 }
 
+std::map<std::string, double> sizes_in(const ScenarioPlan& plan) {
+  std::map<std::string, double> sizes;
+  const SystemModel model(plan);
+  for (const ComponentModel& component : model.components()) {
+    sizes[component.name()] = static_cast<double>(component.instances);
+    for (const Profile::Servers& servers : component.profile().servers) {
+      sizes[component.name() + " cores"] += static_cast<double>(servers.each) * servers.speed;
+    }
+    for (const auto& limit : component.limits) {
+      sizes[component.name() + "." + limit.value->name] += limit.value->size;
+    }
+  }
+  return sizes;
+}
+
 bool is_large_run(const ScenarioPlan& plan) {
   constexpr double kCallsLeast = 40'000;
   const Duration length = plan.keys.run.duration;
@@ -104,6 +120,11 @@ Trials::Trials(Options options) : options_(std::move(options)) {
   ranges_ = scenario.tree.ranges;
   // The growth and the faults of a month change no run.
   std::erase_if(ranges_, [](const ValueRange& one) { return one.path.starts_with("planning."); });
+  // Unknown places make the answer an upper bound instead.
+  for (const auto& wait : evidence_keys(scenario.plan).waits) {
+    std::erase_if(ranges_,
+                  [&wait](const ValueRange& one) { return one.path == "params." + wait.first; });
+  }
   written_duration_ = scenario.plan.keys.run.duration;
   if (scenario.plan.expectations.empty()) {
     own_objectives_ = false;
@@ -294,10 +315,29 @@ RunResult Trials::run(const CompiledScenario& scenario, std::uint64_t effort) {
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
   RunResult result = options_.runner.run(scenario, effort);
+  const double load = requests_of_users(scenario.plan);
+  highest_load_ = std::max(highest_load_, load);
+  const auto is_larger = [this](const auto& size) {
+    return size.second > failed_sizes_[size.first];
+  };
+  if (failed_load_ && load > *failed_load_ * (1 - 1e-6) &&
+      std::ranges::none_of(sizes_in(scenario.plan), is_larger) &&
+      judge_load_test(result).verdict != Verdict::kMissed) {
+    ExpectationResult& test = result.expectations.emplace_back();
+    test.text = "the real system";
+    test.verdict = Verdict::kMissed;
+    test.reason =
+        "it has missed the objectives at " + format_quantity(QuantityKind::kRate, *failed_load_);
+  }
   ++effort_.variants;
   effort_.runs += result.replications;
   effort_.events += result.events;
   return result;
+}
+
+void Trials::refuse_from(double requests_per_second) {
+  failed_load_ = requests_per_second;
+  failed_sizes_ = sizes_in(whole_plan());
 }
 
 void Trials::until_stopped(const std::function<void()>& search) {

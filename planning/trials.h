@@ -2,6 +2,7 @@
 
 #include <cstdint>  // uint64_t
 #include <functional>
+#include <map>
 #include <optional>  // optional
 #include <string>    // string
 #include <vector>    // vector
@@ -104,6 +105,13 @@ class Trials {
   /// Calls `search`. If it is stopped, `stop_reason` has the reason afterwards.
   void until_stopped(const std::function<void()>& search);
 
+  /// The real system has failed at this load. So from there on, a variant misses its objectives
+  /// unless it has more servers or larger limits than the scenario.
+  void refuse_from(double requests_per_second);
+
+  /// The most requests of users per second in a run so far.
+  [[nodiscard]] double highest_load() const { return highest_load_; }
+
   /// True if the objectives are those of the scenario.
   [[nodiscard]] bool has_own_objectives() const { return own_objectives_; }
 
@@ -136,6 +144,9 @@ class Trials {
   bool own_objectives_ = true;
   bool moves_peaks_ = false;
   bool saves_events_ = false;
+  std::optional<double> failed_load_;
+  std::map<std::string, double> failed_sizes_;
+  double highest_load_ = 0;
   SearchEffort effort_;
   std::string stop_reason_;
 };

@@ -13,6 +13,7 @@
 #include "cli/process/interrupt.h"
 #include "cli/simulate.h"
 #include "import/calibration/calibration.h"
+#include "import/writing/evidence_text.h"
 #include "reports/text/table.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -27,9 +28,7 @@ namespace {
 constexpr const char* kCalibrateFooter =
     "Fits only the values that the scenario gives as ranges, such as 2ms to 5ms.\n"
     "Status: 0 the mean error at loads that were not fitted is at most 25%; 1 it is\n"
-    "larger; 3 the test has only one load.";
-
-constexpr double kPredictionErrorMax = 0.25;
+    "larger, or the model misses a measurement; 3 the test has at most one load.";
 
 /// Arguments of `napkin calibrate`.
 struct CalibrateArguments {
@@ -55,6 +54,11 @@ std::string predictions_text(const std::vector<traced::Prediction>& predictions)
     columns.push_back(
         {share == 0 ? "mean ms" : fmt::format("p{:.0f} ms", 100 * share), Table::Align::kRight});
   }
+  const bool has_errors =
+      std::ranges::any_of(predictions, [](const auto& one) { return one.step.errors > 0; });
+  if (has_errors) {
+    columns.push_back({"failed", Table::Align::kRight});
+  }
   Table table(joined(std::move(columns), {{"error", Table::Align::kRight}}));
   for (const traced::Prediction& prediction : predictions) {
     std::vector<Table::Cell> cells(shares.size() + 2, {"-"});
@@ -65,6 +69,12 @@ std::string predictions_text(const std::vector<traced::Prediction>& predictions)
       cells[1 + static_cast<std::size_t>(find_in(shares, measured.share) - shares.data())] = {
           reports::significant(measured.nanoseconds / 1e6) + "/" +
           reports::significant(prediction.latencies[index] / 1e6)};
+    }
+    if (has_errors) {
+      cells.insert(cells.end() - 1,
+                   {fmt::format("{:.0f}/{:.0f}%",
+                                100 * prediction.step.errors.value_or(0),
+                                100 * prediction.errors)});
     }
     table.add_row(std::move(cells));
   }
@@ -82,6 +92,57 @@ std::string fitted_text(const traced::Calibration& calibration) {
   return text + (calibration.has_even_arrivals
                      ? "The test sent its requests evenly, and so did the runs of this fit.\n"
                      : "");
+}
+
+int write_calibration(const traced::Calibration& calibration,
+                      const traced::CalibrationOptions& options,
+                      const std::string& out) {
+  std::string notes;
+  for (const std::string& note : calibration.notes) {
+    notes += wrap(printable(note), 80) + "\n";
+  }
+  if (calibration.ranges.empty()) {
+    fmt::print(text_stream({out}), "No fit: the test has no constant load.\n{}", notes);
+    return kInconclusive;
+  }
+  const std::optional<std::string>& differs = calibration.evidence.differs;
+  const std::vector<traced::Prediction>& predictions = calibration.fit.predictions;
+  double error = 0;
+  for (const traced::Prediction& prediction : predictions) {
+    error += prediction.error() / static_cast<double>(predictions.size());
+  }
+  const bool is_tested = std::ranges::all_of(predictions, &traced::Prediction::is_held_out);
+  const std::string verdict =
+      differs ? "The model does not explain this test: " + *differs + "."
+      : is_tested
+          ? fmt::format("At loads that were not fitted, the mean error is {:.0f}%.{}",
+                        100 * error,
+                        error > kEvidenceErrorMax ? " The model does not explain this test." : "")
+          : "The fit is unconfirmed, because the test has only one load. Measure further loads.";
+  const std::string fitted = fitted_text(calibration) + notes;
+  write_output(
+      out,
+      fmt::format(
+          "{}\n# The ranges are calibrated with {}.\n# {}\n",
+          traced::with_evidence(traced::calibrated_text(calibration.ranges), calibration.evidence),
+          printable(std::filesystem::path(options.measured.front()).filename().string()),
+          verdict));
+  fmt::print(
+      text_stream({out}),
+      "{}\n\n{}\n{}\n{}\nCreated {}.{}\n",
+      wrap(verdict, 80),
+      fitted,
+      is_tested ? "Measured/predicted by a fit without that load:" : "Measured/fitted:",
+      predictions_text(predictions),
+      printable(out),
+      differs
+          ? "\nplan names no capacity until the model agrees. Add the limit that it lacks."
+          : " Next:\n  " + printable(command_line("napkin plan", out, options.scenario.settings) +
+                                     " --max load"));
+  return differs                     ? kMissed
+         : !is_tested                ? kInconclusive
+         : error > kEvidenceErrorMax ? kMissed
+                                     : kMet;
 }
 
 int run_calibration(CalibrateArguments arguments) {
@@ -104,36 +165,7 @@ int run_calibration(CalibrateArguments arguments) {
     return refuse(quote(out) + " already exists", "name another file with --out, or add --force");
   }
   check_outputs({out}, joined({options.scenario.file}, options.measured));
-  const traced::Calibration calibration = traced::calibrate(options);
-  const std::vector<traced::Prediction>& predictions = calibration.fit.predictions;
-  double error = 0;
-  for (const traced::Prediction& prediction : predictions) {
-    error += prediction.error() / static_cast<double>(predictions.size());
-  }
-  const bool is_tested = std::ranges::all_of(predictions, &traced::Prediction::is_held_out);
-  const std::string verdict =
-      is_tested
-          ? fmt::format("At loads that were not fitted, the mean error is {:.0f}%.{}",
-                        100 * error,
-                        error > kPredictionErrorMax ? " The model does not explain this test." : "")
-          : "The fit is unconfirmed, because the test has only one load. Measure further loads.";
-  const std::string fitted = fitted_text(calibration);
-  write_output(
-      out,
-      fmt::format("{}\n# The ranges are calibrated with {}.\n# {}\n",
-                  traced::calibrated_text(calibration.ranges),
-                  printable(std::filesystem::path(options.measured.front()).filename().string()),
-                  verdict));
-  fmt::print(
-      text_stream({out}),
-      "{}\n\n{}\n{}\n{}\nCreated {}. Next:\n  {}\n",
-      wrap(verdict, 80),
-      fitted,
-      is_tested ? "Measured/predicted by a fit without that load:" : "Measured/fitted:",
-      predictions_text(predictions),
-      printable(out),
-      printable(command_line("napkin plan", out, options.scenario.settings) + " --max load"));
-  return !is_tested ? kInconclusive : error > kPredictionErrorMax ? kMissed : kMet;
+  return write_calibration(traced::calibrate(options), options, out);
 }
 
 int calibrate_scenario(const CalibrateArguments& arguments) {
@@ -157,7 +189,7 @@ Command calibrate_command() {
   add_scenario_options(command, arguments->scenario);
   command.add("--measured",
               &arguments->options.measured,
-              "From k6 or JMeter, or loads and latencies (CSV)",
+              "From k6, JMeter, Locust; a log; loads and latencies",
               {.type = "FILE"});
   const auto check_load = [](const std::string& text) {
     return parse_quantity(text, QuantityKind::kRate)

@@ -15,6 +15,7 @@
 #include "cli/simulate.h"
 #include "cli/summary_options.h"
 #include "cli/warnings.h"
+#include "import/calibration/step_simulator.h"
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/cost_findings.h"
@@ -54,23 +55,39 @@ struct PlanArguments {
   std::string page;      ///< file for the answer as HTML; empty: none
   std::string markdown;  ///< the same for Markdown
   std::string colour = "auto";
+  std::optional<double> failed_load;  ///< of the real system, by the evidence
 };
+
+OpenWaits open_waits_of(const planning::Trials& trials) {
+  return {trials.whole_plan(), trials.highest_load(), trials.highest_load()};
+}
 
 /// Prints the answer, writes its page if one is wanted, and returns the exit status.
 template <class Report>
 int print_answer(const PlanArguments& arguments,
+                 const OpenWaits& open,
                  const std::string& question,
                  const Report& report,
-                 const reports::Findings& answer,
+                 reports::Findings answer,
                  std::string name = "") {
   name = name.empty() ? file_name_of(arguments.scenario) : name;
   const bool is_stopped = !report.stop_reason.empty() && Interrupt::signal() == 0;
-  const int status = is_stopped ? int{kStopped} : status_of(report.verdict());
+  const Verdict verdict = open.decide_verdict && report.verdict() == Verdict::kMet
+                              ? Verdict::kInconclusive
+                              : report.verdict();
+  const int status = is_stopped ? int{kStopped} : status_of(verdict);
+  reports::Json document = arguments.json ? reports::json_of(report) : reports::Json::Object();
+  if (!open.names.empty()) {
+    answer.say_first(open.text());
+    document.set("upper_bound", true);
+    document.set("unknown_waits", open.names);
+    document.set("verdict", to_string(verdict));
+  }
   if (is_stopped && arguments.json) {
     std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
   }
-  const std::string text = arguments.json ? reports::json_of(report).pretty() + "\n"
-                                          : answer.text(summary_options(arguments.colour));
+  const std::string text =
+      arguments.json ? document.pretty() + "\n" : answer.text(summary_options(arguments.colour));
   std::fputs(text.c_str(), text_stream({arguments.page, arguments.markdown}));
   if (!arguments.page.empty()) {
     write_output(arguments.page, answer.page(name, question, status != kMet));
@@ -111,6 +128,9 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
                            static_cast<std::uint64_t>(arguments.how.effort),
                            may_reduce});
   print_warnings(trials.load({}).plan);
+  if (arguments.failed_load) {
+    trials.refuse_from(*arguments.failed_load);
+  }
   return trials;
 }
 
@@ -118,13 +138,17 @@ int plan_capacity(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::CapacityReport report =
       planning::find_capacity(trials, arguments.max, arguments.target, conditions_of(arguments));
-  return print_answer(
-      arguments,
-      "largest " + arguments.max,
-      report,
-      with_low_load_bound(reports::findings_of(report, request_of(arguments.scenario)),
-                          trials.whole_plan(),
-                          report));
+  const ScenarioPlan whole = trials.whole_plan();
+  const double requests = requests_of_users(whole) / report.answer.parameter.value();
+  const OpenWaits open(whole,
+                       requests * report.load().value_or(report.answer.capacity.load.value_or(0)),
+                       requests * report.wanted);
+  const reports::Findings answer = reports::findings_of(report, request_of(arguments.scenario));
+  return print_answer(arguments,
+                      open,
+                      "largest " + arguments.max,
+                      report,
+                      open.names.empty() ? with_low_load_bound(answer, whole, report) : answer);
 }
 
 int plan_cost(const PlanArguments& arguments) {
@@ -133,15 +157,22 @@ int plan_cost(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments, prices);
   const planning::CostReport report =
       planning::find_cheapest(trials, grid, arguments.target, conditions_of(arguments), prices);
-  return print_answer(arguments, "lowest " + arguments.min, report, reports::findings_of(report));
+  return print_answer(arguments,
+                      open_waits_of(trials),
+                      "lowest " + arguments.min,
+                      report,
+                      reports::findings_of(report));
 }
 
 int plan_survival(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::SurvivalReport report =
       planning::find_survival(trials, arguments.survive, arguments.target);
-  return print_answer(
-      arguments, "survives " + arguments.survive, report, reports::findings_of(report));
+  return print_answer(arguments,
+                      open_waits_of(trials),
+                      "survives " + arguments.survive,
+                      report,
+                      reports::findings_of(report));
 }
 
 int plan_fix(const PlanArguments& arguments) {
@@ -150,6 +181,7 @@ int plan_fix(const PlanArguments& arguments) {
   const planning::FixReport report =
       planning::find_fixes(trials, arguments.target, prices, conditions_of(arguments));
   return print_answer(arguments,
+                      open_waits_of(trials),
                       "what to change",
                       report,
                       reports::findings_of(report, request_of(arguments.scenario)));
@@ -158,7 +190,11 @@ int plan_fix(const PlanArguments& arguments) {
 int plan_availability(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::AvailabilityReport report = planning::find_availability(trials, arguments.target);
-  return print_answer(arguments, "availability over a month", report, reports::findings_of(report));
+  return print_answer(arguments,
+                      open_waits_of(trials),
+                      "availability over a month",
+                      report,
+                      reports::findings_of(report));
 }
 
 /// The options that change the answer.
@@ -183,6 +219,7 @@ int plan_whole(const PlanArguments& arguments) {
   const std::chrono::year_month_day today(
       std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
   return print_answer(arguments,
+                      open_waits_of(trials),
                       fmt::format("capacity plan of {}-{:02}-{:02}",
                                   int{today.year()},
                                   unsigned{today.month()},
@@ -246,6 +283,24 @@ int plan(PlanArguments arguments) {
   }
   if (print_unknown_facts(scenario.plan, arguments.json)) {
     return kInconclusive;
+  }
+  try {
+    const EvidenceCheck evidence =
+        check_against_evidence(scenario.plan,
+                               request_of(arguments.scenario),
+                               runner_of(arguments.scenario, arguments.how));
+    if (!evidence.missed.empty()) {
+      print_missed_evidence(evidence.missed, arguments.json);
+      return kInconclusive;
+    }
+    arguments.failed_load = evidence.failed_load;
+  } catch (const traced::CalibrationStopped& stopped) {
+    fmt::print(stderr,
+               "{}\n",
+               wrap("napkin: no answer, because the check of the evidence was " +
+                        printable(stopped.reason) + ".",
+                    80));
+    return kStopped;
   }
   return is_whole                 ? plan_whole(arguments)
          : !arguments.max.empty() ? plan_capacity(arguments)

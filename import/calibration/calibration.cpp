@@ -10,6 +10,9 @@
 #include "import/formats/input_file.h"
 #include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/base/units.h"
+#include "sim/model/system_model.h"
 #include "sim/random/math.h"
 #include "sim/scenario/input_basis.h"
 
@@ -38,13 +41,6 @@ Quantity value_at(const ValueRange& range, int position) {
                        std::clamp(are_whole ? std::round(value) : value, low, high));
 }
 
-/// Without the last digits that a share gets as a percentage: 32.8%, not 32.800000000000004%.
-std::string fitted_value_text(const Quantity& value) {
-  return value.kind == QuantityKind::kRatio
-             ? fmt::format("{}%", round_to_digits(100 * value.value, 9))
-             : format_quantity(value);
-}
-
 int start_of(const ValueRange& range) {
   int position = 0;
   while (position < kGridSteps && value_at(range, position).value < range.middle().value) {
@@ -53,140 +49,121 @@ int start_of(const ValueRange& range) {
   return position;
 }
 
-/// Runs the scenario at the load of a step.
-class StepRunner {
- public:
-  explicit StepRunner(const CalibrationOptions& options)
-      : options_(options), runner_(options.runner), written_(load({})) {
-    Diagnostics diagnostics;
-    parameter_ = LoadParameter::find(written_.plan, "load", diagnostics);
-    if (parameter_) {
-      static_cast<void>(parameter_->read("1/s", diagnostics));  // the measured loads are rates
+/// A range to fit. The grid of unknown places ends at a number that the test cannot fill, and its
+/// last position stands for no limit.
+struct Axis {
+  ValueRange range;
+  std::optional<double> places_max{};
+
+  [[nodiscard]] Quantity at(int position) const {
+    ValueRange grid = range;
+    if (places_max && position < kGridSteps) {
+      grid.highest = make_quantity(grid.highest.kind, *places_max);
     }
-    diagnostics.throw_if_any();
-    for (const ValueRange& range : written_.tree.ranges) {
-      const bool is_load =
-          range.path == "params.load" || range.path.find(".arrivals.") != std::string::npos;
-      if (!is_load && range.node.mark().origin() == Origin::kFile) {
-        ranges_.push_back(range);
-      }
-    }
+    return value_at(grid, position);
   }
 
-  [[nodiscard]] const std::vector<ValueRange>& ranges() const { return ranges_; }
-
-  /// The parameter that `init` writes for CPU times from a low utilisation.
-  [[nodiscard]] bool is_cpu_saving(const ValueRange& range) const {
-    return range.path == "params.cpu_saving" && !low_load_cpus(written_.plan.root).empty();
-  }
-
-  /// The saving of CPU time is 0 at the load of the scenario, where the time was measured. It grows
-  /// evenly to its fitted value at the load `highest`, and no further.
-  std::vector<double> predict(const GridPoint& point, const LoadStep& step, double highest) {
-    const double measured = parameter_->value();
-    const double grown = highest > measured
-                             ? std::clamp((step.load - measured) / (highest - measured), 0.0, 1.0)
-                             : 1;
-    std::vector<std::string> settings = parameter_->settings(step.load);
-    for (std::size_t index = 0; index < point.size(); ++index) {
-      Quantity value = value_at(ranges_[index], point[index]);
-      if (is_cpu_saving(ranges_[index])) {
-        value = make_quantity(value.kind, std::round(200 * grown * value.value) / 200);
-      }
-      settings.push_back(ranges_[index].path + "=" + fitted_value_text(value));
-    }
-    const bool is_even = options_.is_even.value_or(step.is_even.value_or(false));
-    const auto [found, is_new] = known_.try_emplace({settings, is_even});
-    if (is_new) {
-      found->second = latencies_at(settings, step.load, is_even);
-    }
-    return collected(step.latencies, [&all = found->second](const MeasuredLatency& one) {
-      return all.at(one.share);
-    });
-  }
-
- private:
-  [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const {
-    LoadRequest request = options_.scenario;
-    request.settings = joined(std::move(request.settings), settings);
-    return runner_.load(request);
-  }
-
-  /// By share, as in MeasuredLatency. A run has the length of the scenario, but at most 20,000
-  /// requests. The latencies are those of successful requests.
-  std::map<double, double> latencies_at(std::vector<std::string> settings,
-                                        double rate,
-                                        bool is_even) const {
-    constexpr double kRequestsMax = 20'000;
-    constexpr double kFailedLatency = 1e12;
-    const Node components = is_even ? load(settings).plan.root.at("components") : Node();
-    for (const NodeEntry& component : components.entries()) {
-      if (const Node poisson = component.value.at("arrivals").at("poisson")) {
-        const Node times = component.value.at("arrivals").at("times");
-        const std::string path = "components." + component.key + ".arrivals";
-        settings.push_back(path + "=none");  // the next map would be merged with the written one
-        settings.push_back(fmt::format(
-            "{}={{constant: {}, times: {}}}", path, poisson.text(), times ? times.text() : "1"));
-      }
-    }
-    CompiledScenario scenario =
-        load(joined(std::move(settings), {"timeline=[]", "expect=[]", "claims=[]"}));
-    RunKeys& run = scenario.plan.keys.run;
-    run.trace = false;
-    run.duration = std::min(
-        run.duration,
-        run.warm_up.length +
-            Duration(static_cast<std::int64_t>(1e9 * std::clamp(kRequestsMax / rate, 5.0, 1e8))));
-    const RunResult result = runner_.run(scenario, 0);
-    if (!result.complete || !runner_.go_on()) {
-      throw CalibrationStopped{result.incomplete_reason};
-    }
-    Histogram all;
-    for (const OperationResult& operation : result.operations) {
-      if (is_of_users(scenario.plan, operation.name)) {
-        all.merge(operation.latency);
-      }
-    }
-    std::map<double, double> latencies;
-    for (const double share : {0.0, 0.5, 0.9, 0.95, 0.99}) {
-      latencies[share] =
-          all.empty() ? kFailedLatency
-                      : std::max(1.0,
-                                 share == 0 ? all.mean()
-                                            : static_cast<double>(all.value_at_quantile(share)));
-    }
-    return latencies;
-  }
-
-  /// Other operations of a result are deliveries of messages and the like.
-  static bool is_of_users(const ScenarioPlan& plan, const std::string& operation) {
-    return std::ranges::any_of(plan.parts, [&operation](const ScenarioPlan::Part& part) {
-      return part.node.at("arrivals") && find_in(part.plan.profile.measured, operation) != nullptr;
-    });
-  }
-
-  const CalibrationOptions& options_;
-  planning::Runner runner_;
-  CompiledScenario written_;
-  std::optional<LoadParameter> parameter_;
-  std::vector<ValueRange> ranges_;
-  std::map<std::pair<std::vector<std::string>, bool>, std::map<double, double>> known_;
+  [[nodiscard]] int start() const { return places_max ? kGridSteps : start_of(range); }
 };
 
-std::vector<LoadStep> read_steps(const CalibrationOptions& options) {
+/// Unknown places fill what the other ranges leave, the most urgent ones first.
+std::vector<Axis> axes_of(const CompiledScenario& scenario, double highest) {
+  std::vector<Axis> axes;
+  const EvidenceKeys evidence = evidence_keys(scenario.plan);
+  const auto paths =
+      collected(evidence.waits, [](const auto& one) { return "params." + one.first; });
+  for (const ValueRange& range : scenario.tree.ranges) {
+    const bool is_load =
+        range.path == "params.load" || range.path.find(".arrivals.") != std::string::npos;
+    if (!is_load && range.node.mark().origin() == Origin::kFile &&
+        find_in(paths, range.path) == nullptr) {
+      axes.push_back({range});
+    }
+  }
+  for (std::size_t index = 0; index < paths.size() && axes.size() < kFittedRangesMax; ++index) {
+    const ValueRange* const range = find_in(scenario.tree.ranges, paths[index], &ValueRange::path);
+    if (range != nullptr && range->node.mark().origin() == Origin::kFile) {
+      axes.push_back(
+          {*range,
+           std::min(kUnknownPlaces,
+                    std::ceil(range->lowest.value *
+                              std::max(1.0, 2 * highest / evidence.waits[index].second)) +
+                        2)});
+    }
+  }
+  return axes;
+}
+
+std::string letters_and_digits(std::string_view name) {
+  std::string letters = lower_case(name);
+  std::erase_if(letters, [](char one) { return !is_letter(one) && !is_digit(one); });
+  return letters;
+}
+
+/// Gives the mix of a step the names of the scenario. It stays only if it is known and differs.
+void match_mix(const SystemModel& model, LoadStep& step, std::vector<std::string>& notes) {
+  constexpr double kSameMix = 0.1;
+  std::map<std::string, double> written;
+  for (const LoadShape* const load : model.loads()) {
+    for (const LoadShape::Request& request : load->mix) {
+      written[request.operation] += request.share;
+    }
+  }
+  std::map<std::string, double> matched;
+  double unknown = 0;
+  for (const auto& [label, share] : step.mix) {
+    const std::string whole = letters_and_digits(label);
+    const std::string path = letters_and_digits(label.substr(label.find(' ') + 1));
+    const auto found = std::ranges::find_if(written, [&](const auto& one) {
+      const std::string name = letters_and_digits(one.first);
+      return name == whole || name == path || name == "get" + whole;
+    });
+    (found == written.end() ? unknown : matched[found->first]) += share;
+  }
+  const bool differs = std::ranges::any_of(written, [&matched](const auto& one) {
+    return std::abs(one.second - (matched.contains(one.first) ? matched.at(one.first) : 0)) >
+           kSameMix;
+  });
+  const bool matters = !step.mix.empty() && std::max(written.size(), step.mix.size()) > 1;
+  const bool is_known = unknown <= kSameMix && model.loads().size() == 1;
+  if (matters && !is_known) {
+    add_once(notes,
+             "The operations of the test are not those of the scenario, so the fit assumes that "
+             "both have the same mix.");
+  } else if (matters && differs) {
+    add_once(notes,
+             "The test has another mix of operations than the scenario, and so had the runs of "
+             "this fit.");
+  }
+  step.mix = matters && is_known && differs ? matched : std::map<std::string, double>();
+}
+
+std::vector<LoadStep> read_steps(const CalibrationOptions& options,
+                                 const SystemModel& model,
+                                 std::vector<std::string>& notes) {
   std::vector<LoadStep> steps;
-  for (const std::string& file : options.measured) {
-    steps = joined(std::move(steps), read_load_test(file));
+  for (LoadStep& step : read_load_test(options.measured, notes)) {
+    if (!step.doubt.empty() && !options.is_even) {
+      notes.push_back(fmt::format(
+          "{}, so it may be a ramp, and {:.0f}% of its requests failed or were "
+          "dropped. Use k6 run --out csv=FILE; or add --arrivals if the load was constant.",
+          step.doubt,
+          100 * step.errors.value_or(0)));
+      continue;
+    }
+    step.is_even = options.is_even ? options.is_even : step.is_even;
+    match_mix(model, step, notes);
+    steps.push_back(std::move(step));
   }
   std::ranges::sort(steps, {}, [](const LoadStep& step) {
-    return std::pair(step.load, step.latencies.front().nanoseconds);
+    return std::pair(step.load, step.latencies.empty() ? 0 : step.latencies.front().nanoseconds);
   });
   if (steps.size() > kLoadStepsMax) {
     refuse_at(
         {options.measured.front()},
         fmt::format("expected at most {} steps of load, found {}", kLoadStepsMax, steps.size()));
   }
-  if (options.fitted_max && steps.front().load > *options.fitted_max) {
+  if (options.fitted_max && !steps.empty() && steps.front().load > *options.fitted_max) {
     refuse_at({options.measured.front()},
               "all loads are above --fit-up-to",
               "the lowest one is " + format_quantity(QuantityKind::kRate, steps.front().load));
@@ -194,28 +171,70 @@ std::vector<LoadStep> read_steps(const CalibrationOptions& options) {
   return steps;
 }
 
-FittedRange fitted_range(const ValueRange& range,
-                         const Fit& fit,
-                         std::size_t index,
-                         bool keeps_highest) {
-  const Quantity best = value_at(range, fit.best[index]);
-  const Quantity lowest = value_at(range, fit.lowest[index]);
-  const Quantity highest = keeps_highest ? range.highest : value_at(range, fit.highest[index]);
-  return {.range = range,
-          .text = lowest.value == highest.value ? fitted_value_text(best)
-                                                : fmt::format("{} ({} to {})",
-                                                              fitted_value_text(best),
-                                                              fitted_value_text(lowest),
-                                                              fitted_value_text(highest)),
-          .is_at_end = best.value == range.lowest.value || best.value == range.highest.value,
-          .is_open = fit.lowest[index] == 0 && fit.highest[index] == kGridSteps};
+FittedRange fitted_range(const Axis& axis, const Fit& fit, std::size_t index, bool keeps_highest) {
+  const ValueRange& range = axis.range;
+  if (fit.best.empty()) {
+    return {.range = range, .text = range.node.text()};
+  }
+  const Quantity best = axis.at(fit.best[index]);
+  const Quantity lowest = axis.at(fit.lowest[index]);
+  const Quantity highest = keeps_highest ? range.highest : axis.at(fit.highest[index]);
+  return {
+      .range = range,
+      .text = lowest.value == highest.value ? fitted_value_text(best)
+                                            : fmt::format("{} ({} to {})",
+                                                          fitted_value_text(best),
+                                                          fitted_value_text(lowest),
+                                                          fitted_value_text(highest)),
+      .is_at_end = !axis.places_max &&
+                   (best.value == range.lowest.value || best.value == range.highest.value),
+      .is_open = (fit.lowest[index] == 0 || axis.places_max) && fit.highest[index] == kGridSteps};
+}
+
+/// The earlier tests stay, unless this one repeats their loads.
+EvidenceKeys evidence_after(StepSimulator& simulator,
+                            const StepSimulator::Values& values,
+                            const std::vector<LoadStep>& steps,
+                            double highest) {
+  EvidenceKeys evidence = evidence_keys(simulator.written().plan);
+  evidence.differs.reset();
+  std::erase_if(evidence.tests, [&steps](const MeasuredLoad& old) {
+    return find_in(steps, old.load, &LoadStep::load) != nullptr;
+  });
+  evidence.tests = joined(std::move(evidence.tests), collected(steps, measured_from));
+  for (const MeasuredLoad& test :
+       evidence.traced ? joined({*evidence.traced}, evidence.tests) : evidence.tests) {
+    if (std::string text = simulator.difference_at(values, step_from(test), highest);
+        !text.empty()) {
+      evidence.differs = std::move(text);
+      return evidence;
+    }
+  }
+  std::erase_if(evidence.waits, [&values](const auto& wait) {
+    const auto found = values.find("params." + wait.first);
+    return found != values.end() && found->second.value < kUnknownPlaces;
+  });
+  for (auto& [name, enough_for] : evidence.waits) {
+    for (const LoadStep& step : steps) {
+      enough_for = step.errors > 0.01 || step.is_even == true || !step.mix.empty()
+                       ? enough_for
+                       : std::max(enough_for, step.load);
+    }
+  }
+  return evidence;
 }
 
 }  // namespace
 
 Calibration calibrate(const CalibrationOptions& options) {
-  StepRunner runner(options);
-  const std::vector<ValueRange>& ranges = runner.ranges();
+  StepSimulator simulator(options.scenario, options.runner);
+  Calibration calibration;
+  const std::vector<LoadStep> steps =
+      read_steps(options, SystemModel(simulator.written().plan), calibration.notes);
+  if (steps.empty()) {
+    return calibration;
+  }
+  const std::vector<Axis> ranges = axes_of(simulator.written(), steps.back().load);
   if (ranges.empty() || ranges.size() > kFittedRangesMax) {
     refuse_at({options.scenario.file},
               fmt::format("expected 1 to {} ranges to fit in this file, found {}",
@@ -223,19 +242,35 @@ Calibration calibrate(const CalibrationOptions& options) {
                           ranges.size()),
               "write each uncertain value as a range, such as work: 2ms to 5ms");
   }
-  const std::vector<LoadStep> steps = read_steps(options);
   double highest = 0;
   for (const LoadStep& step : steps) {
     highest = step.load <= options.fitted_max.value_or(step.load) ? step.load : highest;
   }
-  const auto predict = [&](const GridPoint& point, const LoadStep& step) {
-    return runner.predict(point, step, highest);
+  const auto values_at = [&ranges](const GridPoint& point) {
+    StepSimulator::Values values;
+    for (std::size_t index = 0; index < point.size(); ++index) {
+      values[ranges[index].range.path] = ranges[index].at(point[index]);
+    }
+    return values;
   };
-  Calibration calibration{.fit = fit_ranges(steps, highest, collected(ranges, start_of), predict)};
+  const auto predict = [&](const GridPoint& point, const LoadStep& step) {
+    return simulator.predict(values_at(point), step, highest);
+  };
+  Fit& fit = calibration.fit;
+  fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict);
+  for (std::size_t index = 0; index < fit.best.size();
+       ++index) {  // if no limit fits as well, it stays unknown
+    fit.best[index] =
+        ranges[index].places_max && fit.highest[index] == kGridSteps ? kGridSteps : fit.best[index];
+  }
+  if (fit.best.empty()) {
+    calibration.notes.emplace_back("No fit is better than the written values, so they stay.");
+  }
+  calibration.evidence = evidence_after(simulator, values_at(fit.best), steps, highest);
   for (std::size_t index = 0; index < ranges.size(); ++index) {
     // A test below the limit cannot show how much more CPU time a service saves at its limit.
-    calibration.ranges.push_back(
-        fitted_range(ranges[index], calibration.fit, index, runner.is_cpu_saving(ranges[index])));
+    calibration.ranges.push_back(fitted_range(
+        ranges[index], calibration.fit, index, simulator.is_cpu_saving(ranges[index].range)));
   }
   calibration.has_even_arrivals =
       options.is_even.value_or(find_in(steps, true, &LoadStep::is_even) != nullptr);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "import/calibration/fit.h"
+#include "import/calibration/step_simulator.h"
 #include "planning/runner.h"
 
 namespace napkin::traced {
@@ -30,14 +31,12 @@ struct Calibration {
   std::vector<FittedRange> ranges{};
   Fit fit{};
   bool has_even_arrivals = false;
+  std::vector<std::string> notes{};
+  EvidenceKeys evidence{};  ///< that of the scenario, with this test
 };
 
-/// Thrown if a signal or a budget has stopped a run.
-struct CalibrationStopped {
-  std::string reason;
-};
-
-/// Throws ScenarioError and CalibrationStopped.
+/// Without a step of constant load, the result has only notes. Throws ScenarioError and
+/// CalibrationStopped.
 [[nodiscard]] Calibration calibrate(const CalibrationOptions& options);
 
 /// The text of the scenario with the fitted ranges. Throws ScenarioError if a range has an

@@ -18,7 +18,7 @@ class GridSearch {
   GridSearch(const std::vector<LoadStep>& steps, const Predictor& predict)
       : steps_(steps), predict_(predict) {}
 
-  const std::vector<double>& latencies(const GridPoint& point, std::size_t step) {
+  const Prediction& predicted(const GridPoint& point, std::size_t step) {
     const auto [found, is_new] = known_.try_emplace({point, step});
     if (is_new) {
       found->second = predict_(point, steps_[step]);
@@ -32,12 +32,17 @@ class GridSearch {
     double weights = 0;
     for (const std::size_t number : fitted) {
       const LoadStep& step = steps_[number];
-      const std::vector<double>& simulated = latencies(point, number);
-      const double weight = step.load * step.load / static_cast<double>(simulated.size());
-      for (std::size_t index = 0; index < simulated.size(); ++index) {
-        sum += weight * std::abs(math::log(simulated[index] / step.latencies[index].nanoseconds));
-        weights += weight;
+      const Prediction& simulated = predicted(point, number);
+      double distance = simulated.do_failures_differ() ? 1 : 0;
+      for (std::size_t index = 0; index < step.latencies.size() && !simulated.are_both_overloaded();
+           ++index) {
+        distance +=
+            std::abs(math::log(simulated.latencies[index] / step.latencies[index].nanoseconds)) /
+            static_cast<double>(step.latencies.size());
       }
+      distance += std::abs(simulated.errors - step.errors.value_or(simulated.errors));
+      sum += step.load * step.load * distance;
+      weights += step.load * step.load;
     }
     return sum / weights;
   }
@@ -45,6 +50,14 @@ class GridSearch {
   /// Moves while that helps, and then halves the distance. Two ranges also move together, because
   /// one value can make up for another.
   GridPoint best(GridPoint point, const StepNumbers& fitted) {
+    // Unlimited places lie on a plateau, which small moves do not leave.
+    for (std::size_t range = 0; range < point.size(); ++range) {
+      GridPoint other = point;
+      for (other[range] = point[range] == kGridSteps ? kGridSteps : -1; other[range] >= 0;
+           other[range] -= 2) {
+        point = error(other, fitted) < error(point, fitted) - 1e-4 ? other : point;
+      }
+    }
     for (int distance = kGridSteps / 4; distance > 0;) {
       const GridPoint before = point;
       for (const bool in_pairs : {false, true}) {
@@ -93,17 +106,28 @@ class GridSearch {
 
   const std::vector<LoadStep>& steps_;
   const Predictor& predict_;
-  std::map<std::pair<GridPoint, std::size_t>, std::vector<double>> known_;
+  std::map<std::pair<GridPoint, std::size_t>, Prediction> known_;
 };
 
 }  // namespace
+
+bool Prediction::are_both_overloaded() const {
+  return is_overloaded && step.errors > 0.05;
+}
+
+bool Prediction::do_failures_differ() const {
+  return step.errors && !are_both_overloaded() &&
+         std::abs(errors - *step.errors) > 0.02 + std::max(errors, *step.errors) / 2;
+}
 
 double Prediction::error() const {
   double sum = 0;
   for (std::size_t index = 0; index < latencies.size(); ++index) {
     sum += std::abs(latencies[index] / step.latencies[index].nanoseconds - 1);
   }
-  return sum / static_cast<double>(latencies.size());
+  return std::max(
+      do_failures_differ() ? 1.0 : 0.0,
+      latencies.empty() || are_both_overloaded() ? 0 : sum / static_cast<double>(latencies.size()));
 }
 
 Fit fit_ranges(const std::vector<LoadStep>& steps,
@@ -124,17 +148,22 @@ Fit fit_ranges(const std::vector<LoadStep>& steps,
     fit.lowest.push_back(search.edge(fit.best, range, -1, fitted));
     fit.highest.push_back(search.edge(fit.best, range, 1, fitted));
   }
+  if (const double written = search.error({}, fitted); written < fit.error - 1e-4) {
+    fit.best.clear();
+    fit.error = written;
+  }
   for (std::size_t number = 0; number < steps.size(); ++number) {
     const LoadStep& step = steps[number];
     if (step.load > fitted_max) {
-      fit.predictions.push_back({step, search.latencies(fit.best, number)});
+      fit.predictions.push_back(search.predicted(fit.best, number));
     } else if (fitted.size() == steps.size()) {
       StepNumbers others = fitted;
       std::erase_if(others, [&](std::size_t other) {
         return std::abs(steps[other].load / step.load - 1) < kSameLoad;
       });
       const GridPoint point = others.empty() ? fit.best : search.best(start, others);
-      fit.predictions.push_back({step, search.latencies(point, number), !others.empty()});
+      fit.predictions.push_back(search.predicted(point, number));
+      fit.predictions.back().is_held_out = !others.empty();
     }
   }
   return fit;

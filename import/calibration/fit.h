@@ -16,21 +16,28 @@ namespace napkin::traced {
 using GridPoint = std::vector<int>;
 inline constexpr int kGridSteps = 32;
 
-/// Simulates a step, and returns its latencies in the order of the measured ones.
-using Predictor = std::function<std::vector<double>(const GridPoint&, const LoadStep&)>;
-
-/// A step, and the latencies that a fit without its load predicts.
+/// A step, and its simulated results.
 struct Prediction {
   LoadStep step{};
-  std::vector<double> latencies{};
+  std::vector<double> latencies{};  ///< in the order of the measured ones
+  double errors = 0;
+  bool is_overloaded = false;
   bool is_held_out = true;  ///< false if the test has no other load to fit
 
-  /// The mean relative error, without its sign.
+  /// True if both fail under the load. Timeouts then decide the latencies.
+  [[nodiscard]] bool are_both_overloaded() const;
+  /// True if clearly more requests fail in one of the two.
+  [[nodiscard]] bool do_failures_differ() const;
+  /// The mean relative error of the latencies, without its sign; at least 1 if the failures differ.
   [[nodiscard]] double error() const;
 };
 
+/// Simulates a step. An empty point stands for the values as they are written.
+using Predictor = std::function<Prediction(const GridPoint&, const LoadStep&)>;
+
 struct Fit {
-  GridPoint best{};
+  GridPoint best{};  ///< empty if the written values are better than all that it has found
+
   GridPoint lowest{};  ///< for each range alone, the ends of the values that fit about as well
   GridPoint highest{};
   double error = 0;  ///< at the fitted loads, as the search weights it

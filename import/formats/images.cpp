@@ -18,12 +18,16 @@ const std::vector<ImageProduct>& image_products() {
   return kAll;
 }
 
+std::string name_of_image(std::string_view image) {
+  image = image.substr(0, image.find('@'));
+  image.remove_prefix(image.rfind('/') + 1);
+  return lower_case(take_until(image, ":"));
+}
+
 }  // namespace
 
 const ImageProduct* product_of_image(std::string_view image) {
-  image = image.substr(0, image.find('@'));
-  image.remove_prefix(image.rfind('/') + 1);
-  const std::string name = lower_case(take_until(image, ":"));
+  const std::string name = name_of_image(image);
   for (const ImageProduct& product : image_products()) {
     for (const std::string& beginning : product.images) {
       // `redis-exporter`, `kafka-ui` and `postgrest` are other programs.
@@ -36,6 +40,20 @@ const ImageProduct* product_of_image(std::string_view image) {
     }
   }
   return nullptr;
+}
+
+bool is_load_tool(std::string_view image) {
+  const std::string name = name_of_image(image);
+  return !name.empty() && is_among(name, "loadgenerator load-generator locust k6 jmeter");
+}
+
+bool is_telemetry(std::string_view image) {
+  const std::string name = name_of_image(image);
+  return name.starts_with("opentelemetry-collector") || name.ends_with("exporter") ||
+         image.find("jaegertracing/") != image.npos ||
+         (!name.empty() && is_among(name,
+                                    "prometheus grafana tempo loki promtail zipkin zipkin-slim "
+                                    "cadvisor fluentd fluent-bit alertmanager"));
 }
 
 }  // namespace napkin::traced

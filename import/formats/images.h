@@ -17,4 +17,9 @@ struct ImageProduct {
 /// Null for the image of an application.
 [[nodiscard]] const ImageProduct* product_of_image(std::string_view image);
 
+/// True for collectors, dashboards and exporters, which no request of a user waits for.
+[[nodiscard]] bool is_telemetry(std::string_view image);
+
+[[nodiscard]] bool is_load_tool(std::string_view image);
+
 }  // namespace napkin::traced

@@ -1,6 +1,7 @@
 // Compose files and Kubernetes manifests.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,6 +30,8 @@ struct Autoscaler {
   double to = 1;
   double cores = 0;  ///< busy cores of a replica that it aims at
   Node place{};
+  std::string scale_up{};  ///< its `behavior`, as the value of that key; empty: the default
+  std::string scale_down{};
 };
 
 /// A service of Compose, or a Deployment or StatefulSet.
@@ -42,7 +45,14 @@ struct Deployed {
   Citation replicas_at{};
   std::optional<double> cores{};  ///< the CPU limit of a replica
   Citation cores_at{};
-  double requested_cores = 0;
+  std::string space{};                              ///< its namespace; may be empty
+  std::string container{};                          ///< the one that is no sidecar
+  std::map<std::string, double> requested_cores{};  ///< by container
+  std::string words{};       ///< its command and its environment, in lower case
+  bool is_public = false;    ///< it publishes a port
+  bool is_optional = false;  ///< only a profile of Compose starts it
+  bool has_copies = false;   ///< other programs of the manifests are its replicas
+  bool has_sentinel = false;
   std::optional<Probe> probe{};
   std::optional<Autoscaler> autoscaler{};
 };
@@ -54,5 +64,11 @@ struct Deployed {
 /// overridden or cannot be used. Throws ScenarioError, also for two different programs of one name.
 [[nodiscard]] std::vector<Deployed> read_manifests(const std::vector<Node>& documents,
                                                    std::vector<std::string>& notes);
+
+/// The name without the suffix of a version: `web` for `web-canary` and `web-v2`.
+[[nodiscard]] std::string without_version(std::string_view name);
+
+/// True for the usual names of proxies and agents that run beside an application.
+[[nodiscard]] bool is_sidecar(std::string_view container);
 
 }  // namespace napkin::traced

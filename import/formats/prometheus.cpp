@@ -80,7 +80,9 @@ bool is_prometheus_answer(const std::filesystem::path& file) {
          start.find("\"__name__\"") != start.npos;
 }
 
-std::vector<Metric> read_metrics(const std::filesystem::path& file, TimeWindow window) {
+std::vector<Metric> read_metrics(const std::filesystem::path& file,
+                                 TimeWindow window,
+                                 std::vector<std::string>& notes) {
   std::vector<Metric> metrics;
   std::size_t series = 0;
   TimeWindow counted{window.to + kLookBackSeconds, 0};  // by all counters
@@ -88,6 +90,9 @@ std::vector<Metric> read_metrics(const std::filesystem::path& file, TimeWindow w
       file, "an answer of Prometheus", [&](const JsonValue& object, std::string_view list) {
         if (const std::string error = prometheus_error(object); !error.empty()) {
           refuse_at({file}, error);
+        }
+        if (const std::string warning = prometheus_warning(object); !warning.empty()) {
+          notes.push_back(fmt::format("{}: {}.", file.filename().string(), warning));
         }
         series += list == "result" ? 1U : 0U;
         const PrometheusSeries read = prometheus_series(object);

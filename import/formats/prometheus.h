@@ -25,8 +25,9 @@ struct TimeWindow {
 [[nodiscard]] bool is_prometheus_answer(const std::filesystem::path& file);
 
 /// Reads the answers to instant queries and range queries. Throws ScenarioError, also if no sample
-/// is near the window.
+/// is near the window. Adds its warnings to `notes`.
 [[nodiscard]] std::vector<Metric> read_metrics(const std::filesystem::path& file,
-                                               TimeWindow window);
+                                               TimeWindow window,
+                                               std::vector<std::string>& notes);
 
 }  // namespace napkin::traced

@@ -79,7 +79,8 @@ std::pair<std::string_view, std::string_view> split_url(std::string_view url) {
 
 std::string peer_of(const Attributes& attributes) {
   const std::string_view host = attributes.first_of(
-      "server.address net.peer.name peer.hostname peer.service network.peer.address net.peer.ip");
+      "server.address net.peer.name peer.hostname service.peer.name peer.service "
+      "network.peer.address net.peer.ip");
   const std::string_view port = attributes.first_of("server.port net.peer.port peer.port");
   if (host.empty()) {
     return std::string(split_url(attributes.first_of("url.full http.url")).first);
@@ -120,7 +121,11 @@ void interpret_message(std::string_view name, const Attributes& attributes, Span
     span.kind = SpanKind::kProducer;
   }
   const bool receives = operation == "receive" || operation == "poll" || name.ends_with("receive");
-  if (span.kind == SpanKind::kConsumer && receives) {
+  span.creates = span.kind == SpanKind::kProducer && operation == "create";
+  if (!operation.empty() && is_among(operation, "settle ack nack commit")) {
+    span.kind = SpanKind::kInternal;
+  } else if (receives && (span.kind == SpanKind::kConsumer ||
+                          (span.kind == SpanKind::kClient && !operation.empty()))) {
     span.kind = SpanKind::kReceiver;
   }
 }
@@ -165,6 +170,11 @@ void interpret(std::string_view name, const Attributes& attributes, Texts& texts
   span.start += network / 2;
   span.duration -= network;
   interpret_message(name, attributes, span);
+  std::string_view agent = attributes.first_of("user_agent.original http.user_agent user_agent");
+  span.is_probe =
+      span.kind == SpanKind::kServer && !agent.empty() &&
+      (agent == "Envoy/HC" || agent == "Consul Health Check" ||
+       is_among(take_until(agent, "/"), "kube-probe ELB-HealthChecker GoogleHC Prometheus"));
   const bool may_call = span.kind == SpanKind::kClient || span.kind == SpanKind::kInternal;
   const std::string system =
       may_call ? lower_case(attributes.first_of("db.system.name db.system db.type")) : "";

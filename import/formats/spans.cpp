@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -100,6 +101,35 @@ class SpanReader {
     return seen_ > before;
   }
 
+  /// Applies what only all files together show.
+  void complete() {
+    std::map<std::uint32_t, std::size_t> spaces;  // by the plain name of a service
+    for (const auto& [whole, plain] : plain_names_) {
+      ++spaces[plain];
+    }
+    std::set<std::pair<std::uint32_t, std::uint32_t>> creators;  // service and queue
+    for (Span& span : spans_.all) {
+      span.failed = span.failed || late_failures_.contains({span.trace, span.id});
+      if (const auto found = plain_names_.find(span.service);
+          found != plain_names_.end() && spaces[found->second] == 1) {
+        span.service = found->second;
+      }
+      if (span.creates) {
+        creators.emplace(span.service, span.peer);
+      }
+    }
+    for (Span& span : spans_.all) {
+      if (span.kind == SpanKind::kProducer && !span.creates &&
+          creators.contains({span.service, span.peer})) {
+        span.kind = SpanKind::kInternal;
+      }
+    }
+    if (late_ > 0) {
+      spans_.notes.push_back(
+          fmt::format("Of {} later additions to spans, only the errors are read.", late_));
+    }
+  }
+
  private:
   struct Pending {
     Span span;
@@ -109,6 +139,11 @@ class SpanReader {
   bool take(const JsonValue& object, std::string_view list) {
     if (list == "attributes" || list == "tags" || list == "references" || list == "values") {
       return false;
+    }
+    if (object.find("span_id") != nullptr && object.find("service") != nullptr) {
+      refuse_at({file_},
+                "napkin does not read the spans of Datadog",
+                "send them to the file exporter of an OpenTelemetry Collector");
     }
     if (list == "spans" && object.find("operationName") != nullptr) {
       add_jaeger(object);
@@ -152,6 +187,7 @@ class SpanReader {
       if ((trace == 0 || trace == span.trace) &&
           (span.parent == 0 || reference["refType"].text == "CHILD_OF")) {
         span.parent = hash_of_identifier(reference["spanID"].text);
+        span.is_detached = reference["refType"].text == "FOLLOWS_FROM";
       }
     }
     if (const JsonValue* const process = written.find("process")) {
@@ -164,6 +200,7 @@ class SpanReader {
     Attributes tags = attributes_of(written["tags"]);
     tags.all.emplace_back("peer.service", written["remoteEndpoint"]["serviceName"].text);
     tags.all.emplace_back("net.peer.ip", written["remoteEndpoint"]["ipv4"].text);
+    tags.all.emplace_back("net.peer.port", written["remoteEndpoint"]["port"].text);
     Span span{.trace = hash_of_identifier(written["traceId"].text),
               .id = hash_of_identifier(written["id"].text),
               .parent = hash_of_identifier(written["parentId"].text),
@@ -171,6 +208,13 @@ class SpanReader {
               .duration = nanoseconds_of(written["duration"], 1000),
               .kind = span_kind_of(written["kind"].text),
               .failed = written["tags"].find("error") != nullptr};
+    if (written.find("timestamp") == nullptr && written.find("duration") == nullptr) {
+      ++late_;
+      if (span.failed || parse_number<int>(tags.first_of("http.status_code")) >= 500) {
+        late_failures_.emplace(span.trace, span.id);
+      }
+      return;
+    }
     set_service(written["localEndpoint"]["serviceName"].text, tags, span);
     add(span, written["name"].text, tags, "");
   }
@@ -203,6 +247,15 @@ class SpanReader {
     if (!language.empty()) {
       spans_.languages[span.service] = language;
     }
+    span.process = spans_.texts.number_of(std::string(resource.first_of("process.pid")));
+    if (const std::string_view space = resource.first_of("service.namespace"); !space.empty()) {
+      const std::uint32_t plain =
+          std::exchange(span.service, spans_.texts.number_of(fmt::format("{}/{}", space, name)));
+      plain_names_[span.service] = plain;
+      if (!language.empty()) {
+        spans_.languages[span.service] = language;
+      }
+    }
   }
 
   /// Gives the pending spans the service of their resource, or of their process.
@@ -219,6 +272,7 @@ class SpanReader {
       }
       span.service = found->second.service;
       span.instance = found->second.instance;
+      span.process = found->second.process;
       spans_.all.push_back(span);
     }
     pending_.clear();
@@ -229,6 +283,9 @@ class SpanReader {
   std::filesystem::path file_;
   std::vector<Pending> pending_;
   std::size_t seen_ = 0;
+  std::map<std::uint32_t, std::uint32_t> plain_names_;  // of services, by the name with a namespace
+  std::size_t late_ = 0;  // parts of Zipkin spans that were sent afterwards
+  std::set<std::pair<std::uint64_t, std::uint64_t>> late_failures_;  // trace and span
 };
 
 }  // namespace
@@ -262,6 +319,7 @@ Spans read_spans(const std::vector<std::string>& paths,
     spans.notes.push_back(
         fmt::format("Files without spans: {}, such as {}.", empty.size(), empty.front()));
   }
+  reader.complete();
   return spans;
 }
 

@@ -11,6 +11,7 @@
 
 #include "import/formats/input_file.h"
 #include "sim/base/ranges.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/table/table_mistake.h"
 #include "sim/table/text_lines.h"
@@ -61,6 +62,40 @@ class DocumentInFile {
   std::uint32_t lines_before_;
 };
 
+/// In Compose, `!reset` removes the value of an earlier file, and `!override` replaces it.
+void remove_compose_tags(std::string& line) {
+  constexpr std::string_view kOverride = " !override";
+  if (const std::size_t at = line.find(": !reset"); at != line.npos) {
+    const std::size_t value = line.find_first_not_of(' ', at + 8);
+    const bool is_empty =
+        value != line.npos && (line.substr(value, 2) == "{}" || line.substr(value, 2) == "[]");
+    line.replace(at,
+                 (is_empty ? value + 2 : std::min(line.find_first_of(",}", at), line.size())) - at,
+                 ": null");
+  }
+  if (const std::size_t at = line.find(kOverride); at != line.npos) {
+    line.replace(at, kOverride.size(), kOverride.size(), ' ');
+  }
+}
+
+void refuse_template(const std::filesystem::path& file,
+                     std::string_view line,
+                     std::uint32_t number) {
+  const std::string_view action = line.substr(std::min(line.find("{{"), line.size()));
+  const std::filesystem::path folder = file.parent_path();
+  const auto has = [action](std::string_view part) { return action.find(part) != action.npos; };
+  if (file.filename() == "Chart.yaml" ||
+      (!trimmed(line).starts_with('#') &&
+       (has(" .Values.") || has("{.Values.") || has(".Release.Name") || has(" include \"")))) {
+    const std::string chart =
+        (folder.filename() == "templates" ? folder.parent_path() : folder).string();
+    refuse_at({file, number},
+              "this Helm chart is not rendered",
+              fmt::format("pass the output of: helm template {}",
+                          shell_word(chart.empty() ? "." : chart)));
+  }
+}
+
 Node parse_document(const std::string& name, std::string text, Diagnostics& diagnostics) {
   return load_text(std::make_shared<const Source>(Source{.name = name, .text = std::move(text)}),
                    diagnostics,
@@ -100,6 +135,8 @@ std::vector<Node> read_yaml_documents(const std::filesystem::path& file) {
       if (source->text.size() > kManifestBytesMax || documents.size() > kDocumentsMax) {
         refuse_at({file}, "the file is too large", "at most 16MiB and 2000 documents");
       }
+      refuse_template(file, line, lines.number());
+      remove_compose_tags(line);
       if (!has_line || line.starts_with("---") || line == "...") {
         if (std::exchange(has_content, false)) {
           documents.push_back(std::move(next));

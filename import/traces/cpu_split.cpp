@@ -146,7 +146,7 @@ class CpuSplitter {
     }
     const Shape& usual = callee.shapes.front();
     const double idle = std::max(0.0, mean_of(usual.own) - mean_of(usual.work));
-    return std::max(0.0, core_waits_[callee.component].mean - idle) *
+    return std::max(0.0, core_waits_[callee.component].mean - idle - callee.queued_before) *
            std::max(std::min(mean_of(item.counts), 1.0),
                     mean_of(item.counts) / static_cast<double>(item.at_once));
   }

@@ -1,7 +1,8 @@
 // The facts that traces lack: CPU time, threads, replicas, pools and the sampling ratio.
 //
 // A facts file overrides the answers of Prometheus. These override manifests, and manifests
-// override the conclusions from the traces. A fact without a source stays unknown.
+// override the conclusions from the traces. A fact without a source stays unknown, and so does one
+// with two candidates.
 #pragma once
 
 #include <cstddef>
@@ -24,6 +25,9 @@ struct Fact {
   std::string origin{};  ///< "compose.yaml:12"
   Node place{};          ///< of the value; absent for a conclusion from the traces
 
+  /// Takes a further candidate. If it differs, the fact is open, and `origin` names both.
+  void offer(const Fact& other, double tolerance = 1e-6);
+
   /// Known, and not `none`.
   [[nodiscard]] bool limits() const { return value && *value != kNoLimit; }
 };
@@ -34,6 +38,8 @@ struct ComponentFacts {
   Fact cores{};
   Fact workers{};  ///< messages in progress at once
   Fact replicas{};
+  Fact places{};  ///< requests that can be in its waits at once
+
   std::map<std::size_t, Fact> pools{};  ///< connections of a replica, by callee
   std::optional<bool> is_blocking{};    ///< a request keeps its thread while it waits
   bool is_unlimited = false;            ///< the user declares that it is never the limit

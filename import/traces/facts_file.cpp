@@ -15,6 +15,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/yaml/diagnostic.h"
 
@@ -23,8 +24,9 @@ namespace napkin::traced {
 namespace {
 
 constexpr std::string_view kFactsHelp = R"(#
-# cpu_seconds  The CPU time of all replicas in the recorded time. Prometheus:
-#              increase(container_cpu_usage_seconds_total). Linux: the change
+# cpu_seconds  The CPU time of all replicas in the recorded time. Or pass the
+#              answer of Prometheus to a range query for the plain counter
+#              container_cpu_usage_seconds_total. Linux: the change
 #              of usage_usec in the container's cpu.stat, or of ps -o cputime.
 # threads      The threads or worker processes of a replica that run requests;
 #              see the settings of the server. 1 for an event loop, and none if
@@ -36,6 +38,8 @@ constexpr std::string_view kFactsHelp = R"(#
 #              of the client library (max, maximumPoolSize). none: no limit.
 # workers      The messages that a replica works on at once; see the settings of
 #              the consumer (concurrency, prefetch).
+# places       Optional: the requests that can be in its waits at once: 1 for a
+#              lock, the workers of a callee, or none.
 #
 # A component that cannot be the limit needs only unlimited: true. Components
 # that share cores get machine: box, and the file gets machines: {box: CORES}.
@@ -74,9 +78,38 @@ Questions questions_of(const Facts& facts, const Requests& requests, std::size_t
   return open;
 }
 
+/// The facts of a component that have a value or candidates, by their keys.
+std::vector<std::pair<std::string, Fact>> listed_facts(const Facts& facts,
+                                                       const Requests& requests,
+                                                       std::size_t index) {
+  const ComponentFacts& known = facts.components[index];
+  std::vector<std::pair<std::string, Fact>> all{{"cpu_seconds", known.cpu_seconds},
+                                                {"threads", known.threads},
+                                                {"cores", known.cores},
+                                                {"replicas", known.replicas},
+                                                {"workers", known.workers}};
+  for (const auto& [callee, size] : known.pools) {
+    all.emplace_back("pool for " + requests.components[callee].name, size);
+  }
+  for (const Places& places : requests.limits) {
+    if (places.component == index) {
+      all.emplace_back("places", Fact{places.count, places.origin});
+    }
+  }
+  std::erase_if(all, [](const auto& one) { return one.second.origin.empty(); });
+  return all;
+}
+
+std::string fact_text(const Fact& fact) {
+  return printable(!fact.value
+                       ? "open: " + fact.origin
+                       : fmt::format("{} ({})",
+                                     fact.limits() ? fmt::format("{:.4g}", *fact.value) : "none",
+                                     fact.origin));
+}
+
 std::string component_text(const Facts& facts, const Requests& requests, std::size_t index) {
   const Questions open = questions_of(facts, requests, index);
-  const ComponentFacts& known = facts.components[index];
   std::string text = fmt::format("  {}:\n", requests.components[index].name);
   for (const std::string& key : open.keys) {
     text += fmt::format("    {}: unknown\n", key);
@@ -85,13 +118,8 @@ std::string component_text(const Facts& facts, const Requests& requests, std::si
   for (const std::string& pool : open.pools) {
     text += fmt::format("      {}: unknown\n", pool);
   }
-  for (const auto& [key, fact] : {std::pair("cpu_seconds", &known.cpu_seconds),
-                                  std::pair("threads", &known.threads),
-                                  std::pair("cores", &known.cores),
-                                  std::pair("replicas", &known.replicas)}) {
-    if (fact->limits()) {
-      text += fmt::format("    # {}: {:.4g} ({})\n", key, *fact->value, printable(fact->origin));
-    }
+  for (const auto& [key, fact] : listed_facts(facts, requests, index)) {
+    text += fmt::format("    # {}: {}\n", key, fact_text(fact));
   }
   return text;
 }
@@ -202,10 +230,11 @@ class FactsReader {
   }
 
   std::optional<bool> read_flag(const Node& node) {
-    if (!is_open(node) && node.text() != "true" && node.text() != "false") {
+    const std::string word = lower_case(node.text());
+    if (!is_open(node) && word != "true" && word != "false") {
       diagnostics_.error(node, "expected true or false, found " + quote(node.text()));
     }
-    return is_open(node) ? std::nullopt : std::optional(node.text() == "true");
+    return is_open(node) ? std::nullopt : std::optional(word == "true");
   }
 
   void read_cpu_seconds(const Node& node, Fact& fact) {
@@ -230,6 +259,7 @@ class FactsReader {
                 "replicas",
                 "pools",
                 "workers",
+                "places",
                 "machine",
                 "unlimited"});
     if (component.role == Role::kQueue && !node.entries().empty()) {
@@ -244,6 +274,7 @@ class FactsReader {
     read(node.at("cores"), QuantityKind::kNumber, known.cores);
     read(node.at("replicas"), QuantityKind::kCount, known.replicas);
     read(node.at("workers"), QuantityKind::kCount, known.workers);
+    read(node.at("places"), QuantityKind::kCount, known.places, 9999, true);
     const std::optional<bool> is_blocking = read_flag(node.at("blocking"));
     known.is_blocking = is_blocking ? is_blocking : known.is_blocking;
     known.is_unlimited = read_flag(node.at("unlimited")).value_or(known.is_unlimited);
@@ -318,9 +349,10 @@ std::string facts_file_text(const Facts& facts, const Requests& requests) {
   text += "components:\n";
   for (std::size_t index = 0; index < requests.components.size(); ++index) {
     const Role role = requests.components[index].role;
-    text += role == Role::kQueue || role == Role::kExternal
-                ? ""
-                : component_text(facts, requests, index);
+    text += role == Role::kQueue ? "" : component_text(facts, requests, index);
+    text += role == Role::kExternal && !facts.components[index].places.value
+                ? "    places: unknown\n"
+                : "";
   }
   return text;
 }
@@ -331,6 +363,21 @@ void read_facts_file(const Node& document, const Requests& requests, Facts& fact
   } catch (const TooManyMistakes&) {
     refuse_at({std::string(document.mark().file())}, "this is not a file of facts");
   }
+}
+
+std::string facts_table_text(const Facts& facts, const Requests& requests) {
+  std::string text;
+  for (std::size_t index = 0; index < requests.components.size(); ++index) {
+    for (const auto& [key, fact] : listed_facts(facts, requests, index)) {
+      text += "  " +
+              wrap(fmt::format("{} {}: {}", requests.components[index].name, key, fact_text(fact)),
+                   80,
+                   4,
+                   2) +
+              "\n";
+    }
+  }
+  return text.empty() ? "" : "\nFacts, with their origins:\n" + text;
 }
 
 }  // namespace napkin::traced

@@ -18,4 +18,7 @@ namespace napkin::traced {
 /// Adds the answers of a facts file. Throws ScenarioError with all mistakes.
 void read_facts_file(const Node& document, const Requests& requests, Facts& facts);
 
+/// For a terminal: each value with its origin, and the candidates of the open ones.
+[[nodiscard]] std::string facts_table_text(const Facts& facts, const Requests& requests);
+
 }  // namespace napkin::traced

@@ -36,8 +36,10 @@ struct Shape {
   bool holds_own_time = false;  ///< most of the own time passes with that connection
   Samples own{};                ///< of each request: the time outside of the callees
   Samples local{};  ///< the part of `own` outside of client spans, which may be CPU time
-  Samples work{};   ///< empty: none
-  Samples wait{};   ///< empty: none
+  std::size_t place = kNoIndex;  ///< the limit that its own time passes, in `Requests::limits`
+  double placed = -1;            ///< the mean time with that place; negative: all of `wait`
+  Samples work{};                ///< empty: none
+  Samples wait{};                ///< empty: none
 };
 
 struct Operation {
@@ -53,6 +55,7 @@ struct Operation {
   std::vector<Shape> shapes{};          ///< the most frequent one first
   double longest = 0;                   ///< of the calls, as the callers saw them
   double timeout = 0;                   ///< at which failed calls end; 0: not seen
+  double queued_before = 0;             ///< the mean of that time of its requests
   double first_work = 0;                ///< CPU time before the calls
 
   [[nodiscard]] bool has_calls() const;

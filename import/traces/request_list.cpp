@@ -8,7 +8,9 @@
 #include <fmt/ranges.h>
 
 #include "import/traces/names.h"
+#include "import/traces/samples.h"
 #include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::traced {
 
@@ -31,8 +33,13 @@ void complete_queue(Requests& requests, std::size_t queue) {
     requests.notes.push_back(fmt::format("No consumer of {} is traced.", component.traced_name));
     return;
   }
-  if (published == 0) {
+  // In a chain of consumers, the traces may begin with a message.
+  const bool has_producer = published > 0;
+  if (!has_producer || std::ranges::none_of(requests.all, &Request::is_entry)) {
     for (const std::size_t index : consumed.begin()->second) {
+      if (has_producer && requests.all[index].start > 0) {
+        continue;
+      }
       requests.all.push_back({.component = queue,
                               .epoch = requests.all[index].epoch,
                               .start = requests.all[index].start,
@@ -52,6 +59,32 @@ void complete_queue(Requests& requests, std::size_t queue) {
                       component.traced_name));
     }
   }
+}
+
+/// The usual number of programs between their first and their last request. With few requests,
+/// these say nothing about their lives.
+double usual_number_of(const std::map<std::uint32_t, Samples>& starts) {
+  constexpr std::size_t kRequestsMin = 20;
+  Samples firsts;
+  Samples lasts;
+  Samples all;
+  for (const auto& [program, times] : starts) {
+    firsts.push_back(std::ranges::min(times));
+    lasts.push_back(std::ranges::max(times));
+    all = joined(std::move(all), times);
+  }
+  if (all.size() < kRequestsMin * starts.size()) {
+    return static_cast<double>(starts.size());
+  }
+  std::ranges::sort(firsts);
+  std::ranges::sort(lasts);
+  return quantile_of(collected(all,
+                               [&](double time) {
+                                 return static_cast<double>(
+                                     (std::ranges::upper_bound(firsts, time) - firsts.begin()) -
+                                     (std::ranges::lower_bound(lasts, time) - lasts.begin()));
+                               }),
+                     0.5);
 }
 
 /// `times` are the arrivals in seconds, without pauses.
@@ -125,7 +158,7 @@ void complete_components(Requests& requests) {
   }
   std::vector<std::string> untraced;
   for (const Component& component : requests.components) {
-    if (component.role == Role::kExternal || component.role == Role::kQueue) {
+    if (component.role == Role::kQueue) {
       untraced.push_back(component.name);
     }
   }
@@ -188,6 +221,44 @@ void measure_interval(Requests& requests) {
                                          reports::duration(paused * 1e9)));
   }
   note_changing_load(times, requests);
+}
+
+std::set<std::size_t> begun_earlier(const Requests& requests) {
+  Samples ends;
+  Samples durations;
+  const auto start_of = [](const Request& one) {
+    return static_cast<double>(one.epoch) + one.start;
+  };
+  for (const Request& request : requests.all) {
+    if (request.is_entry()) {
+      ends.push_back(start_of(request) + request.duration);
+      durations.push_back(request.duration);
+    }
+  }
+  const double earliest = quantile_of(ends, 0) - std::max(10e9, 10 * quantile_of(durations, 0.5));
+  std::set<std::size_t> found;
+  for (std::size_t index = 0; index < requests.all.size(); ++index) {
+    if (requests.all[index].is_entry() && start_of(requests.all[index]) < earliest) {
+      found.insert(index);
+    }
+  }
+  return found;
+}
+
+Running running_of(const Requests& requests, std::size_t component) {
+  std::map<std::uint32_t, Samples> instances;
+  std::map<std::uint32_t, std::map<std::uint32_t, Samples>> processes;
+  for (const Request& request : requests.all) {
+    if (request.component == component && request.instance != 0 && !request.is_lost &&
+        requests.components[component].role == Role::kService) {
+      const double start = static_cast<double>(request.epoch) + request.start;
+      instances[request.instance].push_back(start);
+      processes[request.instance][request.process].push_back(start);
+    }
+  }
+  const Samples each =
+      collected(processes, [](const auto& one) { return usual_number_of(one.second); });
+  return {usual_number_of(instances), std::max(1.0, quantile_of(each, 0.5)), instances.size()};
 }
 
 }  // namespace napkin::traced

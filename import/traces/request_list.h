@@ -18,4 +18,17 @@ void complete_components(Requests& requests);
 /// Counts the entries, and measures the recorded time. Notes pauses and changes of the load.
 void measure_interval(Requests& requests);
 
+/// The requests of users that began long before the first one ended. Spans are exported at their
+/// ends, so the other requests of that time are missing.
+[[nodiscard]] std::set<std::size_t> begun_earlier(const Requests& requests);
+
+/// The instances of a service, and the processes of an instance, that usually run at the same time.
+struct Running {
+  double instances = 0;  ///< 0 if the spans do not name them
+  double processes = 1;
+  std::size_t named = 0;  ///< instances in all, which a rollout raises
+};
+
+[[nodiscard]] Running running_of(const Requests& requests, std::size_t component);
+
 }  // namespace napkin::traced

@@ -37,6 +37,7 @@ struct Above {
   std::size_t client = kNoIndex;  ///< the span that leads to the next request
   std::size_t queue = kNoIndex;   ///< the component that leads to the next request
   std::size_t depth = 0;
+  bool is_detached = false;  ///< that request does not wait for the span
 };
 
 class Linker {
@@ -56,6 +57,10 @@ class Linker {
   }
 
   void add_trace(const std::vector<Span>& spans) {
+    if (std::ranges::any_of(spans, &Span::is_probe)) {
+      probes_ += spans.size();
+      return;
+    }
     tree_ = tree_of(spans);
     duplicates_ += spans.size() - tree_.spans.size();
     epoch_ = std::ranges::min(tree_.spans, {}, &Span::start).start;
@@ -83,6 +88,9 @@ class Linker {
     note(spans_.impossible, "Left out: {} impossible {} (without identifier, time or root).");
     note(outside_, "Left out: {} client {} outside of any request.");
     note(fragments, "Left out: {} {} of traces whose first span is missing.");
+    note(probes_, "Left out: {} {} of health checks and scrapes, which do not grow with the load.");
+    note(remove_requests(result_, begun_earlier(result_)),
+         "Left out: {} {} of requests that began long before the recording, such as streams.");
     note(adopted_, "Placed by time: {} {} with a missing parent.");
     complete_components(result_);
     measure_interval(result_);
@@ -116,9 +124,6 @@ class Linker {
     Component& service = result_.components[index];
     service.rounding = static_cast<double>(rounding_[span.service]);
     service.language = spans_.languages[span.service];
-    if (span.instance != 0) {
-      service.instances.insert(span.instance);
-    }
     return index;
   }
 
@@ -148,6 +153,8 @@ class Linker {
                     .duration = static_cast<double>(span.duration),
                     .call_start = static_cast<double>(call.start - epoch_),
                     .call_end = static_cast<double>(call.start + call.duration - epoch_),
+                    .instance = span.instance,
+                    .process = span.process,
                     .name = span.name,
                     .failed = span.failed,
                     .call_failed = call.failed,
@@ -160,6 +167,7 @@ class Linker {
       request.is_awaited = request.call_end <= end + slack ||
                            (call.service != above.service && request.call_start < end &&
                             request.duration <= caller.duration);
+      request.is_awaited = request.is_awaited && !span.is_detached && !above.is_detached;
       caller.calls.push_back(result_.all.size());
     }
     result_.all.push_back(std::move(request));
@@ -244,6 +252,7 @@ class Linker {
     }
     ++visited_;
     const Span& span = tree_.spans[index];
+    above.is_detached = above.is_detached || span.is_detached;
     if (span.kind == SpanKind::kPoolWait) {
       if (above.request != kNoIndex) {
         pool_waits_.emplace_back(above.request, index);
@@ -308,6 +317,7 @@ class Linker {
   std::size_t duplicates_ = 0;
   std::size_t outside_ = 0;
   std::size_t adopted_ = 0;
+  std::size_t probes_ = 0;
 
   // Of the current trace:
   SpanTree tree_;

@@ -27,9 +27,10 @@ struct Component {
   std::string name{};      ///< in the scenario
   std::string system{};    ///< of a database or a cache: "postgresql"
   std::string language{};  ///< of a service: "nodejs"
-  std::set<std::uint32_t> instances{};
+
   std::set<std::size_t> callees{};
   std::set<std::size_t> pools{};  ///< the callees with a traced wait for a connection
+  double places_min = 1;          ///< the spans rule out fewer places for its waits
   bool is_consumer = false;
   double rounding = 0;  ///< nanoseconds by which the start of a span may be too early
 };
@@ -45,7 +46,13 @@ struct Request {
   double duration = 0;
   double call_start = 0;  ///< as the caller sees the call, with the wait for a connection
   double call_end = 0;
-  double pool_wait = -1;  ///< negative: no such span
+  double pool_wait = -1;         ///< negative: no such span
+  double queued_before = 0;      ///< at the callee, before its span began; see queues.h
+  double queued = 0;             ///< for a place, within the span
+  std::size_t place = kNoIndex;  ///< the limit that it has passed, in `Requests::limits`
+  double held = -1;  ///< the time for which it had that place; negative: all its waiting
+  std::uint32_t instance = 0;
+  std::uint32_t process = 0;
   std::uint32_t name = 0;
   bool failed = false;
   bool call_failed = false;
@@ -57,9 +64,19 @@ struct Request {
   [[nodiscard]] bool is_entry() const { return caller == kNoIndex && queue == kNoIndex; }
 };
 
+/// The number of requests that can be in a wait at once, on each replica: a lock, a pool, the
+/// workers of a callee.
+struct Places {
+  std::size_t component = 0;
+  double count = 1;
+
+  std::string origin{};
+};
+
 struct Requests {
   std::vector<Component> components;
   std::deque<Request> all;
+  std::vector<Places> limits;
   Texts texts;
   std::size_t spans = 0;  ///< in the files
   std::size_t traces = 0;

@@ -62,6 +62,9 @@ class ShapeFinder {
       : requests_(requests), facts_(facts), model_(model), operation_(operation) {}
 
   void find() {
+    operation_.queued_before = mean_of(collected(operation_.requests, [this](std::size_t index) {
+      return requests_.all[index].queued_before;
+    }));
     find_tolerated();
     std::map<std::pair<bool, std::set<std::size_t>>, Members> by_callees;
     const bool has_own_ends = !std::ranges::all_of(operation_.requests, [this](std::size_t index) {
@@ -263,7 +266,7 @@ class ShapeFinder {
     if (role != Role::kService || call.is_lost) {
       return call.duration + waited;
     }
-    return std::min(call.duration + round_trip_to(call.component),
+    return std::min(call.duration + call.queued_before + round_trip_to(call.component),
                     call.has_client_span ? call.call_end - call.call_start : kNoLimit);
   }
 
@@ -299,6 +302,20 @@ class ShapeFinder {
     }
   }
 
+  void find_place(const Members& members, Shape& shape) const {
+    Samples held;
+    std::size_t place = kNoIndex;
+    for (const std::size_t index : members) {
+      if (const Request& request = requests_.all[index]; request.place != kNoIndex) {
+        place = request.place;
+        held.push_back(request.held);
+      }
+    }
+    shape.place = place;
+    shape.placed =
+        mean_of(held) * static_cast<double>(held.size()) / static_cast<double>(members.size());
+  }
+
   void add_shape(const Members& members, CallOrder order, bool is_rest) {
     find_limits(members, order);
     Shape shape{.fails = requests_.all[members.front()].failed, .is_rest = is_rest};
@@ -314,14 +331,14 @@ class ShapeFinder {
       const double network =
           request.is_entry() || !has_server_spans ? round_trip_to(request.component) : 0;
       const double own =
-          request.duration - network -
+          request.duration - request.queued - network -
           longest_path(placed, [this](std::size_t call) { return simulated_time(call); });
-      const double local = request.duration - longest_path(placed, [this](std::size_t call) {
-                             const Request& callee = requests_.all[call];
-                             return callee.has_client_span
-                                        ? callee.call_end - callee.call_start
-                                        : callee.duration + std::max(0.0, callee.pool_wait);
-                           });
+      const double local =
+          request.duration - request.queued - longest_path(placed, [this](std::size_t call) {
+            const Request& callee = requests_.all[call];
+            return callee.has_client_span ? callee.call_end - callee.call_start
+                                          : callee.duration + std::max(0.0, callee.pool_wait);
+          });
       shape.own.push_back(own);
       shape.local.push_back(std::max(0.0, std::min(own, local)));
     }
@@ -335,6 +352,7 @@ class ShapeFinder {
       }
     }
     find_held(members, shape);
+    find_place(members, shape);
     operation_.shapes.push_back(std::move(shape));
   }
 

@@ -64,6 +64,9 @@ std::string autoscaler_text(const Deployed& deployed, const std::string& compone
              component,
              scaler.from,
              scaler.to) +
+         (scaler.scale_up.empty() ? ""
+                                  : key_line("scale_up", scaler.scale_up, "its behavior") +
+                                        key_line("scale_down", scaler.scale_down, "its behavior")) +
          key_line("keep",
                   fmt::format("{:.3g}%", 100 * std::clamp(scaler.cores / cores, 0.001, 1.0)),
                   fmt::format("the autoscaler aims at {:.3g} busy cores", scaler.cores));

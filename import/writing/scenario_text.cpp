@@ -10,7 +10,9 @@
 
 #include "import/traces/facts_file.h"
 #include "import/traces/names.h"
+#include "import/traces/open_waits.h"
 #include "import/writing/deployment_text.h"
+#include "import/writing/evidence_text.h"
 #include "import/writing/steps_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -30,8 +32,7 @@ constexpr const char* kOrigins =
     "longest traced call, and at least 1s.";
 
 std::string_view role_text(const Component& component) {
-  return component.role == Role::kService    ? "server spans"
-         : component.role == Role::kExternal ? "client spans; assumed to have no limit"
+  return component.role == Role::kService ? "server spans"
          : component.role == Role::kQueue
              ? "producer and consumer spans; the broker has the defaults"
              : "client spans";
@@ -43,7 +44,8 @@ class ScenarioWriter {
       : written_(std::move(written)),
         requests_(written_.requests),
         facts_(written_.facts),
-        model_(written_.model) {
+        model_(written_.model),
+        open_(open_waits(requests_, facts_, model_, rate_of(requests_, facts_))) {
     Names parameters("value", {"load", "cpu_saving"});
     for (const Component& component : requests_.components) {
       static_cast<void>(names_.add(component.name));
@@ -62,12 +64,20 @@ class ScenarioWriter {
         }
       }
     }
+    for (const Places& places : requests_.limits) {
+      written_.place_names.push_back(
+          parameters.add(requests_.components[places.component].name + "_places"));
+    }
+    for (const OpenWait& wait : open_) {
+      written_.open_names[wait.component] =
+          parameters.add(requests_.components[wait.component].name + "_places");
+    }
   }
 
   WrittenScenario write(const ScenarioOptions& options) {
     std::string text = head_text(
         options.name, joined(options.remarks, {kOrigins}), open_questions(facts_, requests_));
-    text += parameters_text() + places_text() + "\ncomponents:\n" + users_text();
+    text += parameters_text() + waits_text() + places_text() + "\ncomponents:\n" + users_text();
     for (std::size_t index = 0; index < requests_.components.size(); ++index) {
       const Component& component = requests_.components[index];
       const std::string traced =
@@ -92,7 +102,11 @@ class ScenarioWriter {
       places_["machines." + name] = cores.place;
     }
     places_["expect"] = facts_.latency_limit.place;
-    return {text + objectives_text(), places_};
+    EvidenceKeys evidence = options.evidence;
+    for (const OpenWait& wait : open_) {
+      evidence.waits.emplace_back(written_.open_names.at(wait.component), wait.enough_for);
+    }
+    return {text + objectives_text() + evidence_text(evidence), places_};
   }
 
  private:
@@ -166,6 +180,25 @@ class ScenarioWriter {
                                    100 * kCpuSavingMax)
                      : "") +
            lines;
+  }
+
+  [[nodiscard]] std::string waits_text() const {
+    std::string text;
+    for (std::size_t index = 0; index < requests_.limits.size(); ++index) {
+      const Places& places = requests_.limits[index];
+      text += fmt::format("  {}: {}  # requests in its wait at once ({})\n",
+                          written_.place_names[index],
+                          places.count,
+                          printable(places.origin));
+    }
+    for (const OpenWait& wait : open_) {
+      text += fmt::format(
+          "  {0}: {1} ({2} to {1})  # requests in its wait at once; {1} stands for unknown\n",
+          written_.open_names.at(wait.component),
+          kUnknownPlaces,
+          wait.fewest);
+    }
+    return text;
   }
 
   [[nodiscard]] std::string places_text() const {
@@ -327,6 +360,7 @@ class ScenarioWriter {
   const Requests& requests_;
   const Facts& facts_;
   const Model& model_;
+  std::vector<OpenWait> open_;
   Names names_{"service"};  // of components
   std::map<std::string, Node> places_;
 };

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "import/traces/model.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/yaml/node.h"
 
 namespace napkin::traced {
@@ -15,6 +16,7 @@ struct ScenarioOptions {
   /// Adds a call at the moment when a request of a user first has a core. A server span starts
   /// then.
   bool has_probe = false;
+  EvidenceKeys evidence{};  ///< without its waits
 };
 
 /// A scenario that `init` has written.

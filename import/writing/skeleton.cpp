@@ -26,10 +26,23 @@ class SkeletonWriter {
     for (const Deployed& deployed : all) {
       indices_.emplace(deployed.name, own_names_.size());
       own_names_.push_back(names_.add(deployed.name));
-      products_.push_back(product_of_image(deployed.image));
+      static const ImageProduct kReplicatedRedis{{}, "redis_sentinel", "sql"};
+      const ImageProduct* const product = product_of_image(deployed.image);
+      products_.push_back(deployed.has_copies && product->kind == "cache" ? &kReplicatedRedis
+                                                                          : product);
+    }
+    for (std::size_t index = 0; index < all.size(); ++index) {
+      for (const std::string& alias : all[index].aliases) {
+        if (!alias.empty()) {
+          indices_.emplace(alias, index);
+        }
+      }
     }
     for (std::size_t caller = 0; caller < all.size(); ++caller) {
       add_calls(caller);
+    }
+    for (std::size_t index = 0; index < all.size(); ++index) {
+      has_public_entry_ = has_public_entry_ || (is_uncalled(index) && all[index].is_public);
     }
     for (std::size_t index = 0; index < all.size(); ++index) {
       const bool has_balancer = is_program(index) && all[index].probe && all[index].replicas != 1;
@@ -42,7 +55,7 @@ class SkeletonWriter {
     std::vector<std::string> entries;
     std::string components;
     for (std::size_t index = 0; index < all_.size(); ++index) {
-      if (!called_.contains(index) && is_program(index)) {
+      if (is_uncalled(index) && !is_worker(index)) {
         entries.push_back(address_of(index));
       }
       components += component_text(index);
@@ -78,6 +91,50 @@ class SkeletonWriter {
 
   [[nodiscard]] bool is_program(std::size_t index) const {
     return products_[index] == nullptr || products_[index]->kind == "balancer";
+  }
+
+  [[nodiscard]] bool is_uncalled(std::size_t index) const {
+    return !called_.contains(index) && is_program(index);
+  }
+
+  /// Users can call only a published port.
+  [[nodiscard]] bool is_worker(std::size_t index) const {
+    return is_uncalled(index) && has_public_entry_ && !all_[index].is_public;
+  }
+
+  [[nodiscard]] std::string consumers_text(std::size_t queue) const {
+    std::vector<std::string> consumers;
+    const auto is_queue = [&](const std::string& name) {
+      return indices_.contains(name) && indices_.at(name) == queue;
+    };
+    for (std::size_t index = 0; index < all_.size(); ++index) {
+      if (is_worker(index) && std::ranges::any_of(all_[index].mentions, is_queue)) {
+        consumers.push_back(fmt::format("{{call: {}.request}}", own_names_[index]));
+      }
+    }
+    return consumers.empty()
+               ? ""
+               : key_line(
+                     "consumers", fmt::format("[{}]", fmt::join(consumers, ", ")), "placeholder");
+  }
+
+  /// The keys that follow from the number of servers of a store.
+  [[nodiscard]] std::string copies_text(std::size_t index, double servers) const {
+    const std::string_view kind = kind_of(index);
+    const std::string count = fmt::format("{:.0f}", servers);
+    const char* const reason = "at most one copy on each server";
+    if (kind == "queue") {
+      return (servers < 3 ? key_line("replicas", count, reason) : "") +
+             key_line("partitions", fmt::format("{:.0f}", std::max(servers, 4.0)), "placeholder") +
+             consumers_text(index);
+    }
+    if (kind == "key_value" && servers < 3) {
+      return key_line("n", count, reason) + "    r: 1\n    w: 1\n";
+    }
+    const bool lacks_sentinel =
+        products_[index] != product_of_image(all_[index].image) && !all_[index].has_sentinel;
+    return lacks_sentinel ? key_line("fail_over_after", "never", "the manifests have no Sentinel")
+                          : "";
   }
 
   /// Turns the mentions of a program into calls, and then those of its callees. A mention of a
@@ -144,10 +201,9 @@ class SkeletonWriter {
     places_[path + "." + key] =
         deployed.autoscaler ? deployed.autoscaler->place : deployed.replicas_at.place;
     places_[path + ".cores"] = deployed.cores_at.place;
-    if ((kind == "queue" || kind == "key_value") && replicas < 3) {
-      text +=
-          key_line(kind == "queue" ? "replicas" : "n", count, "at most one copy on each server");
-      text += kind == "queue" ? "    in_sync_min: 1\n" : "    r: 1\n    w: 1\n";
+    text += copies_text(index, replicas);
+    if (!deployed.replicas && !deployed.autoscaler) {
+      unknown_.push_back(name + ": replicas");
     }
     const double cores = std::ceil(deployed.cores.value_or(1));
     text += key_line(
@@ -156,7 +212,9 @@ class SkeletonWriter {
         deployed.cores
             ? fmt::format("the limit is {} in {}", *deployed.cores, deployed.cores_at.origin)
             : "placeholder");
-    if (!deployed.cores) {
+    if (deployed.cores && *deployed.cores < cores) {
+      text += key_line("cpu_limit", fmt::format("{}", *deployed.cores), deployed.cores_at.origin);
+    } else if (!deployed.cores) {
       unknown_.push_back(name + ": cores");
     }
     text += is_program(index) ? steps_text(index) : "";
@@ -186,6 +244,7 @@ class SkeletonWriter {
   std::map<std::string_view, std::size_t> indices_;  // by the name in the manifests
   std::map<std::string, Node> places_;
   std::set<std::size_t> called_;
+  bool has_public_entry_ = false;
   std::vector<std::string> unknown_;
 };
 

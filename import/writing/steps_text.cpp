@@ -17,6 +17,32 @@ namespace {
 
 constexpr double kUsualTimeout = 1e9;
 
+/// The times of a shape without its place, and with it. The wait comes first, and then the work.
+std::pair<Shape, Shape> split_at_place(const Shape& shape) {
+  constexpr double kNegligible = 0.03;
+  Shape free{.work = shape.work};
+  Shape held{.wait = shape.wait};
+  const double wait = mean_of(shape.wait);
+  const double work = mean_of(shape.work);
+  const double more = shape.placed - wait;
+  const auto scaled = [](const Samples& times, double factor) {
+    return collected(times, [factor](double time) { return factor * time; });
+  };
+  if (shape.place == kNoIndex || shape.placed < 0 || std::abs(more) <= kNegligible * shape.placed) {
+    return {free, held};
+  }
+  if (more < 0) {
+    free.wait = {-more};
+    held.wait = collected(shape.wait, [more](double time) { return std::max(1.0, time + more); });
+    held.wait = scaled(held.wait, shape.placed / mean_of(held.wait));
+  } else {
+    const double share = work - more <= kNegligible * shape.placed ? 1 : more / work;
+    free.work = scaled(shape.work, 1 - share);
+    held.work = scaled(shape.work, share);
+  }
+  return {free, held};
+}
+
 class StepWriter {
  public:
   StepWriter(const Written& written, const Operation& operation, std::set<std::string>& pools)
@@ -136,6 +162,31 @@ class StepWriter {
     return lanes.size() == 1 ? lanes : joined({"- parallel:"}, indented(lanes, 4));
   }
 
+  [[nodiscard]] Lines time_lines(const Shape& shape, bool must_keep_mean) const {
+    return joined(
+        work_lines(shape),
+        shape.wait.empty() ? Lines() : Lines{"- wait: " + times_text(shape.wait, must_keep_mean)});
+  }
+
+  /// The work and the wait of a shape, with the places that they need.
+  [[nodiscard]] Lines own_lines(const Shape& shape) const {
+    const auto open = written_.open_names.find(operation_.component);
+    const bool is_found = shape.place != kNoIndex;
+    if (!is_found && open == written_.open_names.end()) {
+      return time_lines(shape, false);
+    }
+    const auto [free, held] = split_at_place(shape);
+    const Lines steps = time_lines(held, is_found);
+    if (steps.empty()) {
+      return time_lines(shape, false);
+    }
+    const std::string& name = is_found ? written_.place_names[shape.place] : open->second;
+    return joined(
+        joined(time_lines(free, false),
+               {"- " + connections_text(name, fmt::format("\"{{{}}}\"", name)), "  steps:"}),
+        indented(steps, 4));
+  }
+
   [[nodiscard]] Lines shape_lines(const Shape& shape) const {
     std::vector<Lines> parts;
     std::vector<std::size_t> holding;  // the parts that call the held callee
@@ -148,9 +199,7 @@ class StepWriter {
       }
       parts.push_back(stage_lines(stage, shape));
     }
-    parts.push_back(
-        joined(work_lines(shape),
-               shape.wait.empty() ? Lines() : Lines{"- wait: " + times_text(shape.wait, false)}));
+    parts.push_back(own_lines(shape));
     Lines lines;
     for (std::size_t index = 0; index < parts.size(); ++index) {
       const bool is_held = !holding.empty() && index >= holding.front() &&

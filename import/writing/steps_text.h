@@ -26,7 +26,9 @@ struct Written {
   std::map<std::size_t, std::string> cpu_names{};  ///< by component, like the next map
   std::map<std::size_t, std::string> balancer_names{};
   std::map<std::pair<std::size_t, std::size_t>, std::string>
-      pool_names{};  ///< by caller and callee
+      pool_names{};                                 ///< by caller and callee
+  std::vector<std::string> place_names{};           ///< of each of `Requests::limits`
+  std::map<std::size_t, std::string> open_names{};  ///< of unknown places, by component
 
   /// "api.GET_items"; the name of the balancer if the component has one.
   [[nodiscard]] std::string address_of(const Operation& operation) const;

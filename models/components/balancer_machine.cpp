@@ -48,6 +48,9 @@ ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& s
       options.connect_timeout->node.mark().origin() == Origin::kProduct) {
     keys.connect_timeout.reset();  // the scenario wins over the product
   }
+  if (keys.connect_timeout == options.timeout) {
+    keys.connect_timeout = options.timeout - 1ns;  // on a tie, the request counts as not sent
+  }
   if (options.check) {
     keys.check = options.check->rules();
   }

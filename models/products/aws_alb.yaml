@@ -75,7 +75,7 @@ gaps:
   - what: >-
       A new target gets requests as soon as it is ready. A real one must first pass a check; learns_after can stand for
       that time.
-    when: [started, scaled, replaced, rolled_out]
+    when: [added, started, scaled, replaced, rolled_out]
     behind: true
   - what: The balancer does not add nodes of its own when the load grows.
     when: [busy_cores]

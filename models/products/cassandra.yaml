@@ -131,7 +131,7 @@ gaps:
   - what: A joining node answers before it has all its keys. In Cassandra, it first streams them.
     when: [ring_changed]
   - what: Hints are kept for longer than the three hours of max_hint_window.
-    when: [hints]
+    when: [old_hints]
   - what: A digest costs as much as a full read.
     when: [busy_cores]
   - what: There are no lightweight transactions and no scans.

@@ -157,6 +157,9 @@ std::string breaks_first_text(const CapacityAnswer& answer) {
     return fmt::format("At {}, {}", load, trouble_text(shortfall));
   }
   if (const std::optional<ExpectationResult>& objective = shortfall.broken) {
+    if (objective->measure.text.empty() && !objective->reason.empty()) {
+      return fmt::format("{} is ruled out by {}: {}", load, objective->text, objective->reason);
+    }
     const std::string value = objective->failed   ? "failed requests"
                               : !objective->value ? "no value"
                                                   : with_unit(*objective->value, objective->unit);

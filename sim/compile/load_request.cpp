@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/compile/slice.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/yaml/files.h"
 
 namespace napkin {
@@ -106,6 +107,7 @@ void slice(const LoadRequest& request,
 }
 
 void check_measured_components(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  check_evidence(plan, diagnostics);
   const Node measured = diagnostics.empty() ? plan.root.at("cpu_measured_at") : Node();
   const std::vector<std::string> names =
       collected(plan.root.at("components").entries(), &NodeEntry::key);

@@ -7,6 +7,7 @@
 #include "sim/component/cpu_quota.h"
 #include "sim/component/machines.h"
 #include "sim/component/part_names.h"
+#include "sim/net/model_path.h"
 
 namespace napkin {
 
@@ -133,6 +134,9 @@ Host& Component::add_host(Region& region, Host::Options options) {
   hosts_.push_back(&region.add_host(std::move(options)));
   Host& host = *hosts_.back();
   host.set_owner(*this);
+  if (region.kernel().now() > Time{0}) {
+    note_path(host, "added");
+  }
   host.set_latency_digits(hosts_.front()->latency_digits());
   if (host.options().cpu_limit > 0) {
     host.resources().push_back(std::make_shared<CpuQuota>(host));

@@ -9,6 +9,7 @@
 #include "sim/base/ranges.h"
 #include "sim/component/trials.h"
 #include "sim/model/declared_facts.h"
+#include "sim/model/part_product.h"
 #include "sim/scenario/product.h"
 
 namespace napkin {
@@ -61,6 +62,12 @@ void add_load(ComponentModel& model) {
   };
   complete(model.load->scale_key);
   complete(model.load->spikes_key);
+  for (KeyChange& change : model.load->evenly) {
+    complete(change.path);
+  }
+  for (LoadShape::Request& request : model.load->mix) {
+    complete(request.share_key);
+  }
   for (KeyChange& change : model.load->hold_peak) {
     complete(change.path);
   }
@@ -133,8 +140,7 @@ ComponentModel model_of(const ScenarioPlan& plan,
     const auto count = static_cast<double>(machines.plan.profile.servers.front().instances);
     model.machines = {count, machines.path + ".count"};
   }
-  const Node like = part.node.at("like");  // without one, a run need not read the products
-  if (const Product* const product = like ? find_product(like.text()) : nullptr) {
+  if (const Product* const product = product_of(part)) {
     model.product = product->name;
     for (const ProductValue& value : product->values) {
       if (value.is_fixed && part.node.at(value.key).text() == value.value.text()) {

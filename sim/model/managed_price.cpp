@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/component/price_list.h"
+#include "sim/model/part_product.h"
 
 namespace napkin {
 
@@ -17,8 +18,7 @@ const MachineKeys& keys_of_machines(const ScenarioPlan& plan, const ScenarioPlan
 
 ProductPrice price_of(const ScenarioPlan& plan, const ScenarioPlan::Part& part) {
   if (part.machines.empty()) {
-    const Node like = part.node.at("like");
-    const Product* const product = like ? find_product(like.text()) : nullptr;
+    const Product* const product = product_of(part);
     return product == nullptr ? ProductPrice{} : product->priced_as;
   }
   const PriceItem* const type = keys_of_machines(plan, plan.parts[part.machines.front()]).type;

@@ -19,6 +19,7 @@
 #include "sim/run/causes/causes.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/watch/hidden_overload.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
@@ -168,7 +169,24 @@ std::string shortage_of(const OperationResult& operation) {
 
 /// Withholds a headroom that rests on placeholders, and qualifies one from a low utilisation.
 void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
-  const auto [unknown, cpus] = doubts_of(plan);
+  auto [unknown, cpus] = doubts_of(plan);
+  const EvidenceKeys evidence = evidence_keys(plan);
+  if (evidence.differs && unknown.empty()) {
+    unknown = "The model has missed its evidence: " + *evidence.differs;
+  }
+  const double load = requests_of_users(plan);
+  const double highest =
+      std::max(load, result.bottleneck ? result.bottleneck->full_at.value_or(0) : 0);
+  if (const std::optional<double> failed = failed_load(plan); failed && load >= *failed) {
+    result.warnings.push_back("The real system has missed these objectives at " +
+                              format_quantity(QuantityKind::kRate, *failed));
+  }
+  if (!evidence.waits.empty() && unknown.empty() && highest > evidence.waits.front().second) {
+    result.warnings.push_back(
+        fmt::format("{} is unknown, so this wait may be the limit from {} on",
+                    evidence.waits.front().first,
+                    format_quantity(QuantityKind::kRate, evidence.waits.front().second)));
+  }
   if (!unknown.empty()) {
     result.warnings.push_back(unknown);
   }

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/model/part_product.h"
 #include "sim/net/model_path.h"
 #include "sim/net/world.h"
 #include "sim/scenario/product.h"
@@ -135,8 +136,7 @@ void warn_of_products(const ScenarioPlan& plan,
                       RunResult& result) {
   const TakenPaths paths(plan, components, result);
   for (std::size_t part = 0; part < plan.parts.size(); ++part) {
-    const Node like = plan.parts[part].node.at("like");
-    const Product* const product = like ? find_product(like.text()) : nullptr;
+    const Product* const product = product_of(plan.parts[part]);
     if (product == nullptr) {
       continue;
     }

@@ -6,6 +6,7 @@
 #include "sim/scenario/variations.h"
 #include "sim/scenario/workload.h"
 #include "sim/schema/data_file.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/spec/planning_keys.h"
 
 namespace napkin {
@@ -64,11 +65,12 @@ Value<Node> only_checked(ValueInfo info) {
           }};
 }
 
-/// Checks the section. Its users read it with planning_keys.
-Value<Node> planning_section() {
-  return {values::object<PlanningKeys>().info,
+/// Checks a section. Its users read it with a function such as planning_keys.
+template <class Keys>
+Value<Node> checked_section() {
+  return {values::object<Keys>().info,
           [](const Node& node, const ValueInfo&, const ReadContext& context) {
-            static_cast<void>(declaration_of<PlanningKeys>().read(node, context));
+            static_cast<void>(declaration_of<Keys>().read(node, context));
             return std::optional<Node>();
           }};
 }
@@ -218,6 +220,23 @@ void declare(Declaration<GroupKeys>& keys) {
 
 namespace {
 
+/// The keys that say how well the inputs are known.
+void declare_basis(Declaration<ScenarioKeys>& keys) {
+  keys.key("unknown", &ScenarioKeys::params, only_checked(texts_info()))
+      .optional()
+      .help(
+          "facts for which the scenario has placeholders; plan names no capacity until the list is "
+          "empty");
+  keys.key("cpu_measured_at", &ScenarioKeys::params, only_checked(map_of(values::ratio().info)))
+      .optional()
+      .help(
+          "by component, the utilisation at which its CPU time was measured; below 70%, a capacity "
+          "is a lower bound");
+  keys.key("evidence", &ScenarioKeys::params, checked_section<EvidenceKeys>())
+      .optional()
+      .help("measurements of the real system, which plan answers to");
+}
+
 /// The keys that name the question or the lesson of a file.
 void declare_tasks(Declaration<ScenarioKeys>& keys) {
   keys.key("answers", &ScenarioKeys::params, only_checked({.type = ValueType::kText}))
@@ -253,16 +272,8 @@ void declare(Declaration<ScenarioKeys>& keys) {
   keys.key("params", &ScenarioKeys::params, node_of(map_of({.type = ValueType::kNode})))
       .optional()
       .help("values that a sweep may vary, used as \"{name}\"");
-  keys.key("unknown", &ScenarioKeys::params, only_checked(texts_info()))
-      .optional()
-      .help(
-          "facts for which the scenario has placeholders; plan names no capacity until the list is "
-          "empty");
-  keys.key("cpu_measured_at", &ScenarioKeys::params, only_checked(map_of(values::ratio().info)))
-      .optional()
-      .help(
-          "by component, the utilisation at which its CPU time was measured; below 70%, a capacity "
-          "is a lower bound");
+
+  declare_basis(keys);
   keys.key("workload", &ScenarioKeys::workload, node_of(workload_info()))
       .optional()
       .help("number of users and their actions; determines the request rates");
@@ -288,7 +299,7 @@ void declare(Declaration<ScenarioKeys>& keys) {
       .help("objectives, such as p99(send) < 200ms");
   keys.list_of("claims", &ScenarioKeys::claims, values::object<Claim>())
       .help("published statements to compare with the simulation");
-  keys.key("planning", &ScenarioKeys::params, planning_section())
+  keys.key("planning", &ScenarioKeys::params, checked_section<PlanningKeys>())
       .optional()
       .help("growth, reserve and faults, for the whole plan of napkin plan");
   for (const KeyInfo& key : declaration_of<Variations>().info().keys) {

@@ -2,15 +2,61 @@
 
 #include <algorithm>
 #include <string>
+#include <vector>
 
+#include "sim/base/parse_number.h"
 #include "sim/base/quantity.h"
 #include "sim/base/text.h"
 #include "sim/table/dates.h"
 
 namespace napkin {
+
 namespace {
 
-/// The value of a field such as ` rt=0.005`, in nanoseconds.
+using LogFields = std::vector<std::string_view>;
+
+/// Spaces separate the fields, except within quotation marks, brackets and braces.
+LogFields log_fields_of(std::string_view line) {
+  constexpr std::size_t kFieldsMax = 64;
+  LogFields fields;
+  for (line = trimmed(line); !line.empty() && fields.size() < kFieldsMax; line = trimmed(line)) {
+    const std::size_t opener = std::string_view("\"[{").find(line.front());
+    const bool is_enclosed = opener != line.npos && line.substr(0, line.find(' ')).find("]:") ==
+                                                        line.npos;  // else an address of IPv6
+    line.remove_prefix(is_enclosed ? 1 : 0);
+    fields.push_back(
+        take_until(line, is_enclosed ? std::string_view("\"]}").substr(opener, 1) : " "));
+  }
+  return fields;
+}
+
+/// Nothing for `-` and `-1`.
+std::optional<std::int64_t> logged_time(std::string_view number, const char* unit) {
+  const Parsed<Quantity> read = parse_quantity(std::string(number) + unit, QuantityKind::kDuration);
+  constexpr std::int64_t kLatest =
+      std::int64_t{3'000'000'000} * 1'000'000'000;  // three add up within 64 bits
+  return read && read->whole >= 0 && read->whole < kLatest ? std::optional(read->whole)
+                                                           : std::nullopt;
+}
+
+std::optional<std::int64_t> logged_date(std::string_view text) {
+  const std::optional<WrittenDate> date = read_date(text);
+  return date && date->has_date ? date->day_first : std::nullopt;
+}
+
+/// A client that has left counts as a failure: 499 in nginx, 460 at AWS, and else no status.
+RequestRecord logged_request(std::string_view request, std::string_view status) {
+  const int code = parse_number<int>(status).value_or(200);
+  RequestRecord record{.method = take_until(request, " "),
+                       .target = take_until(request, " "),
+                       .has_failed = code <= 0 || code >= 499 || code == 429 || code == 460};
+  if (record.target.empty() || !std::ranges::all_of(record.method, is_letter)) {
+    record.method = {};
+  }
+  return record;
+}
+
+/// The value of a field such as ` rt=0.005`.
 std::optional<std::int64_t> seconds_field(std::string_view fields, std::string_view name) {
   const std::size_t at = fields.rfind(name);
   if (at == fields.npos) {
@@ -19,34 +65,153 @@ std::optional<std::int64_t> seconds_field(std::string_view fields, std::string_v
   fields.remove_prefix(at + name.size());
   std::string text(take_until(fields, " "));
   std::erase(text, '"');
-  const Parsed<Quantity> read = parse_quantity(text + "s", QuantityKind::kDuration);
-  return read && read->whole >= 0 ? std::optional(read->whole) : std::nullopt;
+  return logged_time(text, "s");
+}
+
+/// The server logs a request at its end. `msec=` gives that time exactly.
+std::optional<RequestRecord> read_nginx_line(std::string_view line) {
+  take_until(line, " [");
+  const std::optional<std::int64_t> date = logged_date(take_until(line, "] \""));
+  if (!date || line.find('"') == line.npos) {
+    return std::nullopt;
+  }
+  const std::string_view request = take_until(line, "\"");
+  RequestRecord record = logged_request(request, trimmed(line).substr(0, 3));
+  record.duration = seconds_field(line, " rt=");
+  record.duration = record.duration ? record.duration : seconds_field(line, " request_time=");
+  // ingress-nginx: the status, the bytes, two headers, the length, the time, and the upstream.
+  if (!record.duration && line.find("] [") != line.npos) {
+    const LogFields fields = log_fields_of(line);
+    if (fields.size() > 12 && parse_number<std::int64_t>(fields[4]) &&
+        fields[5].find('.') != line.npos) {
+      record.duration = logged_time(fields[5], "s");
+    }
+  }
+  // The client chooses its user agent, so a field moves the start only if it agrees with the date.
+  constexpr std::int64_t kDifferenceMax = 2'000'000'000;
+  const std::int64_t end = seconds_field(line, " msec=").value_or(-1);
+  record.start = end >= *date && end - kDifferenceMax < *date
+                     ? end - std::min(end, record.duration.value_or(0))
+                     : *date;
+  return record;
+}
+
+/// An Application Load Balancer begins with the type and stamps the end; a Classic one stamps the
+/// start.
+std::optional<RequestRecord> read_aws_line(const LogFields& fields) {
+  constexpr std::size_t kRequest = 11;
+  constexpr std::size_t kCreated = 21;
+  const std::size_t first = !fields.empty() && fields[0].ends_with('Z') ? 0 : 1;
+  const auto date = fields.size() > first + kRequest ? logged_date(fields[first]) : std::nullopt;
+  const auto is_time = [&](std::size_t index) {
+    return parse_number<double>(fields[first + index]).has_value();
+  };
+  if (!date || fields[first + 2].find(':') == std::string_view::npos || !is_time(4) ||
+      !is_time(5) || !is_time(6)) {
+    return std::nullopt;
+  }
+  RequestRecord record = logged_request(fields[0].starts_with("ws") ? "" : fields[first + kRequest],
+                                        fields[first + 7]);
+  record.duration = 0;
+  for (const std::size_t index : {4U, 5U, 6U}) {
+    const auto part = logged_time(fields[first + index], "s");
+    record.duration =
+        part && record.duration ? std::optional(*record.duration + *part) : std::nullopt;
+  }
+  const auto created = fields.size() > kCreated ? logged_date(fields[kCreated]) : std::nullopt;
+  record.start = first == 0 ? *date : created.value_or(*date - record.duration.value_or(0));
+  return record;
+}
+
+/// Istio puts further texts before the bytes received, the bytes sent and the duration.
+std::optional<RequestRecord> read_envoy_line(const LogFields& fields) {
+  const auto is_whole = [](std::string_view field) {
+    return parse_number<std::int64_t>(field).has_value();
+  };
+  const auto date =
+      fields.size() > 6 && is_whole(fields[2]) ? logged_date(fields[0]) : std::nullopt;
+  if (!date || fields[1].find(' ') == std::string_view::npos) {
+    return std::nullopt;
+  }
+  RequestRecord record = logged_request(fields[1], fields[2]);
+  record.start = *date;
+  const auto received = std::find_if(fields.begin() + 4, fields.end(), is_whole);
+  record.duration = fields.end() - received > 2 ? logged_time(received[2], "ms") : std::nullopt;
+  record.is_inbound =
+      std::ranges::any_of(fields, [](std::string_view one) { return one.starts_with("inbound|"); });
+  return record;
+}
+
+/// The last of five timers is the whole time. With `option logasap`, it is incomplete.
+std::optional<RequestRecord> read_haproxy_line(const LogFields& fields) {
+  for (std::size_t timers = 3; timers + 2 < fields.size(); ++timers) {
+    const auto date = std::ranges::count(fields[timers], '/') == 4 ? logged_date(fields[timers - 3])
+                                                                   : std::nullopt;
+    if (date) {
+      const std::string_view whole = fields[timers].substr(fields[timers].rfind('/') + 1);
+      const auto request = std::find_if(fields.rbegin(), fields.rend(), [](std::string_view one) {
+        return one.find(' ') != one.npos || one == "<BADREQ>";
+      });
+      RequestRecord record =
+          logged_request(request == fields.rend() ? "" : *request, fields[timers + 1]);
+      record.start = *date;
+      record.duration = whole.starts_with('+') ? std::nullopt : logged_time(whole, "ms");
+      return record;
+    }
+  }
+  return std::nullopt;
+}
+
+std::string_view first_member(const JsonValue& object, std::string_view names) {
+  while (!names.empty()) {
+    if (const std::string& text = object[take_until(names, " ")].text; !text.empty()) {
+      return text;
+    }
+  }
+  return {};
 }
 
 }  // namespace
 
-std::optional<LoggedRequest> read_log_line(std::string_view line) {
-  take_until(line, " [");
-  const std::optional<WrittenDate> date = read_date(take_until(line, "] \""));
-  if (!date || !date->has_date || !date->day_first || line.find('"') == line.npos) {
-    return std::nullopt;
+std::optional<RequestRecord> read_log_line(std::string_view line) {
+  if (line.starts_with("[pod/")) {  // kubectl logs --prefix
+    take_until(line, "] ");
   }
-  std::string_view request = take_until(line, "\"");
-  LoggedRequest logged{.at = *date->day_first,
-                       .method = take_until(request, " "),
-                       .target = take_until(request, " ")};
-  if (logged.target.empty() || !std::ranges::all_of(logged.method, is_letter)) {
-    logged.method = {};
+  const bool is_of_envoy = line.starts_with('[') && line.find("Z] \"") != line.npos;
+  if (auto record = is_of_envoy ? std::nullopt : read_nginx_line(line)) {
+    return record;
   }
-  // The client chooses its user agent, so a field counts only if it agrees with the date.
-  constexpr std::int64_t kDifferenceMax = 2'000'000'000;
-  const std::int64_t end = seconds_field(line, " msec=").value_or(-1);
-  if (end >= 0 && end >= logged.at && end - kDifferenceMax < logged.at) {
-    const auto time = seconds_field(line, " rt=");
-    logged.at =
-        end - std::min(end, time ? *time : seconds_field(line, " request_time=").value_or(0));
+  const LogFields fields = log_fields_of(line);
+  for (const auto read : {read_envoy_line, read_aws_line, read_haproxy_line}) {
+    if (auto record = read(fields)) {
+      return record;
+    }
   }
-  return logged;
+  return std::nullopt;
+}
+
+std::optional<RequestRecord> read_log_object(const JsonValue& object) {
+  RequestRecord record =
+      logged_request(object["request"].text, first_member(object, "status response_code"));
+  if (record.method.empty()) {
+    record.method = first_member(object, "request_method method");
+    record.target = first_member(object, "request_uri uri path");
+  }
+  record.is_inbound = object["upstream_cluster"].text.starts_with("inbound|");
+  if (const auto start = logged_date(object["start_time"].text)) {
+    record.start = *start;
+    // Only Envoy's unit is known. Other programs must write theirs.
+    record.duration =
+        logged_time(object["duration"].text, object.find("response_code") != nullptr ? "ms" : "");
+    return record;
+  }
+  auto end = logged_time(object["msec"].text, "s");
+  end =
+      end ? end
+          : logged_date(first_member(object, "time_iso8601 time_local timestamp @timestamp time"));
+  record.duration = logged_time(object["request_time"].text, "s");
+  record.set_end(end.value_or(0));
+  return end ? std::optional(record) : std::nullopt;
 }
 
 }  // namespace napkin

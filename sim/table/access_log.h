@@ -1,20 +1,20 @@
+// The formats of access logs, one adapter each.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string_view>
 
+#include "sim/table/json_stream.h"
+#include "sim/table/request_record.h"
+
 namespace napkin {
 
-/// A line of an access log of nginx or Apache, in the common or the combined format.
-struct LoggedRequest {
-  std::int64_t at = 0;      ///< nanoseconds since 1970
-  std::string_view method;  ///< empty if the client sent no valid request
-  std::string_view target;  ///< the path and the query
-};
+/// Reads a line of nginx or Apache (common or combined format), of an Application or Classic Load
+/// Balancer of AWS, of Envoy or Istio (default format), or of HAProxy (HTTP format). The method is
+/// empty if the line is no valid request.
+[[nodiscard]] std::optional<RequestRecord> read_log_line(std::string_view line);
 
-/// Further fields may follow the format. The server logs a request at its end; `msec=` gives that
-/// time in milliseconds, and `rt=` or `request_time=` then moves it to the start of the request.
-[[nodiscard]] std::optional<LoggedRequest> read_log_line(std::string_view line);
+/// The same for an object of a log in JSON, whose keys are the variables of nginx or Envoy.
+[[nodiscard]] std::optional<RequestRecord> read_log_object(const JsonValue& object);
 
 }  // namespace napkin

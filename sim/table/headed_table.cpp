@@ -61,6 +61,26 @@ std::string_view without_brackets(std::string_view text) {
   return has_brackets ? text.substr(1, text.size() - 2) : text;
 }
 
+/// The columns that JMeter writes by default, if `row` is such a result; else no cells. Versions
+/// differ after the eighth one.
+TableRow jmeter_header_for(const TableRow& row) {
+  constexpr std::size_t kEpochDigits = 13;
+  constexpr std::size_t kPresentColumns = 17;
+  TableRow header{.line = row.line, .cells = {}};
+  if (row.at(0).size() != kEpochDigits || !parse_number<std::uint64_t>(row.at(0)) ||
+      !parse_number<std::uint64_t>(row.at(1)) || (row.at(7) != "true" && row.at(7) != "false")) {
+    return header;
+  }
+  std::string_view names =
+      "timeStamp elapsed label responseCode responseMessage threadName dataType success "
+      "failureMessage bytes sentBytes grpThreads allThreads URL Latency IdleTime Connect";
+  for (std::size_t index = 0; index < row.cells.size(); ++index) {
+    header.cells.push_back({std::string(
+        index < 8 || row.cells.size() == kPresentColumns ? take_until(names, " ") : "")});
+  }
+  return header;
+}
+
 bool is_row_of_units(const TableRow& row) {
   return std::ranges::all_of(row.cells, [](const TableCell& cell) {
     return cell.text.empty() || cell.text == "-" ||
@@ -124,6 +144,11 @@ HeadedTable::HeadedTable(std::istream& input,
                          std::string_view known_names)
     : reader_(input, decimal) {
   find_header(known_names);
+  if (!has_header() && !reader_.sample().empty()) {
+    if (TableRow implied = jmeter_header_for(reader_.sample().front()); !implied.cells.empty()) {
+      header_ = std::move(implied);
+    }
+  }
   std::ranges::copy_if(reader_.sample(), std::back_inserter(sample_), [this](const TableRow& row) {
     return is_value_row(row);
   });

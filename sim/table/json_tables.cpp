@@ -111,12 +111,15 @@ bool is_json(std::istream& input) {
   return false;
 }
 
-std::string series_as_csv(std::istream& input) {
+std::string series_as_csv(std::istream& input, std::string& warning) {
   SeriesTable table;
-  const auto take = [&table](const JsonValue& object, std::string_view list) {
-    if (!prometheus_error(object).empty()) {
-      throw TableMistake{.message = "the query of this file has failed"};
+  const auto take = [&](const JsonValue& object, std::string_view list) {
+    if (const std::string error = prometheus_error(object); !error.empty()) {
+      throw TableMistake{.message = object.find("errorType") != nullptr
+                                        ? error
+                                        : "the query of this file has failed"};
     }
+    warning += prometheus_warning(object);
     if (const PrometheusSeries series = prometheus_series(object); series.is_range) {
       add_prometheus(series, table);
     } else if (list == "MetricDataResults") {

@@ -1,10 +1,11 @@
-// The CSV results of k6 and JMeter: for a recorded load, and for the load tests of `calibrate`.
+// The CSV results of k6 and JMeter: the adapter for request_records.h.
 #pragma once
 
 #include <cstddef>
 #include <optional>
 
 #include "sim/table/headed_table.h"
+#include "sim/table/request_record.h"
 
 namespace napkin {
 
@@ -12,7 +13,7 @@ namespace napkin {
 /// a table of another program, each row is a request.
 class LoadToolColumns {
  public:
-  /// Throws TableMistake.
+  /// `table` must outlive it. Throws TableMistake.
   explicit LoadToolColumns(const HeadedTable& table);
 
   /// True if one of the two programs wrote the table.
@@ -26,23 +27,38 @@ class LoadToolColumns {
   /// True for one row of each request.
   [[nodiscard]] bool is_request(const TableRow& row) const;
 
-  /// True for the row of each request that has its latency.
-  [[nodiscard]] bool has_latency(const TableRow& row) const;
+  /// Requires: `is_request`. `stamp` is the time in the row. Throws TableMistake.
+  [[nodiscard]] RequestRecord record_of(const TableRow& row, std::int64_t stamp) const;
 
-  /// The column of that latency, in milliseconds.
+  /// JMeter writes a request with redirects or embedded resources as a sum, followed by its parts.
+  [[nodiscard]] bool may_have_sums() const { return are_present_ && !metric_ && label_; }
+
+  [[nodiscard]] bool is_first_part(const TableRow& row, const TableRow& sum) const;
+
+  /// The column of the latency, in milliseconds.
   [[nodiscard]] std::optional<std::size_t> latency() const { return latency_; }
 
-  [[nodiscard]] bool has_failed(const TableRow& row) const;
-
  private:
-  [[nodiscard]] bool is_transaction(const TableRow& row) const;
+  const HeadedTable& table_;
 
   std::optional<std::size_t> metric_;   // of k6
   std::optional<std::size_t> message_;  // of JMeter
   std::optional<std::size_t> latency_;
   std::optional<std::size_t> success_;
+  std::optional<std::size_t> label_;
+  std::optional<std::size_t> method_;
+  std::optional<std::size_t> thread_;
+  std::optional<std::size_t> stamp_;
+  std::string_view request_metric_ = "http_reqs";  // of k6, unless the file has durations
   bool are_present_;
   bool has_bytes_of_replies_;
 };
+
+/// The column `Name` in the statistics of Locust; nothing in another table. They have no single
+/// requests, and the rows with the name `Aggregated` sum up the others.
+[[nodiscard]] std::optional<std::size_t> locust_names(const HeadedTable& table);
+
+/// Throws TableMistake for these statistics.
+void refuse_statistics(const HeadedTable& table);
 
 }  // namespace napkin

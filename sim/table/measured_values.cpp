@@ -8,6 +8,8 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/units.h"
 #include "sim/table/json_tables.h"
+#include "sim/table/load_tool_columns.h"
+#include "sim/table/request_records.h"
 #include "sim/table/time_column.h"
 
 namespace napkin {
@@ -20,8 +22,7 @@ constexpr std::string_view kSummaryNames = "total total: totals sum average mean
 
 struct ValueColumn {
   std::size_t index = 0;
-  std::string unit{};                      // of numbers without one
-  std::optional<std::size_t> k6_metric{};  // the column that tells what a row measures
+  std::string unit{};  // of numbers without one
 };
 
 std::size_t choose_value_column(const HeadedTable& table, QuantityKind kind) {
@@ -56,12 +57,11 @@ std::size_t choose_value_column(const HeadedTable& table, QuantityKind kind) {
 ValueColumn find_value_column(const HeadedTable& table,
                               QuantityKind kind,
                               const TableOptions& options) {
-  const bool is_duration = kind == QuantityKind::kDuration;
-  const bool is_jmeter = is_duration && table.find("responsecode") && table.find("timestamp");
-  ValueColumn column{.k6_metric = is_duration ? table.find("metricname") : std::nullopt};
-  const std::optional<std::size_t> usual = column.k6_metric ? table.find("metricvalue")
-                                           : is_jmeter      ? table.find("elapsed")
-                                                            : std::nullopt;
+  const LoadToolColumns tool(table);
+  const bool is_of_tool = kind == QuantityKind::kDuration && tool.are_present() &&
+                          (tool.are_of_k6() || table.find("responsecode label"));
+  const std::optional<std::size_t> usual = is_of_tool ? tool.latency() : std::nullopt;
+  ValueColumn column;
   column.index = !options.column.empty() ? table.only_named("column", options.column)
                  : usual                 ? *usual
                                          : choose_value_column(table, kind);
@@ -101,19 +101,50 @@ double read_value(const HeadedTable& table,
 MeasuredValues read_measured_values(std::istream& input,
                                     QuantityKind kind,
                                     const TableOptions& options) {
+  MeasuredValues measured;
+  std::size_t missing = 0;
+  const auto add = [&measured](double value, std::uint32_t line) {
+    if (measured.values.size() == kValuesMax) {
+      throw TableMistake{line, 1, "the file has too many values", "at most 20M"};
+    }
+    measured.values.push_back(value);
+  };
+  const auto skipped = read_log_records(input, [&](const RequestRecord& record) {
+    if (record.duration && kind == QuantityKind::kDuration) {
+      add(static_cast<double>(*record.duration), record.line);
+    } else {
+      ++missing;
+    }
+  });
+  const auto finish = [&] {
+    if (measured.values.empty()) {
+      throw TableMistake{
+          .message = "the file has no values",
+          .hint = skipped ? "a log gives only durations; in nginx, add rt=$request_time" : ""};
+    }
+    measured.warning =
+        missing == 0 ? skipped.value_or("")
+                     : fmt::format("rows without a value are left out; the file has {}", missing);
+    return std::move(measured);
+  };
+  if (skipped) {
+    return finish();
+  }
   if (is_json(input)) {
     throw TableMistake{.message = "expected a table, found JSON",
                        .hint = "export the values as CSV"};
   }
   HeadedTable table(input, options.decimal, kValueNames);
+  if (options.column.empty()) {
+    refuse_statistics(table);
+  }
   const ValueColumn column = find_value_column(table, kind, options);
   const std::size_t width = table.sample().front().width();
   const std::size_t first_column = table.first_column();
-  MeasuredValues measured;
-  std::size_t missing = 0;
-  for (TableRow row; table.next(row);) {
-    if (column.k6_metric && row.at(*column.k6_metric) != "http_req_duration") {
-      continue;
+  const bool is_of_k6 = LoadToolColumns(table).are_of_k6();
+  read_table_records(table, nullptr, [&](const RequestRecord& record, const TableRow& row) {
+    if (is_of_k6 && !record.duration) {
+      return;
     }
     if (!table.has_header() && row.width() > width) {
       throw row.mistake(width, fmt::format("expected {} values, found {}", width, row.width()));
@@ -123,19 +154,11 @@ MeasuredValues read_measured_values(std::istream& input,
     }
     if (is_missing(row.at(column.index))) {
       ++missing;
-    } else if (measured.values.size() < kValuesMax) {
-      measured.values.push_back(read_value(table, row, column, kind, !measured.values.empty()));
     } else {
-      throw row.mistake(0, "the file has too many values", "at most 20M");
+      add(read_value(table, row, column, kind, !measured.values.empty()), row.line);
     }
-  }
-  if (measured.values.empty()) {
-    throw TableMistake{.message = "the file has no values"};
-  }
-  measured.warning =
-      missing == 0 ? ""
-                   : fmt::format("rows without a value are left out; the file has {}", missing);
-  return measured;
+  });
+  return finish();
 }
 
 }  // namespace napkin

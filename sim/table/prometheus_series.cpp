@@ -23,4 +23,11 @@ std::string prometheus_error(const JsonValue& object) {
   return object["status"].text == "error" ? "the query has failed: " + object["error"].text : "";
 }
 
+std::string prometheus_warning(const JsonValue& object) {
+  const std::vector<JsonValue>& warnings = object["warnings"].members;
+  return warnings.empty() || object["status"].text != "success"
+             ? ""
+             : "the data may be incomplete, because Prometheus warns: " + warnings.front().text;
+}
+
 }  // namespace napkin

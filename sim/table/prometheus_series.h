@@ -28,4 +28,7 @@ struct PrometheusSeries {
 /// The reason if the object is the answer to a query that has failed; else empty.
 [[nodiscard]] std::string prometheus_error(const JsonValue& object);
 
+/// The same if its data may be incomplete.
+[[nodiscard]] std::string prometheus_warning(const JsonValue& object);
+
 }  // namespace napkin

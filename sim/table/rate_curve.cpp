@@ -11,6 +11,7 @@
 
 #include "sim/base/units.h"
 #include "sim/table/json_tables.h"
+#include "sim/table/load_tool_columns.h"
 #include "sim/table/time_column.h"
 
 namespace napkin {
@@ -246,7 +247,15 @@ RateCurve read_curve_table(std::istream& input, const TableOptions& options) {
   std::vector<CurveSample> samples;
   std::size_t missing = 0;
   std::int64_t start = times.are_offsets() ? 0 : std::numeric_limits<std::int64_t>::max();
+  const std::optional<std::size_t> names = locust_names(table);
+  const auto is_sum = [&names](const TableRow& row) {
+    return names && row.at(*names) == "Aggregated";
+  };
+  const bool has_sums = std::ranges::any_of(table.sample(), is_sum);
   for (TableRow row; table.next(row);) {
+    if (has_sums && !is_sum(row)) {
+      continue;
+    }
     const std::int64_t at = times.read(row);
     start = std::min(start, at);
     if (const std::optional<double> value = cells.read(row)) {
@@ -272,9 +281,13 @@ RateCurve read_rate_curve(std::istream& input, const TableOptions& options) {
   if (!is_json(input)) {
     return read_curve_table(input, options);
   }
-  std::istringstream table(series_as_csv(input));
+  std::string warning;
+  std::istringstream table(series_as_csv(input, warning));
   try {
-    return read_curve_table(table, options);
+    RateCurve curve = read_curve_table(table, options);
+    curve.warning =
+        warning + (warning.empty() || curve.warning.empty() ? "" : "; ") + curve.warning;
+    return curve;
   } catch (TableMistake& mistake) {
     mistake.line = 0;  // the lines of the table are not those of the file
     throw;

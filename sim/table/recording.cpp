@@ -11,10 +11,10 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
-#include "sim/table/access_log.h"
 #include "sim/table/json_tables.h"
 #include "sim/table/load_tool_columns.h"
 #include "sim/table/request_order.h"
+#include "sim/table/request_records.h"
 #include "sim/table/time_column.h"
 
 namespace napkin {
@@ -28,23 +28,6 @@ constexpr std::int64_t kRecordingSpanMax = std::int64_t{10} * 365 * 86'400 * 1'0
 constexpr std::string_view kNoColumn = "none";
 constexpr std::string_view kKeyNames = "key cachekey object objid objectid lbn";
 constexpr const char* kPlainForm = "write offset, operation, key, bytes: 1.25s, view, 17, 2KiB";
-
-/// `https://shop/items/17?size=2` gives `/items/:id`.
-std::string route_of(std::string_view address) {
-  if (const std::size_t scheme = address.substr(0, 8).find("://"); scheme != address.npos) {
-    address.remove_prefix(std::min(address.find('/', scheme + 3), address.size()));
-  }
-  std::string route;
-  address = take_until(address, "?");
-  while (!address.empty()) {
-    const bool is_last = address.find('/') == address.npos;
-    const std::string_view part = take_until(address, "/");
-    const bool is_id = std::ranges::any_of(part, is_digit) &&
-                       part.find_first_not_of("0123456789abcdefABCDEF-") == part.npos;
-    route.append(is_id ? ":id" : part).append(is_last ? "" : "/");
-  }
-  return route.empty() ? "/" : route;
-}
 
 /// Collects requests, and gives their operations and keys numbers.
 class RecordingBuilder {
@@ -74,7 +57,8 @@ class RecordingBuilder {
       throw TableMistake{.message = "the file has no requests"};
     }
     sort_by_time(requests);
-    const std::int64_t start = are_offsets ? 0 : requests.front().at;
+    const std::int64_t start =
+        are_offsets ? std::min<std::int64_t>(0, requests.front().at) : requests.front().at;
     if (requests.back().at - start > kRecordingSpanMax) {
       throw TableMistake{.message = "the last request is more than 10 years after the start",
                          .hint = "check the unit of the times: {file: FILE, time_unit: ms}"};
@@ -161,6 +145,7 @@ RequestColumns columns_by_header(const HeadedTable& table) {
 }
 
 RequestColumns find_columns(const HeadedTable& table, const TableOptions& options) {
+  refuse_statistics(table);
   const std::size_t first = table.first_column();
   RequestColumns columns =
       table.has_header()
@@ -215,11 +200,12 @@ class RequestTable {
       }
       times.emplace(table_, *index, options_);
     }
-    for (TableRow row; table_.next(row);) {
-      if (tool_.is_request(row)) {
-        add(row, times ? times->read(row) : evenly_spaced(options_.rate.value_or(1)));
-      }
-    }
+    read_table_records(
+        table_, times ? &*times : nullptr, [&](const RequestRecord& record, const TableRow& row) {
+          if (!record.is_dropped) {
+            add(row, times ? record.start : evenly_spaced(options_.rate.value_or(1)));
+          }
+        });
     return builder_.finish(!times || times->are_offsets(), times && times->may_be_rounded());
   }
 
@@ -284,62 +270,30 @@ class RequestTable {
   bool is_plain_ = false;  // offset, operation, key, bytes
 };
 
-bool is_log_comment(std::string_view line) {
-  return trimmed(line).empty() || trimmed(line).starts_with('#');
-}
-
-/// The first line of a log may be cut off.
-bool is_access_log(std::istream& input) {
-  TextLines lines(input);
-  int tried = 0;
-  for (std::string line; tried < 2 && lines.next(line);) {
-    tried += is_log_comment(line) ? 0 : 1;
-    if (!is_log_comment(line) && read_log_line(line)) {
-      return true;
-    }
-  }
-  return false;
-}
-
-Recording read_access_log(std::istream& input, const TableOptions& options, KeyHash hash) {
-  RecordingBuilder builder(options, hash);
-  builder.recording.has_labels = true;
-  TextLines lines(input);
-  std::size_t skipped = 0;
-  std::uint32_t first_skipped = 0;
-  for (std::string line; lines.next(line);) {
-    const std::optional<LoggedRequest> logged =
-        is_log_comment(line) ? std::nullopt : read_log_line(line);
-    if (logged && !logged->method.empty()) {
-      const bool has_operation = options.operation != kNoColumn;
-      builder
-          .add(lines.number(),
-               has_operation ? logged->method : "",
-               has_operation ? logged->target : "",
-               options.key == kNoColumn ? "" : logged->target)
-          .at = logged->at;
-    } else if (!is_log_comment(line) && skipped++ == 0) {
-      first_skipped = lines.number();
-    }
-  }
-  if (skipped > 0) {
-    builder.recording.warning =
-        fmt::format("lines without a valid request are left out; the log has {}, first line {}",
-                    skipped,
-                    first_skipped);
-  }
-  return builder.finish(false, true);
-}
-
 }  // namespace
 
 Recording read_recording(std::istream& input, const TableOptions& options, KeyHash hash) {
-  if (is_json(input)) {
-    throw TableMistake{.message = "expected one row for each request, found JSON",
-                       .hint = "export the requests as CSV: k6 run --out csv=FILE"};
+  RecordingBuilder builder(options, hash);
+  builder.recording.has_labels = true;
+  const bool has_operation = options.operation != kNoColumn;
+  const auto warning = read_log_records(input, [&](const RequestRecord& record) {
+    builder
+        .add(record.line,
+             has_operation ? record.method : "",
+             has_operation ? record.target : "",
+             options.key == kNoColumn ? "" : record.target)
+        .at = record.start;
+  });
+  if (warning) {
+    builder.recording.warning = *warning;
+    return builder.finish(false, true);
   }
-  return is_access_log(input) ? read_access_log(input, options, hash)
-                              : RequestTable(input, options, hash).read();
+  if (is_json(input)) {
+    throw TableMistake{
+        .message = "expected one row for each request, found JSON that is no access log",
+        .hint = "export the requests as CSV, or log time_iso8601 and request"};
+  }
+  return RequestTable(input, options, hash).read();
 }
 
 }  // namespace napkin

@@ -153,6 +153,13 @@ void TextLines::rewind() {
   position_ = number_ = 0;
   follows_return_ = false;
   undecoded_.clear();
+  // A file that was truncated while its program wrote on begins with zeros.
+  if (block_.starts_with(std::string(4, '\0'))) {
+    while (!block_.empty() && block_.find_first_not_of('\0') == block_.npos) {
+      block_ = bytes_->next();
+    }
+    block_.erase(0, block_.find_first_not_of('\0'));
+  }
   refuse_other_formats(block_);
   const std::size_t zero = block_.find('\0');
   encoding_ = block_.starts_with("\xFF\xFE") || zero == 1   ? Encoding::kLittleEndian

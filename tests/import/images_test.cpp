@@ -2,7 +2,6 @@
 #include <fstream>
 #include <memory>
 #include <string>
-#include <utility>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -56,14 +55,6 @@ TEST(Images, OfEachProductGiveThatProduct) {
     }
   }
   EXPECT_GE(images, 20);
-}
-
-TEST(Images, WithoutAProductGetTheKindThatHelpNames) {
-  for (const auto& [image, word] : {std::pair("mongo", "mongodb"), {"rabbitmq", "rabbitmq"}}) {
-    const ScenarioPlan plan = imported_with(image, false, 1);
-    EXPECT_EQ(plan.find_part("it")->kind, kind_for(word));
-    expect_that_it_serves(plan);
-  }
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ TEST(Bill, FindsThePriceOfEachProductInThePriceList) {
   const PriceBook prices;
   for (const Product& product : products()) {
     const ProductPrice& price = product.priced_as;
-    for (const std::string& item : {price.storage, price.hour, price.unit}) {
+    for (const std::string& item : {price.storage, price.hour, price.unit, price.requests}) {
       EXPECT_TRUE(item.empty() || prices.dollars(item) > 0) << product.name << ": " << item;
     }
     if (!price.machines.empty()) {
@@ -39,6 +39,23 @@ TEST(Bill, FindsThePriceOfEachProductInThePriceList) {
       EXPECT_TRUE(type.starts_with(price.machines)) << product.name << ": " << type;
     }
   }
+}
+
+TEST(Bill, AManagedQueueCostsThreeRequestsForAMessageAndNoMachine) {
+  const auto source = std::make_shared<Source>(Source{.name = "bill.yaml", .text = R"(
+napkin: 1
+name: bill
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: jobs.publish}
+  jobs: {kind: queue, like: sqs, consumers: [{call: worker.handle}]}
+  worker: {kind: service, on: {handle: [{work: 1ms}]}}
+)"});
+  double dollars = 0;
+  const Bill bill = monthly_bill(compile_scenario({.source = source}), PriceBook());
+  for (const auto& line : bill.lines) {
+    dollars += line.subject == "jobs" ? line.value : 0;
+  }
+  EXPECT_NEAR(dollars, 3 * 100 * kSecondsPerDay * kDaysPerMonth / 1e6 * 0.4, 0.01);
 }
 
 TEST(Bill, HasTheUseOfACdnAndOfAnObjectStore) {

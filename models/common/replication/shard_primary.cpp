@@ -113,7 +113,10 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
     }
   }
   if (!leads()) {
-    co_return redirection();
+    // A command that has itself held up the heartbeats has run, so its caller must not repeat it.
+    const ReplicationKeys& keys = rules_.replication;
+    co_return keys.heartbeats_wait&& work >= keys.fail_over_after ? Reply::failed(Status::kTimeout)
+                                                                  : redirection();
   }
   if (is_scattered(request)) {
     co_return Reply::failed(Status::kConflict);

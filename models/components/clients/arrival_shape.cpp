@@ -46,6 +46,10 @@ LoadShape shape_of(const ArrivalKeys& keys) {
                  .scale = {QuantityKind::kNumber, keys.times},
                  .factor_setting = "rate_factor",
                  .spikes_key = "arrivals.spikes"};
+  if (keys.poisson) {  // a map would be merged with the written one
+    load.evenly = {{"arrivals", "none"},
+                   {"arrivals", fmt::format("{{constant: {:.9f}/s}}", *keys.poisson * keys.times)}};
+  }
   for (const Spike& spike : keys.spikes) {
     load.spikes.push_back({spike.at, spike.lasting, spike.times});
   }

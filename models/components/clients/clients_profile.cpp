@@ -80,6 +80,12 @@ Profile Clients::profile(const Options& options) {
                     .scale = make_quantity(QuantityKind::kCount, users)};
   } else if (options.arrivals) {
     profile.load = shape_of(*options.arrivals);
+    for (const RequestKeys& request : options.requests) {
+      profile.load->mix.push_back(
+          {request.name(),
+           "requests[" + std::to_string(profile.load->mix.size()) + "].share",
+           request.share});
+    }
   }
   return profile;
 }

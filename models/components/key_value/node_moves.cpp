@@ -6,6 +6,7 @@
 
 #include "models/components/key_value/node.h"
 #include "models/components/key_value/versions.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -25,6 +26,12 @@ Request KeyValueNode::message(const Copy& copy) const {
 void KeyValueNode::keep_hint(algorithms::NodeId owner, const Copy& copy) {
   const algorithms::HintOutcome outcome = hints_.store(owner, host().kernel().now(), copy);
   hints_dropped_ += outcome == algorithms::HintOutcome::kStored ? 0 : 1;
+  if (const Time old = host().kernel().now() - algorithms::HintLogOptions{}.window; old > Time{0}) {
+    const auto oldest = hints_.first(owner, 1);
+    if (!oldest.empty() && oldest.front().stored_at < old) {
+      note_path(host(), "old_hints");
+    }
+  }
   hinted_.notify();
 }
 

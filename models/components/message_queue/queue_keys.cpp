@@ -117,7 +117,10 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
 
 void check_sizes(const MessageQueue::Options& options, const KeyPlaces& places) {
   if (options.brokers > options.useful_brokers()) {
-    places.error("brokers", "expected at least one partition per broker");
+    places.error(
+        "brokers",
+        "expected at least one partition per broker",
+        "the other brokers would hold nothing: leave them out, or add partitions or replicas");
   }
   if (options.replicas > options.brokers) {
     places.error("replicas", "expected at most one copy of a partition on each broker");

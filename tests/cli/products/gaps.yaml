@@ -8,6 +8,7 @@ cases:
   high_rate: {users: {arrivals: {constant: 5k/s}}, duration: 1s}
   dies: {timeline: [{at: 2s, kill: it}]}
   server_dies: {timeline: [{at: 2s, kill: "it[0]"}]}
+  server_stays_dead: {duration: 190min, users: {arrivals: {constant: 1/min}}, timeline: [{at: 2s, kill: "it[0]"}]}
   server_restarts: {timeline: [{at: 2s, kill: "it[0]", for: 2s}]}
   server_hangs: {timeline: [{at: 2s, pause: "it[0]"}]}
   server_loses_power: {timeline: [{at: 2s, kill: "it[0]", power_fails: true}]}
@@ -30,7 +31,7 @@ cases:
   pod_dies: {duration: 50s, timeline: [{at: 2s, kill: "web[0]"}]}
   web_hangs: {timeline: [{at: 2s, pause: "web[0]"}]}
   web_loses_power: {timeline: [{at: 2s, kill: "web[0]", power_fails: true}]}
-  web_grows: {web: {start_up: 1s}, timeline: [{at: 2s, add: {to: web, replicas: 1}}]}
+  web_grows: {timeline: [{at: 2s, add: {to: web, replicas: 1}}]}
   web_is_busy: {duration: 50s, users: {users: 1M}, web: {on: {page: [{work: 140ms}]}}}
   web_fails: {web: {on: {page: [{fail: unavailable}]}}}
   web_is_late: {it: {consumers: [{call: web.page, workers: 99, timeout: 1s}]}, web: {on: {page: [{wait: 1500ms}]}}}
@@ -44,7 +45,7 @@ gaps:
     dynamic_snitch: slow
     commitlog_sync: server_loses_power
     joining node: server_joins
-    max_hint_window: server_dies
+    max_hint_window: server_stays_dead
     digest: busy
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
   envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}

@@ -1,10 +1,9 @@
 // The key `like`, the files of the products, and keys that cannot act.
-#include "sim/base/ranges.h"
+
 #include "sim/base/text.h"
 #include "sim/compile/load_request.h"
 #include "sim/component/component_kind.h"
 #include "sim/scenario/with_products.h"
-#include "sim/spec/timeline_verb.h"
 #include "sim/yaml/loader.h"
 #include "sim/yaml/yaml_text.h"
 #include "tests/scenario_run.h"
@@ -41,8 +40,8 @@ const KeyInfo* declared_at(const DeclarationInfo* keys, std::string_view path) {
 }
 
 // A value that its key refuses would be left out without a message.
-TEST(Products, EachValueFitsItsKeyAndEachGapNamesVerbsThatExist) {
-  ASSERT_GE(products().size(), 16);
+TEST(Products, EachValueFitsItsKey) {
+  ASSERT_GE(products().size(), 22);
   for (const Product& product : products()) {
     const ComponentKind* const kind = ComponentKinds::find(product.kind);
     ASSERT_NE(kind, nullptr) << product.name;
@@ -55,10 +54,10 @@ TEST(Products, EachValueFitsItsKeyAndEachGapNamesVerbsThatExist) {
       }
       EXPECT_EQ(render(mistakes), "") << product.name << " " << value.key;
     }
-    const std::vector<std::string> words = joined(collected(timeline_verbs(), &VerbKind::name),
-                                                  collected(kind->actions(), &PartAction::name));
-    for (const ProductGap& gap : product.gaps) {
-      EXPECT_THAT(gap.when, testing::Each(testing::AnyOfArray(words))) << product.name;
+    for (const KeptDefaults& kept : product.keeps) {
+      for (const std::string& key : kept.keys) {
+        EXPECT_NE(declared_at(&kind->keys(), key), nullptr) << product.name << " " << key;
+      }
     }
   }
 }
@@ -69,6 +68,7 @@ TEST(Products, FillInWhatTheScenarioLeavesOpen) {
 title: One
 kind: queue
 about: A test.
+client: any
 values:
   - {key: a, value: 1, basis: assumed}
   - {key: b, value: 1, basis: assumed}
@@ -90,9 +90,9 @@ values:
 
 TEST(Products, AMeasuredValueNeedsASource) {
   EXPECT_THROW(
-      static_cast<void>(read_products(
-          {{"one",
-            "{title: One, kind: sql, about: A., values: [{key: a, value: 1, basis: measured}]}"}})),
+      static_cast<void>(read_products({{"one",
+                                        "{title: One, kind: sql, about: A., client: any, values: "
+                                        "[{key: a, value: 1, basis: measured}]}"}})),
       std::logic_error);
 }
 
@@ -118,7 +118,7 @@ TEST(Products, MistakesNameTheProductThatIsMeant) {
   EXPECT_THAT(mistakes("kind: etcd"), testing::HasSubstr("write kind: sql, like: etcd"));
 }
 
-TEST(Products, ARunWarnsOfAGapThatItsTimelineTouches) {
+TEST(Products, ARunWarnsOfAGapThatItReaches) {
   const std::string system = R"(
 components:
   users: {kind: clients, arrivals: {constant: 10/s}, calls: db.write}

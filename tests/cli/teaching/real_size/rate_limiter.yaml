@@ -28,3 +28,8 @@
           allow:
             - {call: near.take, on: {rate_limited: [{return: rate_limited}]}}
             - {call: buckets.take, on: {rate_limited: [{return: rate_limited}]}}
+- about: One Raft group on the largest machine
+  round: peak
+  verdict: missed
+  says: buckets.log would be
+  change: {components: {buckets: {like: null, shards: 1, replicas: 3, replication: raft, cores: 16}}}

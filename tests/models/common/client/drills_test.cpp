@@ -17,7 +17,8 @@ void expect_failures(const std::string& scenario, const std::string& operation, 
 
 std::string etcd(const std::string& timeout, const std::string& rest) {
   return "components:\n  users: {kind: clients, arrivals: {constant: 20/s}, calls: rows.write, " +
-         timeout + "}\n  rows: {kind: sql, like: etcd}\n" + rest;
+         timeout + "}\n  rows: {kind: sql, like: etcd, client: {entry: follower, timeouts: 1}}\n" +
+         rest;
 }
 
 TEST(ClientDrills, TheLeaderOfEtcdHangs) {
@@ -33,7 +34,7 @@ TEST(ClientDrills, TheLeaderOfFiveMembersHangs) {
   expect_failures(R"(
 components:
   users: {kind: clients, arrivals: {constant: 15/s}, calls: rows.write, timeout: 5s}
-  rows: {kind: sql, like: etcd, replicas: 5}
+  rows: {kind: sql, like: etcd, replicas: 5, client: {entry: follower, timeouts: 1}}
 run: {duration: 55s}
 timeline: [{at: 10s, pause: "rows.shard[0].primary", for: 9s, every: 15s}]
 )",

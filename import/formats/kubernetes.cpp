@@ -1,0 +1,273 @@
+// The workloads of Kubernetes, and the objects that refer to them.
+#include <algorithm>
+
+#include "import/formats/manifest_reader.h"
+#include "import/formats/yaml_documents.h"
+#include "sim/base/ranges.h"
+
+namespace napkin::traced {
+
+namespace {
+
+/// The containers that may run the application, by the best evidence that any of them has.
+std::vector<Node> main_containers(const Node& pod, const std::string& workload) {
+  const std::string named =
+      at_path(pod, "metadata.annotations").at("kubectl.kubernetes.io/default-container").text();
+  const auto rank = [&](const Node& container) {
+    const std::string name = container.at("name").text();
+    return !named.empty() && name == named                         ? 3
+           : name == workload || name == without_version(workload) ? 2
+           : is_sidecar(name)                                      ? 0
+                                                                   : 1;
+  };
+  std::vector<Node> containers = at_path(pod, "spec.containers").items();
+  const int best = std::ranges::max(collected(containers, rank));
+  std::erase_if(containers, [&](const Node& one) { return rank(one) < best; });
+  return containers;
+}
+
+bool is_in_space(const Node& object, const Deployed& deployed) {
+  const std::string space = at_path(object, "metadata.namespace").text();
+  return space.empty() || deployed.space.empty() || space == deployed.space;
+}
+
+}  // namespace
+
+/// Absent if there is none, or if the candidates differ.
+Node ManifestReader::cpu_limit_of(const Node& pod, const std::vector<Node>& candidates) {
+  const Node first = at_path(candidates.front(), "resources.limits.cpu");
+  for (const Node& other : candidates) {
+    if (at_path(other, "resources.limits.cpu").text() != first.text()) {
+      note(other,
+           fmt::format("the containers {} and {} have different CPU limits, and either may be the "
+                       "application",
+                       quote(candidates.front().at("name").text()),
+                       quote(other.at("name").text())));
+      return {};
+    }
+  }
+  return first ? first : at_path(pod, "spec.resources.limits.cpu");
+}
+
+/// The data of a ConfigMap; absent if the manifests lack it.
+Node ManifestReader::config_map(const Node& name, const Deployed& deployed) {
+  for (const Node& map : others_["ConfigMap"]) {
+    if (name && at_path(map, "metadata.name").text() == name.text() && is_in_space(map, deployed)) {
+      return map.at("data");
+    }
+  }
+  if (name) {
+    ignored_.insert("the missing ConfigMap " + name.text());
+  }
+  return {};
+}
+
+void ManifestReader::read_environment(const Node& container, Deployed& deployed) {
+  const Node sources = container.at("envFrom");
+  for (const Node& source : sources.items()) {
+    const Node data = config_map(at_path(source, "configMapRef.name"), deployed);
+    for (const NodeEntry& entry : data.entries()) {
+      read_variable(entry.key, entry.value.text(), deployed);
+    }
+  }
+  const Node environment = container.at("env");
+  for (const Node& variable : environment.items()) {
+    const Node reference = at_path(variable, "valueFrom.configMapKeyRef");
+    const Node value =
+        reference ? config_map(reference.at("name"), deployed).at(reference.at("key").text())
+                  : variable.at("value");
+    read_variable(variable.at("name").text(), value.text(), deployed);
+  }
+  read_command(container.at("command"), deployed);
+  read_command(container.at("args"), deployed);
+}
+
+/// A Service gives a further name to the workloads that it selects.
+void ManifestReader::read_front(const Node& service) {
+  const Node selector = at_path(service, "spec.selector");
+  const std::string type = at_path(service, "spec.type").text();
+  for (Deployed& deployed : deployed_) {
+    const Node& labels = pods_[deployed.name].first;
+    const auto has = [&labels](const NodeEntry& label) {
+      return labels.at(label.key).text() == label.value.text();
+    };
+    if (!selector.entries().empty() && is_in_space(service, deployed) &&
+        std::ranges::all_of(selector.entries(), has)) {
+      deployed.aliases.push_back(at_path(service, "metadata.name").text());
+      deployed.is_public = deployed.is_public || type == "LoadBalancer" || type == "NodePort";
+    }
+  }
+}
+
+/// `usual` are the limits without policies.
+std::string ManifestReader::step_rules_text(const Node& rules, const char* usual) {
+  if (rules.at("selectPolicy").text() == "Disabled") {
+    return "{instances: 0, share: 0%}";
+  }
+  const Node policies = rules.at("policies");
+  std::map<std::string, double> limits;
+  std::set<double> periods;
+  for (const Node& policy : policies.items()) {
+    limits[policy.at("type").text()] = number(policy.at("value")).value_or(0);
+    periods.insert(number(policy.at("periodSeconds")).value_or(15));
+  }
+  if (periods.size() > 1 || limits.size() < policies.items().size() ||
+      (limits.size() > 1 && rules.at("selectPolicy").text() == "Min")) {
+    note(rules, "napkin applies the larger of two policies, both for the longest period");
+  }
+  const std::optional<double> window = number(rules.at("stabilizationWindowSeconds"));
+  return fmt::format("{{{}{}}}",
+                     periods.empty() ? usual
+                                     : fmt::format("instances: {}, share: {}%, per: {}s",
+                                                   limits["Pods"],
+                                                   limits["Percent"],
+                                                   *periods.rbegin()),
+                     window ? fmt::format(", window: {}s", *window) : "");
+}
+
+void ManifestReader::read_workload(const Node& workload, const std::string& kind) {
+  const std::string name = at_path(workload, "metadata.name").text();
+  const Node containers = at_path(workload, "spec.template.spec.containers");
+  if (name.empty() || containers.items().empty()) {
+    notes_.push_back(origin_of(workload.mark()) +
+                     ": a workload without a name or containers is left out.");
+    return;
+  }
+  const Node pod = at_path(workload, "spec.template");
+  const std::vector<Node> candidates = main_containers(pod, name);
+  const Node& container = candidates.front();
+  const Citation own{origin_of(workload.mark()), at_path(workload, "metadata.name")};
+  const bool is_repeated = known_.contains(name);
+  Deployed* const found = named(own, {kind, at_path(workload, "metadata.namespace").text()});
+  if (found == nullptr) {
+    return;
+  }
+  if (is_repeated) {  // as with kubectl apply
+    notes_.push_back(
+        fmt::format("{}: {} replaces that of {}.", own.origin, name, found->named_at.origin));
+  }
+  const Node replicas = at_path(workload, "spec.replicas");
+  const Node cpu = cpu_limit_of(pod, candidates);
+  const std::optional<double> limit = number(cpu, Unit::kCores);
+  Deployed& deployed = *found;
+  deployed = {.name = name,
+              .named_at = own,
+              .image = container.at("image").text(),
+              .replicas = replicas ? number(replicas) : 1,
+              .replicas_at = {own.origin, replicas ? replicas : own.place},
+              .cores = limit > 0 ? limit : std::nullopt,
+              .cores_at = {own.origin, cpu},
+              .space = at_path(workload, "metadata.namespace").text(),
+              .container = candidates.size() == 1 ? container.at("name").text() : ""};
+  for (const Node& one : containers.items()) {
+    const Node request = at_path(one, "resources.requests.cpu");
+    const std::string own_name = one.at("name").text();
+    deployed.requested_cores[own_name] +=
+        number(request ? request : at_path(one, "resources.limits.cpu"), Unit::kCores).value_or(0);
+    if (own_name != container.at("name").text()) {
+      ignored_.insert("the container " + own_name);
+    }
+  }
+  ignore(container, "resources.limits.memory livenessProbe startupProbe");
+  ignore(workload.at("spec"), "strategy");
+  const Node labels = at_path(workload, "spec.template.metadata.labels");
+  deployed.aliases = {labels.at("app").text(), labels.at("app.kubernetes.io/name").text()};
+  pods_[name] = {labels, container};
+  if (const Node probe = container.at("readinessProbe")) {
+    const auto given = [&](std::string_view key, double usual) {  // 0 means the default
+      const double value = number(probe.at(key)).value_or(0);
+      return value > 0 ? value : usual;
+    };
+    deployed.probe = {given("periodSeconds", Probe().every),
+                      given("timeoutSeconds", Probe().timeout),
+                      given("failureThreshold", Probe().failures),
+                      probe};
+  }
+}
+
+/// Null if the manifests lack the workload. An autoscaler acts only in its own namespace.
+Deployed* ManifestReader::target_of(const Node& autoscaler) {
+  const auto known = known_.find(at_path(autoscaler, "spec.scaleTargetRef.name").text());
+  if (known == known_.end()) {
+    return nullptr;
+  }
+  const auto& [index, identity] = known->second;
+  const std::string scope = at_path(autoscaler, "metadata.namespace").text();
+  const bool is_near = scope.empty() || identity.scope.empty() || scope == identity.scope;
+  return is_near ? &deployed_[index] : nullptr;
+}
+
+void ManifestReader::read_autoscaler(const Node& document) {
+  constexpr double kUsualPercent = 80;
+  const Node spec = document.at("spec");
+  Deployed* const target = target_of(document);
+  const Node metrics = spec.at("metrics");
+  // A share is one of the requests of all containers, unless the metric names one.
+  const auto requested_by = [target](const Node& container) {
+    double sum = 0;
+    for (const auto& [name, request] :
+         target == nullptr ? std::map<std::string, double>() : target->requested_cores) {
+      sum += !container || container.text() == name ? request : 0;
+    }
+    return sum;
+  };
+  const double requested = requested_by({});
+  double cores =
+      metrics.items().empty()
+          ? requested * number(spec.at("targetCPUUtilizationPercentage")).value_or(kUsualPercent) /
+                100
+          : 0;
+  for (const Node& metric : metrics.items()) {
+    const Node resource =
+        metric.at("resource") ? metric.at("resource") : metric.at("containerResource");
+    if (resource.at("name").text() != "cpu") {
+      ignored_.insert("metrics of an autoscaler besides the CPU");
+      continue;
+    }
+    const Node percent = resource.at("target") ? at_path(resource, "target.averageUtilization")
+                                               : resource.at("targetAverageUtilization");
+    cores =
+        number(at_path(resource, "target.averageValue"), Unit::kCores)
+            .value_or(requested_by(resource.at("container")) * number(percent).value_or(0) / 100);
+  }
+  if (target != nullptr) {
+    target->replicas.reset();  // the autoscaler overrides the number of the workload
+  }
+  if (target == nullptr || cores <= 0) {
+    notes_.push_back(
+        origin_of(document.mark()) +
+        ": the autoscaler is left out; it needs its workload, a CPU request and a CPU target.");
+    return;
+  }
+  add_autoscaler(spec, cores, *target);
+}
+
+void ManifestReader::add_autoscaler(const Node& spec, double cores, Deployed& target) {
+  const Node most = spec.at("maxReplicas");
+  const double least = number(spec.at("minReplicas")).value_or(1);
+  const double from = std::max(1.0, least);
+  const double to = number(most).value_or(from);
+  if (to < from) {
+    diagnostics_.error(most,
+                       fmt::format("expected at least {} replicas, found {}", from, to),
+                       "raise maxReplicas, or lower minReplicas");
+  }
+  if (least == 0) {
+    note(spec, "the autoscaler keeps one replica; napkin does not scale it to zero");
+  }
+  if (target.cores && cores > *target.cores) {
+    note(spec, "the CPU target of the autoscaler is above the limit; napkin aims at the limit");
+  }
+  if (target.autoscaler) {
+    note(spec, "the autoscaler replaces that of " + origin_of(target.autoscaler->place.mark()));
+  }
+  target.autoscaler = {from, to, cores, most ? most : spec};
+  if (const Node behavior = spec.at("behavior")) {
+    target.autoscaler->scale_up =
+        step_rules_text(behavior.at("scaleUp"), "instances: 4, share: 100%")
+            .insert(1, "up_to: null, ");
+    target.autoscaler->scale_down = step_rules_text(behavior.at("scaleDown"), "share: 100%");
+  }
+}
+
+}  // namespace napkin::traced

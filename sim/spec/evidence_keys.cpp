@@ -1,0 +1,128 @@
+#include "sim/spec/evidence_keys.h"
+
+#include <algorithm>
+
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+namespace {
+
+/// A test has all operations together, so it must miss the mildest objective of a kind.
+bool misses_objectives(const MeasuredLoad& test, const ScenarioPlan& plan, double usual_errors) {
+  std::optional<double> errors_max;
+  std::optional<double> latency_max;
+  double lowest_share = 1;
+  for (const Expectation& objective : plan.expectations) {
+    if (symbol_of(objective.comparison).front() != '<' || !objective.measure.window.is_whole()) {
+      continue;
+    }
+    if (objective.measure.quantile) {
+      const bool is_mildest = objective.limit.value > latency_max.value_or(0);
+      lowest_share = is_mildest ? *objective.measure.quantile : lowest_share;
+      latency_max = std::max(latency_max.value_or(0), objective.limit.value);
+    } else if (objective.measure.function == "error_rate") {
+      errors_max = std::max(errors_max.value_or(0), objective.limit.value);
+    }
+  }
+  const auto is_too_slow = [&](const MeasuredKey& key) {
+    const std::optional<Duration>& latency = test.*key.member;
+    return latency && latency_max && key.share > 0 && key.share <= lowest_share + 1e-9 &&
+           static_cast<double>(latency->count()) > *latency_max;
+  };
+  return test.errors > errors_max.value_or(usual_errors + 0.01) ||
+         std::ranges::any_of(kMeasuredKeys, is_too_slow);
+}
+
+}  // namespace
+
+void declare(Declaration<MeasuredLoad>& keys) {
+  keys.about("The results of the real system at one load, over all operations of users");
+  keys.rate("load", &MeasuredLoad::load).required().more_than("0/s").help("requests of users");
+  for (const MeasuredKey& key : kMeasuredKeys) {
+    keys.duration(key.name, key.member)
+        .more_than("0s")
+        .help("of the latency of successful requests");
+  }
+  keys.ratio("errors", &MeasuredLoad::errors)
+      .help("requests that failed, or were dropped; default: not measured");
+  keys.ratio("unseen", &MeasuredLoad::unseen)
+      .at_most("100000%")
+      .otherwise("0%")
+      .help("how much longer users may wait, because a span begins only on a core");
+  keys.boolean("even", &MeasuredLoad::is_even)
+      .otherwise("false")
+      .help("the requests were evenly spaced");
+  keys.map_of("mix", &MeasuredLoad::mix, values::ratio())
+      .help("the share of each operation; default: as in the scenario");
+}
+
+void declare(Declaration<EvidenceKeys>& keys) {
+  keys.about("Measurements of the real system; plan gives no answer if the model misses them");
+  keys.object("traced", &EvidenceKeys::traced).help("the traces, from napkin init");
+  keys.list_of("tests", &EvidenceKeys::tests, values::object<MeasuredLoad>())
+      .at_most(100)
+      .help("the steps of load tests, from napkin calibrate");
+  keys.map_of("waits", &EvidenceKeys::waits, values::rate())
+      .help(
+          "parameters for the places of a wait, each with the load for which these are certainly "
+          "enough; while one is 10000, a larger capacity is an upper bound");
+  keys.text("differs", &EvidenceKeys::differs)
+      .help("where the model missed these measurements when it was written; each run repeats it");
+}
+
+EvidenceKeys evidence_keys(const ScenarioPlan& plan) {
+  const Node section = plan.root.at("evidence");
+  if (!section) {
+    return {};
+  }
+  Diagnostics known;
+  EvidenceKeys keys = declaration_of<EvidenceKeys>().read(section, ReadContext(known));
+  std::erase_if(keys.waits, [&plan](const auto& wait) {
+    const Parsed<Quantity> places =
+        parse_quantity(plan.root.at("params").at(wait.first).text(), QuantityKind::kNumber);
+    return !places || places->value != kUnknownPlaces;
+  });
+  std::ranges::sort(
+      keys.waits, {}, [](const auto& wait) { return std::pair(wait.second, wait.first); });
+  return keys;
+}
+
+std::optional<double> failed_load(const ScenarioPlan& plan) {
+  const EvidenceKeys keys = evidence_keys(plan);
+  std::optional<double> lowest;
+  for (const MeasuredLoad& test : keys.traced ? joined(keys.tests, {*keys.traced}) : keys.tests) {
+    if (test.mix.empty() &&
+        misses_objectives(test, plan, keys.traced ? keys.traced->errors.value_or(0) : 0)) {
+      lowest = std::min(lowest.value_or(test.load), test.load);
+    }
+  }
+  return lowest;
+}
+
+void check_evidence(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  const Node waits = plan.root.at("evidence").at("waits");
+  const Node params = plan.root.at("params");
+  for (const NodeEntry& wait : waits.entries()) {
+    if (!params.at(wait.key)) {
+      diagnostics.error(wait,
+                        "there is no parameter " + quote(wait.key),
+                        suggestion(wait.key, collected(params.entries(), &NodeEntry::key)));
+    }
+  }
+}
+
+double requests_of_users(const ScenarioPlan& plan) {
+  double rate = 0;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Profile::Source& source : part.plan.profile.sources) {
+      rate += source.per_second;
+    }
+  }
+  return rate;
+}
+
+}  // namespace napkin
