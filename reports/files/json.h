@@ -61,6 +61,11 @@ class Json {
   /// the end.
   [[nodiscard]] std::string pretty() const;
 
+  /// Sets a member. Requires: it is an object.
+  void set(const std::string& name, Json value) {
+    std::get<Object>(value_)[name] = std::move(value);
+  }
+
   /// On one line, without spaces.
   [[nodiscard]] std::string compact() const;
 
