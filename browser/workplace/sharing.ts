@@ -27,10 +27,11 @@ function usualAddress(): string {
 export function keepShareDialog(desk: Desk, moment: () => Moment): void {
   const address = byId<HTMLInputElement>('address');
   const link = byId<HTMLTextAreaElement>('link');
+  let shared: Moment = {};  // the replay may move on behind the dialog
   const renew = async () => {
     const {name, text, seed, lesson, files} = desk.work;
     const wanted = address.value.trim();
-    link.value = await linkTo({name, text, seed, lesson, files, ...moment()}, wanted);
+    link.value = await linkTo({name, text, seed, lesson, files, ...shared}, wanted);
     byId('how').textContent = isAddress(wanted)
       ? 'Everybody who opens this link sees the same scenario, the same run and the same moment.'
       : 'Others paste this text anywhere into their copy of napkin.html. They then see the same scenario, the same run '
@@ -39,6 +40,7 @@ export function keepShareDialog(desk: Desk, moment: () => Moment): void {
     byId('copy').textContent = 'Copy';
   };
   byId('share').addEventListener('click', async () => {
+    shared = moment();
     address.value = usualAddress();
     await renew();
     byId<HTMLDialogElement>('sharing').showModal();

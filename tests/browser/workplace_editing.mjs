@@ -114,7 +114,9 @@ test('a key is explained for the kind of its component', () => {
   const explained = marked =>
     page.explain(vocabulary, page.EditorState.create({doc: marked.replace('|', '')}), marked.indexOf('|'));
   const front = explained('components:\n  front: {kind: balancer, balance: ran|dom}');
-  assert.deepEqual([front.name, front.default, front.topic], ['balance', 'round_robin', 'balancer']);
+  assert.deepEqual([front.name, front.topic], ['balance', 'balancer']);
+  assert.match(front.about, /default: round_robin, but/);  // it depends on the caller, so it is no single value
+  assert.equal(explained('components:\n  near: {kind: cache, policy: fi|fo}').default, 'lru');
   assert.match(explained('components:\n  fr|ont: {kind: balancer}').about, /load balancer/);
 });
 

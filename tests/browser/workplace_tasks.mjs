@@ -47,7 +47,7 @@ task('typing indents, completes and marks a mistake at its place', async user =>
   await user.page.locator('.cm-tooltip-autocomplete li', {hasText: 'balance'}).first().click();
   await user.page.locator('.cm-tooltip-autocomplete li', {hasText: 'least_connections'}).click();
   assert.equal(await user.text(), SMALL.replace('get]}', 'get], balance: least_connections}'));
-  await user.see('#explained', 'by default round_robin');
+  await user.see('#explained', 'default: round_robin');
   await user.page.keyboard.press('F1');
   await user.see('#article', 'A load balancer');
 });
