@@ -58,6 +58,8 @@ add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.SetOrKeepEachDefault
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
+add_test(NAME Trust.FirstPredictionsStay
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.AgreeWithDrillsAndManuals
@@ -142,6 +144,11 @@ add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
 add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
+set(import /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import)
+add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
+add_test(NAME Import.FindsEachFactOrAsks COMMAND ${import}/facts.py $<TARGET_FILE:napkin>)
+add_test(NAME Import.AnswersToItsEvidence COMMAND ${import}/evidence.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Import.FindsEachFactOrAsks Import.AnswersToItsEvidence)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
   COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario
@@ -172,6 +179,7 @@ napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
+napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 3 long 20)
 # Its budget counts seeds.
 napkin_add_generator(Campaign.VerdictsKeepTheirErrorRate generators/error_rates.py gate 30 long 400)
 napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k gate 800k long 6500k)

@@ -8,15 +8,13 @@ import json
 import pathlib
 import random
 import re
-import subprocess
 import sys
-import tempfile
 import unittest
 
-NAPKIN = str(pathlib.Path(sys.argv[1]).resolve())
+from folder import Folder
+from spans import CLIENT, CONSUMER, EPOCH, PRODUCER, SERVER, attributes
+
 STACKS = pathlib.Path(sys.argv[2]).resolve() / "tests/data/stacks"
-EPOCH = 1_767_225_600
-SERVER, CLIENT, PRODUCER, CONSUMER = 2, 3, 4, 5
 POSTGRES = {"db.system": "postgresql", "server.address": "pg"}
 
 
@@ -43,8 +41,6 @@ def flat(roots):
 
 
 def otlp(spans):
-    def attributes(tags):
-        return [{"key": key, "value": {"stringValue": value}} for key, value in tags.items()]
     return "".join(json.dumps({"resourceSpans": [{
         "resource": {"attributes": attributes({"service.name": one["service"]})},
         "scopeSpans": [{"spans": [{
@@ -119,26 +115,7 @@ run: {duration: 60s, warm_up: 1s}
 """
 
 
-class Case(unittest.TestCase):
-    def setUp(self):
-        scratch = tempfile.TemporaryDirectory()
-        self.addCleanup(scratch.cleanup)
-        self.folder = pathlib.Path(scratch.name)
-
-    def write(self, name, text):
-        (self.folder / name).write_text(text, encoding="utf-8")
-        return name
-
-    def read(self, name):
-        return (self.folder / name).read_text(encoding="utf-8")
-
-    def napkin(self, *arguments, status=(0,)):
-        """Both outputs, with single spaces."""
-        done = subprocess.run([NAPKIN, *map(str, arguments)], cwd=self.folder, capture_output=True, text=True,
-                              timeout=900)
-        self.assertIn(done.returncode, status, done.stdout + done.stderr)
-        return " ".join((done.stdout + done.stderr).split())
-
+class Case(Folder):
     def init(self, traces, *facts, status=(0,)):
         traces = self.write("t.jsonl", otlp(flat(traces))) if isinstance(traces, list) else traces
         given = [word for file in facts for word in ("--facts", file)]
@@ -440,7 +417,8 @@ class Manifests(Case):
         self.assertIn('p.json: error: web has series in the namespaces "production" and "staging"',
                       self.init([ITEM] * 20, answer(("production", 20), ("staging", 1)), status=(2,)))
         self.assertIn("has the value -2", self.init("t.jsonl", answer(("production", -2)), status=(2,)))
-        self.assertRegex(self.init("t.jsonl", answer(("production", 20), ("production", 1))), "1 of .* overrides 20")
+        self.assertRegex(self.init("t.jsonl", answer(("production", 20), ("production", 1))), "open: 20 .* or 1 ")
+        self.assertIn("replicas", self.value("unknown")[1])
 
     def test_a_component_has_its_facts_once(self):
         facts = self.write("f.yaml", "components:\n  my-web: {cores: 1}\n  my_web: {cores: 2}\n")

@@ -1,0 +1,140 @@
+"""conventions.py NAPKIN [TEST...]: spans mean what the conventions of their formats say."""
+
+from exact_traces import web
+from folder import Folder, main
+from spans import CLIENT, CONSUMER, PRODUCER, SERVER, Span, Tags, Traces, microseconds
+
+STARTS = range(100, 20_100, 100)
+
+
+def zipkin(at: int, number: int, start: int, end: int, kind: str, **more: object) -> object:
+    """Span 1 is the parent of the others."""
+    return {"traceId": f"{at:016x}", "id": f"{number:016x}", **({"parentId": f"{1:016x}"} if number > 1 else {}),
+            "kind": kind, "name": "get", "timestamp": microseconds(at + start), "duration": (end - start) * 1000,
+            "localEndpoint": {"serviceName": "web"}, **more}
+
+
+class Case(Folder):
+    def names(self, kind: str = "service") -> list[str]:
+        return sorted(name for name, one in self.value("components").items() if one["kind"] == kind)
+
+    def load(self) -> float:
+        return float(self.value("params.load").removesuffix("/s"))
+
+
+class Conclusions(Case):
+    def test_a_rollout_does_not_double_the_replicas(self) -> None:
+        self.create(web(resource=lambda draw, at: {"k8s.pod.name": f"web-{draw.randrange(2) + 2 * (at > 10_000)}"}))
+        self.assertEqual(self.value("components.web.replicas"), 2)
+
+    def test_probes_are_no_load(self) -> None:
+        traces = web(rate=5)
+        users = len(traces.spans) / 20
+        for at in STARTS[::2]:
+            traces.add("web", None, SERVER, "GET /healthz", at, at + 0.2, {"user_agent.original": "kube-probe/1.31"})
+        self.assertRegex(self.create(traces), "probe|health check")
+        self.assertAlmostEqual(self.load(), users, delta=0.25)
+
+    def test_old_streams_do_not_stretch_the_recorded_time(self) -> None:
+        traces = web()
+        for at in range(0, 16_000, 2000):
+            traces.add("web", None, SERVER, "GET /events", at - 600_000, at)
+        self.create(traces)
+        self.assertAlmostEqual(self.load(), 20, delta=1)
+
+    def test_each_process_of_node_has_an_event_loop(self) -> None:
+        traces = web(resource=lambda draw, at: {"telemetry.sdk.language": "nodejs", "k8s.pod.name": "web-0",
+                                                "process.pid": str(100 + draw.randrange(4))})
+        self.create(traces, self.write("f.yaml", "sampling: 100%\ncomponents: {web: {cpu_seconds: 4, cores: 8}}"))
+        self.assertEqual(self.value("components.web.cores") * self.value("components.web.replicas"), 4)
+
+
+class Identities(Case):
+    def test_a_namespace_is_part_of_a_name(self) -> None:
+        self.create(web(resource=lambda draw, at: {"service.namespace": draw.choice(("shop", "billing"))}))
+        self.assertEqual(len(self.names()), 2)
+
+    def test_both_attributes_name_a_peer(self) -> None:
+        for key in ("peer.service", "service.peer.name"):
+            traces = web()
+            for root in list(traces.spans):
+                for name, start in (("tax", 1), ("stock", 4)):
+                    traces.add("web", root, CLIENT, "GET", root.start + start, root.start + start + 2, {key: name})
+            self.create(traces)
+            self.assertEqual(self.names(), ["stock", "tax", "web"])
+
+    def test_two_ports_are_two_servers(self) -> None:
+        self.create([zipkin(at, 1, 0, 10, "SERVER") for at in STARTS] +
+                    [zipkin(at, 2 + n, 1 + 4 * n, 4 + 4 * n, "CLIENT", tags={"db.system": "redis"},
+                            remoteEndpoint={"ipv4": "192.0.2.1", "port": 6379 + n}) for at in STARTS for n in (0, 1)])
+        self.assertEqual(len(self.names()), 3)
+
+    def test_tags_may_arrive_later(self) -> None:
+        late: list[object] = [{"traceId": f"{at:016x}", "id": f"{1:016x}", "tags": {"error": "x"}} for at in STARTS]
+        self.assertNotIn("impossible", self.create([zipkin(at, 1, 0, 10, "SERVER") for at in STARTS] + late[::2]))
+        # Four standard errors of 1,600 requests.
+        self.assertAlmostEqual(self.estimates("run.duration=200s")["error_ratio"], 0.5, delta=0.05)
+
+    def test_a_parent_does_not_wait_for_a_span_that_follows_from_it(self) -> None:
+        """The child takes 8 of 10 ms in the traces, and 50 ms in the run."""
+        def trace(at: int, reference: str) -> object:
+            spans = [{"traceID": f"{at:x}", "spanID": str(1 + n), "operationName": "get", "processID": f"p{n}",
+                      "startTime": microseconds(at + n), "duration": 10_000 - 2000 * n,
+                      "tags": [{"key": "span.kind", "value": "server"}],
+                      "references": [{"refType": reference, "traceID": f"{at:x}", "spanID": "1"}] * n} for n in (0, 1)]
+            return {"spans": spans, "processes": {"p0": {"serviceName": "web"}, "p1": {"serviceName": "audit"}}}
+        for reference, latency in (("CHILD_OF", 52), ("FOLLOWS_FROM", 10)):
+            self.create({"data": [trace(at, reference) for at in STARTS]})
+            slowed = self.estimates("audit.on.get=[{wait: 50ms}]", "run.duration=60s")
+            self.assertAlmostEqual(slowed["p50"] / 1e6, latency, delta=1)
+
+    def test_a_truncated_file_of_the_collector_starts_with_zeros(self) -> None:
+        self.assertIn("400 spans", self.create("\0" * 5000 + web().otlp()))
+
+
+class Messages(Case):
+    def setUp(self) -> None:
+        super().setUp()
+        self.traces = Traces()
+        self.roots = [self.traces.add("web", None, SERVER, "GET /a", at, at + 10) for at in STARTS]
+
+    def add(self, service: str, parent: Span | None, kind: int, operation: str, start: float) -> Span:
+        tags: Tags = {"messaging.system": "kafka", "messaging.destination.name": "orders",
+                      "messaging.operation.type": operation, "server.address": "broker"}
+        return self.traces.add(service, parent, kind, f"{operation} orders", start, start + 1, tags)
+
+    def assert_one_message_reaches_the_worker(self) -> None:
+        self.create(self.traces)
+        self.assertEqual((self.names(), self.names("queue"), self.load()), (["web", "worker"], ["orders"], 10))
+        self.assertEqual(self.read("x.yaml").count("orders.publish"), 1)
+        self.assertNotRegex(str(self.value("components.web")), "repeat|for_each")
+        self.assertEqual([one["call"].split(".")[0] for one in self.value("components.orders.consumers")], ["worker"])
+
+    def test_a_client_span_may_receive(self) -> None:
+        for root in self.roots:
+            sent = self.add("web", root, PRODUCER, "send", root.start + 2)
+            self.add("worker", None, CLIENT, "receive", root.start + 20).link = sent
+        self.assert_one_message_reaches_the_worker()
+
+    def test_create_and_send_are_one_message(self) -> None:
+        for root in self.roots:
+            created = self.add("web", root, PRODUCER, "create", root.start + 1)
+            self.add("web", root, CLIENT, "send", root.start + 2)
+            self.add("worker", created, CONSUMER, "process", root.start + 20)
+        self.assert_one_message_reaches_the_worker()
+
+    def test_settling_calls_no_service(self) -> None:
+        for root in self.roots:
+            sent = self.add("web", root, PRODUCER, "send", root.start + 2)
+            handled = self.add("worker", sent, CONSUMER, "process", root.start + 20)
+            handled.end += 30
+            self.add("worker", handled, CLIENT, "settle", root.start + 48)
+        self.assert_one_message_reaches_the_worker()
+
+    def test_a_trace_may_start_with_a_message(self) -> None:
+        self.create([zipkin(at, 1, 0, 10, "CONSUMER", remoteEndpoint={"serviceName": "kafka"},
+                            tags={"kafka.topic": "orders"}) for at in STARTS])
+        self.assertEqual((self.names(), self.load()), (["web"], 10))
+
+
+main()
