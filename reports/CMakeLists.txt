@@ -10,7 +10,7 @@ if(sources)
     COMMAND ${CMAKE_COMMAND} -D "source=${PROJECT_SOURCE_DIR}" -D "packages=${PROJECT_BINARY_DIR}/node"
       -D "output=${page_texts}" -P "${embed}"
     DEPENDS html/colours.css html/picture.css html/style.css ${front_end} "${browser}/bundle.mjs"
-      "${browser}/package-lock.json" "${embed}"
+      "${browser}/package-lock.json" "${PROJECT_SOURCE_DIR}/scenarios/napkin.schema.json" "${embed}"
     VERBATIM)
   napkin_compile_alone("${page_texts}")
 

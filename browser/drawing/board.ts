@@ -52,7 +52,7 @@ export class Board {
 
   constructor({desk, program, tabs}: Parts, readonly onHelp: OnHelp) {
     this.desk = desk;
-    this.kinds = new Kinds(desk, program);
+    this.kinds = new Kinds(desk);
     this.figures = new Figures(this, program);
     keepViews(() => this.read());
     tabs.onReveal = () => this.choose();
@@ -92,7 +92,7 @@ export class Board {
     if (currentView() !== 'text') {
       this.place();
       if (this.obstacle) this.figures.clear();
-      else void this.figures.renew().then(() => this.kinds.learn(this.design)).then(() => this.draw());
+      else void this.figures.renew().then(() => this.draw());
     }
     this.draw();
   }
@@ -151,10 +151,8 @@ export class Board {
   }
 
   /** Draws an arrow. If it could mean several operations, a menu opens at `anchor`. */
-  async join(from: Part, targets: Part[], anchor: Element): Promise<void> {
+  join(from: Part, targets: Part[], anchor: Element): void {
     const {design} = this;
-    await this.kinds.learn(design);
-    if (design !== this.design) return;
     const reachable = this.targetsOf(from).filter(part => targets.includes(part));
     const addresses = reachable.flatMap(to => this.addressesOf(to, from));
     if (addresses.length === 0) return notify(`${targets[0].name} has no operation that ${from.name} can call.`);

@@ -123,7 +123,7 @@ export class Canvas {
     if (!subject.isPort) return this.board.desk.save();
     const target = this.board.layout.boxes.find(box => box.id !== subject.box.id
       && Math.abs(box.x - x) < box.width / 2 + 10 && Math.abs(box.y - y) < box.height / 2 + 10);
-    if (target) void this.board.join(subject.box.parts[0], target.parts, this.elementOf(target.id));
+    if (target) this.board.join(subject.box.parts[0], target.parts, this.elementOf(target.id));
   }
 
   private press(event: KeyboardEvent): void {

@@ -3,7 +3,7 @@ import {h} from 'preact';
 import type {ComponentChild} from 'preact';
 import {useState} from 'preact/hooks';
 import {valueAt} from '../workplace/schema.ts';
-import type {Explained, Path} from '../workplace/schema.ts';
+import type {Decision, Explained, Path} from '../workplace/schema.ts';
 import type {Board} from './board.ts';
 import {Field, Word, press} from './controls.ts';
 import {isWithin} from './design.ts';
@@ -12,13 +12,12 @@ import {wordsOf} from './picture.ts';
 import {isKeys, keysIn, listIn, shown, typed} from './values.ts';
 import type {Value} from './values.ts';
 
-/** The keys that an interview asks about come first, in whichever kind has them. */
-const MAIN_KEYS = ['arrivals', 'shards', 'nodes', 'brokers', 'partitions', 'servers', 'replicas', 'n', 'r', 'w',
-  'copies', 'replication', 'ttl', 'cores', 'like', 'workers', 'in_order', 'attempts'];
+/** The main keys of a call, such as a consumer. Those of a box are the decisions that its kind declares. */
+const CALL_KEYS = ['workers', 'in_order', 'attempts'];
 const DRAWN_KEYS = ['kind', 'on', 'holds'];
 const BUTTONS_MAX = 4;
 
-function settingView(board: Board, part: Part, path: Path, key: Explained): ComponentChild {
+function settingView(board: Board, part: Part, path: Path, key: Explained, decision?: Decision): ComponentChild {
   const {data, question} = board.design;
   const value = valueAt(data, path) as Value | undefined;
   const ofQuestion = valueAt(question, ['kinds', part.kind, 'defaults', ...path.slice(part.path.length)]) as Value;
@@ -30,14 +29,18 @@ function settingView(board: Board, part: Part, path: Path, key: Explained): Comp
   const inner = others.length === 0 && typeof only?.[1] === 'string' ? only : undefined;
   const entry = {label: wordsOf(key.name), value: shown(inner?.[1] ?? value),
     write: (text: string) => board.write(inner && text ? [...path, inner[0]] : path, typed(text))};
-  const hasButtons = key.name !== 'like' && words.length > 0 && words.length <= BUTTONS_MAX
-    && (!value || words.includes(entry.value));
+  const answers = Object.keys(decision?.answers ?? {});
+  const offered = answers.length > 0 && (!value || answers.includes(entry.value)) ? answers : words;
+  const hasButtons = key.name !== 'like' && offered.length > 0 && offered.length <= BUTTONS_MAX
+    && (!value || offered.includes(entry.value));
+  const name = inner ? `${entry.label} (${inner[0]})` : entry.label;
   const about = key.about.split('; elsewhere called')[0];
   return h('div', {key: key.name, class: hasButtons || entry.value.length > 14 ? 'setting wide' : 'setting'},
-    h('div', {title: about}, h('b', {}, entry.label, inner && ` (${inner[0]})`),
-      h('small', {}, hasButtons ? about : about.split(';')[0])),
-    hasButtons ? h('div', {'class': 'choices', 'role': 'group', 'aria-label': entry.label}, words.map(word =>
-      press(wordsOf(word), () => entry.write(word), {'aria-pressed': word === (value ?? usual)})))
+    h('div', {title: about}, h('b', {}, decision?.question ?? name),
+      h('small', {}, decision ? name : hasButtons ? about : about.split(';')[0])),
+    hasButtons ? h('div', {'class': 'choices', 'role': 'group', 'aria-label': entry.label}, offered.map(word =>
+      press(decision?.answers?.[word] ?? wordsOf(word), () => entry.write(word),
+        {'aria-pressed': word === (value ?? usual)})))
       : words.length > 0 ? h(Word, {...entry, words: ['', ...words]})
         : h(Field, {...entry, placeholder: usual ?? 'default'}));
 }
@@ -57,11 +60,14 @@ export function Settings({board, part, path}: {board: Board, part: Part, path: P
     && !links.some(link => isWithin(link.path, [...path, key.name]))
     && (key.name in present || !(meant(key) || fixed.includes(key.name) || replaced.includes(key.name))));
   const hasProducts = board.desk.contents.products.some(({kind}) => kind === part.kind);
-  const first = [...new Set([...part.holder ? ['ttl'] : MAIN_KEYS.filter(name => name !== 'like' || hasProducts),
-    ...written, ...keys.filter(key => key.isRequired).map(({name}) => name)])]
+  const isBox = path.length === part.path.length;
+  const decisions = isBox ? board.language?.kind(part.kind).decisions ?? {} : {};
+  const main = !isBox ? CALL_KEYS : part.holder ? ['ttl'] : [...Object.keys(decisions), ...hasProducts ? ['like'] : []];
+  const first = [...new Set([...main, ...written, ...keys.filter(key => key.isRequired).map(({name}) => name)])]
     .flatMap(name => keys.find(key => key.name === name) ?? []);
   const rest = keys.filter(key => !first.includes(key));
-  const view = (key: Explained) => settingView(board, part, [...path, key.name], key);
+  const view = (key: Explained) => settingView(board, part, [...path, key.name], key,
+    decisions[meant(key) ?? key.name]);
   return [first.map(view),
     rest.length > 0 && press(`${pinned ? '▾' : '▸'} ${rest.length} other settings`,
       () => setPinned(pinned ? undefined : written), {'class': 'plain', 'aria-expanded': Boolean(pinned)}),

@@ -17,6 +17,19 @@ export interface Schema {
   description?: string;
   default?: string;
   definitions?: Record<string, Schema>;
+  'x-kinds'?: Record<string, DeclaredKind>;
+}
+
+export interface Decision {
+  question: string;
+  /** Values of the key with their words. */
+  answers?: Record<string, string>;
+}
+
+export interface DeclaredKind {
+  operations: string[];
+  /** By key, the most important one first. */
+  decisions: Record<string, Decision | undefined>;
 }
 
 type Rule = Schema | boolean;
@@ -74,6 +87,10 @@ export class Language {
     const names = schemas.flatMap(schema => schema.enum ?? (schema.type === 'boolean' ? ['true', 'false'] : []));
     const about = schemas.find(schema => schema.description)?.description ?? '';
     return [...new Set(names)].map(name => ({name, about: path.at(-1) === 'kind' ? this.aboutKind(name) : about}));
+  }
+
+  kind(name: string): DeclaredKind {
+    return childOf(this.root['x-kinds'], name) as DeclaredKind | undefined ?? {operations: [], decisions: {}};
   }
 
   isList(data: unknown, path: Path): boolean {

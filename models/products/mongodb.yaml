@@ -77,6 +77,10 @@ gaps:
       A call that was sent to a silent primary fails after its timeout. PyMongo 4 repeats it once at the new primary.
     when: [hung, unreachable]
   - what: >-
+      Writes succeed right after an election. A real secondary may follow the silent primary for about 6 s more, and no
+      write has a majority until then.
+    when: [peer_hung, peer_unreachable]
+  - what: >-
       A repeated write can run twice, and no primary hands over before it stops. MongoDB recognises a retryable write,
       and a clean shutdown needs no election timeout.
     when: [elected]

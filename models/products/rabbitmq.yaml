@@ -98,6 +98,13 @@ keeps:
     why: Workers share the messages, and take one at a time unless the application asks for more.
 gaps:
   - what: >-
+      A new leader delivers the messages in progress again. A real consumer on a surviving node gets no duplicates.
+    when: [elected]
+  - what: >-
+      A leader without a majority steps down, so publishers wait for an election when the majority returns. In RabbitMQ,
+      they go on at once.
+    when: [lost_majority]
+  - what: >-
       Publishers and consumers are connected to a node that survives. If their own node dies, pika raises an error and
       does not connect again. If it hangs, pika notices that after 65 to 130 s.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]

@@ -8,7 +8,7 @@ import {fileURLToPath} from 'node:url';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const {outputFiles: [bundle]} = createRequire(`${root}build/node/package.json`)('esbuild').buildSync({
   stdin: {
-    contents: ['actions', 'design', 'draft', 'kinds'].map(name => `export * from './${name}.ts';`).join(''),
+    contents: ['actions', 'design', 'draft'].map(name => `export * from './${name}.ts';`).join(''),
     resolveDir: `${root}browser/drawing`,
   },
   nodePaths: [`${root}build/node/node_modules`], bundle: true, format: 'esm', write: false,
@@ -52,15 +52,6 @@ test('calls, objectives and faults follow a new name', () => {
     + `timeline: [{kill: "${name}.shard[0]"}]\nexpect: [lost(${name}) == 0, lost(db2) == 0]\n`;
   assert.equal(edited(text('db'), (draft, design) => page.renamePart(draft, design, design.part('db'), 'rows')),
     text('rows'));
-});
-
-test('the help of each kind that has operations names them in a known form', () => {
-  const help = name => readFileSync(`${root}docs/reference/topics/${name}`, 'utf8');
-  assert.deepEqual(page.operationsInHelp(help('cache.md')), ['get', 'put', 'delete']);
-  assert.deepEqual(page.operationsInHelp(help('lists.md')), ['add', 'newest', 'remove', 'take']);
-  for (const name of readdirSync(`${root}docs/reference/topics`).filter(one => /^Operations:/m.test(help(one)))) {
-    assert.match(page.operationsInHelp(help(name)).join(), /^\w+(,\w+)*$/, name);
-  }
 });
 
 test('in each shipped scenario, each box has a kind and each arrow a target', () => {

@@ -82,7 +82,7 @@ export async function drawShortener(user, pause = async () => {}) {
     () => user.box('web.links').click(),
     () => user.click('Give it its own servers'),
     async () => {
-      await user.fill({Kind: 'sql', like: 'mysql', shards: 10, replicas: 2, replication: 'semi sync'});
+      await user.fill({Kind: 'sql', like: 'mysql', shards: 10, replicas: 2, replication: 'two copies'});
       await user.step('1', [], {call: 'links.write'});
       await user.click('open');
       await user.step('0', [], {call: 'links.read'});

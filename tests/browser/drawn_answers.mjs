@@ -27,9 +27,9 @@ task('the feed is passed by drawing', async user => {
   await user.set('web', {replicas: 13, cores: 4});
   await user.box('web.posts').click();
   await user.click('Give it its own servers');
-  await user.fill({shards: 5, replicas: 2, replication: 'semi sync', cores: 8, length: 1000000});
+  await user.fill({shards: 5, replicas: 2, replication: 'two copies', cores: 8, length: 1000000});
   await user.pick('Add another kind', 'lists');
-  await user.fill({like: 'redis', shards: 60, replicas: 2, replication: 'semi sync', length: 100});
+  await user.fill({like: 'redis', shards: 60, replicas: 2, replication: 'two copies', length: 100});
   await user.click('Add queue');
   await user.fill({like: 'kafka', brokers: 3, replicas: 3, cores: 2});
   await user.connect('web', 'queue');
@@ -62,7 +62,7 @@ task('the chat is passed by drawing', async user => {
   await user.set('chat', {replicas: 12, cores: 8});
   await user.box('chat.messages').click();
   await user.click('Give it its own servers');
-  await user.fill({Kind: 'columns', shards: 10, replicas: 2, replication: 'semi sync', cores: 2, sorted: 'descending'});
+  await user.fill({Kind: 'columns', shards: 10, replicas: 2, replication: 'two copies', cores: 2, sorted: 'descending'});
   await user.click('Add queue');
   await user.fill({like: 'kafka', brokers: 3, partitions: 640, replicas: 3});
   await user.step('0', [], {call: 'queue.publish'});

@@ -8,6 +8,7 @@
 #include "models/common/control/election_timing.h"
 #include "models/components/message_queue/leader_view.h"
 #include "sim/net/call.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -190,6 +191,9 @@ Task<void> MessageQueue::Broker::Consensus::lead_in(Term term) {
   broker_.commit(partition_);
   constexpr RaftServer::Place kNeverReached{.index = std::numeric_limits<std::uint64_t>::max()};
   co_await raft_.committed(kNeverReached);
+  if (raft_.term() == term) {
+    note_path(host(), "lost_majority");
+  }
   if (partition_.term == term) {
     resign();
   }

@@ -2,14 +2,19 @@
 
 The objectives of a drill are the mean of its real runs, give or take 30% or 5.
 """
+import csv
 import json
 import pathlib
+import statistics
 import unittest
 
-from product_runs import HERE, Tree, output_of, result_of
+from product_runs import HERE, SOURCE, Tree, output_of, result_of
 
 # The drills that the model misses, with the reason. One that begins to agree must leave this table.
 DISAGREEING = {"cluster_reshard_kill": "the model goes on resharding, and redis-cli stops"}
+# The blind drills that it misses, with some words of the warning that says why.
+WARNED = {"mongodb_primary_pause": "6 s more", "rabbitmq_leader_kill": "no duplicates",
+          "rabbitmq_leader_pause": "no duplicates", "rabbitmq_two_faults": "steps down"}
 
 
 def documented(name: str) -> Tree:
@@ -28,6 +33,21 @@ class Behaviour(unittest.TestCase):
         self.assertEqual(len(paths), 24)
         for path in paths:
             self.expect_verdict(path, "missed" if path.stem in DISAGREEING else "met")
+
+    def test_a_blind_drill_agrees_or_warns_of_its_gap(self) -> None:
+        folder = SOURCE / "scenarios/drills/blind"
+        runs = list(csv.DictReader((folder / "runs.csv").read_text(encoding="utf-8").splitlines()))
+        for name in sorted({run["drill"] for run in runs}):
+            with self.subTest(name):
+                scenario = (folder / f"{name}.yaml").read_text(encoding="utf-8")
+                if name in WARNED:
+                    self.assertIn(WARNED[name], "\n".join(result_of(scenario)["warnings"]))
+                    continue
+                answer = json.loads(output_of(scenario, "check", "--json", "-j", "1", "--set", "run.replications=5"))
+                for count in answer["scenarios"][0]["objectives"]:
+                    column = count["text"].split("(")[0]
+                    real = statistics.mean(int(run[column]) for run in runs if run["drill"] == name)
+                    self.assertAlmostEqual(count["value"], real, delta=max(0.3 * real, 5), msg=column)
 
     def test_documented_behaviour(self) -> None:
         paths = [path for path in sorted(HERE.glob("documented/*.yaml")) if path.stem != "redis_blocked"]

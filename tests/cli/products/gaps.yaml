@@ -10,6 +10,7 @@ cases:
   server_dies: {timeline: [{at: 2s, kill: "it[0]"}]}
   server_stays_dead: {duration: 190min, users: {arrivals: {constant: 1/min}}, timeline: [{at: 2s, kill: "it[0]"}]}
   server_restarts: {timeline: [{at: 2s, kill: "it[0]", for: 2s}]}
+  followers_die: {duration: 40s, timeline: [{at: 2s, kill: "it[1]"}, {at: 2s, kill: "it[2]"}]}
   server_hangs: {timeline: [{at: 2s, pause: "it[0]"}]}
   server_loses_power: {timeline: [{at: 2s, kill: "it[0]", power_fails: true}]}
   server_joins: {timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
@@ -60,7 +61,8 @@ gaps:
   kubernetes_hpa: {silent node: web_hangs, killed pod: pod_dies, up to date: web_is_busy, CPU request: web_is_busy}
   memcached: {twice more: server_dies, slab: little_memory, Idle connections: few_requests}
   mongodb:
-    silent primary: primary_hangs
+    PyMongo 4: primary_hangs
+    6 s more: primary_hangs
     retryable write: primary_dies
     read concern: primary_is_cut_off
     flow control: slow_log
@@ -75,7 +77,12 @@ gaps:
     primary_start_timeout: primary_crashes
     etcd is down: control_dies
   postgresql: {superusers: few_connections, keeps waiting: primary_hangs, new copy: replica_misses_the_log}
-  rabbitmq: {own node: server_dies, silent consumer: web_hangs, one process: busy}
+  rabbitmq:
+    own node: server_dies
+    silent consumer: web_hangs
+    one process: busy
+    no duplicates: server_dies
+    steps down: followers_die
   rds_multi_az: {Large transactions: primary_crashes, instance class: busy}
   redis: {noeviction: little_memory, Idle connections: few_requests, snapshots: server_restarts}
   redis_cluster:
