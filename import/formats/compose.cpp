@@ -1,6 +1,8 @@
 // The services of Compose files.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "import/formats/input_file.h"
 #include "import/formats/manifest_reader.h"
 #include "import/formats/yaml_documents.h"

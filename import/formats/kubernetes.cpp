@@ -1,6 +1,8 @@
 // The workloads of Kubernetes, and the objects that refer to them.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "import/formats/manifest_reader.h"
 #include "import/formats/yaml_documents.h"
 #include "sim/base/ranges.h"

@@ -6,8 +6,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "import/formats/manifests.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
@@ -41,7 +39,7 @@ struct Identity {
 
   [[nodiscard]] std::string text() const {
     const char* const word = is_compose() ? "project" : "namespace";
-    return scope.empty() ? "a " + kind : fmt::format("a {} of the {} {}", kind, word, quote(scope));
+    return scope.empty() ? "a " + kind : "a " + kind + " of the " + word + " " + quote(scope);
   }
 };
 

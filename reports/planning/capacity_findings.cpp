@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/planning/check_command.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
@@ -280,9 +281,7 @@ std::string progress_text(const CapacityAnswer& answer) {
 /// The command that shows the whole system at the largest load that certainly meets the objectives.
 std::string check_text(const CapacityReport& report, const LoadRequest& scenario) {
   const std::vector<std::string> load = report.answer.parameter.settings(*report.load());
-  return command_line("Check: napkin check",
-                      scenario.file,
-                      joined(joined(scenario.settings, load), report.settled));
+  return check_command(scenario.file, joined(joined(scenario.settings, load), report.settled));
 }
 
 }  // namespace

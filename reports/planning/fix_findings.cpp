@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/planning/check_command.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -90,10 +91,10 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   }
   answer.note(effort_text(report.effort) + ".");
   if (!report.fixes.empty()) {
-    answer.add_command(command_line("Check: napkin check",
-                                    scenario.file,
-                                    joined(joined(scenario.settings, report.load),
-                                           joined(report.fixes.front().settings, report.settled))));
+    answer.add_command(
+        check_command(scenario.file,
+                      joined(joined(scenario.settings, report.load),
+                             joined(report.fixes.front().settings, report.settled))));
   }
   return answer;
 }

@@ -170,7 +170,9 @@ class RequestTable {
  public:
   RequestTable(std::istream& input, const TableOptions& options, KeyHash hash)
       : options_(options),
-        table_(input, options.decimal, fmt::format("{} {} operation", kTimeNames, kKeyNames)),
+        table_(input,
+               options.decimal,
+               fmt::format("{} {} operation requestcount", kTimeNames, kKeyNames)),
         columns_(find_columns(table_, options)),
         builder_(options, hash) {
     builder_.recording.has_labels = columns_.has_labels;

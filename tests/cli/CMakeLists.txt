@@ -146,6 +146,7 @@ add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
 napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
 set(import /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import)
 add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
+add_test(NAME Import.ReadsEachLogAlike COMMAND ${import}/records.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.FindsEachFactOrAsks COMMAND ${import}/facts.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.AnswersToItsEvidence COMMAND ${import}/evidence.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Import.FindsEachFactOrAsks Import.AnswersToItsEvidence)

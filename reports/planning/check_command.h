@@ -1,0 +1,29 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/shell_word.h"
+
+namespace napkin::reports {
+
+/// The command that checks an answer. Long ones have continuation lines, so that they can be
+/// copied.
+[[nodiscard]] inline std::string check_command(std::string_view file,
+                                               const std::vector<std::string>& settings) {
+  constexpr std::size_t kColumns = 78;
+  std::string text;
+  std::string line = "Check: napkin check " + shell_word(file);
+  for (const std::string& setting : settings) {
+    const std::string option = " --set " + shell_word(setting);
+    if (line.size() + option.size() > kColumns) {
+      text += line + " \\\n";
+      line = " ";
+    }
+    line += option;
+  }
+  return text + line;
+}
+
+}  // namespace napkin::reports
