@@ -12,8 +12,27 @@
 #include "reports/text/sparkline.h"
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
+#include "sim/base/text.h"
 
 namespace napkin::reports {
+
+namespace {
+
+/// Escapes a command for the output, but keeps its continuation lines.
+template <class Escape>
+std::string command_text(std::string_view command, std::string_view indent, Escape escape) {
+  std::string text = escape(take_until(command, " \\\n"));
+  while (!command.empty()) {
+    text += fmt::format(" \\\n{}{}", indent, escape(take_until(command, " \\\n")));
+  }
+  return text;
+}
+
+std::string command_text(std::string_view command, std::string_view indent) {
+  return command_text(command, indent, [](std::string_view line) { return printable(line); });
+}
+
+}  // namespace
 
 void Findings::add(Kind kind, const std::string& text, Shown shown) {
   if (!text.empty()) {
@@ -60,7 +79,7 @@ std::string Findings::text(const SummaryOptions& options) const {
       text += part.table.front().render(
           {.width = options.width, .colour = options.colour, .lines_max = options.lines_max});
     } else if (part.kind == Kind::kCommand) {
-      text += printable(part.text) + "\n";  // one line, to be copied
+      text += command_text(part.text, "") + "\n";  // not wrapped, to be copied
     } else {
       text += wrap(printable(part.text), options.width) + "\n";
     }
@@ -81,7 +100,9 @@ std::string Findings::markup_of(const Part& part, bool is_in_first_section) {
     case Kind::kHeading:
       return fmt::format("</section>\n<section class=\"findings\"><h2>{}</h2>\n", text);
     case Kind::kCommand:
-      return fmt::format("<pre>{}</pre>\n", text);
+      return fmt::format("<pre>{}</pre>\n", command_text(part.text, "", [](std::string_view line) {
+                           return html::escaped(line, 2000);
+                         }));
     case Kind::kPicture:
       return fmt::format(
           "<img class=\"system\" alt=\"The components and their calls\" "
@@ -116,7 +137,7 @@ std::string Findings::markdown(const std::string& name, const std::string& about
     if (part.kind == Kind::kTable) {
       text += "\n" + part.table.front().markdown();
     } else if (part.kind == Kind::kCommand) {
-      text += "\n    " + printable(part.text) + "\n";
+      text += "\n    " + command_text(part.text, "    ") + "\n";
     } else if (part.kind == Kind::kPicture) {
       text += "\n```mermaid\n" + part.text + "```\n";
     } else if (part.kind != Kind::kCharts) {
