@@ -17,6 +17,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {

@@ -62,7 +62,8 @@ task('the chat is passed by drawing', async user => {
   await user.set('chat', {replicas: 12, cores: 8});
   await user.box('chat.messages').click();
   await user.click('Give it its own servers');
-  await user.fill({Kind: 'columns', shards: 10, replicas: 2, replication: 'two copies', cores: 2, sorted: 'descending'});
+  await user.fill({Kind: 'columns', shards: 10, replicas: 2, replication: 'two copies', cores: 2,
+    sorted: 'descending'});
   await user.click('Add queue');
   await user.fill({like: 'kafka', brokers: 3, partitions: 640, replicas: 3});
   await user.step('0', [], {call: 'queue.publish'});

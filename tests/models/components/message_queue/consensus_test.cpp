@@ -1,6 +1,8 @@
 // A queue whose partitions are Raft groups, and what a broker keeps when it dies.
 #include <string>
 
+#include <fmt/format.h>
+
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -60,7 +62,7 @@ TEST(QueueConsensus, EachAcknowledgedMessageIsHandled) {
           "replication: raft, brokers: 5, replicas: 3, partitions: 6, consumers: [{call: "
           "worker.handle" +
               consumer + "}]",
-          "{at: 5s, for: 6s, " + fault + "}, {at: 25s, for: 6s, " + fault + "}");
+          fmt::format("{{at: 5s, for: 6s, {0}}}, {{at: 25s, for: 6s, {0}}}", fault));
       EXPECT_EQ(outcome.value("lost(log)"), 0);
       EXPECT_GT(outcome.completed("publish"), 400);
       EXPECT_GE(
