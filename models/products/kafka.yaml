@@ -159,6 +159,8 @@ keeps:
   - keys: ["consumers[].retry_delay"]
     why: The application decides about a failed message.
 gaps:
+  - what: Without group, a silent consumer keeps its messages until timeout. Kafka moves its partitions after 45 s.
+    when: [callee_hung, callee_unreachable]
   - what: No broker shuts down in a controlled way, which would move its leaders first.
     when: [came_back]
   - what: >-

@@ -92,6 +92,19 @@ void check_measured_names(const ScenarioPlan::Part& part,
   }
 }
 
+/// A product may give its consumers minutes for a message, which is longer than a round.
+Node without_timeouts_of_product(const Node& list) {
+  const auto shortened = [](const Node& item) {
+    std::vector<NodeEntry> entries = item.entries();
+    const auto is_of_product = [](const NodeEntry& one) {
+      return one.key == "timeout" && one.mark.origin() == Origin::kProduct;
+    };
+    return std::erase_if(entries, is_of_product) > 0 ? Node::map(std::move(entries), item.mark())
+                                                     : item;
+  };
+  return list.is_list() ? Node::list(collected(list.items(), shortened), list.mark()) : list;
+}
+
 }  // namespace
 
 Node with_rules(const Node& component, const Question& question, Diagnostics& diagnostics) {
@@ -114,6 +127,7 @@ Node with_rules(const Node& component, const Question& question, Diagnostics& di
                            rules->defaults.find(entry.key) != nullptr;
     if (rules->sets.find(entry.key) == nullptr && !gives_way) {
       entries.push_back(entry);
+      entries.back().value = without_timeouts_of_product(entry.value);
     }
   }
   const DeclarationInfo& keys = ComponentKinds::find(component.at("kind").text())->keys();

@@ -61,6 +61,11 @@ void declare(Declaration<PushService::Options>& keys) {
   keys.include(&Options::host);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);
+    if (options.client && options.client->linger) {
+      places.error_at(options.client->node.at("linger"),
+                      "linger has no effect on the connections of devices",
+                      "remove it");
+    }
     if (options.connected > options.users) {
       places.error("connected", "connected is more than users");
     }

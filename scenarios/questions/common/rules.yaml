@@ -45,7 +45,7 @@ run: {seed: 1, budget: {events: 10M}}
 # These defaults also replace the values of a product. They stand for a team that runs it with an automatic failover.
 edition_2:
   kinds:
-    queue: {defaults: {fail_over_after: 2s, lag_max: 2s, flush_every: 0s}}    # Kafka's own flush loses messages in a power cut
+    queue: {defaults: {fail_over_after: 2s, lag_max: 2s, flush_every: 0s, restart_takes: 0s}}    # Kafka's own flush loses messages in a power cut
     sql: {defaults: &operated {fail_over_after: 2s, acknowledge_timeout: 4.2s, fencing: true}}
     codes: {defaults: *operated}
     columns: {defaults: *operated}

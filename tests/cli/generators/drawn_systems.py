@@ -26,7 +26,7 @@ VALUES = {
 GIVEN = {"replicas": [1, 2, 3, 3], "shards": [1, 1, 2], "nodes": [3, 4], "brokers": [1, 3, 3], "partitions": [1, 4],
          "cpu_limit": ["500m", 2], "belongs_to": ["provider"], "machine": ["box"], "region": ["west"],
          "regions": [["east", "west"], {"east": 2, "west": 1}, {"east": 2, "west": 2}]}
-COSTS = ("open", "open_work", "ship", "flush")
+COSTS = ("open", "open_work", "ship", "flush", "linger")
 # With a delay near the latency, the number of second requests would depend on the zone of a primary.
 HEDGES = ("hedge_after", "speculate_after")
 LIMITS = ("limit", "requests", "queue", "max_connections", "memory", "length", "concurrency")

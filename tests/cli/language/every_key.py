@@ -44,6 +44,10 @@ ADDRESSES_FAIL = [
     ".client={timeout: 100ms, eject_for: 1s}",
     'timeline=[{at: 0.5s, kill: "site.east[0]", for: 1.5s}, {at: 3s, isolate: "site.east[0]", for: 1.5s}]']
 CIRCUMSTANCES = {
+    r"push_service\.client\.keep_alive": [*FEW_DEVICES, "PARENT.connect_timeout=1s"],
+    r"\.keep_alive": ["PARENT.connect_timeout=1s"],
+    r"cdn\.stale_for": [".ttl=500ms", KILLED],
+    r"controller\.scale_up\.up_to": [*SCALED, "PARENT={instances: 1, per: 1s}"],
     r"^dns\.client\.check\.": [*ADDRESSES_FAIL, "PARENT={every: 100ms, timeout: 50ms}"],
     r"^dns\.client\.": ADDRESSES_FAIL,
     r"channel_service\.client\.(eject_for|probe)": [*SERVERS_FAIL, ".client.timeouts=1"],

@@ -53,6 +53,7 @@ gaps:
   etcd: {repeats the read: primary_dies, work of all reads: busy}
   haproxy: {redispatch: web_dies, Above maxconn: few_requests}
   kafka:
+    silent consumer: web_hangs
     controlled way: server_restarts
     added brokers: server_joins
     failed message: web_fails
