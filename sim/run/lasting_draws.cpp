@@ -28,6 +28,11 @@ void name_lasting_draws(const ScenarioPlan& plan, RunResult& result) {
   if (std::ranges::any_of(result.timeline, &TimelineEvent::is_fault) && !result.decisions.empty()) {
     draws.emplace_back("the phases of timers at a fault");
   }
+  // A measure near a threshold decides by chance, and the size then stays for minutes.
+  if (!plan.controls.empty() &&
+      find_in(result.decisions, DecisionType::kScaled, &ComponentDecision::type) != nullptr) {
+    draws.emplace_back("other decisions of an autoscaler");
+  }
   if (result.replications >= kReplicationsMin) {
     draws.clear();
   } else if (!draws.empty()) {

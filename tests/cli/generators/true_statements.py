@@ -2,6 +2,7 @@
 
 Each system gets two more tiers, and busy web servers. With ten seeds, at least 88% of the 95% intervals must contain
 the value of the other nine. The outage of `plan --survive` must be that of a plain run with the same fault.
+An interval counts as withheld if its run says that it leaves out the decisions of an autoscaler.
 """
 
 import collections
@@ -63,8 +64,9 @@ def count_intervals(file, counts):
     for source, lists in (("objectives", [one["expectations"] for one in results]), ("reports", reported)):
         for index in range(len(MEASURES)):
             estimates = [one[index] for one in lists]
-            for own in estimates:
-                if own.get("lowest") is None or own.get("highest") is None:
+            for own, result in zip(estimates, results, strict=True):
+                is_disclaimed = "other decisions of an autoscaler" in str(result["assumptions"])
+                if is_disclaimed or own.get("lowest") is None or own.get("highest") is None:
                     counts[source, "withheld"] += 1
                     continue
                 values = [one["value"] for one in estimates if one is not own and one["value"] is not None]
