@@ -31,6 +31,7 @@ cases:
   retried: {it: {retry: {}}, timeline: [{at: 2s, kill: "web[0]"}]}
   pod_dies: {duration: 50s, timeline: [{at: 2s, kill: "web[0]"}]}
   web_hangs: {timeline: [{at: 2s, pause: "web[0]"}]}
+  worker_hangs: {it: {consumers: [{call: web.page, workers: 3}]}, timeline: [{at: 2s, pause: "web[0]"}]}
   web_loses_power: {timeline: [{at: 2s, kill: "web[0]", power_fails: true}]}
   web_grows: {timeline: [{at: 2s, add: {to: web, replicas: 1}}]}
   web_is_busy: {duration: 50s, users: {users: 1M}, web: {on: {page: [{work: 140ms}]}}}
@@ -53,7 +54,7 @@ gaps:
   etcd: {repeats the read: primary_dies, work of all reads: busy}
   haproxy: {redispatch: web_dies, Above maxconn: few_requests}
   kafka:
-    silent consumer: web_hangs
+    silent consumer: worker_hangs
     controlled way: server_restarts
     added brokers: server_joins
     failed message: web_fails
