@@ -145,6 +145,8 @@ task('the keyboard adds, sets, connects and removes a box', async user => {
   await keyboard.press('Enter');
   await reach('[aria-label=replicas]');
   await keyboard.type('3');
+  await reach('#inspector [aria-expanded=false]');
+  await keyboard.press('Enter');
   await reach('[aria-label=cores]');
   await keyboard.type('2');
   await keyboard.press('Escape');
