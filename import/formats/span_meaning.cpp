@@ -170,7 +170,8 @@ void interpret(std::string_view name, const Attributes& attributes, Texts& texts
   span.start += network / 2;
   span.duration -= network;
   interpret_message(name, attributes, span);
-  std::string_view agent = attributes.first_of("user_agent.original http.user_agent user_agent");
+  std::string_view agent =
+      attributes.first_of("user_agent.original user.agent.original http.user_agent user_agent");
   span.is_probe =
       span.kind == SpanKind::kServer && !agent.empty() &&
       (agent == "Envoy/HC" || agent == "Consul Health Check" ||

@@ -30,8 +30,9 @@ class Conclusions(Case):
     def test_probes_are_no_load(self) -> None:
         traces = web(rate=5)
         users = len(traces.spans) / 20
-        for at in STARTS[::2]:
-            traces.add("web", None, SERVER, "GET /healthz", at, at + 0.2, {"user_agent.original": "kube-probe/1.31"})
+        for number, at in enumerate(STARTS[::2]):
+            key = ("user_agent.original", "user.agent.original")[number % 2]
+            traces.add("web", None, SERVER, "GET /healthz", at, at + 0.2, {key: "kube-probe/1.31"})
         self.assertRegex(self.create(traces), "probe|health check")
         self.assertAlmostEqual(self.load(), users, delta=0.25)
 
