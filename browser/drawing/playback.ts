@@ -4,7 +4,7 @@ import type {ComponentChild} from 'preact';
 import type {ReplayData} from '../report/data.ts';
 import {Moment} from '../report/moment.ts';
 import {moment as momentText} from '../report/units.ts';
-import {inWords} from '../report/words.ts';
+import {inWords, placesInWords} from '../report/words.ts';
 import type {Showing} from '../workplace/replay.ts';
 import type {Board} from './board.ts';
 import {press} from './controls.ts';
@@ -115,8 +115,8 @@ export class Playback {
         press('Back to the steps', () => (this.leave(), this.board.draw()), {class: 'plain'})),
       h('div', {class: 'story'},
         round && h('div', {}, h('h2', {class: round.verdict}, round.title), [round.text, ...round.story ?? []]
-          .map((line, index, lines) =>
-            press(line, () => this.tell(lines.slice(0, index + 1)), {'aria-current': line === this.sentence}))),
+          .map((line, index, lines) => press(placesInWords(line, this.run!.data),
+            () => this.tell(lines.slice(0, index + 1)), {'aria-current': line === this.sentence}))),
         marks.length > 0 && h('ul', {}, marks.slice(first, first + EVENTS_SHOWN).map((one, index) =>
           h('li', {key: first + index}, press([h('b', {}, momentText(one.time, 2)), one.text], step(one.time),
             {'aria-current': one.time === marks[mark]?.time}))))),

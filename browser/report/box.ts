@@ -82,7 +82,7 @@ export class Box {
       const x = left + (index % columns) * (width + gap);
       const y = this.height + Math.floor(index / columns) * (height + gap);
       const element = svg('rect', {x, y, width, height, rx: 2, 'data-address': instance.address},
-        svg('title', {}, instance.address));
+        svg('title', {}, nameWithin(this.component, instance.address)));
       rows.append(element);
       this.cells.push({instance, element, x, y, width, height});
     });

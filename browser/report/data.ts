@@ -44,7 +44,23 @@ export interface Move {
   copied: number;
 }
 
+export const REPLIES = ['not asked', 'no answer yet', 'answered'] as const;
+
+/** A recent request, when its coordinator replied. */
+export interface Quorum {
+  n: number;
+  r: number;
+  w: number;
+  write: boolean;
+  met: boolean;
+  /** Of its key on the ring, from 0 to 1. */
+  place: number;
+  /** The owners in their order, then the stand-ins of a sloppy quorum. A state is an index of REPLIES. */
+  copies: [name: Name, state: number, isOwner: boolean][];
+}
+
 export interface Inside {
+  quorum?: Quorum;
   shards?: Shard[];
   shardCount?: number;
   move?: Move;

@@ -25,7 +25,7 @@ interface Layout {
 }
 
 /** Text becomes hard to read below this scale, so a larger diagram scrolls. */
-const SCALE_MIN = 0.62;
+const SCALE_MIN = 0.8;
 
 const rateText = (rate: number) => withUnit(Number(rate.toPrecision(2)), '1/s');
 
@@ -142,7 +142,7 @@ export class Diagram {
   }
 
   private layOut(isAcross: boolean, regions: string[]): Layout {
-    const graph = new dagre.graphlib.Graph({compound: regions.length > 0});
+    const graph = new dagre.graphlib.Graph({multigraph: true, compound: regions.length > 0});
     graph.setGraph({rankdir: isAcross ? 'LR' : 'TB', nodesep: isAcross ? 26 : 14, edgesep: 14,
       ranksep: isAcross ? (this.foldedRegions.size > 0 ? 100 : 16) : 30, marginx: 4, marginy: 22});
     regions.forEach((_, index) => graph.setNode(`region ${index}`, {}));
@@ -152,13 +152,13 @@ export class Diagram {
       if (region >= 0) graph.setParent(`box ${index}`, `region ${region}`);
     });
     const calls = this.arrows.map(arrow => arrow.call);
-    const endsOf = (call: Call): [string, string] =>
-      (this.reversed.has(call) ? [`box ${call.to}`, `box ${call.from}`] : [`box ${call.from}`, `box ${call.to}`]);
-    calls.forEach(call => graph.setEdge(...endsOf(call),
+    const edgeOf = (call: Call) => (this.reversed.has(call) ? {v: `box ${call.to}`, w: `box ${call.from}`, name: 'back'}
+      : {v: `box ${call.from}`, w: `box ${call.to}`});
+    calls.forEach(call => graph.setEdge(edgeOf(call),
       {width: call.failed.length > 0 ? 72 : 48, height: call.failed.length > 0 ? 36 : 22, labelpos: 'c'}));
     dagre.layout(graph);
     const routeOf = (call: Call) => {
-      const route = graph.edge(...endsOf(call)) as Layout['calls'][number];
+      const route = graph.edge(edgeOf(call)) as Layout['calls'][number];
       return this.reversed.has(call) ? {...route, points: [...route.points].reverse()} : route;
     };
     const {width = 0, height = 0} = graph.graph();
@@ -187,7 +187,7 @@ export class Diagram {
   /** Requests flow from left to right if that fits, else downwards. */
   fit(width: number): void {
     const across = this.layoutOf(true);
-    const isAcross = width > 0.68 * across.width || this.layoutOf(false).width > 0.9 * across.width;
+    const isAcross = width > SCALE_MIN * across.width || this.layoutOf(false).width > 0.9 * across.width;
     const layout = this.layoutOf(isAcross);
     const scale = Math.max(SCALE_MIN, Math.min(isAcross ? 1.15 : 1, width / layout.width));
     this.picture.setAttribute('width', String(Math.floor(layout.width * scale)));

@@ -55,13 +55,13 @@ export function folded({components, calls}: ReplayData, regions: Set<string>): {
 }
 
 /**
- * The calls of folded regions that lead back towards the users, such as the deliveries of a queue. The layout reverses
- * them, so that regions with the same parts stand side by side.
+ * The calls that lead back to the users or to a folded region, such as the deliveries of a queue. The layout reverses
+ * them, so that it begins at the users, and regions with the same parts stand side by side.
  */
 export function callsBack(nodes: Node[], calls: Call[]): Set<Call> {
   const depths = nodes.map(node => (node.components.some(one => one.kind === 'clients') ? 0 : Infinity));
   for (let round = 0; round < nodes.length; ++round) {
     for (const {from, to} of calls) depths[to] = Math.min(depths[to], depths[from] + 1);
   }
-  return new Set(calls.filter(({from, to}) => nodes[to].isFolded && depths[from] > depths[to]));
+  return new Set(calls.filter(({from, to}) => (nodes[to].isFolded || depths[to] === 0) && depths[from] > depths[to]));
 }

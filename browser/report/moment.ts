@@ -54,10 +54,11 @@ export class Moment {
     this.frame = times[frame] < since && frame + 1 < times.length ? frame + 1 : frame;
   }
 
-  /** The events and decisions of the last instant that had some. */
+  /** The events and decisions of the last instant that had some, each sentence once. */
   get latestMarks(): Mark[] {
     const {marks} = this.data;
-    return this.mark < 0 ? [] : marks.filter(mark => mark.time === marks[this.mark].time);
+    const latest = this.mark < 0 ? [] : marks.filter(mark => mark.time === marks[this.mark].time);
+    return [...new Map(latest.map(mark => [mark.text, mark])).values()];
   }
 
   private indexIn<Value>(changes: Changes<Value>): number {

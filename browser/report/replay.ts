@@ -9,6 +9,7 @@ import {Panel} from './panel';
 import {Player} from './player';
 import {Strip} from './strip';
 import {moment as momentText} from './units';
+import {placesInWords} from './words';
 
 /** The moment and component that tell most about a run: its first fault, a long backlog, or its busiest part. */
 function openingOf({marks, components, duration, times, warmUp}: ReplayData): {time: number; view: Component} {
@@ -135,7 +136,7 @@ export class Replay {
     } else if (server && address && this.actions.length > 0) {
       const t = this.now;
       const owner = this.data.components.find(one => one.instances.some(each => each.address === address));
-      openMenu(server, `${address} at ${momentText(t, 2)}`, this.actions, ({id}) =>
+      openMenu(server, `${placesInWords(address, this.data)} at ${momentText(t, 2)}`, this.actions, ({id}) =>
         tellParent({napkin: 'action', id, address, component: (owner ?? this.view).name, t}));
       if (this.player.isPlaying) this.player.play(false);
     } else {

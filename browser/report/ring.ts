@@ -1,10 +1,17 @@
 // The ring of a component: the owners of sample keys, and the keys that change their owner.
-import type {Component, Ring} from './data';
+import {ROLES, type Component, type Quorum, type Ring} from './data';
 import {html, nthColour, svg, tinted} from './dom';
 import {isOut, nameWithin, type Moment} from './moment';
-import {wholePercent} from './units';
+import {copiesOf} from './quorum';
+import {listed, wholePercent} from './units';
 
 const OWNERS_MAX = 12;
+/** The share of the ring between the circles of two copies. */
+const COPY_STEP = 0.07;
+
+const shiftTo = (place: number) =>
+  `translate(${70 * Math.sin(2 * Math.PI * place)} ${-70 * Math.cos(2 * Math.PI * place)})`;
+const dotAt = (place: number) => svg('circle', {class: 'key', transform: shiftTo(place), r: 7});
 
 /** An arc for each run of keys with one owner. Keys with the owner -1 get none. */
 function arcs(owners: number[], radius: number, classOf: (owner: number) => string): SVGElement[] {
@@ -31,20 +38,47 @@ function changeOf(rings: Ring[], ring: Ring): [before: number[], after: number[]
   return [(earlier ?? ring).owners, ring.owners];
 }
 
-/** One key to follow: a key that moves, or else one whose owner is out of service, or else any. */
+/** The members of the shard at an address, each with its role. Nothing if the frame does not have this shard. */
+function membersOf(component: Component, moment: Moment, shard: string): string[] | undefined {
+  const [, votes, members] = moment.inside(component).shards
+    ?.find(([number]) => shard.endsWith(`.shard[${number}]`)) ?? [];
+  return members?.map(([name, role]) => {
+    const address = component.names[name];
+    const condition = moment.conditionAt(component, address);
+    const word = votes ? ROLES[role] : ROLES[role] === 'leader' ? 'primary' : 'replica';
+    return `${nameWithin(component, address).replace(/^shard \d+ /, '')} (${isOut(condition) ? condition : word})`;
+  });
+}
+
+/** The key of a request, followed by a circle for each of its copies. */
+function requestOf(component: Component, moment: Moment, quorum: Quorum) {
+  const copies = copiesOf(component, moment, quorum);
+  const [owners, others] = [true, false].map(isOwner => copies.filter(one => one.isOwner === isOwner)
+    .map(({name, condition}) => (isOut(condition) ? `${name} (${condition})` : name)));
+  const circles = copies.slice(0, OWNERS_MAX).map(({name, tone, isOwner}, index) => svg('g',
+    {class: `copy ${tone}${isOwner ? '' : ' stand-in'}`, transform: shiftTo(quorum.place + (index + 0.85) * COPY_STEP)},
+    svg('circle', {r: 13}), svg('text', {y: 5}, name.match(/\d+$/)?.[0] ?? '')));
+  return {owner: -1, marks: [dotAt(quorum.place), ...circles],
+    text: `The key at the dot belongs to ${listed(owners)}. ${others.length > 0 ? `${listed(others)} stood in. ` : ''}`
+      + 'The circles show their order, not their exact places.'};
+}
+
+/** One key to follow: a key that moves, or else one whose owner is out of service or has known members. */
 function exampleOf(component: Component, moment: Moment, ring: Ring, [before, after]: number[][]) {
   const conditionOf = (owner: number) => moment.conditionAt(component, ring.names[owner]);
   const nameOf = (owner: number) => nameWithin(component, ring.names[owner] ?? '');
   const out = ring.names.map((_, owner) => isOut(conditionOf(owner)));
-  const key = [after.findIndex((one, index) => one !== before[index]), ring.owners.findIndex(one => out[one])]
+  const first = moment.inside(component).shards?.[0]?.[0];
+  const key = [after.findIndex((one, index) => one !== before[index]), ring.owners.findIndex(one => out[one]),
+    ring.owners.findIndex(one => ring.names[one]?.endsWith(`.shard[${first}]`))]
     .find(index => index >= 0) ?? ring.owners.length >> 3;
   const owner = ring.owners[key];
-  const angle = 2 * Math.PI * (key + 0.5) / ring.owners.length;
+  const members = membersOf(component, moment, ring.names[owner] ?? '');
   const move = before[key] === after[key] ? ''
     : ring.next.length > 0 ? ` It is moving to ${nameOf(after[key])}.` : ` It came from ${nameOf(before[key])}.`;
-  return {owner, dot: svg('circle', {class: 'key', cx: 70 * Math.sin(angle), cy: -70 * Math.cos(angle), r: 7}),
+  return {owner, marks: [dotAt((key + 0.5) / ring.owners.length)],
     text: `The key at the dot belongs to ${nameOf(owner)}${out[owner] ? `, which is ${conditionOf(owner)}` : ''}.` +
-      `${move} The wide arcs have the same owner.`};
+      `${move}${members ? ` Its copies are on ${listed(members)}.` : ''} The wide arcs have the same owner.`};
 }
 
 export function ringView(component: Component, moment: Moment): HTMLElement | null {
@@ -64,9 +98,10 @@ export function ringView(component: Component, moment: Moment): HTMLElement | nu
       html('b', {}, was === is ? is : `${was} → ${is}`),
       isOut(conditions[owner]) && html('span', {class: 'bad'}, conditions[owner]));
   });
-  const example = exampleOf(component, moment, ring, [before, after]);
+  const {quorum} = moment.inside(component);
+  const example = quorum ? requestOf(component, moment, quorum) : exampleOf(component, moment, ring, [before, after]);
   const middle = movedShare > 0 ? [wholePercent(movedShare), isMoving ? 'are moving' : 'have moved']
-    : [String(owners.length), owners.length === 1 ? 'owner' : 'owners'];
+    : [String(owners.length), `${quorum ? 'node' : 'owner'}${owners.length === 1 ? '' : 's'}`];
   return html('div', {class: 'view half'},
     html('h4', {}, 'Owners of the keys', html('small', {},
       `${ring.owners.length} sample keys around the ring; shares are approximate.` +
@@ -76,7 +111,7 @@ export function ringView(component: Component, moment: Moment): HTMLElement | nu
       svg('svg', {viewBox: '-100 -100 200 200', width: 200, height: 200, role: 'img', 'aria-label': middle.join(' ')},
         ...arcs(ring.owners, 70, owner =>
           `owned${owner === example.owner ? '' : ' other'}${isOut(conditions[owner]) ? ' out' : ''}`),
-        ...arcs(moved, 92, () => 'moved'), example.dot,
+        ...arcs(moved, 92, () => 'moved'), ...example.marks,
         svg('text', {y: 2, class: 'big'}, middle[0]), svg('text', {y: 22}, middle[1])),
       html('ul', {}, ...keys, owners.length > OWNERS_MAX && html('li', {}, `and ${owners.length - OWNERS_MAX} more`))));
 }

@@ -51,5 +51,8 @@ export function withUnit(value: number, unit: string, isBare = false): string {
 /** "3 rows", "1 row". */
 export const counted = (count: number, noun: string) => `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 
+/** "a, b and c". */
+export const listed = (names: string[]) => new Intl.ListFormat('en-GB').format(names);
+
 export const shortened = (text: string, length: number) =>
   [...text].length > length ? `${[...text].slice(0, length - 1).join('')}…` : text;
