@@ -78,16 +78,17 @@ export function removeLink(draft: Draft, {path}: Link): void {
   draft.remove(['call', 'publish'].includes(String(path.at(-1))) ? path.slice(0, -1) : path);
 }
 
-function removeKeys(draft: Draft, part: Part): void {
+/** The last held part takes the key `holds` with it. */
+function extentOf(part: Part): Path {
   const isLastHeld = part.holder && Object.keys(keysIn(part.holder.keys.holds)).length === 1;
-  draft.remove(isLastHeld ? part.path.slice(0, -1) : part.path);
+  return isLastHeld ? part.path.slice(0, -1) : part.path;
 }
 
 /** Also removes the arrows that lead to the part. */
 export function removePart(draft: Draft, design: Design, part: Part): void {
   const arrows = design.links.filter(link => link.to === part && !isWithin(link.path, part.path));
   arrows.reverse().forEach(link => removeLink(draft, link));
-  removeKeys(draft, part);
+  draft.remove(extentOf(part));
 }
 
 function checkName(name: string, taken: string[]): void {
@@ -128,8 +129,7 @@ export function renameFlow(draft: Draft, design: Design, flow: Flow, name: strin
 export function movePart(draft: Draft, part: Part, holder?: Part): void {
   const path = [...holder ? [...holder.path, 'holds'] : part.holder!.path.slice(0, -1), part.name];
   if (draft.get(path)) throw new Refusal(`The name ${part.name} is taken there.`);
-  draft.set(path, part.keys);
-  removeKeys(draft, part);
+  draft.move(part.path, path, extentOf(part));
 }
 
 /** Drops the product, and the keys that the new kind does not have. */

@@ -32,8 +32,9 @@ export function Field({label, value, write, placeholder, onLeave}:
     'onKeyDown': (event: KeyboardEvent) => event.key === 'Enter' && commit()});
 }
 
-/** One of some words, or a text of the user. */
-export function Word({label, value, write, words}: Entry & {words: string[]}): ComponentChild {
+/** One of some words, or a text of the user. `names` has other labels for some words. */
+export function Word({label, value, write, words, names}:
+  Entry & {words: string[], names?: Map<string, string>}): ComponentChild {
   const [isTyping, setTyping] = useState(false);
   if (isTyping) return h(Field, {label, value, write, onLeave: () => setTyping(false)});
   const all = words.includes(value) ? [...new Set(words)] : [value, ...new Set(words)];
@@ -43,7 +44,8 @@ export function Word({label, value, write, words}: Entry & {words: string[]}): C
     else write(word);
   };
   return h('select', {'aria-label': label, value, onChange},
-    all.map(word => h('option', {value: word}, word || 'default')), h('option', {value: '…'}, 'another …'));
+    all.map(word => h('option', {value: word}, names?.get(word) ?? (word || 'default'))),
+    h('option', {value: '…'}, 'another …'));
 }
 
 /** A list of actions under their headings. */

@@ -107,6 +107,18 @@ export class Design {
     return this.links.filter(link => isWithin(link.path, flow.path));
   }
 
+  /**
+   * What the question calls the key, the value and the user of an operation: "The key is a long URL" gives "the long
+   * URL". Empty if a step or a consumer calls the operation, because it may send something else.
+   */
+  termsOf({name, part}: Flow): Map<string, string> {
+    const isInner = this.links.some(({to, operation, path}) =>
+      to === part && operation === name && ['call', 'publish'].includes(String(path.at(-1))));
+    const about = isInner ? '' : textIn(valueAt(this.question, ['operations', name, 'about']));
+    return new Map([...about.matchAll(/\b(key|value|user) is (?:an?|the|its) ([\w -]{1,30}?)(?=[,.;]| \(| and |$)/g)]
+      .map(([, word, term]) => [word, `the ${term}`]));
+  }
+
   /** The links that lead to an operation, its own, and all that they cause. */
   routeOf(flow: Flow): Set<Link> {
     const flowOf = (link: Link) => this.flows.find(one => isWithin(link.path, one.path));

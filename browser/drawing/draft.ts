@@ -1,5 +1,5 @@
 // Changes single values in the text of a scenario. All other letters stay, and with them comments, order and layout.
-import {isCollection, isMap, isPair, isScalar, isSeq, parseDocument} from 'yaml';
+import {Lexer, isCollection, isMap, isPair, isScalar, isSeq, parseDocument} from 'yaml';
 import type {Node, Pair, YAMLMap, YAMLSeq} from 'yaml';
 import {appended, endOf, endOfLine, endOfPair, pairOf} from '../workplace/edits.ts';
 import type {Edit} from '../workplace/edits.ts';
@@ -14,6 +14,7 @@ export class Refusal extends Error {}
 
 const startOf = (item: unknown) => ((isPair(item) ? item.key : item) as Node).range![0];
 const endOfItem = (item: unknown) => isPair(item) ? endOfPair(item) : endOf(item);
+const indented = (lines: string, indent: string) => lines.replace(/^(?=.)/gm, indent);
 
 /** A copy with another value at `path`, or without it. */
 function changed(whole: unknown, [step, ...rest]: Path, value?: Value): Value | undefined {
@@ -95,6 +96,33 @@ export class Draft {
     if (typeof step === 'string' && this.get(path) != null) this.set(path, null);
   }
 
+  /**
+   * Moves a key into another map, with the comments in and directly above its lines. Between blocks, the lines stay as
+   * they are. Otherwise the comments come before the new place. `extent` is `path`, or a key that has nothing else.
+   */
+  move(path: Path, target: Path, extent = path): void {
+    const parent = this.nodeAt(path.slice(0, -1));
+    const source = isMap(parent) && !parent.flow ? path : extent;
+    const {above, from, to} = this.rangeOf(source);
+    const lines = this.text.slice(above, to);
+    const own = valueAt(valueOf(lines), path.slice(-1)) as Value | undefined;
+    const whole = valueAt(resolved(this.file, {...this.files, [this.file]: this.text}), path) as Value | undefined;
+    this.apply({from: above, to: from, insert: ''});
+    const {node, depth} = this.nearest(target);
+    if (isMap(node) && !node.flow && own && whole && written(own) === written(whole)) {
+      const bare = lines.replace(new RegExp(`^ {0,${lines.search(/\S/)}}`, 'gm'), '');
+      const nested = target.slice(depth, -1)
+        .reduceRight<string>((inner, key) => `${written(String(key))}:\n${indented(inner, '  ')}`, bare);
+      this.apply(appended(this.text, node, indented(nested, this.indentAt(startOf(node))).trimStart()));
+    } else {
+      this.set(target, this.get(path)!);
+      const start = this.lineStart(this.positionOf(target));
+      const comments = [...new Lexer().lex(lines)].filter(token => /^#.*$/.test(token)).map(one => `${one}\n`);
+      this.apply({from: start, insert: indented(comments.join(''), this.text.slice(start).match(/^ */)![0])});
+    }
+    this.remove(extent);
+  }
+
   /** Exchanges an item of a list with the next one. The comments in their lines move with them. */
   swap(path: Path, index: number): void {
     if (!isSeq(this.nodeAt(path))) this.set(path, this.get(path)!);
@@ -171,6 +199,19 @@ export class Draft {
       : this.text.slice(endOfItem(before), startOf(item));
     this.apply({from: next ? startOf(item) : endOfItem(before), to: next ? startOf(next) : endOfItem(item),
       insert: gap.includes('#') ? gap.replace(/^\s*,/, '') : ''});
+  }
+
+  /** A key with its value; empty if the text lacks it. In a block, the comments before it begin at `above`. */
+  private rangeOf(path: Path): {above: number, from: number, to: number} {
+    const parent = this.nodeAt(path.slice(0, -1));
+    const pair = isMap(parent) && pairOf(parent, String(path.at(-1)));
+    if (!isMap(parent) || !pair) return {above: 0, from: 0, to: 0};
+    if (parent.flow) return {above: startOf(pair), from: startOf(pair), to: endOfPair(pair)};
+    const {from, to} = this.linesOf(parent, parent.items.indexOf(pair));
+    const comment = `${this.indentAt(startOf(pair))}#`;
+    let above = from;
+    while (above > 0 && this.text.startsWith(comment, this.lineStart(above - 1))) above = this.lineStart(above - 1);
+    return {above, from, to};
   }
 
   /** The whole lines of an item in a block, without the last line break. */

@@ -80,9 +80,10 @@ function boxView(board: Board, box: Box): ComponentChild {
 }
 
 /** The operation, and the name of its reply. */
-function labelOf(design: Design, {operation, path}: Link): string[] {
+function labelOf({design, flow}: Board, {operation, path}: Link): string[] {
   const {as, value} = keysIn(valueAt(design.data, path.slice(0, -1)));
-  return [wordsOf(operation), as ? `→ ${textIn(as)}` : textIn(value)];
+  const sent = design.termsOf(flow!).get(textIn(value))?.replace('the ', '') ?? textIn(value);
+  return [wordsOf(operation), as ? `→ ${textIn(as)}` : sent];
 }
 
 function arrowViews(board: Board, arrow: Arrow, calls: Link[], route?: Set<Link>) {
@@ -96,7 +97,7 @@ function arrowViews(board: Board, arrow: Arrow, calls: Link[], route?: Set<Link>
   const rate = (value: number) => withUnit(Number(value.toPrecision(2)), '1/s');
   const operations = [...new Set((steps.length > 0 ? steps : taken).map(link => wordsOf(link.operation)))];
   const [above, below] = rates ? [rate(rates.sent), isFailing ? `${rate(rates.failed)} fail` : '']
-    : steps.length === 1 ? labelOf(board.design, steps[0])
+    : steps.length === 1 ? labelOf(board, steps[0])
       : [operations.length === 1 || steps.length > 0 ? operations.join(', ') : '', ''];
   const gap = steps.length > 0 ? 15 : 7;
   const words = (y: number, text: string) => text && h('text', {y, 'text-anchor': 'middle'}, shortened(text, 12));

@@ -33,12 +33,12 @@ export function namesIn(flow: Flow): string[] {
 function controlOf(board: Board, flow: Flow, value: Value, path: Path): ComponentChild {
   const key = String(path.findLast(step => typeof step === 'string'));
   const entry = {label: wordsOf(key), value: shown(value), write: (text: string) => board.write(path, typed(text))};
-  const names = [...namesIn(flow), 'key', 'value', 'user'];
+  const variables = {words: [...namesIn(flow), 'key', 'value', 'user'], names: board.design.termsOf(flow)};
   if (['call', 'publish'].includes(key)) return h(Word, {...entry, words: board.addressesFor(flow.part)});
   if (NAMING_KEYS.includes(key) && Array.isArray(value)) {
     return value.map((item, index) => [index > 0 && ' and ', controlOf(board, flow, item, [...path, index])]);
   }
-  if (NAMING_KEYS.includes(key)) return h(Word, {...entry, words: names});
+  if (NAMING_KEYS.includes(key)) return h(Word, {...entry, ...variables});
   const inner = isKeys(value) ? Object.entries(value) : [];
   if (inner.length === 1 && typeof inner[0][1] === 'string' && key !== 'set') {
     const [[name, text]] = inner;
@@ -50,14 +50,17 @@ function controlOf(board: Board, flow: Flow, value: Value, path: Path): Componen
   if (terms) {
     const term = (index: number, label: string) =>
       ({label, value: terms[index], write: (text: string) => entry.write(terms.with(index, text).join(' '))});
-    return [h(Word, {...term(0, 'subject'), words: names}), ' ',
+    return [h(Word, {...term(0, 'subject'), ...variables}), ' ',
       h(Word, {...term(1, 'comparison'), words: ['<', '<=', '==', '!=', '>=', '>']}), ' ', h(Field, term(2, 'limit'))];
   }
   const words = board.language?.choices(board.design.data, path).map(({name}) => name) ?? [];
   return words.length > 0 ? h(Word, {...entry, words}) : h(Field, entry);
 }
 
-export function sentenceOf(board: Board, flow: Flow, step: Keys, path: Path): ComponentChild {
+export function sentenceOf(board: Board, flow: Flow, given: Keys, path: Path): ComponentChild {
+  // A call passes the key on, unless it names another one.
+  const passesKey = (given.call ?? given.publish) && !given.keys && board.design.termsOf(flow).has('key');
+  const step: Keys = passesKey ? {key: 'key', ...given} : given;
   const keys = [...new Set([...PHRASES.keys(), ...Object.keys(step)])]
     .filter(key => step[key] != null && !BLOCKS.includes(key));
   const hasVerb = keys.some(key => /^[A-Z]|^while/.test(PHRASES.get(key) ?? ''));

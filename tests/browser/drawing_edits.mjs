@@ -54,6 +54,53 @@ test('calls, objectives and faults follow a new name', () => {
     text('rows'));
 });
 
+test('an operation has the names that its question gives to the key, the value and the user', () => {
+  const termsIn = question => {
+    const design = new page.Design(`questions/${question}/real.yaml`, SHIPPED);
+    return Object.fromEntries(design.flows.map(flow => [flow.name, Object.fromEntries(design.termsOf(flow))]));
+  };
+  assert.deepEqual(termsIn('shortener'), {create: {key: 'the long URL'}, open: {key: 'the code'}});
+  assert.deepEqual(termsIn('chat').send, {key: 'the group', value: 'the message'});
+  assert.deepEqual(termsIn('flash_sale').buy, {key: 'the new order', user: 'the article', value: 'the address'});
+});
+
+function moved(text, id, holder, files) {
+  return edited(text, (draft, design) => page.movePart(draft, design.part(id), design.part(holder)), files);
+}
+
+test('a box keeps its comments when it moves into a service, and out again', () => {
+  const box = '  # why\n  near:  # what\n    kind: cache\n    # short\n    ttl: 1s  # one\n';
+  const web = 'components:\n  web:\n    kind: service  # own\n';
+  const held = `${web}    holds:\n${box.replace(/^ /gm, '     ')}`;
+  assert.equal(moved(web + box, 'near', 'web'), held);
+  assert.equal(moved(held, 'web.near'), web + box);
+  assert.equal(moved(`components:\n${box}  web: {kind: service}\n`, 'near', 'web'), 'components:\n'
+    + '  # why\n  # what\n  # short\n  # one\n  web: {kind: service, holds: {near: {kind: cache, ttl: 1s}}}\n');
+  assert.equal(moved(`${web}    holds: {near: {kind: "a # b"}}  # why\n`, 'web.near'),
+    `${web}  # why\n  near: {kind: "a # b"}\n`);
+  assert.equal(moved(`extends: b.yaml\n${web}  near: {ttl: 1s}  # why\n`, 'near', 'web',
+    {'b.yaml': 'components: {near: {kind: cache}}'}),
+  `extends: b.yaml\n${web}    # why\n    holds: {near: {kind: cache, ttl: 1s}}\n  near: null\n`);
+});
+
+test('each shipped cache moves into a service with its keys and all comments', () => {
+  let count = 0;
+  for (const [file, text] of Object.entries(SHIPPED)) {
+    const {parts} = new page.Design(file, SHIPPED);
+    for (const part of parts.filter(one => one.kind === 'cache' && !one.holder && !text.includes(`${one.name}: &`))) {
+      const holder = parts.find(one => one.kind === 'service' && one.path.length > 0 && one.group === part.group);
+      if (!holder) continue;
+      const draft = new page.Draft(text, file, SHIPPED);
+      page.movePart(draft, part, holder);
+      assert.deepEqual(draft.get([...holder.path, 'holds', part.name]), part.keys, file);
+      assert.equal(draft.get(part.path) ?? null, null, file);
+      assert.deepEqual(draft.text.match(/#.*/g)?.sort(), text.match(/#.*/g)?.sort(), file);
+      ++count;
+    }
+  }
+  assert.ok(count > 20, String(count));
+});
+
 test('in each shipped scenario, each box has a kind and each arrow a target', () => {
   // Questions and tiers call parts that only their users have.
   for (const file of Object.keys(SHIPPED).filter(name => !/^questions\/\w+\.yaml|^whole\/tiers/.test(name))) {
