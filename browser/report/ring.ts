@@ -51,16 +51,17 @@ function membersOf(component: Component, moment: Moment, shard: string): string[
 }
 
 /** The key of a request, followed by a circle for each of its copies. */
-function requestOf(component: Component, moment: Moment, quorum: Quorum) {
+function requestOf(component: Component, moment: Moment, ring: Ring, quorum: Quorum) {
   const copies = copiesOf(component, moment, quorum);
   const [owners, others] = [true, false].map(isOwner => copies.filter(one => one.isOwner === isOwner)
     .map(({name, condition}) => (isOut(condition) ? `${name} (${condition})` : name)));
-  const circles = copies.slice(0, OWNERS_MAX).map(({name, tone, isOwner}, index) => svg('g',
+  const circles = copies.slice(0, OWNERS_MAX).map(({address, name, tone, isOwner}, index) => tinted(svg('g',
     {class: `copy ${tone}${isOwner ? '' : ' stand-in'}`, transform: shiftTo(quorum.place + (index + 0.85) * COPY_STEP)},
-    svg('circle', {r: 13}), svg('text', {y: 5}, name.match(/\d+$/)?.[0] ?? '')));
+    svg('circle', {r: 13}), svg('text', {y: 5}, name.match(/\d+$/)?.[0] ?? '')),
+  nthColour(Math.max(0, ring.names.indexOf(address)))));
   return {owner: -1, marks: [dotAt(quorum.place), ...circles],
     text: `The key at the dot belongs to ${listed(owners)}. ${others.length > 0 ? `${listed(others)} stood in. ` : ''}`
-      + 'The circles show their order, not their exact places.'};
+      + 'The circles show their order, not their exact places. A filled one has answered.'};
 }
 
 /** One key to follow: a key that moves, or else one whose owner is out of service or has known members. */
@@ -99,7 +100,8 @@ export function ringView(component: Component, moment: Moment): HTMLElement | nu
       isOut(conditions[owner]) && html('span', {class: 'bad'}, conditions[owner]));
   });
   const {quorum} = moment.inside(component);
-  const example = quorum ? requestOf(component, moment, quorum) : exampleOf(component, moment, ring, [before, after]);
+  const example = quorum ? requestOf(component, moment, ring, quorum)
+    : exampleOf(component, moment, ring, [before, after]);
   const middle = movedShare > 0 ? [wholePercent(movedShare), isMoving ? 'are moving' : 'have moved']
     : [String(owners.length), `${quorum ? 'node' : 'owner'}${owners.length === 1 ? '' : 's'}`];
   return html('div', {class: 'view half'},
