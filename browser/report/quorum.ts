@@ -23,11 +23,11 @@ export function quorumView(component: Component, moment: Moment): HTMLElement | 
     html('li', {}, html('b', {}, `${letter} = ${value}`), words);
   return html('div', {class: 'view half quorum'},
     html('h4', {}, 'Quorum', html('small', {}, 'A recent request, at the moment of its reply.')),
+    html('ul', {class: 'numbers'}, number('N', n, `${n === 1 ? 'copy' : 'copies'} of a key`),
+      number('R', r, 'must answer a read'), number('W', w, 'must confirm a write')),
     html('p', {}, `This ${write ? 'write' : 'read'} needed ${counted(write ? w : r, 'answer')}. `,
       `${listed(answered) || 'No node'} answered. `,
       html('b', {class: met ? '' : 'bad'}, `The quorum was ${met ? 'met' : 'missed'}.`)),
-    html('ul', {class: 'numbers'}, number('N', n, `${n === 1 ? 'copy' : 'copies'} of a key`),
-      number('R', r, 'must answer a read'), number('W', w, 'must confirm a write')),
     html('ul', {class: 'copies'}, ...copies.map(({address, name, isOwner, reply, tone, condition}) =>
       html('li', {class: tone, 'data-address': address}, html('b', {}, name),
         html('small', {}, `${isOwner ? 'owner' : 'stand-in'}${isOut(condition) ? `, now ${condition}` : ''}`),

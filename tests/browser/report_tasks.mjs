@@ -48,6 +48,18 @@ test('the whole system has a box for each region, which unfolds and folds again'
   assert.equal(await page.locator('.box.folded').count(), 6);
 });
 
+test('the key of a sharded store has the members of its shard', async () => {
+  await follow('t=23&view=sql.inboxes');
+  assert.match(await text('.example'), /belongs to shard 1\. Its copies are on node 0 \(down\), .*\(primary\)/);
+});
+
+test('a diagram begins at the users although they get deliveries, and its text is readable', async () => {
+  await open('chat_scale');
+  const leftOf = async name => (await page.locator(`[data-view=${name}]`).boundingBox()).x;
+  assert.ok(await leftOf('talkers') < await leftOf('phones') && await leftOf('phones') < await leftOf('chat'));
+  assert.ok(await page.$eval('.diagram svg', one => one.getScreenCTM().a) > 0.85);
+});
+
 test('the promotion of first/failover is found with the keyboard', async () => {
   const {decisions} = JSON.parse(readFileSync(join(folder, 'failover/result.json')));
   const promoted = decisions.find(decision => decision.type === 'promoted').time_ns / 1e9;
@@ -113,6 +125,9 @@ test('each kind has its shape, and the end of a fault is told in words', async (
     ['people', 'hexagon', 'stack', 'cylinder']);
   await open('failover');
   assert.match(await text('.strip title'), /25s: rows (primary|node 0) came back/);
+  await open('slice');
+  assert.match(await text('.strip title'), /shard 1 primary and west lost contact/);
+  assert.doesNotMatch(await text('.strip title, .marks, .cell title'), /\[\d|The end of|s: (set|do|partition) /);
 });
 
 test('the inside views show an election, a ring, moving rows and a rebalance', async () => {
@@ -123,7 +138,6 @@ test('the inside views show an election, a ring, moving rows and a rebalance', a
   assert.match(await text('[data-view=votes] .place'), /zone 0.*zone 1.*zone 2/);
   await follow('t=3.5&view=carts');
   assert.match(await text('.ring li'), /carts 1\d+%cut off/);
-  assert.match(await text('.example'), /belongs to carts 1, which is cut off/);
   await follow('t=1.5&view=rows');
   assert.match(await text('.example'), /belongs to shard [0-2]\. It is moving to shard 3/);
   assert.equal(await text('.stages [aria-current]'), 'copy rows');
@@ -134,6 +148,23 @@ test('the inside views show an election, a ring, moving rows and a rebalance', a
   assert.match(await text('.rate'), /(^| )100\/s/);
   await follow('t=9.5');
   assert.equal(await text('.reader'), Array(4).fill('packers 1').join(' | '));
+});
+
+test('a key has all its owners on the ring, and the quorum shows who answered', async () => {
+  const examples = [];
+  for (const time of [3.2, 3.35, 3.5, 3.65, 3.8]) {
+    await follow(`t=${time}&view=carts`);
+    examples.push(await text('.example'));
+    const owners = examples.at(-1).match(/(?<=carts )\d/g);
+    assert.equal(new Set(owners).size, 3);
+    assert.equal(await text('.ring .copy'), owners.join(' | '));
+    assert.equal(await text('.quorum .numbers b'), 'N = 3 | R = 2 | W = 2');
+    // Two of three owners are always within reach, unless the isolated node coordinates.
+    assert.match(await text('.quorum p'),
+      /^This read needed 2 answers\. (carts [023] and carts [023] answered.* met|(carts 1|No node) .* missed)\.$/);
+  }
+  assert.match(examples.join(), /belongs to [^.]*carts 1 \(cut off\)/);
+  assert.deepEqual(await accessibilityFaults(page), []);
 });
 
 test('a phone or a tablet needs no horizontal scrolling', async () => {
