@@ -25,7 +25,7 @@ const EVENTS: [line: RegExp, beginning: string, end?: string][] = [
 ];
 
 /** "workers_2" is "workers of consumer 2". */
-const resourceInWords = (name: string) => (name.startsWith('limit_') ? `calls to ${name.slice('limit_'.length)}`
+export const resourceInWords = (name: string) => (name.startsWith('limit_') ? `calls to ${name.slice('limit_'.length)}`
   : name.replace(/^(workers|partition|batch_time)_(\d+)$/, '$1 of consumer $2').replace(/[_.]/g, ' '));
 
 /** Each address in a text, such as "rows.shard[4].node[0]", becomes "rows shard 4 node 0". */

@@ -18,7 +18,7 @@ for (const name of names) {
   await open(name, {slice: '#t=48', shop: '#t=16&view=rows'}[name]);
   const path = join(folder, `${name}.png`);
   const y = isWhole ? await page.$eval('.strip', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
-  const height = Math.min(1500, isWhole ? await bottomOf('.diagram') - y : await bottomOf('.inside') + 16);
+  const height = Math.max(await bottomOf('.diagram') - y, isWhole ? 0 : Math.min(1500, await bottomOf('.inside') + 16));
   await page.screenshot({path, fullPage: true, clip: {x: 40, y, width: 1200, height}});
   execFileSync('cwebp', ['-quiet', '-q', '75', path, '-o', join(output, `${name}.webp`)]);
 }
