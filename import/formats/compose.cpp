@@ -1,5 +1,7 @@
 // The services of Compose files.
 #include <algorithm>
+#include <fstream>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -28,6 +30,53 @@ int size_of_cpuset(std::string_view set) {
     count += *last - *first + 1;
   }
   return count;
+}
+
+/// The variables of the file `.env` beside a Compose file.
+std::map<std::string, std::string> variables_beside(const Node& node) {
+  constexpr std::uintmax_t kBytesMax = 1 << 20;
+  const std::filesystem::path path =
+      std::filesystem::path(node.mark().file()).parent_path() / ".env";
+  std::map<std::string, std::string> variables;
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error) ||
+      std::filesystem::file_size(path, error) > kBytesMax) {
+    return variables;
+  }
+  std::ifstream file(path);
+  for (std::string line; std::getline(file, line);) {
+    std::erase_if(line,
+                  [](char letter) { return letter == '"' || letter == '\'' || letter == '\r'; });
+    std::string_view rest = line;
+    const std::string name(trimmed(take_until(rest, "=")));
+    variables[name] = trimmed(take_until(rest, "#"));
+  }
+  return variables;
+}
+
+/// Replaces `${NAME}` and `${NAME:-default}`, up to the first one without a value.
+std::string with_variables(const Node& node) {
+  constexpr int kVariablesMax = 20;
+  std::string text = node.text();
+  if (text.find("${") == text.npos) {
+    return text;
+  }
+  std::map<std::string, std::string> variables = variables_beside(node);
+  for (int count = 0; count < kVariablesMax; ++count) {
+    const std::size_t end = text.find('}');
+    const std::size_t begin = text.rfind("${", end);
+    if (end == text.npos || begin == text.npos) {
+      break;
+    }
+    const std::string inner = text.substr(begin + 2, end - begin - 2);
+    const std::string& value = variables[inner.substr(0, inner.find_first_of(":-?"))];
+    const std::size_t sign = inner.find_first_of("-?+");
+    if (value.empty() && (sign == inner.npos || inner[sign] != '-')) {
+      break;
+    }
+    text.replace(begin, end + 1 - begin, value.empty() ? inner.substr(sign + 1) : value);
+  }
+  return text;
 }
 
 void count_reference(const Node& place, int& followed) {
@@ -157,7 +206,16 @@ void ManifestReader::read_settings(const Node& service,
       deployed.replicas.reset();
     }
   }
-  deployed.image = service.at("image") ? service.at("image").text() : deployed.image;
+  if (const Node image = service.at("image")) {
+    deployed.image = with_variables(image);
+    const std::string name = deployed.image.substr(deployed.image.rfind('/') + 1);
+    if (name.starts_with('$')) {
+      note(
+          image,
+          "the image of " + deployed.name +
+              " is a variable, so its product is unknown; use the output of docker compose config");
+    }
+  }
   if (const Node replicas =
           either(service.at("scale"), at_path(service, "deploy.replicas"), Unit::kWhole)) {
     note_override(replicas, deployed.replicas_at, deployed);

@@ -93,21 +93,44 @@ std::size_t component_of(const Deployed& deployed,
                                   requests.components.begin());
 }
 
-/// The files of the facts. A patch of Kustomize looks like a whole manifest, so none is read.
-std::vector<std::filesystem::path> fact_files(const std::vector<std::string>& paths) {
-  std::vector<std::filesystem::path> files = files_of(paths, kFactExtensions);
-  // Overlays come after their base.
-  const auto last = std::find_if(files.rbegin(), files.rend(), [](const auto& file) {
-    return lower_case(file.stem().string()) == "kustomization";
-  });
-  if (last != files.rend()) {
-    const std::string folder = last->parent_path().string();
-    refuse_at({*last},
-              "these manifests of Kustomize are not rendered",
-              "pass the output of: kubectl kustomize " + shell_word(folder.empty() ? "." : folder));
+/// The files of the facts, and the folders of Kustomize among them.
+struct FactFiles {
+  explicit FactFiles(const std::vector<std::string>& paths) {
+    for (const std::filesystem::path& file : files_of(paths, kFactExtensions)) {
+      (lower_case(file.stem().string()) == "kustomization" ? kustomizations : files)
+          .push_back(file);
+    }
   }
-  return files;
-}
+
+  /// Empty without Kustomize. Overlays come after their base.
+  [[nodiscard]] std::string advice() const {
+    if (kustomizations.empty()) {
+      return "";
+    }
+    const std::string folder = kustomizations.back().parent_path().string();
+    return "pass the output of: kubectl kustomize " + shell_word(folder.empty() ? "." : folder);
+  }
+
+  /// A patch looks like a whole manifest, so no size of an unrendered one is known.
+  [[nodiscard]] std::vector<Deployed> deployed(const std::vector<Node>& documents,
+                                               std::vector<std::string>& notes) const {
+    std::vector<Deployed> all = read_manifests(documents, notes);
+    if (!kustomizations.empty()) {
+      notes.push_back(
+          "The manifests of Kustomize are not rendered, so their replicas and limits are left "
+          "open; " +
+          advice());
+      for (Deployed& one : all) {
+        one.replicas.reset();
+        one.cores.reset();
+      }
+    }
+    return all;
+  }
+
+  std::vector<std::filesystem::path> files;
+  std::vector<std::filesystem::path> kustomizations;
+};
 
 /// Removes the programs that do not run.
 std::vector<Deployed> running(std::vector<Deployed> all, std::vector<std::string>& notes) {
@@ -123,8 +146,7 @@ std::vector<Deployed> running(std::vector<Deployed> all, std::vector<std::string
   return all;
 }
 
-void add_manifests(const std::vector<Node>& documents, const Requests& requests, Facts& facts) {
-  const std::vector<Deployed> all = running(read_manifests(documents, facts.notes), facts.notes);
+void add_manifests(const std::vector<Deployed>& all, const Requests& requests, Facts& facts) {
   std::vector<std::string> untraced;
   for (const Deployed& deployed : all) {
     const std::size_t index = component_of(deployed, all, requests);
@@ -204,7 +226,8 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
   std::vector<std::filesystem::path> answers;
   std::vector<Node> manifests;
   std::vector<Node> files;
-  for (const std::filesystem::path& file : fact_files(paths)) {
+  const FactFiles given(paths);
+  for (const std::filesystem::path& file : given.files) {
     if (is_prometheus_answer(file)) {
       answers.push_back(file);
       continue;
@@ -215,7 +238,7 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
   }
   Facts facts;
   add_conclusions(requests, facts);
-  add_manifests(manifests, requests, facts);
+  add_manifests(running(given.deployed(manifests, facts.notes), facts.notes), requests, facts);
   add_metrics(answers, requests, facts);
   for (const Node& document : files) {
     read_facts_file(document, requests, facts);
@@ -226,7 +249,8 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
 std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
                                     std::vector<std::string>& notes) {
   std::vector<Node> manifests;
-  for (const std::filesystem::path& file : fact_files(paths)) {
+  const FactFiles given(paths);
+  for (const std::filesystem::path& file : given.files) {
     for (const Node& document : read_yaml_documents(file)) {
       if (!is_manifest(document)) {
         refuse_at({file, document.mark().line},
@@ -236,9 +260,9 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
       manifests.push_back(document);
     }
   }
-  const std::vector<Deployed> all = read_manifests(manifests, notes);
+  const std::vector<Deployed> all = given.deployed(manifests, notes);
   if (all.empty()) {
-    refuse_at({paths.front()}, "there is no service, Deployment or StatefulSet");
+    refuse_at({paths.front()}, "there is no service, Deployment or StatefulSet", given.advice());
   }
   std::vector<Deployed> deployed = running(all, notes);
   if (deployed.empty()) {
@@ -249,10 +273,10 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
     throw ScenarioError(diagnostics);
   }
   const auto why_aside = [](const Deployed& one) -> std::string_view {
-    return one.is_optional           ? "only a profile starts it"
-           : is_telemetry(one.image) ? "no user waits for telemetry"
-           : is_load_tool(one.image) ? "it only generates load"
-                                     : "";
+    return one.is_optional                                           ? "only a profile starts it"
+           : is_telemetry(one.image) || one.name == "otel-collector" ? "no user waits for telemetry"
+           : is_load_tool(one.image) || is_load_tool(one.name)       ? "it only generates load"
+                                                                     : "";
   };
   const auto is_aside = [&why_aside](const Deployed& one) { return !why_aside(one).empty(); };
   if (!std::ranges::all_of(deployed, is_aside)) {

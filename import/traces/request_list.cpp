@@ -11,6 +11,7 @@
 #include "import/traces/samples.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 
 namespace napkin::traced {
 
@@ -37,7 +38,7 @@ void complete_queue(Requests& requests, std::size_t queue) {
   const bool has_producer = published > 0;
   if (!has_producer || std::ranges::none_of(requests.all, &Request::is_entry)) {
     for (const std::size_t index : consumed.begin()->second) {
-      if (has_producer && requests.all[index].start > 0) {
+      if (has_producer && requests.all[index].has_producer) {
         continue;
       }
       requests.all.push_back({.component = queue,
@@ -259,6 +260,27 @@ Running running_of(const Requests& requests, std::size_t component) {
   const Samples each =
       collected(processes, [](const auto& one) { return usual_number_of(one.second); });
   return {usual_number_of(instances), std::max(1.0, quantile_of(each, 0.5)), instances.size()};
+}
+
+void note_unnamed_probes(Requests& requests) {
+  std::map<std::uint32_t, std::size_t> entries;
+  for (const Request& request : requests.all) {
+    entries[request.name] += request.is_entry() ? 1U : 0U;
+  }
+  for (const auto& [number, count] : entries) {
+    const std::string& name = requests.texts[number];
+    const std::string last = lower_case(name.substr(name.rfind('/') + 1));
+    if (count > 0 && !last.empty() &&
+        (name.ends_with("Health/Check") ||
+         is_among(last, "health healthz healthcheck livez readyz liveness readiness metrics"))) {
+      requests.notes.push_back(
+          fmt::format("Is {} a health check? Its {} of {} requests count as load of users, because "
+                      "no user agent names a probe. If it is one, export the traces without it.",
+                      name,
+                      count,
+                      requests.entries));
+    }
+  }
 }
 
 }  // namespace napkin::traced

@@ -31,4 +31,7 @@ struct Running {
 
 [[nodiscard]] Running running_of(const Requests& requests, std::size_t component);
 
+/// Asks about requests with the path of a health check, which no user agent confirms.
+void note_unnamed_probes(Requests& requests);
+
 }  // namespace napkin::traced

@@ -94,6 +94,7 @@ class Linker {
     note(adopted_, "Placed by time: {} {} with a missing parent.");
     complete_components(result_);
     measure_interval(result_);
+    note_unnamed_probes(result_);
     return std::move(result_);
   }
 
@@ -229,6 +230,7 @@ class Linker {
               : component_of(Role::kQueue, span.peer, 0, spans_.texts[span.peer]);
       const std::size_t request = add_request(span, service_of(span), {});
       result_.all[request].queue = queue;
+      result_.all[request].has_producer = above.queue != kNoIndex;
       result_.all[request].name =
           spans_.texts.number_of("process " + result_.components[queue].traced_name);
       above = {.request = request, .service = span.service, .depth = above.depth};

@@ -57,8 +57,9 @@ struct Request {
   bool failed = false;
   bool call_failed = false;
   bool has_client_span = false;
-  bool is_awaited = true;  ///< the caller waits for the reply
-  bool is_lost = false;    ///< the span of the callee is missing
+  bool is_awaited = true;     ///< the caller waits for the reply
+  bool is_lost = false;       ///< the span of the callee is missing
+  bool has_producer = false;  ///< of a message: its trace shows who sent it
 
   /// True for a request of a user.
   [[nodiscard]] bool is_entry() const { return caller == kNoIndex && queue == kNoIndex; }

@@ -60,6 +60,10 @@ void refuse_other_formats(std::string_view start) {
       {"\xFF\xFE\0\0"sv, "in UTF-32"},
       {"\0\0\xFE\xFF"sv, "in UTF-32"},
       {"<?xml", "XML"}};
+  if (start.starts_with("<?xml") && start.find("<testResults") != start.npos) {
+    throw TableMistake{.message = "napkin does not read the XML results of JMeter",
+                       .hint = "run it with -Jjmeter.save.saveservice.output_format=csv"};
+  }
   for (const auto& [mark, name] : kFormats) {
     if (start.starts_with(mark)) {
       throw TableMistake{.message = "the file is " + std::string(name), .hint = kSaveAsCsv};

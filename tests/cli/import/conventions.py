@@ -36,6 +36,24 @@ class Conclusions(Case):
         self.assertRegex(self.create(traces), "probe|health check")
         self.assertAlmostEqual(self.load(), users, delta=0.25)
 
+    def test_a_probe_without_a_user_agent_is_a_question(self) -> None:
+        traces = web(rate=5)
+        self.assertNotIn("health check", self.create(traces))
+        for at in STARTS[::2]:
+            traces.add("web", None, SERVER, "GET /healthz", at, at + 0.2)
+        self.assertIn("Is GET /healthz a health check?", self.create(traces))
+
+    def test_a_chain_of_consumers_may_have_skewed_clocks(self) -> None:
+        traces = Traces()
+        tags: Tags = {"messaging.system": "kafka", "messaging.destination.name": "orders"}
+        further = tags | {"messaging.destination.name": "parcels"}
+        for at in STARTS:
+            root = traces.add("first", None, CONSUMER, "process", at + 1, at + 5, tags)
+            sent = traces.add("first", root, PRODUCER, "send", at + 0.9, at + 2, further)
+            traces.add("second", sent, CONSUMER, "process", at + 3, at + 4, further)
+        self.create(traces)
+        self.assertEqual(self.names(), ["first", "second"])
+
     def test_old_streams_do_not_stretch_the_recorded_time(self) -> None:
         traces = web()
         for at in range(0, 16_000, 2000):

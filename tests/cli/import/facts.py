@@ -118,6 +118,24 @@ class Prometheus(Case):
         self.assertIn("one store is down", self.given("p.json", partial, SIZE, (0, 2)))
 
 
+class Variables(Case):
+    COMPOSE = """services:
+  web: {image: web, depends_on: [rows, hot]}
+  rows: {image: "${ROWS}"}
+  hot: {image: "${HOT:-redis}:7"}
+  load-generator: {image: "shop:load"}
+"""
+
+    def test_images_come_from_the_env_file_and_from_defaults(self) -> None:
+        self.write(".env", 'VERSION=17\nROWS="postgres:${VERSION}" # the database\n')
+        self.skeleton(self.COMPOSE)
+        self.assertEqual({name: one["kind"] for name, one in self.value("components").items()},
+                         {"users": "clients", "web": "service", "rows": "sql", "hot": "cache"})
+
+    def test_an_image_without_a_value_is_named(self) -> None:
+        self.assertIn("the image of rows is a variable", self.skeleton(self.COMPOSE))
+
+
 class Kubernetes(Case):
     def test_a_proxy_may_be_the_first_container(self) -> None:
         proxy = "{name: cloud-sql-proxy, image: cloud-sql-proxy, resources: {limits: {cpu: 100m}}}"
@@ -135,8 +153,11 @@ class Kubernetes(Case):
         self.write("k/base/web.yaml", deployment())
         self.write("k/base/kustomization.yaml", head + "resources: [web.yaml]")
         self.write("k/prod/kustomization.yaml", "resources: [../base]\nreplicas: [{name: web, count: 9}]")
-        for path in ("k", "k/base", "k/prod/kustomization.yaml"):
-            self.assertRegex(self.create(None, path, status=(2,)), "kubectl kustomize|kustomize build")
+        for path in ("k", "k/base"):
+            self.assertIn("kubectl kustomize", self.create(web(), path, self.write("rest.yaml", CPU)))
+            self.assert_asks("replicas")
+            self.assertIn("kubectl kustomize", self.create(None, path))
+        self.assertIn("kubectl kustomize", self.create(None, "k/prod/kustomization.yaml", status=(2,)))
 
     def test_helm_gets_the_command_that_renders_it(self) -> None:
         self.write("chart/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0")
