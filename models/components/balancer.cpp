@@ -82,6 +82,12 @@ void declare(Declaration<Balancer::Options>& keys) {
           "with connect_timeout: connections stay open, so a request needs no round trip first; "
           "default: false");
   keys.go_with({"keep_alive"}, {"connect_timeout"});
+  keys.boolean("counts_connecting", &Options::counts_connecting)
+      .otherwise("true")
+      .acts_with("connect_timeout")
+      .help(
+          "a request that waits for a connection is load of its instance; false: a balance by load "
+          "prefers an unreachable instance");
   keys.boolean("cancels", &Options::cancels)
       .otherwise("false")
       .help("end an attempt when the caller gives up; the instance continues to work on it");

@@ -30,6 +30,7 @@ class Balancer final : public WithClients<> {
     Duration timeout{0};
     std::optional<CallTimeout> connect_timeout;
     std::optional<bool> keep_alive;
+    bool counts_connecting = true;
     bool cancels = false;
     std::optional<bool> next_server;
     std::optional<BalancerRetryKeys> retry;

@@ -1,6 +1,7 @@
 #include "models/components/balancer_machine.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "sim/net/model_path.h"
@@ -43,7 +44,8 @@ ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& s
                                          ? std::optional(options.connect_timeout->time)
                                          : std::nullopt,
                   .keep_alive = options.keep_alive,
-                  .eject_for = options.fleet.eject_for};
+                  .eject_for = options.fleet.eject_for,
+                  .counts_connecting = options.counts_connecting};
   if (section.connect_timeout && options.connect_timeout &&
       options.connect_timeout->node.mark().origin() == Origin::kProduct) {
     keys.connect_timeout.reset();  // the scenario wins over the product
@@ -62,6 +64,7 @@ ClientKeys forwarding_keys(const Balancer::Options& options, const ClientKeys& s
                     .connect_timeout = section.connect_timeout,
                     .keep_alive = section.keep_alive,
                     .timeouts = section.timeouts,
+                    .silent_for = section.silent_for,
                     .probe = section.probe,
                     .check = section.check});
 }
@@ -70,7 +73,8 @@ ServerHealth::Rules health_rules(const Balancer::Options& options,
                                  const ClientKeys& keys,
                                  const Host& host) {
   ServerHealth::Rules rules{.eject_for = options.fleet.eject_for,
-                            .timeouts = keys.timeouts.value_or(0),
+                            .timeouts = keys.timeouts_to_eject(),
+                            .silent_for = keys.silent_for.value_or(0s),
                             .waits_for_probe = keys.probes_in_background(),
                             .keys = options.eject.value_or(EjectKeys{})};
   if (const std::optional<Duration> every = rules.keys.every) {
@@ -101,9 +105,26 @@ class Balancer::Machine::Uplink final : public FleetClient {
  public:
   using FleetClient::FleetClient;
 
-  void on_outcome(Host&, Endpoint& chosen, const Reply&, Duration latency) override {
+  void on_outcome(Host&, Endpoint& chosen, const Reply& reply, Duration latency) override {
+    if (!connecting_.empty() && (!is_answer(reply.status) || load_of(chosen) == 0)) [[unlikely]] {
+      if (const auto found = connecting_.find(chosen.index()); found != connecting_.end()) {
+        connecting_.erase(found);
+        ++load_of(chosen);
+      }
+    }
     release(chosen, latency);
   }
+
+  void on_connecting(Endpoint& chosen) override {
+    if (load_of(chosen) > 0) {
+      --load_of(chosen);
+      connecting_.insert(chosen.index());
+    }
+  }
+
+ private:
+  std::multiset<std::size_t>
+      connecting_;  // the instance of each request that is no part of its load
 };
 
 Balancer::Machine::Machine(const Options& options, Host& host)

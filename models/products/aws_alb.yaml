@@ -59,6 +59,8 @@ values:
     basis: assumed
     note: Connections to the targets stay open.
 keeps:
+  - keys: [counts_connecting]
+    why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [balance]
     why: The default algorithm of a target group is round robin.
   - keys: [retry, eject, fail_open_below]

@@ -85,6 +85,11 @@ values:
     value: true
     basis: assumed
     note: Each cluster has a pool of open connections.
+  - key: counts_connecting
+    value: false
+    setting: least_request_lb_count_pending_requests
+    basis: documented
+    source: Envoy pull request 45168
   - key: retry?.at_once
     value: 3
     setting: max_retries
@@ -120,8 +125,8 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      With least_request, a request that waits for a connection counts as active. Envoy may not count it, and then
-      prefers an unreachable host.
+      A host that loses power keeps its open requests, so least_request avoids it. A host that reboots closes them first,
+      and then attracts nearly all requests. For a reboot, kill it and isolate it a moment later.
     when: [callee_unreachable]
   - what: A successful check does not end an ejection by outlier detection, and no host is ejected by its success rate.
     when: [ejected]

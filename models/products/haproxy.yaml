@@ -85,6 +85,8 @@ values:
     basis: assumed
     note: Connections to the servers stay open.
 keeps:
+  - keys: [counts_connecting]
+    why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [cancels]
     why: Without option abortonclose, an attempt outlasts its caller.
   - keys: [next_server, retry.within, retry.at_once]

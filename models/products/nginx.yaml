@@ -90,6 +90,8 @@ values:
     basis: assumed
     note: Each request opens a connection. With keepalive in the upstream group, write true.
 keeps:
+  - keys: [counts_connecting]
+    why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [next_server, retry.wait, retry.within, retry.at_once]
     why: A failed request goes to the next server at once, until all have been tried.
   - keys: [eject.at_most, eject.rounds, eject.longest, fail_open_below]

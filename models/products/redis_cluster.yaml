@@ -101,7 +101,7 @@ gaps:
     when: [led_after_restart]
   - what: >-
       Callers leave a silent node after one timeout, and redis-py after five. Lettuce, the usual Java client, stays with
-      it until TCP gives up after about 15 min, unless it refreshes the topology.
+      it until TCP gives up after about 15 min, unless it refreshes the topology; write client.silent_for: 925s.
     when: [hung, unreachable]
   - what: >-
       The first vote always succeeds, and callers repeat a command for 3 s. A real split vote costs four node timeouts,

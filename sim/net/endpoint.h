@@ -213,6 +213,10 @@ class Target {
   /// Further news of an instance: the end of a one-way message, or that it is silent.
   virtual void on_news(Endpoint& /*chosen*/, const Reply&, Duration /*latency*/) {}
 
+  /// A request to this instance waits for a connection, which will not come about. Called only with
+  /// `Patience::needs_connecting`.
+  virtual void on_connecting(Endpoint& /*chosen*/) {}
+
   /// A further choice for a request that `refusals` instances have not taken, the last of them
   /// `refusing`. Null: the request fails.
   virtual Endpoint* route_again(const Request&,
@@ -226,6 +230,7 @@ class Target {
   struct Patience {
     Duration connect = kNever;  ///< an unreachable host then counts as refusing
     Duration receipt = kNever;  ///< of a one-way message; kNever: the target needs no news
+    bool needs_connecting = false;
   };
 
   [[nodiscard]] virtual Patience patience() const { return {}; }

@@ -75,6 +75,11 @@ void Packet::miss_server(Region& here, bool was_lost) {
     stage_ = Stage::kConnecting;
     here.pass(*this, here, connects_for);
   } else {
+    if (to_.server != nullptr && call_.expects_reply() && to_.target->patience().needs_connecting) {
+      here.notify(caller_.region(), Duration::zero(), [client = to_.target, server = to_.server] {
+        client->on_connecting(*server);
+      });
+    }
     return_refused(here, connects_for);
   }
 }

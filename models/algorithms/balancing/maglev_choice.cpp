@@ -17,26 +17,38 @@ std::uint32_t weight_of(const Backend& backend) {
 
 std::optional<std::size_t> MaglevChoice::pick(std::span<Backend> backends, const Call& call) {
   if (!std::ranges::equal(backends, weights_, {}, weight_of)) {
+    const std::size_t entries = may_wait(backends, call.now) ? table_->size() : 0;
+    for (std::size_t step = 0; step < entries; ++step) {
+      const std::size_t server = (*table_)[(call.hash % entries + step) % entries];
+      if (backends[server].is_eligible()) {
+        return server;
+      }
+    }
     weights_.resize(backends.size());
     std::ranges::transform(backends, weights_.begin(), weight_of);
-    rebuild();
+    table_ = options_.tables(weights_, options_.table_size);
   }
-  return table_.empty() ? std::nullopt
-                        : std::optional<std::size_t>(table_[call.hash % table_.size()]);
+  outdated_since_.reset();
+  return table_ ? std::optional<std::size_t>((*table_)[call.hash % table_->size()]) : std::nullopt;
 }
 
-void MaglevChoice::rebuild() {
-  table_.clear();
-  const std::uint32_t size = options_.table_size;
+bool MaglevChoice::may_wait(std::span<const Backend> backends, Time now) {
+  outdated_since_ = outdated_since_.value_or(now);
+  return table_ && backends.size() >= weights_.size() &&
+         now - *outdated_since_ < options_.merge_for;
+}
+
+MaglevChoice::Table MaglevChoice::make_table(const Weights& weights, std::uint32_t size) {
+  if (std::ranges::none_of(weights, [](std::uint32_t weight) { return weight > 0; })) {
+    return nullptr;
+  }
   std::vector<MaglevPermutation> servers;
-  for (std::size_t index = 0; index < weights_.size(); ++index) {
+  for (std::size_t index = 0; index < weights.size(); ++index) {
     servers.push_back({.offset = static_cast<std::uint32_t>(mix64(index, 1) % size),
                        .skip = static_cast<std::uint32_t>(mix64(index, 2) % (size - 1) + 1),
-                       .weight = weights_[index]});
+                       .weight = weights[index]});
   }
-  if (std::ranges::any_of(weights_, [](std::uint32_t weight) { return weight > 0; })) {
-    table_ = maglev_table(servers, size);
-  }
+  return std::make_shared<const std::vector<std::uint32_t>>(maglev_table(servers, size));
 }
 
 }  // namespace napkin::algorithms

@@ -1,7 +1,8 @@
 #pragma once
 
-#include <cstddef>   // size_t
-#include <cstdint>   // uint32_t
+#include <cstddef>  // size_t
+#include <cstdint>  // uint32_t
+#include <memory>
 #include <optional>  // optional
 #include <span>      // span
 #include <vector>    // vector
@@ -23,8 +24,19 @@ namespace napkin::algorithms {
 ///     if (!index) return no_healthy_upstream();
 class MaglevChoice final : public Balancer {
  public:
+  using Weights = std::vector<std::uint32_t>;  ///< by server; 0: not eligible
+  using Table = std::shared_ptr<const std::vector<std::uint32_t>>;
+
+  /// Null if all weights are 0.
+  [[nodiscard]] static Table make_table(const Weights& weights, std::uint32_t size);
+
   struct Options {
     std::uint32_t table_size = 65'537;  ///< a prime, at least 100 times the number of servers
+    /// Changes of the servers are collected for this time, and then cause one new table. Meanwhile,
+    /// the calls of a missing server go to the owners of the following entries.
+    Duration merge_for{0};
+    /// Lets balancers with equal servers share a table.
+    Table (*tables)(const Weights& weights, std::uint32_t size) = make_table;
   };
 
   explicit MaglevChoice(const Options& options) : options_(options) {}
@@ -33,11 +45,12 @@ class MaglevChoice final : public Balancer {
                                                 const Call& call) override;
 
  private:
-  void rebuild();
+  [[nodiscard]] bool may_wait(std::span<const Backend> backends, Time now);
 
   Options options_;
-  std::vector<std::uint32_t> weights_;  // of the table, by server; 0: not eligible
-  std::vector<std::uint32_t> table_;    // empty: no server is eligible
+  Weights weights_;  // of the table
+  Table table_;
+  std::optional<Time> outdated_since_;
 };
 
 }  // namespace napkin::algorithms

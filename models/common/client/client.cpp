@@ -15,7 +15,8 @@ constexpr Duration kUsualWait = 1s;
 
 ServerHealth::Rules health_rules_of(const ClientKeys& keys) {
   return {.eject_for = keys.eject_for.value_or(0s),
-          .timeouts = keys.timeouts.value_or(0),
+          .timeouts = keys.timeouts_to_eject(),
+          .silent_for = keys.silent_for.value_or(0s),
           .waits_for_probe = keys.probes_in_background()};
 }
 
@@ -46,7 +47,8 @@ Target& Client::client_for(Host&, const Request& request) {
 
 Target::Patience Client::patience() const {
   return {.connect = keys_->connect_timeout.value_or(keys_->unreachable_after.value_or(kNever)),
-          .receipt = keys_->timeout.value_or(kUsualWait)};
+          .receipt = keys_->timeout.value_or(kUsualWait),
+          .needs_connecting = !keys_->counts_connecting};
 }
 
 Endpoint* Client::route(const Request& request, Host&, const Endpoint* avoid) {

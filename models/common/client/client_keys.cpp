@@ -74,6 +74,11 @@ void declare_failures(Declaration<ClientKeys>& keys) {
       .help(
           "timeouts in a row that eject a server; 0: they do not count; default: 0, and 1 for "
           "stores with primaries and for a queue");
+  keys.duration("silent_for", &ClientKeys::silent_for)
+      .more_than("0s")
+      .help(
+          "timeouts eject a server only when it has answered nothing for this long; TCP on Linux "
+          "gives up after 925s; default: at once");
   keys.choice<Probing>(
           "probe",
           &ClientKeys::probe,
@@ -126,6 +131,11 @@ void declare(Declaration<ClientKeys>& keys) {
   declare_choice(keys);
   declare_failures(keys);
   keys.check(check_learning);
+  keys.check([](const ClientKeys& client, const KeyPlaces& places) {
+    if (client.silent_for && client.timeouts == 0) {
+      places.error("silent_for", "silent_for has no effect with timeouts: 0", "write timeouts: 1");
+    }
+  });
 }
 
 Value<ClientKeys> client_value() {
@@ -167,6 +177,7 @@ ClientKeys ClientKeys::over(const ClientKeys& base) const {
   fill(&ClientKeys::next_server, &ClientKeys::connect_timeout, &ClientKeys::eject_for);
   fill(&ClientKeys::timeouts, &ClientKeys::probe, &ClientKeys::check, &ClientKeys::views);
   fill(&ClientKeys::unreachable_after, &ClientKeys::linger, &ClientKeys::keep_alive);
+  fill(&ClientKeys::silent_for);
   return keys;
 }
 
@@ -178,7 +189,7 @@ bool ClientKeys::evades(bool is_silent) const {
     return true;
   }
   const bool stays_away = ejects() && probes_in_background();
-  return is_silent ? stays_away && timeouts.value_or(0) > 0
+  return is_silent ? stays_away && timeouts.value_or(0) > 0 && !silent_for
                    : stays_away || (ejects() && tries_next_server());
 }
 
@@ -195,6 +206,7 @@ std::vector<std::string> ClientKeys::unused_with(const ClientChoices& choices) c
   need(choices.of_list, {"learns", "learns_after"});
   need(choices.of_entry, {"entry"});
   need(choices.of_next, {"next_server"});
+  need(true, {"silent_for"});
   need(true, {"views", "connect_timeout", "keep_alive", "eject_for", "timeouts", "probe", "check"});
   return unused;
 }

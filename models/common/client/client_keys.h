@@ -55,12 +55,14 @@ struct ClientKeys {
   std::optional<bool> keep_alive{};
   std::optional<Duration> eject_for{};
   std::optional<std::int64_t> timeouts{};
+  std::optional<Duration> silent_for{};
   std::optional<Probing> probe{};
   std::optional<CheckRules> check{};
   std::optional<std::int64_t> views{};
   /// Set by a kind, for open connections: an unreachable host counts as refusing after this time.
   std::optional<Duration> unreachable_after{};
-  Node node{};  ///< in the scenario
+  bool counts_connecting = true;  ///< set by a balancer
+  Node node{};                    ///< in the scenario
 
   /// These keys, and those of `base` where they are missing.
   [[nodiscard]] ClientKeys over(const ClientKeys& base) const;
@@ -68,6 +70,11 @@ struct ClientKeys {
   /// True if a call needs more than one attempt with the timeout of its caller.
   [[nodiscard]] bool guards_calls() const {
     return timeout || deadline || retry || linger || cancels.value_or(false);
+  }
+
+  /// 0: timeouts do not count.
+  [[nodiscard]] std::int64_t timeouts_to_eject() const {
+    return timeouts.value_or(silent_for ? 1 : 0);
   }
 
   [[nodiscard]] bool tries_next_server() const { return next_server.value_or(true); }

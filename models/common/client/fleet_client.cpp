@@ -1,10 +1,13 @@
 #include "models/common/client/fleet_client.h"
 
 #include <algorithm>
+#include <list>
+#include <mutex>
 #include <string>
 #include <utility>
 
 #include "models/algorithms/balancing/balancer_registry.h"
+#include "models/algorithms/balancing/maglev_choice.h"
 #include "models/algorithms/hash/mix.h"
 
 namespace napkin::components {
@@ -13,6 +16,35 @@ namespace {
 
 /// The instances that get one request while all of them seem dead.
 constexpr std::size_t kEjectedInARowMax = 3;
+
+/// Clients with the same view share a table, whichever run they belong to.
+algorithms::MaglevChoice::Table shared_maglev_table(
+    const algorithms::MaglevChoice::Weights& weights, std::uint32_t size) {
+  constexpr std::size_t kTablesMax = 32;
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
+  static std::list<std::pair<algorithms::MaglevChoice::Weights, algorithms::MaglevChoice::Table>>
+      recent;
+  const auto found =
+      std::ranges::find_if(recent, [&weights](const auto& one) { return one.first == weights; });
+  if (found != recent.end()) {
+    recent.splice(recent.begin(), recent, found);
+  } else {
+    recent.emplace_front(weights, algorithms::MaglevChoice::make_table(weights, size));
+    recent.resize(std::min(recent.size(), kTablesMax));
+  }
+  return recent.front().second;
+}
+
+/// Each caller finds the dead servers in its own order, and a table for each step would cost more
+/// than the rest of the run. So a caller merges the changes of a second.
+std::unique_ptr<algorithms::Balancer> balancer_named(std::string_view name, bool is_of_balancer) {
+  if (name != "maglev") {
+    return algorithms::make_balancer(name);
+  }
+  return std::make_unique<algorithms::MaglevChoice>(algorithms::MaglevChoice::Options{
+      .merge_for = is_of_balancer ? 0s : 1s, .tables = shared_maglev_table});
+}
 
 /// A key that names its instance leaves no choice, so no instance is ejected.
 Client::Setup for_balance(Client::Setup setup) {
@@ -34,6 +66,7 @@ FleetClient::FleetClient(const Setup& setup, const Balancing& balancing)
       random_(balancing.random),
       by_user_(keys().balance == "ip_hash"),
       by_number_(keys().balance == "by_number"),
+      is_of_balancer_(setup.health.has_value()),
       weights_(balancing.weights),
       fail_open_below_(balancing.fail_open_below) {}
 
@@ -44,8 +77,9 @@ void FleetClient::start() {
   const bool has_many_users =
       !host().options().in_data_centre && host().options().bandwidth_bps <= 0;
   is_independent_ = has_many_users && !keys().balance && !keys().views;
-  balancer_ = algorithms::make_balancer(
-      by_number_ || is_independent_ ? "random" : keys().balance.value_or("round_robin"));
+  balancer_ = balancer_named(
+      by_number_ || is_independent_ ? "random" : keys().balance.value_or("round_robin"),
+      is_of_balancer_);
   renewed_ = time;
   const Duration delay = keys().learns_after.value_or(0s);
   if (auto* const roster = dynamic_cast<Roster*>(&component())) {

@@ -39,6 +39,11 @@ class FleetClient : public Client {
  protected:
   void release(const Endpoint& chosen, std::optional<Duration> latency) final;
 
+  /// The requests that the balancing algorithm counts at this instance.
+  [[nodiscard]] std::uint32_t& load_of(const Endpoint& instance) {
+    return backends_[instance.index()].in_flight;
+  }
+
  private:
   Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) final;
   [[nodiscard]] std::size_t choices(const Request& request) const final;
@@ -62,6 +67,7 @@ class FleetClient : public Client {
   RandomStream& random_;
   bool by_user_;    // ip_hash: by user, not by key
   bool by_number_;  // the key is the number of the instance
+  bool is_of_balancer_;
   bool fails_open_ = false;
   bool tries_ejected_ = false;        // because there are no others
   std::optional<RosterView> roster_;  // nothing: the first instances are in use

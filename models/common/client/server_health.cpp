@@ -112,7 +112,7 @@ ServerHealth::News ServerHealth::on_result(std::size_t index,
       return news;
     }
   } else {
-    news.has_failed = count_unanswered(server, status, sent);
+    news.has_failed = count_unanswered(server, status, now, sent);
     server.failed = news.has_failed ? now : server.failed;
   }
   if (rules_.eject_for == Duration::zero()) {
@@ -132,15 +132,21 @@ ServerHealth::News ServerHealth::on_result(std::size_t index,
 }
 
 /// True if the server has failed.
-bool ServerHealth::count_unanswered(Server& server, Status status, std::optional<Time> sent) {
+bool ServerHealth::count_unanswered(Server& server,
+                                    Status status,
+                                    Time now,
+                                    std::optional<Time> sent) {
   const bool is_down = status != Status::kTimeout;
   if (!is_down && (rules_.timeouts == 0 || (sent && server.answered >= *sent))) {
     return false;
   }
   const auto enough = static_cast<std::int32_t>(std::max<std::int64_t>(rules_.timeouts, 1));
-  doubted_ += server.unanswered == 0 ? 1 : 0;
+  if (server.unanswered == 0) {
+    ++doubted_;
+    server.silent_since = sent.value_or(now);
+  }
   server.unanswered = is_down ? enough : std::min(server.unanswered + 1, enough);
-  return server.unanswered == enough;
+  return server.unanswered == enough && (is_down || now - server.silent_since >= rules_.silent_for);
 }
 
 ServerHealth::Change ServerHealth::on_success(Server& server, Time now, std::optional<Time> sent) {

@@ -45,6 +45,7 @@ class ServerHealth {
     /// In a row, after which a server has failed; 0: they do not count. A silent server may be up,
     /// because messages get lost.
     std::int64_t timeouts = 0;
+    Duration silent_for{0};        ///< since the first of these requests was sent
     bool waits_for_probe = false;  ///< an ejection ends only with an answer
     EjectKeys keys{};
     Duration phase{0};  ///< of the period `keys.every` at time 0
@@ -123,6 +124,7 @@ class ServerHealth {
   struct Server {
     Time answered{-1};  ///< the last time
     Time failed{-1};
+    Time silent_since{0};
     Time until{0};                ///< the end of its last ejection
     Time doubted_until{0};        ///< earlier successes do not count
     std::int32_t unanswered = 0;  ///< requests since the last answer
@@ -135,7 +137,10 @@ class ServerHealth {
   };
 
   [[nodiscard]] Server& at(std::size_t index);
-  [[nodiscard]] bool count_unanswered(Server& server, Status status, std::optional<Time> sent);
+  [[nodiscard]] bool count_unanswered(Server& server,
+                                      Status status,
+                                      Time now,
+                                      std::optional<Time> sent);
   Change on_failure(Server& server, Time now);
   Change on_silence(Server& server, Time now);
   Change on_success(Server& server, Time now, std::optional<Time> sent);

@@ -251,15 +251,15 @@ Task<Reply> KeyMover::send_keys(Request request) {
   if (!co_await work_on(batch)) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  const double bytes = batch.rows * map().plan.row_bytes;
+  const double bytes = batch.rows * batch.size * map().plan.row_bytes;
   co_return Reply{.bytes = message_bytes(host(), static_cast<std::uint64_t>(bytes)),
                   .content = Content::of(std::move(batch))};
 }
 
 /// Reads or writes the rows of a batch. False if the queue of this server is full.
 Task<bool> KeyMover::work_on(KeyBatch batch) {
-  const double work = batch.rows * static_cast<double>(map().plan.row_work.count());
-  const double bytes = batch.rows * map().plan.row_bytes;
+  const double work = batch.rows * batch.size * static_cast<double>(map().plan.row_work.count());
+  const double bytes = batch.rows * batch.size * map().plan.row_bytes;
   if (batch.rows == 0) {
     co_return true;
   }
@@ -340,7 +340,7 @@ Duration KeyMover::pause_after(const KeyFlow& flow, const KeyBatch& batch) const
   }
   const double rate = map().plan.bytes_per_second * flow.share / map().last_moved;
   return is_urgent ? Duration::zero()
-                   : Law::to_duration(batch.rows * map().plan.row_bytes * 1e9 / rate);
+                   : Law::to_duration(batch.rows * batch.size * map().plan.row_bytes * 1e9 / rate);
 }
 
 std::string KeyMover::stall() const {

@@ -1,13 +1,14 @@
 #include "models/common/resharding/key_feed.h"
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 namespace napkin::components {
 
 namespace {
 
-/// The size of a message, and its CPU time. A large one would delay the requests of clients.
-constexpr double kBatchBytes = 65'536;
+/// The CPU time of a message.
 constexpr double kBatchWorkNs = 100e6;
 
 /// Keys that are looked at for one message, also if they do not move.
@@ -15,10 +16,35 @@ constexpr std::size_t kKeysMax = 10'000;
 
 constexpr std::uint64_t kLastKey = ~std::uint64_t{0};
 
-/// The rows from before the run that a flow moves. An old owner that becomes the next one has them.
+/// An old owner that becomes the next one has the rows from before the run.
+bool has_first_rows(const ShardMap& map) {
+  return map.stage == ShardMap::Stage::kKeep || map.rolls_back;
+}
+
+/// The ordinary rows from before the run that a flow moves.
 double first_rows(const ShardMap& map, const KeyFlow& flow) {
-  const bool returns = map.stage == ShardMap::Stage::kKeep || map.rolls_back;
-  return returns ? 0 : map.plan.rows * flow.share;
+  return has_first_rows(map) ? 0 : map.plan.rows * flow.share;
+}
+
+/// The large rows follow the ordinary ones, and each counts in `progress.rows`, also if it stays.
+std::optional<KeyBatch> next_large_row(const ShardMap& map,
+                                       const KeyFlow& flow,
+                                       CopyProgress& progress) {
+  double begin = std::ceil(first_rows(map, flow));
+  for (const MovePlan::LargeRows& table : map.plan.large) {
+    for (auto key = static_cast<std::uint64_t>(std::max(progress.rows - begin, 0.0));
+         key < table.keys && !has_first_rows(map);
+         ++key) {
+      progress.rows = begin + static_cast<double>(key + 1);
+      if (map.current->owner(key) == flow.from && map.next->owner(key) == flow.to) {
+        return KeyBatch{.progress = progress,
+                        .rows = 1,
+                        .size = table.bytes / std::max(1.0, map.plan.row_bytes)};
+      }
+    }
+    begin += static_cast<double>(table.keys);
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -47,6 +73,9 @@ KeyBatch KeyFeed::next_batch(const structures::Movable& data,
     progress.rows += batch.rows;
     batch.progress = progress;
     return batch;
+  }
+  if (std::optional<KeyBatch> large = next_large_row(map, flow, progress)) {
+    return std::move(*large);
   }
   const auto add = [&](std::uint64_t key) {
     if (map.current->owner(key) == flow.from && map.next->owner(key) == flow.to) {

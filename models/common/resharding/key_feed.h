@@ -11,6 +11,9 @@
 
 namespace napkin::components {
 
+/// The size of a message with rows. A larger one would delay the requests of clients.
+inline constexpr double kBatchBytes = 65'536;
+
 /// How far a shard has copied the keys that it gets from another one.
 struct CopyProgress {
   std::uint64_t copies = 0;                   ///< ShardMap::copies
@@ -27,6 +30,7 @@ struct KeyBatch {
   /// The batch has all changed keys from here on, up to `progress.next_key`.
   std::optional<std::uint64_t> first_key{};
   double rows = 0;           ///< all rows, changed or not
+  double size = 1;           ///< of each, as a multiple of MovePlan::row_bytes
   bool is_complete = false;  ///< the next shard has all data that readers of the owner see
   bool is_final = false;     ///< the owner will not change the keys any more
   std::uint64_t digest = 0;  ///< if it is final: of all keys that move to the next shard

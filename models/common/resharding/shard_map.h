@@ -24,6 +24,14 @@ struct MovePlan {
   std::vector<double> reads{0.1, 0.5, 1};  ///< shares of the moving keys, one after the other
   Duration step{0};                        ///< between two shares
   Duration keep{0};                        ///< how long the old shards keep their rows
+
+  /// A few rows besides `rows`, each of which needs a message of its own.
+  struct LargeRows {
+    std::uint64_t keys = 0;  ///< all keys below this number have one
+    double bytes = 0;
+  };
+
+  std::vector<LargeRows> large{};
 };
 
 /// Keys that move from one shard to another, as a share of all keys.

@@ -1,4 +1,7 @@
 // Moves the rows of a database to other shards.
+#include <algorithm>
+
+#include "models/common/resharding/key_feed.h"
 #include "models/components/sql/sql.h"
 
 namespace napkin::components {
@@ -19,7 +22,9 @@ void declare(Declaration<Sql::ReshardKeys>& keys) {
           "servers of the shard have them");
   keys.duration("row_work", &Keys::row_work)
       .otherwise("5us")
-      .help("CPU time to read a row at its old shard, and to write it at its new one");
+      .help(
+          "CPU time to read a row at its old shard, and to write it at its new one; a row far "
+          "larger than the others takes as much longer");
   keys.bandwidth("copy", &Keys::copy).otherwise("20MB/s").help("rate of the copy over all shards");
   keys.duration("step", &Keys::step)
       .otherwise("10s")
@@ -43,7 +48,20 @@ void Sql::reshard(const ReshardKeys& keys) {
     lacks_rows_ = true;
     return;
   }
-  const auto [rows, bytes] = start_size();
+  auto [rows, bytes] = start_size();
+  constexpr std::int64_t kLargeRowsMax = 10'000;
+  const auto is_small = [](const auto& table) {
+    return table.second.rows > 0 && static_cast<double>(table.second.bytes) <= kBatchBytes;
+  };
+  std::vector<MovePlan::LargeRows> large;
+  for (const auto& named : tables_) {
+    const TableKeys& table = named.second;
+    if (!is_small(named) && table.rows <= kLargeRowsMax && std::ranges::any_of(tables_, is_small)) {
+      large.push_back({static_cast<std::uint64_t>(table.rows), static_cast<double>(table.bytes)});
+      rows -= static_cast<double>(table.rows);
+      bytes -= static_cast<double>(table.rows * table.bytes);
+    }
+  }
   ShardedStore::reshard(
       static_cast<std::size_t>(keys.shards),
       {.splits = keys.splits,
@@ -53,7 +71,8 @@ void Sql::reshard(const ReshardKeys& keys) {
        .bytes_per_second = keys.copy / 8,
        .reads = keys.splits ? std::vector<double>{} : MovePlan().reads,
        .step = keys.step,
-       .keep = keys.keep});
+       .keep = keys.keep,
+       .large = std::move(large)});
 }
 
 }  // namespace napkin::components

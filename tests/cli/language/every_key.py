@@ -46,6 +46,8 @@ ADDRESSES_FAIL = [
 CIRCUMSTANCES = {
     r"push_service\.client\.keep_alive": [*FEW_DEVICES, "PARENT.connect_timeout=1s"],
     r"\.keep_alive": ["PARENT.connect_timeout=1s"],
+    r"balancer\.counts_connecting": [".connect_timeout=500ms", ".balance=least_connections",
+                                     'timeline=[{at: 1s, isolate: "TARGET[0]", for: 2s}]'],
     r"cdn\.stale_for": [".ttl=500ms", KILLED],
     r"controller\.scale_up\.up_to": [*SCALED, "PARENT={instances: 1, per: 1s}"],
     r"^dns\.client\.check\.": [*ADDRESSES_FAIL, "PARENT={every: 100ms, timeout: 50ms}"],

@@ -15,6 +15,20 @@ DISAGREEING = {"cluster_reshard_kill": "the model goes on resharding, and redis-
 # The blind drills that it misses, with some words of the warning that says why.
 WARNED = {"mongodb_primary_pause": "6 s more", "rabbitmq_leader_kill": "no duplicates",
           "rabbitmq_leader_pause": "no duplicates", "rabbitmq_two_faults": "steps down"}
+# After Redis's issue 13122. A key of 300 MB takes 7.5 s, if one of 200 B takes 5 us.
+BIG_KEY = """napkin: 1
+name: A large key moves
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: redis.read, timeout: 4s}
+  redis:
+    kind: sql
+    like: redis_cluster
+    replicas: 2
+    fail_over_after: TIMEOUT
+    tables: {small: {rows: 1M, bytes: 200B}, large: {rows: 4, bytes: SIZE}}
+run: {seed: 1, duration: 40s}
+timeline: [{at: 5s, do: redis.reshard, with: {shards: 4, copy: 1GB/s}}]
+"""
 
 
 def documented(name: str) -> Tree:
@@ -58,6 +72,11 @@ class Behaviour(unittest.TestCase):
     def test_a_long_command_of_redis_causes_one_fail_over(self) -> None:
         decisions = documented("redis_blocked")["decisions"]
         self.assertEqual(sum(one["count"] for one in decisions if one["type"] == "promoted"), 1)
+
+    def test_only_the_move_of_a_large_key_causes_a_fail_over(self) -> None:
+        for size, node_timeout, fails_over in ("300MB", "5s", True), ("300MB", "60s", False), ("200B", "5s", False):
+            result = result_of(BIG_KEY.replace("SIZE", size).replace("TIMEOUT", node_timeout))
+            self.assertEqual(any(one["type"] == "promoted" for one in result["decisions"]), fails_over, size)
 
     def test_a_run_that_is_more_hopeful_than_an_incident_names_the_reason(self) -> None:
         for name, reason in ("redis_silent_replica", "Lettuce"), ("envoy_reboot", "least_request"):

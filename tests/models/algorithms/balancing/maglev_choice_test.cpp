@@ -37,5 +37,26 @@ TEST(MaglevChoice, MovesFewConnectionsOfTheOtherServersWhenOneFails) {
   EXPECT_LT(moved, 3'300);  // 5%
 }
 
+TEST(MaglevChoice, MergesChangesIntoOneTable) {
+  MaglevChoice merging({.merge_for = 1s});
+  std::vector<Backend> servers(10);
+  const auto picks = [&servers](MaglevChoice& balancer, Time now) {
+    std::vector<std::size_t> chosen(10'000);
+    for (std::size_t entry = 0; entry < chosen.size(); ++entry) {
+      chosen[entry] = *balancer.pick(servers, {.hash = entry, .now = now});
+    }
+    return chosen;
+  };
+  const std::vector<std::size_t> before = picks(merging, 0s);
+  servers[3].available = false;
+  const std::vector<std::size_t> meanwhile = picks(merging, 5s);
+  for (std::size_t entry = 0; entry < before.size(); ++entry) {
+    ASSERT_EQ(meanwhile[entry] != before[entry], before[entry] == 3);
+  }
+  MaglevChoice fresh({});
+  EXPECT_NE(meanwhile, picks(fresh, 5s));
+  EXPECT_EQ(picks(merging, 6s), picks(fresh, 6s));
+}
+
 }  // namespace
 }  // namespace napkin::algorithms
