@@ -1,6 +1,8 @@
 #include "cli/simulate.h"
 
 #include <algorithm>
+#include <atomic>
+#include <memory>
 #include <thread>
 
 #include <sys/resource.h>
@@ -90,8 +92,14 @@ FinishedRun simulate(const LoadedScenario& scenario,
 planning::Runner runner_of(const ScenarioArguments& scenario,
                            const SimulateArguments& arguments,
                            bool keeps_replays) {
+  // Runs at the same time share the threads, and only one of them shows its progress.
+  const auto running = std::make_shared<std::atomic<int>>(0);
   const auto run = [=](const CompiledScenario& variant, std::uint64_t effort) {
     SimulateArguments how = arguments;
+    const int runs = ++*running;
+    const std::shared_ptr<void> counted(nullptr, [&running](void*) { --*running; });
+    how.threads = std::max(1, threads_of(arguments) / runs);
+    how.quiet = how.quiet || runs > 1;
     how.effort = static_cast<int>(effort);
     how.replay = keeps_replays;
     RunResult result = simulate_on(Machine(), variant, file_name_of(scenario), how).result;

@@ -50,9 +50,9 @@ double mean_rate_between(
 
 }  // namespace
 
-Traffic traffic_between(const ScenarioPlan& plan, Time since, Time until) {
+Traffic traffic_between(const ScenarioPlan& plan, Time since, Time until, double times) {
   return Traffic(plan, [=](const LoadShape& load, const Profile::Source& source) {
-    return mean_rate_between(load, source, since, std::max(since, until), true);
+    return times * mean_rate_between(load, source, since, std::max(since, until), true);
   });
 }
 

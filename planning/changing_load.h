@@ -12,7 +12,10 @@ namespace napkin::planning {
 
 /// The mean traffic of a part of a run, with its curves and spikes. The plan must outlive the
 /// result of each function here.
-[[nodiscard]] Traffic traffic_between(const ScenarioPlan& plan, Time since, Time until);
+[[nodiscard]] Traffic traffic_between(const ScenarioPlan& plan,
+                                      Time since,
+                                      Time until,
+                                      double times = 1);
 
 /// The mean traffic of a month. A daily load repeats its day, and any other load repeats the run or
 /// its curve, whichever is longer. `from` and `to` choose a part of that cycle.

@@ -60,6 +60,13 @@ struct SearchEffort {
   std::uint64_t variants = 0;
   std::uint64_t runs = 0;
   std::uint64_t events = 0;
+
+  SearchEffort& operator+=(const SearchEffort& other) {
+    variants += other.variants;
+    runs += other.runs;
+    events += other.events;
+    return *this;
+  }
 };
 
 }  // namespace napkin::planning

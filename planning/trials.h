@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>  // uint64_t
 #include <functional>
 #include <map>
@@ -101,6 +102,19 @@ class Trials {
   /// the length. `size` is that of the variant. Nothing if the run would take too long.
   [[nodiscard]] std::optional<RunResult> confirm(const std::vector<std::string>& settings,
                                                  const RunSize& size);
+
+  /// A copy for another thread, whose effort begins at zero.
+  [[nodiscard]] Trials branch() const {
+    Trials copy = *this;
+    copy.effort_ = {};
+    return copy;
+  }
+
+  /// Counts the runs of a branch.
+  void add_runs(const SearchEffort& effort, double highest_load) {
+    effort_ += effort;
+    highest_load_ = std::max(highest_load_, highest_load);
+  }
 
   /// Calls `search`. If it is stopped, `stop_reason` has the reason afterwards.
   void until_stopped(const std::function<void()>& search);

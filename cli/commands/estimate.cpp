@@ -15,6 +15,8 @@
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
 #include "sim/scenario/input_basis.h"
+#include "teaching/judge/real_estimate.h"
+#include "teaching/questions/answer_loading.h"
 
 namespace napkin::cli {
 
@@ -30,8 +32,56 @@ struct EstimateArguments {
   std::string colour = "auto";
 };
 
+void print_estimate(const EstimateArguments& arguments,
+                    const std::vector<planning::EstimateSection>& sections,
+                    const planning::Bill& bill) {
+  const std::string text =
+      arguments.json ? reports::json_of(sections, bill).pretty() + "\n"
+                     : reports::estimate_text(sections, summary_options(arguments.colour));
+  std::fputs(text.c_str(), stdout);
+}
+
+LoadedScenario load_as(const ScenarioArguments& arguments, TreeRewrite rewrite) {
+  LoadRequest request = request_of(arguments);
+  request.rewrite = std::move(rewrite);
+  Diagnostics diagnostics;
+  LoadedScenario scenario = load(arguments, request, diagnostics);
+  diagnostics.throw_if_any();
+  return scenario;
+}
+
+/// An answer with a real size stands for its peak round, and sets `question`.
+TreeRewrite as_peak_round(std::shared_ptr<const questions::Question>& question) {
+  return [&question](Node& root, Diagnostics& diagnostics) -> PlanCheck {
+    if (root.find("answers") != nullptr) {
+      Diagnostics ignored;  // the first round reports them
+      const auto named = questions::question_of(root, ignored);
+      if (const auto round =
+              named && ignored.empty() ? planning::peak_round_of(*named) : std::nullopt) {
+        question = named;
+        return questions::as_answer_in({named, *round})(root, diagnostics);
+      }
+    }
+    return questions::as_first_round()(root, diagnostics);
+  };
+}
+
 int estimate(const EstimateArguments& arguments) {
-  const LoadedScenario scenario = load(arguments.scenario);
+  std::shared_ptr<const questions::Question> question;
+  const LoadedScenario scenario = load_as(
+      arguments.scenario, arguments.run ? questions::as_first_round() : as_peak_round(question));
+  if (question) {
+    print_warnings(scenario.plan);
+    const LoadedScenario fleet = load_as(
+        arguments.scenario, questions::as_answer_in({.question = question, .is_for_bill = true}));
+    const planning::RealEstimate real = planning::estimate_answer(
+        scenario.plan,
+        fleet.plan,
+        *question,
+        read_prices(arguments.prices.empty() ? question->prices.string() : arguments.prices));
+    print_estimate(arguments, real.sections, real.bill);
+    return kMet;
+  }
   const PriceBook prices = read_prices(arguments.prices);
   print_warnings(scenario.plan);
   if (const std::string unknown = unknown_facts_warning(scenario.plan.root); !unknown.empty()) {
@@ -51,10 +101,8 @@ int estimate(const EstimateArguments& arguments) {
     }
     status = trouble_status_of(result);
   }
-  const std::string text =
-      arguments.json ? reports::json_of(sections, bill).pretty() + "\n"
-                     : reports::estimate_text(sections, summary_options(arguments.colour));
-  std::fputs(text.c_str(), stdout);
+
+  print_estimate(arguments, sections, bill);
   return status;
 }
 

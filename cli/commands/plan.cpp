@@ -14,6 +14,8 @@
 #include "cli/process/interrupt.h"
 #include "cli/simulate.h"
 #include "cli/summary_options.h"
+#include "cli/sweep/crew.h"
+#include "cli/sweep/shared_trials.h"
 #include "cli/warnings.h"
 #include "import/calibration/step_simulator.h"
 #include "reports/planning/availability_findings.h"
@@ -127,7 +129,9 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
                            std::move(runner),
                            static_cast<std::uint64_t>(arguments.how.effort),
                            may_reduce});
-  print_warnings(trials.load({}).plan);
+  if (!Crew::is_helping()) {
+    print_warnings(trials.load({}).plan);
+  }
   if (arguments.failed_load) {
     trials.refuse_from(*arguments.failed_load);
   }
@@ -166,8 +170,14 @@ int plan_cost(const PlanArguments& arguments) {
 
 int plan_survival(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
-  const planning::SurvivalReport report =
-      planning::find_survival(trials, arguments.survive, arguments.target);
+  const planning::SurvivalReport report = planning::find_survival(
+      trials,
+      arguments.survive,
+      arguments.target,
+      shared_cases(threads_of(arguments.how), trials.whole_plan().keys.run.budget.memory));
+  if (Crew::is_helping()) {
+    return kMet;
+  }
   return print_answer(arguments,
                       open_waits_of(trials),
                       "survives " + arguments.survive,
@@ -269,6 +279,7 @@ bool has_question(const PlanArguments& arguments) {
 
 int plan(PlanArguments arguments) {
   const bool is_whole = !has_question(arguments);
+  arguments.how.quiet = arguments.how.quiet || Crew::is_helping();
   check_outputs({arguments.page, arguments.markdown}, {arguments.scenario.file, arguments.prices});
   add_varied_places(arguments.scenario, arguments.vary);
   Diagnostics diagnostics;

@@ -18,6 +18,8 @@
 #include "cli/process/progress.h"
 #include "cli/process/supervised_run.h"
 #include "cli/scenario_arguments.h"
+#include "cli/sweep/crew.h"
+#include "cli/sweep/shared_trials.h"
 #include "cli/warnings.h"
 #include "reports/files/atomic_file.h"
 #include "reports/files/format_registry.h"
@@ -258,8 +260,10 @@ reports::Json swarm_json(const SwarmReport& report,
 
 int swarm(const SwarmArguments& arguments) {
   const LoadedScenario loaded = load(arguments.scenario);
-  print_warnings(loaded.plan);
-  check_swarm_folder(arguments.folder);
+  if (!Crew::is_helping()) {
+    print_warnings(loaded.plan);
+    check_swarm_folder(arguments.folder);
+  }
   SupervisedRun supervised(loaded.plan, loaded.machine, false);
   const Search search = (arguments.recovery ? search_for_recovery : search_for_promises)(
       loaded.tree, supervised.options(loaded.plan.keys.run.seed));
@@ -278,12 +282,17 @@ int swarm(const SwarmArguments& arguments) {
   }
   SwarmReport report;
   {
-    Progress progress(loaded.plan.keys.name, loaded.plan.keys.run.duration, !arguments.quiet);
+    Progress progress(loaded.plan.keys.name,
+                      loaded.plan.keys.run.duration,
+                      !arguments.quiet && !Crew::is_helping());
     options.go_on = [&](std::uint64_t done) {
       progress.show(static_cast<double>(done) * seconds, arguments.seeds);
       return go_on();
     };
-    report = run_swarm(search.run, options);
+    report = run_shared_swarm(search.run, options);
+  }
+  if (Crew::is_helping()) {
+    return kMet;
   }
   const std::uint64_t wanted = report.effort >= options.effort ? report.seeds : options.seeds;
   if (!arguments.json) {

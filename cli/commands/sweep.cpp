@@ -163,7 +163,11 @@ void run_points(const SweepArguments& arguments,
   };
   if (Crew* const crew = Crew::find()) {
     const int threads = std::max(1, arguments.how.threads);
-    crew->run(points, [&](std::size_t point) { return run(point, threads); }, save, go_on);
+    crew->run(
+        {points.size(), [&points](std::size_t job) { return points[job]; }},
+        [&](std::size_t point) { return run(point, threads); },
+        save,
+        go_on);
     return;
   }
   const int threads = threads_of(arguments.how);

@@ -1,4 +1,5 @@
-// napkin-mpi: napkin whose sweeps run on all ranks of an MPI program, on one or several machines.
+// napkin-mpi: napkin whose sweeps, swarms and plans for failures run on all ranks of an MPI
+// program, on one or several machines.
 #include <cstdio>
 
 #include <mpi.h>

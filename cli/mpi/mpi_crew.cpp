@@ -22,17 +22,17 @@ constexpr std::uint64_t kNoPoint = std::numeric_limits<std::uint64_t>::max();
 /// Gives out points in their order, one to each caller.
 class Queue {
  public:
-  Queue(const std::vector<std::size_t>& points, const std::function<bool(std::size_t begun)>& go_on)
+  Queue(const Crew::Points& points, const std::function<bool(std::size_t begun)>& go_on)
       : points_(points), go_on_(go_on) {}
 
   /// Nothing if no point is left, or if the sweep must stop.
   std::optional<std::size_t> next() {
     const std::lock_guard lock(mutex_);
-    if (is_stopped_ || begun_ == points_.size() || !go_on_(begun_)) {
+    if (is_stopped_ || begun_ == points_.count || !go_on_(begun_)) {
       is_stopped_ = true;
       return std::nullopt;
     }
-    return points_[begun_++];
+    return points_.at(begun_++);
   }
 
   void stop() {
@@ -41,7 +41,7 @@ class Queue {
   }
 
  private:
-  const std::vector<std::size_t>& points_;
+  const Crew::Points& points_;
   const std::function<bool(std::size_t begun)>& go_on_;
   std::mutex mutex_;
   std::size_t begun_ = 0;
@@ -118,7 +118,7 @@ void MpiCrew::dismiss() {
   }
 }
 
-void MpiCrew::run(const std::vector<std::size_t>& points,
+void MpiCrew::run(const Crew::Points& points,
                   const Run& run,
                   const std::function<void(std::size_t point, const std::string& result)>& save,
                   const std::function<bool(std::size_t begun)>& go_on) {

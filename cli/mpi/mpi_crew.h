@@ -19,7 +19,7 @@ class MpiCrew final : public Crew {
 
   [[nodiscard]] bool is_first() const override { return rank_ == 0; }
 
-  void run(const std::vector<std::size_t>& points,
+  void run(const Points& points,
            const Run& run,
            const std::function<void(std::size_t point, const std::string& result)>& save,
            const std::function<bool(std::size_t begun)>& go_on) override;

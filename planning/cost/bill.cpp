@@ -12,6 +12,7 @@
 
 #include "planning/changing_load.h"
 #include "planning/cost/fleet_bill.h"
+#include "planning/cost/paid_storage.h"
 #include "planning/cost/transfer_rates.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -147,56 +148,16 @@ class BillWriter {
         });
   }
 
-  /// A disk with a size is paid whole. Small records of the workload lie in the database, unless
-  /// `planning.data` describes that. Files are in an object storage, unless an `object_store` has
-  /// `objects`.
   void add_storage() {
-    bool has_disks = false;
-    bool has_objects = false;
-    for (const ScenarioPlan::Part& part : plan_.parts) {
-      const std::optional<Profile::Charges>& charges = part.plan.profile.charges;
-      if (charges && charges->stored_bytes > 0 && is_in_system(part)) {
-        has_objects = true;
-        const std::int64_t regions = regions_of(part);
-        add_stored(part.name,
-                   charges->stored_bytes * (adds_objects(part) ? 1 : month_.workload),
-                   regions,
-                   charges->storage_item);
+    const auto grows = [this](const ScenarioPlan::Part& part) { return adds_objects(part); };
+    for (const PaidStorage& one : paid_storage(plan_, model_, workload_, month_, grows)) {
+      add_stored(one.subject, one.bytes, one.times, one.item);
+      has_files_of_workload_ = has_files_of_workload_ || one.is_workload_file;
+      if (!one.holder.empty()) {
+        bill_.stored[one.holder] += one.used_bytes;
       }
     }
-    for (const StoredData& data : stored_data(plan_, month_.data)) {
-      if (!data.keys.is_in_memory) {
-        has_disks = true;
-        add_stored(data.part->name,
-                   data.room.value_or(data.bytes),
-                   data.room ? data.instances : data.copies,
-                   price_of(plan_, *data.part).storage);
-      }
-    }
-    const auto is_store = [](const ComponentModel& one) {
-      return one.is_database && is_in_system(*one.part);
-    };
-    const auto store = std::ranges::find_if(model_.components(), is_store);
-    const bool has_one_store = std::ranges::count_if(model_.components(), is_store) == 1;
-    for (const auto& [name, operation] : workload_.operations()) {
-      const double stored = workload_.kept_bytes(operation) * month_.workload;
-      const bool is_file = operation.stored_bytes >= kFileBytes;
-      if (stored > 0 && is_file && !has_objects) {
-        add_stored(name, stored, 1, "object.storage");
-        has_files_of_workload_ = true;
-      } else if (stored > 0 && !is_file && !has_disks) {
-        add_stored(name,
-                   stored,
-                   has_one_store && operation.copies == 1 ? store->copies.value : 1,
-                   (has_one_store ? price_of(plan_, *store->part) : ProductPrice{}).storage);
-      }
-    }
-    const double of_users = static_cast<double>(workload_.registered_users()) *
-                            static_cast<double>(workload_.bytes_per_user()) * month_.workload;
-    if (of_users > 0) {
-      add_stored("all users", of_users, 1, "object.storage");
-    }
-    if (bill_.storage_dollars == 0 && store != model_.components().end()) {
+    if (bill_.storage_dollars == 0 && std::ranges::any_of(model_.components(), is_own_database)) {
       bill_.left_out.emplace_back("disks (planning.data gives their sizes)");
     }
   }

@@ -1,6 +1,7 @@
 // The monthly bill of a system. `run`, `estimate` and `plan` all use this one.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -26,9 +27,10 @@ struct Bill {
   /// The sum of the lines.
   double dollars = 0;
 
-  double may_save = 0;                 ///< of `machine_dollars`, if a run shows smaller fleets
-  std::vector<std::string> items{};    ///< of the price list
-  std::vector<std::string> remarks{};  ///< sentences on how the month was calculated
+  double may_save = 0;                     ///< of `machine_dollars`, if a run shows smaller fleets
+  std::vector<std::string> items{};        ///< of the price list
+  std::vector<std::string> remarks{};      ///< sentences on how the month was calculated
+  std::map<std::string, double> stored{};  ///< by component: the bytes of all copies
 
   /// The part that does not depend on the traffic.
   [[nodiscard]] double fixed_dollars() const { return machine_dollars + storage_dollars; }

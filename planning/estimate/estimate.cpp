@@ -62,7 +62,8 @@ void add_simulated(const RunResult& result, std::vector<EstimateSection>& sectio
       const auto last = std::find_if(section.lines.rbegin(), section.lines.rend(), [&](auto& line) {
         return line.subject == subject;
       });
-      if (last != section.lines.rend() && section.name != "Monthly cost") {
+      if (last != section.lines.rend() && section.name != "Monthly cost" &&
+          section.name != "Storage") {
         section.lines.insert(last.base(), {subject, "simulated", value, unit, "in a run"});
       }
     }
@@ -81,9 +82,7 @@ std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario) {
   return estimate_of(scenario, monthly_bill(scenario, {}));
 }
 
-std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const Bill& bill) {
-  const Workload& workload = *scenario.tree.workload;
-  const Traffic traffic(scenario.plan);
+EstimateSection load_section(const Traffic& traffic) {
   std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
   std::erase_if(loads, [](const ForecastLoad& one) {
     return one.requests_per_second >= Traffic::kEndless;  // a note names the reason
@@ -92,22 +91,29 @@ std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const
   for (const ForecastLoad& load : loads) {
     others.known = joined(std::move(others.known), replicas_by_region(traffic, load));
   }
-  std::vector<EstimateSection> sections{
-      {"Workload", workload_lines(workload)},
-      {"Load", joined(load_lines(loads), resource_lines(others.known))},
-      {"Monthly cost", bill.lines, notes_of(bill)}};
-  if (std::ranges::find(sections[0].lines, "hot 20%", &EstimateLine::name) !=
-      sections[0].lines.end()) {
-    sections[0].notes = {"hot 20%: the memory of a cache for the data that most requests ask for."};
-  }
-  sections[1].notes = {first_limit(traffic, loads, others.known), missing_load(traffic)};
+  EstimateSection section{"Load",
+                          joined(load_lines(loads), resource_lines(others.known)),
+                          {first_limit(traffic, loads, others.known), missing_load(traffic)}};
   if (!others.unknown.empty()) {
-    sections[1].notes.push_back(
+    section.notes.push_back(
         fmt::format("Only a run shows the load of {}, which may be full earlier.",
                     fmt::join(others.unknown, ", ")));
   }
-  for (EstimateSection& section : sections) {
-    std::erase(section.notes, "");
+  std::erase(section.notes, "");
+  return section;
+}
+
+std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const Bill& bill) {
+  const auto stored_line = [](const auto& one) {
+    return EstimateLine{one.first, "stored", one.second, "B", "all copies"};
+  };
+  std::vector<EstimateSection> sections{{"Workload", workload_lines(*scenario.tree.workload)},
+                                        load_section(Traffic(scenario.plan)),
+                                        {"Storage", collected(bill.stored, stored_line)},
+                                        {"Monthly cost", bill.lines, notes_of(bill)}};
+  if (std::ranges::find(sections[0].lines, "hot 20%", &EstimateLine::name) !=
+      sections[0].lines.end()) {
+    sections[0].notes = {"hot 20%: the memory of a cache for the data that most requests ask for."};
   }
   std::erase_if(sections, [](const EstimateSection& section) {
     return section.lines.empty() && section.notes.empty();

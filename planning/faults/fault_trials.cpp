@@ -96,10 +96,11 @@ Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure) {
 }
 
 FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth)
-    : trials_(trials),
+    : trials_(&trials),
       settings_(std::move(settings)),
       depth_(depth),
-      plan_(trials.load(settings_).plan),
+      shared_plan_(std::make_shared<ScenarioPlan>(trials.load(settings_).plan)),
+      plan_(*shared_plan_),
       topology_(topology_of(Traffic(plan_))),
       warm_up_(in_whole_seconds(plan_.keys.run.warm_up.length)),
       failure_time_(time_of_failure(plan_)) {}
@@ -238,9 +239,9 @@ FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
   trial.experiment = experiment;
   if (depth_ == Depth::kObjectives) {
     CompiledScenario scenario =
-        trials_.load_for(joined(settings_, settings), experiment, since, since + measured);
+        trials_->load_for(joined(settings_, settings), experiment, since, since + measured);
     select_objectives(scenario.plan, false);
-    trial.result = trials_.run(scenario);
+    trial.result = trials_->run(scenario);
   } else {
     trial.result = run_briefly(settings, experiment, since, since + measured, 2 * kFaultyEventsMax);
   }
@@ -268,12 +269,12 @@ void FaultTrials::judge_totals(const std::vector<std::string>& settings, FaultTr
       std::ranges::none_of(plan_.expectations, covers_outage)) {
     return;
   }
-  CompiledScenario scenario = trials_.load_for(joined(settings_, settings),
-                                               trial.experiment,
-                                               warm_up_,
-                                               trial.result.warm_up + kSettlingFirst);
+  CompiledScenario scenario = trials_->load_for(joined(settings_, settings),
+                                                trial.experiment,
+                                                warm_up_,
+                                                trial.result.warm_up + kSettlingFirst);
   select_objectives(scenario.plan, true);
-  RunResult whole = trials_.run(scenario);
+  RunResult whole = trials_->run(scenario);
   excuse_empty_places(plan_, whole);
   trial.result.expectations = joined(std::move(trial.result.expectations), whole.expectations);
   for (const ExpectationResult& objective : whole.expectations) {
@@ -290,10 +291,10 @@ RunResult FaultTrials::run_briefly(const std::vector<std::string>& settings,
                                    std::int64_t events_max,
                                    bool traces) {
   CompiledScenario scenario =
-      trials_.load_for(joined(settings_, settings), experiment, since, until);
+      trials_->load_for(joined(settings_, settings), experiment, since, until);
   scenario.plan.expectations.clear();
   scenario.plan.keys.run.trace = traces;
-  return trials_.run_once(std::move(scenario), events_max);
+  return trials_->run_once(std::move(scenario), events_max);
 }
 
 /// The share of requests that may stay without an answer: none if nothing can replace a killed
@@ -315,93 +316,6 @@ double FaultTrials::allowed_share(const FailureCase& failure) const {
     }
   }
   return allowed;
-}
-
-/// A run that is at least as long serves too.
-const RunResult& FaultTrials::calm_run(const std::vector<std::string>& settings,
-                                       Time since,
-                                       Time until) {
-  auto found = calm_runs_.lower_bound({settings, until});
-  if (found == calm_runs_.end() || found->first.first != settings) {
-    CompiledScenario scenario = trials_.load_for(joined(settings_, settings), {}, since, until);
-    scenario.plan.expectations.clear();
-    found = calm_runs_.emplace(std::pair(settings, until), trials_.run(scenario)).first;
-  }
-  return found->second;
-}
-
-/// Stray requests may fail for good, such as those that probe a dead server. The outage then ends
-/// when the harm has fallen to their share.
-void FaultTrials::add_harm(const RunResult& result,
-                           const OperationResult& operation,
-                           const UsualService& usual,
-                           double allowed,
-                           Outage& outage) const {
-  OperationOutage own = outage_of(result, operation, failure_time_, usual);
-  if (own.goes_on) {
-    const double failing = own.late.failed_share - usual.failed_share;
-    const double harmed = failing + own.late.slow_share - usual.slow_share;
-    if (harmed > outage.still_harmed) {
-      outage.still_harmed = harmed;
-      outage.harmed_operation = operation.name;
-    }
-    const auto limits_latency = [&operation](const Expectation& one) {
-      return one.measure.kind == QuantityKind::kDuration &&
-             one.measure.target.text() == operation.name && !describes_phase(one);
-    };
-    if (harmed <= allowed) {
-      own = outage_of(result, operation, failure_time_, own.late);
-    } else if (depth_ == Depth::kObjectives) {
-      outage.has_no_end = true;
-      outage.is_forgiven = outage.is_forgiven && failing <= allowed &&
-                           std::ranges::any_of(plan_.expectations, limits_latency);
-    }
-  }
-  outage.length = std::max(outage.length, own.length);
-  outage.down = std::max(outage.down, own.down);
-  outage.failed += own.failed;
-  outage.slow += own.slow;
-}
-
-Outage FaultTrials::outage_in(const RunResult& result,
-                              const RunResult& calm,
-                              double allowed) const {
-  const Time calm_since = std::min(failure_time_, calm.duration / 3);
-  constexpr double kRequestsMin = 20;
-  Outage worst{.observed = std::max(result.duration - failure_time_, Duration{0})};
-  if (worst.observed == Duration{0}) {
-    return worst;
-  }
-  for (const OperationResult& operation : result.operations) {
-    const OperationResult* const healthy =
-        find_in(calm.operations, operation.name, &OperationResult::name);
-    const SpanRequests before =
-        healthy == nullptr ? SpanRequests() : requests_between(*healthy, calm_since, calm.duration);
-    // The later half of the measured time shows whether service has returned.
-    const Time since =
-        result.duration - (result.duration - std::max(result.warm_up, failure_time_)) / 2;
-    SpanRequests after = requests_between(operation, since, result.duration);
-    if (after.arrived == 0 && operation.closed_loop) {
-      after = {before.arrived, before.arrived};  // users send nothing while they wait
-    }
-    const double all = std::max(after.arrived, 1.0);
-    const double share = std::clamp(after.share() - before.share(), 0.0, 1.0);
-    const bool is_lasting = share > allowed && excess_of(after, before.share()) > 0;
-    add_harm(
-        result,
-        operation,
-        healthy == nullptr ? UsualService{} : usual_service(*healthy, calm_since, calm.duration),
-        allowed,
-        worst);
-    worst.is_known = worst.is_known || all >= kRequestsMin;
-    if (worst.operation.empty() ||
-        std::pair(is_lasting, share) > std::pair(worst.is_lasting, worst.unanswered)) {
-      worst.is_lasting = is_lasting;
-      worst.operation = operation.name;
-      worst.unanswered = share;
-    }
-  }
-  return worst;
 }
 
 }  // namespace napkin::planning

@@ -2,7 +2,11 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -70,6 +74,14 @@ class FaultTrials {
   /// Runs the scenario without faults. Call it before `kill`.
   void run_healthy();
 
+  /// A copy for another thread, which runs on a branch of the trials. Branches do not change each
+  /// other's results.
+  [[nodiscard]] FaultTrials branch(Trials& trials) const {
+    FaultTrials copy = *this;
+    copy.trials_ = &trials;
+    return copy;
+  }
+
   /// `further` are settings of this trial alone.
   [[nodiscard]] FaultTrial kill(const FailureCase& failure,
                                 HostFault manner,
@@ -122,10 +134,22 @@ class FaultTrials {
                                           Time since,
                                           Time until);
 
-  Trials& trials_;
+  /// A run without faults that branches share. The first one that needs it runs it.
+  struct CalmRun {
+    std::mutex mutex;
+    std::optional<RunResult> result;
+  };
+
+  struct CalmRuns {
+    std::mutex mutex;
+    std::map<std::tuple<std::vector<std::string>, Time, Time>, CalmRun> by_settings_and_times;
+  };
+
+  Trials* trials_;
   std::vector<std::string> settings_;
   Depth depth_;
-  ScenarioPlan plan_;
+  std::shared_ptr<const ScenarioPlan> shared_plan_;
+  const ScenarioPlan& plan_;
   Topology topology_;
   Time warm_up_;
   Time failure_time_;
@@ -136,7 +160,8 @@ class FaultTrials {
   RunResult healthy_;
   RunResult compared_;  // without faults, and with the load of the trials
   /// The same with the settings and the end of a trial.
-  std::map<std::pair<std::vector<std::string>, Time>, RunResult> calm_runs_;
+  std::map<std::pair<std::vector<std::string>, Time>, const RunResult*> calm_runs_;
+  std::shared_ptr<CalmRuns> shared_ = std::make_shared<CalmRuns>();
 };
 
 }  // namespace napkin::planning

@@ -1,10 +1,12 @@
 #include "planning/faults/survival.h"
 
 #include <algorithm>
+#include <atomic>
 #include <limits>
 
 #include "planning/load_parameter.h"
 #include "planning/range_effects.h"
+#include "sim/base/parallel.h"
 
 namespace napkin::planning {
 
@@ -61,9 +63,23 @@ Verdict SurvivalReport::verdict() const {
                                                                : Verdict::kMet;
 }
 
+JudgeCases cases_on_threads(int threads) {
+  return [threads](std::vector<JudgedCase>& cases, const auto& judge_one) {
+    std::atomic<bool> is_stopped = false;
+    const auto run = [&](std::size_t index) {
+      cases[index] = judge_one(index);
+      if (!cases[index].stop_reason.empty()) {
+        is_stopped = true;
+      }
+    };
+    run_in_parallel(cases.size(), threads, run, [&](std::size_t) { return !is_stopped; });
+  };
+}
+
 SurvivalReport find_survival(Trials& trials,
                              const std::string& question,
-                             const std::string& target) {
+                             const std::string& target,
+                             const JudgeCases& judge_cases) {
   const CompiledScenario scenario = trials.load({});
   Diagnostics diagnostics;
   const std::vector<std::string> load = load_settings(trials.whole_plan(), target, diagnostics);
@@ -79,8 +95,20 @@ SurvivalReport find_survival(Trials& trials,
         read_failure_cases(scenario.plan, faults.healthy(), question, diagnostics);
     diagnostics.throw_if_any();
     report.samples = failures.samples;
-    for (const FailureCase& failure : failures.cases) {
-      report.cases.push_back(judge(faults, trials.ranges(), failure));
+    std::vector<JudgedCase> cases(failures.cases.size());
+    judge_cases(cases, [&](std::size_t index) {
+      Trials own = trials.branch();
+      FaultTrials own_faults = faults.branch(own);
+      Survival survival;
+      own.until_stopped([&] { survival = judge(own_faults, own.ranges(), failures.cases[index]); });
+      return JudgedCase{std::move(survival), own.effort(), own.highest_load(), own.stop_reason()};
+    });
+    for (JudgedCase& one : cases) {
+      trials.add_runs(one.effort, one.highest_load);
+      if (!one.stop_reason.empty()) {
+        throw SearchStopped({.complete = false, .incomplete_reason = one.stop_reason});
+      }
+      report.cases.push_back(std::move(one.survival));
     }
   });
   report.stop_reason = trials.stop_reason();

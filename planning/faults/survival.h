@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -37,10 +38,26 @@ struct SurvivalReport {
   [[nodiscard]] Verdict verdict() const;
 };
 
+/// The trials of one failure, which depend on no other failure.
+struct JudgedCase {
+  Survival survival{};
+  SearchEffort effort{};
+  double highest_load = 0;
+  std::string stop_reason = "interrupted";  ///< empty if it was judged
+};
+
+/// Fills the cases with `judge`, which may be called on several threads. After a stopped case, it
+/// may leave the others as they are.
+using JudgeCases = std::function<void(std::vector<JudgedCase>& cases,
+                                      const std::function<JudgedCase(std::size_t)>& judge)>;
+
+[[nodiscard]] JudgeCases cases_on_threads(int threads);
+
 /// Simulates each failure of the question, see read_failure_cases. `target` is the load, such as
 /// "load=5k/s"; empty: that of the scenario. Throws ScenarioError.
 [[nodiscard]] SurvivalReport find_survival(Trials& trials,
                                            const std::string& question,
-                                           const std::string& target = {});
+                                           const std::string& target = {},
+                                           const JudgeCases& judge_cases = cases_on_threads(1));
 
 }  // namespace napkin::planning

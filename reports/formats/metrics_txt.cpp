@@ -170,12 +170,12 @@ std::string latencies(const OperationResult& operation,
 }
 
 /// The averages over time of one level of all resources, divided by their capacity if `is_share`.
-std::string levels(const RunResult& result,
-                   std::string_view name,
-                   const GaugeSeries ResourceResult::* level,
-                   bool is_share) {
+void add_levels(std::string& text,
+                const RunResult& result,
+                std::string_view name,
+                const GaugeSeries ResourceResult::* level,
+                bool is_share) {
   const std::string run = run_labels(result);
-  std::string text;
   const auto add = [&](const std::string& labels, const ResourceResult& resource) {
     const GaugeSeries& series = resource.*level;
     const double unit = is_share ? static_cast<double>(resource.capacity) : 1;
@@ -198,7 +198,6 @@ std::string levels(const RunResult& result,
       }
     }
   }
-  return text;
 }
 
 std::vector<OutputFile> render_metrics_txt(const RunResult& result) {
@@ -212,11 +211,14 @@ std::vector<OutputFile> render_metrics_txt(const RunResult& result) {
     text += latencies(operation, limits, result);
   }
   text += family("napkin_busy_ratio", "gauge", "ratio", "Busy share of a resource.");
-  text += levels(result, "napkin_busy_ratio", &ResourceResult::busy, true);
+  add_levels(text, result, "napkin_busy_ratio", &ResourceResult::busy, true);
   text +=
       family("napkin_waiting_requests", "gauge", "requests", "Requests waiting for a resource.");
-  text += levels(result, "napkin_waiting_requests", &ResourceResult::queue, false);
-  return {{"metrics.txt", text + "# EOF\n"}};
+  add_levels(text, result, "napkin_waiting_requests", &ResourceResult::queue, false);
+  text += "# EOF\n";
+  std::vector<OutputFile> files;
+  files.push_back({"metrics.txt", std::move(text)});  // an initialiser list would copy it
+  return files;
 }
 
 const FormatRegistration registration(

@@ -40,6 +40,9 @@ class InsideWriter {
       object.emplace("partitions",
                      collected(inside.partitions, [this](auto& one) { return partition(one); }));
     }
+    if (inside.quorum) {
+      object.emplace("quorum", quorum(*inside.quorum));
+    }
     if (inside.move) {
       object.emplace("move", move(*inside.move));
     }
@@ -81,6 +84,21 @@ class InsideWriter {
                        name(partition.leader),
                        partition.backlog,
                        collected(partition.readers, [this](auto& one) { return name(one); })};
+  }
+
+  Json quorum(const InsideState::Quorum& quorum) {
+    Json::Array copies;
+    for (const InsideState::Quorum::Copy& copy : quorum.copies) {
+      copies.emplace_back(
+          Json::Array{name(copy.address), static_cast<int>(copy.state), copy.is_owner});
+    }
+    return Json::Object{{"n", count_json(quorum.n)},
+                        {"r", count_json(quorum.r)},
+                        {"w", count_json(quorum.w)},
+                        {"write", quorum.is_write},
+                        {"met", quorum.is_met},
+                        {"place", rounded_for_page(quorum.place)},
+                        {"copies", std::move(copies)}};
   }
 
   Json move(const InsideState::Move& move) {

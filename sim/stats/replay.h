@@ -69,12 +69,36 @@ struct InsideState {
     friend bool operator==(const Partition&, const Partition&) = default;
   };
 
+  /// A recent request to a quorum store, when its coordinator replied.
+  struct Quorum {
+    struct Copy {
+      enum class State : std::uint8_t { kNotAsked, kAsked, kAnswered };
+
+      std::string address{};
+      State state = State::kNotAsked;
+      bool is_owner = true;  ///< else it stands in for an owner, or will become one
+
+      friend bool operator==(const Copy&, const Copy&) = default;
+    };
+
+    std::size_t n = 0;
+    std::size_t r = 0;
+    std::size_t w = 0;
+    bool is_write = false;
+    bool is_met = false;
+    double place = 0;  ///< of its key on the ring, from 0 to 1
+    std::vector<Copy> copies{};
+
+    friend bool operator==(const Quorum&, const Quorum&) = default;
+  };
+
   std::vector<Shard> shards{};  ///< a few of `shard_count`
   std::size_t shard_count = 0;
   std::optional<Move> move{};
   std::vector<Partition> partitions{};  ///< a few of `partition_count`
   std::size_t partition_count = 0;
   std::vector<std::string> consumers{};
+  std::optional<Quorum> quorum{};
 
   friend bool operator==(const InsideState&, const InsideState&) = default;
 };

@@ -81,11 +81,19 @@ SwarmReport run_swarm(const TrialSource& trials, const SwarmOptions& options) {
 SwarmReport run_swarm(const std::function<TrialOutcome(std::uint64_t seed)>& trial,
                       const SwarmOptions& options) {
   OrderedReport report(options);
-  run_in_parallel(
-      options.seeds,
-      options.threads,
-      [&](std::size_t number) { report.add(number, trial(options.first_seed + number)); },
-      [&report](std::size_t) { return report.goes_on(); });
+  const auto add = [&report](std::size_t number, TrialOutcome outcome) {
+    report.add(number, std::move(outcome));
+  };
+  const auto goes_on = [&report](std::size_t) { return report.goes_on(); };
+  if (options.run_elsewhere) {
+    options.run_elsewhere(add, goes_on);
+  } else {
+    run_in_parallel(
+        options.seeds,
+        options.threads,
+        [&](std::size_t number) { add(number, trial(options.first_seed + number)); },
+        goes_on);
+  }
   return report.take();
 }
 

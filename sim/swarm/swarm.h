@@ -51,6 +51,13 @@ struct SwarmOptions {
   /// Called after each trial with the number of finished trials; returning false ends the swarm.
   /// One call at a time, from any thread.
   std::function<bool(std::uint64_t done)> go_on{};
+
+  using Add = std::function<void(std::size_t number, TrialOutcome)>;
+
+  /// Runs the trials elsewhere than on threads. It begins them in order while `goes_on`, and may
+  /// call `add` on several threads.
+  std::function<void(const Add& add, const std::function<bool(std::size_t)>& goes_on)>
+      run_elsewhere{};
 };
 
 /// Runs one trial for each seed. The report is the same for any number of threads.

@@ -1,6 +1,8 @@
 #include "teaching/judge/judge.h"
 
 #include <algorithm>
+#include <atomic>
+#include <functional>
 #include <utility>
 
 #include "sim/base/parallel.h"
@@ -42,28 +44,18 @@ class DesignJudge {
   DesignVerdict judge() {
     const ScenarioPlan& plan = scenarios_.front().plan;
     DesignVerdict verdict{.question = request_.question,
-                          .cost = cost_of_design(),
+                          .cost = cost_of_design(fleet_.plan, question_, request_.prices),
                           .currency = request_.prices.currency(),
                           .seed = plan.keys.run.seed,
                           .budget = plan.keys.run.budget,
                           .warnings = plan.warnings};
     run_without_losses();
-    run_losses();
     if (const RunResult* const day = healthy()) {
       verdict.stores = real_stores(model_, question_, *day);
     }
-    for (std::size_t index = 0; index < runs_.size(); ++index) {
-      if (is_wanted(question_.rounds[index].first)) {
-        verdict.rounds.push_back(judged(index, verdict));
-      }
-    }
+    verdict.rounds = judged_rounds(verdict);
     for (const RealStore& store : verdict.stores) {
-      verdict.cost.machines.push_back(
-          {.name = "the disks of " + store.component,
-           .count = store.servers,
-           .type = "disk",
-           .dollars_per_hour = store.bytes_each() / 0x1p30 *
-                               request_.prices.dollars("block.storage") / kHoursPerMonth});
+      verdict.cost.machines.push_back(cost_of_disks(store, request_.prices));
     }
     if (is_wanted(questions::kBudgetRound)) {
       const bool fits = verdict.cost.without_price.empty() &&
@@ -81,12 +73,7 @@ class DesignJudge {
   }
 
  private:
-  /// A run that has not begun.
-  struct Job {
-    std::size_t round = 0;
-    std::size_t run = 0;
-    CompiledScenario scenario;
-  };
+  using Job = std::function<void()>;
 
   [[nodiscard]] bool is_wanted(std::string_view round) const {
     const auto* const named =
@@ -189,70 +176,80 @@ class DesignJudge {
     return request_.runner.load(request);
   }
 
-  [[nodiscard]] FleetCost cost_of_design() const {
-    const ScenarioPlan& plan = fleet_.plan;
-    const auto is_given = [&](const std::string& name) {
-      return !questions::is_in_design(*plan.find_part(name), question_);
-    };
-    FleetCost cost = fleet_cost(plan, request_.prices);
-    std::erase_if(cost.machines, [&](const MachineCost& one) { return is_given(one.name); });
-    std::erase_if(cost.without_price, is_given);
-    return cost;
-  }
-
-  void run_all(const std::vector<Job>& jobs) {
+  void run_all(const std::vector<Job>& jobs) const {
     run_in_parallel(
         jobs.size(),
         request_.threads,
-        [&](std::size_t index) {
-          const Job& job = jobs[index];
-          RunResult result = request_.runner.run(job.scenario, kRoundEffort);
-          excuse_empty_zones(job.scenario.plan, result);
-          runs_[job.round][job.run].result = std::make_shared<RunResult>(std::move(result));
-        },
+        [&jobs](std::size_t index) { jobs[index](); },
         [this](std::size_t) { return request_.runner.go_on(); });
   }
 
+  void simulate(const CompiledScenario& scenario, RoundRun& run) const {
+    RunResult result = request_.runner.run(scenario, kRoundEffort);
+    excuse_empty_zones(scenario.plan, result);
+    run.result = std::make_shared<RunResult>(std::move(result));
+  }
+
   /// The first round also shows the busy servers and the stores with records. If it does not end,
-  /// no other round begins.
+  /// no other round counts, and no further one begins.
   void run_without_losses() {
     const bool has_losses = std::ranges::any_of(question_.rounds, [this](const auto& round) {
       return round.second.lose && is_wanted(round.first);
     });
-    bool goes_on = true;
+    std::atomic<bool> is_stopped = false;
     std::vector<Job> jobs;
     for (std::size_t round = 0; round < runs_.size(); ++round) {
       const auto& [name, keys] = question_.rounds[round];
       runs_[round].resize(1);
-      if (goes_on && !keys.lose &&
-          (is_wanted(name) || (round == 0 && (has_losses || has_data())))) {
-        jobs.push_back({round, 0, load(round, {})});
-      }
-      if (round == 0 && !jobs.empty()) {
-        run_all(std::exchange(jobs, {}));
-        goes_on = healthy() != nullptr;
+      if (!keys.lose && (is_wanted(name) || (round == 0 && (has_losses || has_data())))) {
+        jobs.emplace_back([this, round, &is_stopped] {
+          if (!is_stopped) {
+            simulate(scenarios_[round], runs_[round].front());
+          }
+          if (round == 0) {
+            is_stopped = healthy() == nullptr;
+          }
+        });
       }
     }
     run_all(jobs);
+    for (std::size_t round = 1; is_stopped && round < runs_.size(); ++round) {
+      runs_[round].front().result.reset();
+    }
   }
 
-  void run_losses() {
-    std::vector<Job> jobs;
-    for (std::size_t round = 0; healthy() != nullptr && round < runs_.size(); ++round) {
+  void add_losses(std::size_t round, const questions::LossKeys& loss, std::vector<Job>& jobs) {
+    std::vector<RoundFault> faults = faults_of(loss, question_, scenarios_[round].plan, *healthy());
+    faults.resize(std::max<std::size_t>(faults.size(), 1));  // the objectives still count
+    runs_[round] =
+        collected(faults, [](const RoundFault& fault) { return RoundRun{.fault = fault}; });
+    for (RoundRun& run : runs_[round]) {
+      jobs.emplace_back([this, round, &run] { simulate(load(round, run.fault), run); });
+    }
+  }
+
+  /// A round at the real size needs further runs for its verdict. They run beside the losses.
+  [[nodiscard]] std::vector<JudgedRound> judged_rounds(const DesignVerdict& verdict) {
+    std::vector<std::optional<JudgedRound>> early(runs_.size());
+    std::vector<Job> first;
+    std::vector<Job> losses;
+    for (std::size_t round = 0; round < runs_.size(); ++round) {
       const auto& [name, keys] = question_.rounds[round];
-      if (!keys.lose || !is_wanted(name)) {
-        continue;
-      }
-      std::vector<RoundFault> faults =
-          faults_of(*keys.lose, question_, scenarios_[round].plan, *healthy());
-      faults.resize(std::max<std::size_t>(faults.size(), 1));  // the objectives still count
-      runs_[round].clear();
-      for (RoundFault& fault : faults) {
-        jobs.push_back({round, runs_[round].size(), load(round, fault)});
-        runs_[round].push_back({.fault = std::move(fault)});
+      if (is_wanted(name) && !keys.lose) {
+        first.emplace_back([&, round] { early[round] = judged(round, verdict); });
+      } else if (is_wanted(name) && keys.lose && healthy() != nullptr) {
+        add_losses(round, *keys.lose, losses);
       }
     }
-    run_all(jobs);
+    run_all(joined(std::move(first), losses));
+    std::vector<JudgedRound> rounds;
+    for (std::size_t round = 0; round < runs_.size(); ++round) {
+      if (std::optional<JudgedRound>& known = early[round];
+          is_wanted(question_.rounds[round].first)) {
+        rounds.push_back(known ? std::move(*known) : judged(round, verdict));
+      }
+    }
+    return rounds;
   }
 
   const JudgeRequest& request_;

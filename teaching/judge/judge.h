@@ -75,7 +75,7 @@ struct DesignVerdict {
 struct JudgeRequest {
   LoadRequest answer;
   std::shared_ptr<const questions::Question> question;
-  Runner runner;  ///< `run` is called on several threads at once
+  Runner runner;  ///< `run` and `load` are called on several threads at once
   PriceBook prices{};
   int threads = 1;
   std::string round{};  ///< the only one to judge; empty: all. Requires: the question has it

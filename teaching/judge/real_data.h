@@ -3,6 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "planning/cost/fleet_cost.h"
+#include "sim/model/traffic.h"
 #include "sim/stats/run_result.h"
 #include "teaching/questions/design_facts.h"
 
@@ -24,6 +26,18 @@ struct RealStore {
 [[nodiscard]] std::vector<RealStore> real_stores(const SystemModel& fleet,
                                                  const questions::Question& question,
                                                  const RunResult& healthy);
+
+/// The same without a run: each store that a step writes to gets all records.
+[[nodiscard]] std::vector<RealStore> real_stores(const SystemModel& fleet,
+                                                 const questions::Question& question,
+                                                 const Traffic& traffic);
+
+/// The machines of a design, without the components of its question.
+[[nodiscard]] FleetCost cost_of_design(const ScenarioPlan& fleet,
+                                       const questions::Question& question,
+                                       const PriceBook& prices);
+
+[[nodiscard]] MachineCost cost_of_disks(const RealStore& store, const PriceBook& prices);
 
 /// True if the stores together have all records.
 [[nodiscard]] bool keep_all(const std::vector<RealStore>& stores);

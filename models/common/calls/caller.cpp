@@ -91,6 +91,8 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.tcp && !stays_on_device_) {
     writes_.emplace(host_, *policy_.tcp);
   }
+  guards_attempts_ =
+      breaker_ || throttle_ || policy_.hedge_after || writes_ || connections_ != nullptr;
 }
 
 Request Caller::prepare(const Request& request) const {
@@ -108,6 +110,33 @@ Call Caller::attempt(const Request& request, Duration timeout) {
   return Call(host_, client(), prepare(request), end_after(timeout));
 }
 
+Call Caller::attempt_directly(const Request& request, Duration timeout, const Endpoint* avoid) {
+  ++counts_.attempts;
+  return Call(host_, client(), prepare(request), end_after(timeout), avoid);
+}
+
+/// Waits for the batch and for a connection. False if the pool has none in time.
+Task<bool> Caller::wait_to_send(const Request& request, Lease& connection) {
+  Kernel& kernel = host_.kernel();
+  if (const Duration linger = client_.keys->linger.value_or(0s); linger > 0s) {
+    const Time since = kernel.now();
+    batch_leaves_ = since < batch_leaves_ ? batch_leaves_ : add_checked(since, linger);
+    co_await host_.sleep(
+        std::max(std::min(batch_leaves_, request.deadline) - since, Duration::zero()));
+    host_.note(request.trace, TimeCause::kWork, since);
+  }
+
+  if (pool_ != nullptr && pool_->slots() != nullptr) {
+    const Time since = kernel.now();
+    const Duration left = std::max(request.deadline - since, Duration::zero());
+    connection =
+        co_await pool_->slots()->check_out(host_.tasks(), std::min(left, pool_->timeout()));
+    host_.note(request.trace, TimeCause::kWaiting, since);
+    co_return connection.held();
+  }
+  co_return true;
+}
+
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
   if (slots_ != nullptr && !slots_->take()) {
@@ -118,21 +147,10 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   if (policy_.deadline) {
     request.deadline = std::min(request.deadline, add_checked(kernel.now(), *policy_.deadline));
   }
-  if (const Duration linger = client_.keys->linger.value_or(0s); linger > 0s) {
-    const Time since = kernel.now();
-    batch_leaves_ = since < batch_leaves_ ? batch_leaves_ : add_checked(since, linger);
-    co_await host_.sleep(
-        std::max(std::min(batch_leaves_, request.deadline) - since, Duration::zero()));
-    host_.note(request.trace, TimeCause::kWork, since);
-  }
+
   Lease connection;
-  if (pool_ != nullptr && pool_->slots() != nullptr) {
-    const Time since = kernel.now();
-    const Duration left = std::max(request.deadline - since, Duration::zero());
-    connection =
-        co_await pool_->slots()->check_out(host_.tasks(), std::min(left, pool_->timeout()));
-    host_.note(request.trace, TimeCause::kWaiting, since);
-    if (!connection.held()) {
+  if (pool_ != nullptr || client_.keys->linger) {
+    if (!co_await wait_to_send(request, connection)) {
       co_return host_.failure_of(*target_.component, Status::kTimeout);
     }
   }
@@ -146,7 +164,14 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   const Endpoint* own = nullptr;
   const Endpoint*& tried = last != nullptr ? *last : own;
   while (true) {
-    const Reply reply = co_await attempt_guarded(request, timeout, tried);
+    Reply reply;
+    if (guards_attempts_) {
+      reply = co_await attempt_guarded(request, timeout, tried);
+    } else {
+      Call call = attempt_directly(request, timeout, tried);
+      reply = co_await call;
+      tried = call.server();
+    }
     if (is_final(reply.status)) {
       co_return reply;
     }
@@ -180,7 +205,9 @@ bool Caller::may_send() {
 }
 
 /// Makes one attempt, unless the breaker or the throttle rejects it. Both get the result.
-Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const Endpoint*& tried) {
+Task<Reply> Caller::attempt_guarded(const Request& request,
+                                    Duration timeout,
+                                    const Endpoint*& tried) {
   Kernel& kernel = host_.kernel();
   std::optional<algorithms::CircuitBreaker::Permit> permit;
   if (breaker_) {
@@ -202,8 +229,7 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
     ++counts_.attempts;
     reply = co_await connections_->call(prepare(request), end_of_attempt(request, timeout), tried);
   } else {
-    ++counts_.attempts;
-    Call call(host_, client(), prepare(request), end_after(timeout), tried);
+    Call call = attempt_directly(request, timeout, tried);
     reply = co_await call;
     tried = call.server();
   }
@@ -224,7 +250,9 @@ Task<Reply> Caller::attempt_guarded(Request request, Duration timeout, const End
 }
 
 /// Sends a request whose last part waits until the server has acknowledged the first one.
-Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const Endpoint*& tried) {
+Task<Reply> Caller::attempt_in_parts(const Request& request,
+                                     Duration timeout,
+                                     const Endpoint*& tried) {
   ++counts_.attempts;
   Request sent = prepare(request);
   Target& target = client().client_for(host_, sent);
@@ -252,7 +280,9 @@ Task<Reply> Caller::attempt_in_parts(Request request, Duration timeout, const En
 
 /// Sends a second request to another instance if the first has no reply in time. The first good
 /// reply counts, and the other request is given up.
-Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endpoint*& tried) {
+Task<Reply> Caller::attempt_hedged(const Request& request,
+                                   Duration timeout,
+                                   const Endpoint*& tried) {
   const Time now = host_.kernel().now();
   const Time end = end_of_attempt(request, timeout);
   const Request sent = prepare(request);
@@ -277,7 +307,7 @@ Task<Reply> Caller::attempt_hedged(Request request, Duration timeout, const Endp
 }
 
 /// The same, but the server that begins first cancels the request at the other one.
-Task<Reply> Caller::attempt_tied(Request request, Duration timeout, const Endpoint*& tried) {
+Task<Reply> Caller::attempt_tied(const Request& request, Duration timeout, const Endpoint*& tried) {
   const Request sent = prepare(request);
   Target& target = client().client_for(host_, sent);
   const Time now = host_.kernel().now();

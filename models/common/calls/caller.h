@@ -75,10 +75,25 @@ class alignas(64) Caller {
   }
 
   [[nodiscard]] Request prepare(const Request& request) const;
-  Task<Reply> attempt_guarded(Request request, Duration timeout, const Endpoint*& tried);
-  Task<Reply> attempt_in_parts(Request request, Duration timeout, const Endpoint*& tried);
-  Task<Reply> attempt_hedged(Request request, Duration timeout, const Endpoint*& tried);
-  Task<Reply> attempt_tied(Request request, Duration timeout, const Endpoint*& tried);
+  // A fault may keep a million calls waiting. Without noinline, the compiler puts the frames and
+  // the temporaries of these functions into the frame of each call.
+  [[gnu::noinline]] Call attempt_directly(const Request& request,
+                                          Duration timeout,
+                                          const Endpoint* avoid);
+  [[gnu::noinline]] Task<bool> wait_to_send(const Request& request, Lease& connection);
+  [[gnu::noinline]] Task<Reply> attempt_guarded(const Request& request,
+                                                Duration timeout,
+                                                const Endpoint*& tried);
+  [[gnu::noinline]] Task<Reply> attempt_in_parts(const Request& request,
+                                                 Duration timeout,
+                                                 const Endpoint*& tried);
+  [[gnu::noinline]] Task<Reply> attempt_hedged(const Request& request,
+                                               Duration timeout,
+                                               const Endpoint*& tried);
+  [[gnu::noinline]] Task<Reply> attempt_tied(const Request& request,
+                                             Duration timeout,
+                                             const Endpoint*& tried);
+
   [[nodiscard]] bool may_retry();
   [[nodiscard]] bool may_send();
   [[nodiscard]] bool is_final(Status status) const;
@@ -88,6 +103,7 @@ class alignas(64) Caller {
   CallTarget target_;
   CallClient client_;
   bool is_plain_;
+  bool guards_attempts_ = false;
   bool stays_on_device_;  // steps on a device call other steps on the same device
   Counts counts_;
   PolicyKeys policy_;

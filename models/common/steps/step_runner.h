@@ -94,10 +94,12 @@ class StepRunner {
   [[nodiscard]] Duration sample_work(const StepAction& action, const StepFrame& frame);
   [[nodiscard]] static bool takes_no_time(std::span<const StepAction> actions);
   Status run_at_once(std::span<const StepAction> actions, StepFrame& frame, Time deadline);
-  [[nodiscard]] Call plain_call(const StepAction& action, const StepFrame& frame, Time deadline);
-  [[nodiscard]] Task<Reply> guarded_call(const StepAction& action,
-                                         const StepFrame& frame,
-                                         Time deadline);
+  [[nodiscard, gnu::noinline]] Call plain_call(const StepAction& action,
+                                               const StepFrame& frame,
+                                               Time deadline);
+  [[nodiscard, gnu::noinline]] Task<Reply> guarded_call(const StepAction& action,
+                                                        const StepFrame& frame,
+                                                        Time deadline);
   [[nodiscard]] static const StepActions* steps_after(const StepAction& action, Status status);
   void prefetch_route(const StepAction& action, const StepFrame& frame) const;
   [[nodiscard]] const StepActions* choose(const StepAction& action, const StepFrame& frame);

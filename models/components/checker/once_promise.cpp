@@ -1,13 +1,13 @@
 // The promise about messages: each acknowledged value is shown once, in time and in order.
 #include <algorithm>
 #include <deque>
-#include <map>
 #include <unordered_map>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "models/components/checker/promise.h"
+#include "models/structures/pair_map.h"
 
 namespace napkin::components::checking {
 
@@ -66,18 +66,14 @@ class OncePromise final : public Promise {
     for (; !awaited_.empty() && now - awaited_.front().at > terms().stale_for;
          awaited_.pop_front()) {
       const Awaited& awaited = awaited_.front();
-      Reader& reader = readers_[awaited.key];
-      Message& message = reader.messages[awaited.value];
-      if (is_missing(reader, awaited.value)) {
-        report_late(awaited.key, awaited.value, message);
+      if (is_missing(awaited)) {
+        report_late(awaited.key, awaited.value, *messages_.find({awaited.key, awaited.value}));
       }
     }
   }
 
   [[nodiscard]] std::int64_t open() const override {
-    return std::ranges::count_if(awaited_, [this](const Awaited& one) {
-      return is_missing(readers_.at(one.key), one.value);
-    });
+    return std::ranges::count_if(awaited_, [this](const Awaited& one) { return is_missing(one); });
   }
 
  private:
@@ -103,9 +99,8 @@ class OncePromise final : public Promise {
     Time with_read{-1};
   };
 
+  /// Exists only while a key has one of these.
   struct Reader {
-    std::map<std::uint64_t, Message> messages;  // by value
-    std::map<std::uint64_t, Progress> writers;
     std::vector<Arrival> arrivals;  // not judged yet: the first may be of an open write
     std::int64_t open_unnamed = 0;  // writes whose value only the reply will tell
     std::int64_t lost_unnamed = 0;  // the same, if no reply came
@@ -117,14 +112,16 @@ class OncePromise final : public Promise {
     Time at;
   };
 
-  static bool is_missing(const Reader& reader, std::uint64_t value) {
-    return !reader.messages.at(value).is_shown &&
-           std::ranges::count(reader.arrivals, value, &Arrival::value) == 0;
+  [[nodiscard]] bool is_missing(const Awaited& awaited) const {
+    const auto reader = readers_.find(awaited.key);
+    return !messages_.find({awaited.key, awaited.value})->is_shown &&
+           (reader == readers_.end() ||
+            std::ranges::count(reader->second.arrivals, awaited.value, &Arrival::value) == 0);
   }
 
   Message& message_of(std::uint64_t key, const SeenWrite& write) {
     const Message fresh{.writer = write.user, .begin = write.begin};
-    return readers_[key].messages.try_emplace(*write.value, fresh).first->second;
+    return messages_.insert({key, *write.value}, fresh);
   }
 
   void report_late(std::uint64_t key, std::uint64_t value, Message& message) {
@@ -137,15 +134,19 @@ class OncePromise final : public Promise {
                             moment_text(message.acknowledged)));
   }
 
+  /// May remove the reader.
   void judge_arrivals(std::uint64_t key, Reader& reader) {
     auto next = reader.arrivals.begin();
     for (; next != reader.arrivals.end(); ++next) {
-      if (!reader.messages.contains(next->value) && reader.open_unnamed > 0) {
+      if (reader.open_unnamed > 0 && messages_.find({key, next->value}) == nullptr) {
         break;
       }
       judge(key, reader, *next);
     }
     reader.arrivals.erase(reader.arrivals.begin(), next);
+    if (reader.arrivals.empty() && reader.open_unnamed == 0 && reader.lost_unnamed == 0) {
+      readers_.erase(key);
+    }
   }
 
   void judge(std::uint64_t key, Reader& reader, const Arrival& arrival) {
@@ -153,26 +154,26 @@ class OncePromise final : public Promise {
       count_wrong(
           flaw, arrival.at, fmt::format("the message {} for key {} {}", arrival.value, key, what));
     };
-    const auto found = reader.messages.find(arrival.value);
-    if (arrival.at > closed_at() && (found == reader.messages.end() || found->second.is_shown ||
-                                     found->second.acknowledged == kTimeMax)) {
+    Message* const found = messages_.find({key, arrival.value});
+    if (arrival.at > closed_at() &&
+        (found == nullptr || found->is_shown || found->acknowledged == kTimeMax)) {
       return;
     }
-    if (found == reader.messages.end() && reader.lost_unnamed > 0) {
+    if (found == nullptr && reader.lost_unnamed > 0) {
       --reader.lost_unnamed;
-      reader.messages[arrival.value] = {.possible = 1, .is_shown = true};
+      messages_.insert({key, arrival.value}) = {.possible = 1, .is_shown = true};
       return;
     }
-    if (found == reader.messages.end() || found->second.possible == 0) {
+    if (found == nullptr || found->possible == 0) {
       report(Flaw::kFalse, "was shown, but no user has sent it there");
       return;
     }
-    Message& message = found->second;
+    Message& message = *found;
     if (std::exchange(message.is_shown, true)) {
       report(Flaw::kRepeated, "was shown again");
       return;
     }
-    const bool is_overtaken = terms().in_order && overtaken(reader, message, arrival);
+    const bool is_overtaken = terms().in_order && overtaken(key, message, arrival);
     if (message.is_late) {
       return;
     }
@@ -186,8 +187,8 @@ class OncePromise final : public Promise {
   }
 
   /// Notes the message. True if an earlier read has shown one that its writer sent later.
-  static bool overtaken(Reader& reader, const Message& message, const Arrival& arrival) {
-    Progress& progress = reader.writers[message.writer];
+  bool overtaken(std::uint64_t key, const Message& message, const Arrival& arrival) {
+    Progress& progress = writers_.insert({key, message.writer});
     if (progress.read != arrival.read) {
       progress = {arrival.read, progress.with_read, progress.with_read};
     }
@@ -195,6 +196,8 @@ class OncePromise final : public Promise {
     return message.acknowledged < progress.before_read;
   }
 
+  structures::PairMap<Message> messages_;              // by key and value
+  structures::PairMap<Progress> writers_;              // by key and writer
   std::unordered_map<std::uint64_t, Reader> readers_;  // by key; never iterated
   std::deque<Awaited> awaited_;                        // by the time of the acknowledgement
   std::uint64_t reads_ = 1;

@@ -130,6 +130,7 @@ void KeyValue::add_node() {
                           .operations = operations_,
                           .observer = observer_,
                           .detection = detection_,
+                          .sample = sample_,
                           .rings = gossips() ? &rings_ : nullptr,
                           .values = options_.keeps_values ? &values_ : nullptr}));
   options_.host.limit(*nodes_.back());
@@ -199,6 +200,11 @@ void KeyValue::restart_statistics() {
 std::optional<std::uint64_t> KeyValue::ring_version() const {
   const auto& known = ring().as<KeyValueRing>();
   return known.epoch * (kNodesMax + 1) + known.count;
+}
+
+InsideState KeyValue::inside() const {
+  sample_.is_wanted = true;
+  return {.quorum = sample_.last};
 }
 
 RingState KeyValue::key_owners() const {

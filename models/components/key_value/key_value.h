@@ -68,6 +68,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
   [[nodiscard]] RingState key_owners() const override;
+  [[nodiscard]] InsideState inside() const override;
   void report_warnings(std::vector<std::string>& warnings) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
@@ -123,6 +124,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   std::vector<Region*> spread_;  // the regions of the nodes in turn
   WriteObserver observer_;
   DetectionTimes detection_;
+  mutable QuorumSample sample_;
   VersionValues values_;
   RingBuilder rings_;
   std::vector<std::unique_ptr<KeyValueNode>> nodes_;

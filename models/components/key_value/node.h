@@ -19,8 +19,15 @@
 #include "models/components/key_value/version_values.h"
 #include "sim/net/gather.h"
 #include "sim/station/signal.h"
+#include "sim/stats/replay.h"
 
 namespace napkin::components {
+
+/// The first request that ends after each frame of the replay.
+struct QuorumSample {
+  bool is_wanted = false;
+  std::optional<InsideState::Quorum> last{};
+};
 
 /// A node of a key-value store: its copies, and the requests that it coordinates.
 ///
@@ -35,6 +42,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
     KeyValueOperations operations;
     WriteObserver& observer;
     DetectionTimes& detection;
+    QuorumSample& sample;
     const RingBuilder* rings = nullptr;  ///< null: a control group decides about the ring
     VersionValues* values = nullptr;     ///< null: copies have no values
   };
@@ -164,6 +172,10 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   [[nodiscard]] Quorum quorum_of(QuorumSize size, std::span<const algorithms::NodeId> owners) const;
   [[nodiscard]] bool can_reach_write_quorum(std::uint64_t key) const;
   [[nodiscard]] bool is_near(algorithms::NodeId node) const;
+
+  // For the replay, see node_sample.cpp.
+  InsideState::Quorum& sample(std::uint64_t key, const Gather& calls, bool is_met);
+  void sample_write(std::uint64_t key, const Round& round, bool has_stored, bool is_met);
 
   // Messages of other nodes.
   Task<Reply> store(const Request& request, StoredVersion stored);

@@ -108,6 +108,9 @@ Task<Reply> KeyValueNode::get(const Request& request) {
   const Content note = is_owner || options().has_siblings() ? Content() : ring_;
   const StoredVersion newest = tally.answer().value_or(StoredVersion());
   bool has_quorum = tally.outcome() == algorithms::QuorumOutcome::kReached;
+  if (setup_.sample.is_wanted) [[unlikely]] {
+    sample(request.key, answers, has_quorum);
+  }
   if (has_quorum && options().read_repair == KeyValueOptions::ReadRepair::kBeforeAnswer) {
     has_quorum = co_await repair_first(request, newest, answers, quorum);
   }

@@ -123,6 +123,9 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
   Gather& counted = *round.counted;
   co_await counted.until(round.wanted - std::min(own, round.wanted), round.deadline);
   const bool reached_quorum = own + counted.successes() >= round.wanted;
+  if (setup_.sample.is_wanted) [[unlikely]] {
+    sample_write(request.key, round, own > 0, reached_quorum);
+  }
   const Reply reply{.status = reached_quorum ? Status::kOk : Status::kUnavailable,
                     .value = request.value,
                     .version = written.version,

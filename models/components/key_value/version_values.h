@@ -1,8 +1,9 @@
 #pragma once
 
 #include <cstdint>  // uint64_t
-#include <map>      // map
 #include <utility>  // pair
+
+#include "models/structures/pair_map.h"  // map
 
 namespace napkin::components {
 
@@ -12,17 +13,17 @@ namespace napkin::components {
 class VersionValues {
  public:
   void add(std::uint64_t key, std::uint64_t version, std::uint64_t value) {
-    values_[{key, version}] = value;
+    values_.insert({key, version}) = value;
   }
 
   /// 0 for a key that exists from the start.
   [[nodiscard]] std::uint64_t of(std::uint64_t key, std::uint64_t version) const {
-    const auto found = values_.find({key, version});
-    return found == values_.end() ? 0 : found->second;
+    const std::uint64_t* const found = values_.find({key, version});
+    return found == nullptr ? 0 : *found;
   }
 
  private:
-  std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> values_;
+  structures::PairMap<std::uint64_t> values_;
 };
 
 }  // namespace napkin::components

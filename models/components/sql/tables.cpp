@@ -223,8 +223,7 @@ std::optional<std::uint64_t> Tables::next_key(std::uint64_t key) const {
       table.changed.for_each([this](std::uint64_t id, std::uint32_t) { order_->insert(id); });
     }
   }
-  const auto next = order_->lower_bound(key);
-  return next == order_->end() ? std::nullopt : std::optional(*next);
+  return order_->first_from(key);
 }
 
 Content Tables::data_of(std::uint64_t key) const {

@@ -2,8 +2,8 @@
 
 #include <cstddef>      // size_t
 #include <cstdint>      // int64_t, uint32_t, uint64_t
+#include <deque>        // set
 #include <optional>     // optional
-#include <set>          // set
 #include <string>       // string
 #include <string_view>  // string_view
 #include <utility>      // pair
@@ -100,9 +100,9 @@ class Tables final : public structures::Structure,
   struct Table {
     std::string name;
     TableKeys keys;
-    algorithms::IdSlots changed;               // keys of rows that are no longer as at the start
-    std::vector<Row> rows;                     // by slot
-    std::vector<structures::SortedIds> lists;  // by slot, of a sorted table: the values
+    algorithms::IdSlots changed;              // keys of rows that are no longer as at the start
+    std::vector<Row> rows;                    // by slot
+    std::deque<structures::SortedIds> lists;  // by slot, of a sorted table: the values
   };
 
   [[nodiscard]] static Row at_start(const Table& table, std::uint64_t key);
@@ -126,7 +126,7 @@ class Tables final : public structures::Structure,
   std::vector<Table> tables_;
   std::uint64_t digest_ = 0;  // of all changes
   /// All changed keys. Only a move of rows needs their order, so the first one creates it.
-  mutable std::optional<std::set<std::uint64_t>> order_;
+  mutable std::optional<structures::SortedIds> order_;
 };
 
 }  // namespace napkin::components

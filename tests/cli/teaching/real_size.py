@@ -75,6 +75,14 @@ class RealSize(unittest.TestCase):
         fewer = self.round(1, "peak", ANSWER.replace("replicas: 5", "replicas: 3"))
         self.assertIn("web.cores would be 84% busy", fewer["text"])
 
+    def test_the_estimate_has_the_real_load_and_the_bill_of_the_judge(self):
+        estimate = json.loads(self.napkin(0, ANSWER, "estimate", "--json"))
+        lines = {(one["subject"], one["name"]): one["value"] for one in estimate["lines"]}
+        self.assertAlmostEqual(lines["web", "busy"], 10_000 * 0.001 / 20)
+        self.assertEqual(lines["rows", "stored"], 10e9 * 1000 * 2)
+        judged = json.loads(self.napkin(0, ANSWER, "judge", "--round", "budget", "--json"))
+        self.assertAlmostEqual(estimate["bill"]["total"], judged["cost"])
+
     def test_shards_do_not_share_the_work_of_one_key(self):
         answer = ANSWER.replace("save: [", "save: [{call: sums.add, key: 0}, ")
         lost = self.round(1, "peak", answer + "  sums: {kind: counters, like: redis, shards: 8}")

@@ -1,4 +1,4 @@
-# mpi.sh NAPKIN SOURCE NAPKIN_MPI: a sweep on two ranks gives the same bytes as one with threads, also after one is killed.
+# mpi.sh NAPKIN SOURCE NAPKIN_MPI: sweep, swarm and plan give the same bytes on two ranks as with threads.
 napkin=$1 mpi=$3
 . "${0%/*}/../lib.sh"
 cd "$scratch" || fail "there is no folder"
@@ -39,3 +39,19 @@ diff -r threads lost || fail "a resumed sweep differs"
 on_two_ranks 2 sweep small.yaml --vary web.replicas=2,many --out wrong
 [ "$(grep -c many err)" -le 2 ] || fail "each rank reports the mistake: $(cat err)"
 on_two_ranks 0 validate small.yaml
+
+# same_everywhere STATUS ARGUMENTS...: on one thread, on two, and on two ranks, which may repeat a run.
+same_everywhere() {
+  local wanted=$1
+  shift
+  "$napkin" "$@" --json -q -j 1 >one.json
+  "$napkin" "$@" --json -q -j 2 >two.json
+  cmp one.json two.json || fail "threads change $*"
+  on_two_ranks "$wanted" "$@" --json -q
+  diff -I '"\(events\|runs\|variants\)": [0-9]' one.json out || fail "ranks change $*"
+}
+
+fleet=(--set web.replicas=3 --set 'web.client={check: {every: 1s}}' --set users.timeout=1s)
+same_everywhere 0 plan small.yaml "${fleet[@]}" --survive "any 1 of web"
+same_everywhere 1 plan small.yaml "${fleet[@]}" --survive "any 2 of web" --set users.arrivals.poisson=300/s
+same_everywhere 0 swarm small.yaml "${fleet[@]}" --recovery --seeds 12

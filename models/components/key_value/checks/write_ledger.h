@@ -114,7 +114,7 @@ class ValueLedger {
 
   std::deque<Change> recent_;
   algorithms::IdSlots keys_;
-  std::vector<Entry> entries_;  // by slot of the key
+  std::deque<Entry> entries_;  // by slot of the key
 };
 
 }  // namespace napkin::components
