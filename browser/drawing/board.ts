@@ -90,9 +90,10 @@ export class Board {
       : design.parts.length > PARTS_MAX ? `The drawing shows at most ${PARTS_MAX} parts. Use the YAML.` : '';
     if (!this.obstacle) this.design = design!;
     if (currentView() !== 'text') {
-      this.place();
+      // The worker calculates while this thread places the boxes.
       if (this.obstacle) this.figures.clear();
-      else void this.figures.renew().then(() => this.draw());
+      else void this.figures.renew();
+      this.place();
     }
     this.draw();
   }

@@ -61,8 +61,8 @@ function boxView(board: Board, box: Box): ComponentChild {
     'class': `part ${box.shape} ${heatOf(busy)}${trouble ? ' hurt' : ''}${isBorrowed ? ' borrowed' : ''}`,
     'transform': `translate(${box.x - width / 2} ${box.y - height / 2})`,
   },
-  h('title', {}, [title, caption, busy !== undefined && `${loadText(busy)} busy`, figures.price, trouble, note]
-    .filter(Boolean).join(', ')),
+  h('title', {}, [title, caption, busy !== undefined && `${loadText(busy)} busy`,
+    figures.stored && `${figures.stored} stored`, figures.price, trouble, note].filter(Boolean).join(', ')),
   played?.isNamed && h('path', {class: 'halo', d: outline}),
   h('path', {class: 'outline', d: outline}), trim && h('path', {class: 'trim', d: trim}),
   text('name', 24, shortened(title, TITLE_LETTERS)),
@@ -71,7 +71,7 @@ function boxView(board: Board, box: Box): ComponentChild {
     h('rect', {class: 'track', x: INSET, y: 50, width: track, height: 7, rx: 3}),
     h('rect', {class: 'level', x: INSET, y: 50, width: Math.max(3, Math.min(1, busy) * track), height: 7, rx: 3}),
     text('busy', 58, busy >= 10 ? `${Math.round(busy)}×` : loadText(busy), true)),
-  isTall && [text('caption price', 74, figures.price), text('caption price', 74, figures.disks, true)],
+  isTall && [text('caption price', 74, figures.price), text('caption stored', 74, figures.stored, true)],
   (trouble || note) && h('text', {'class': trouble ? 'trouble' : 'remark', 'x': width / 2, 'y': height + 18,
     'text-anchor': 'middle'}, trouble || note),
   !isGroup && board.language && outletOf(board.language, part)

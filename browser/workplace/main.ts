@@ -10,7 +10,6 @@ import {button} from '../report/dom.ts';
 import {bytesOf} from './base64.ts';
 import type {Contents} from './contents.ts';
 import {Desk} from './desk.ts';
-import {inLatestEdition} from './editions.ts';
 import {Editor, explanation} from './editor.ts';
 import {keepHelp} from './help.ts';
 import {Jobs} from './jobs.ts';
@@ -45,9 +44,7 @@ async function loadParts(): Promise<Parts & {mistakes: Mistakes}> {
   const bytes = decompress(bytesOf(byId('module').textContent)) as Uint8Array<ArrayBuffer>;
   const program = new Program(await WebAssembly.compile(bytes), byId('worker').textContent);
   const contents = await program.json<Contents>('--page', 'contents');
-  for (const {name, start} of contents.questions) {
-    contents.files[`answers/${name}.yaml`] = inLatestEdition(start, contents.files[`questions/${name}.yaml`]);
-  }
+  for (const {name, start} of contents.questions) contents.files[`answers/${name}.yaml`] = start;
   const desk = new Desk(new Editor(byId('editor')), new Shelf(contents.files), contents);
   const jobs = new Jobs(program);
   const mistakes = new Mistakes(desk, program);

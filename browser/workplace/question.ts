@@ -2,7 +2,6 @@
 // While the editor holds an answer, the page offers only the tabs that fit it.
 import {button, html} from '../report/dom.ts';
 import type {CheckedEstimate, Named, Question} from './contents.ts';
-import {secondEdition} from './editions.ts';
 import type {Parts} from './parts.ts';
 import {byId, printed} from './text.ts';
 import type {OnHelp} from './text.ts';
@@ -35,10 +34,7 @@ export class QuestionColumn {
   /** Runs `napkin --page` in the folder of the answer, where the file of a teacher's question is. */
   private ask(request: string, name: string, ...words: string[]) {
     const {desk, program} = this.parts;
-    const command = desk.command([]);
-    const second = desk.edition === 2 && secondEdition(name, `${desk.work.name}.yaml`, desk.files);
-    if (second) command.files![second.path] = second.text;
-    return program.run({...command, words: ['--page', request, second ? `/scenarios/${second.path}` : name, ...words]},
+    return program.run({...desk.command([]), words: ['--page', request, name, ...words, String(desk.edition)]},
       {signal: AbortSignal.timeout(READING_SECONDS_MAX * 1000)});
   }
 

@@ -106,15 +106,26 @@ task('the figures on the boxes of each reference design agree with the judge', a
     await user.click('Open a copy');
     await user.see('#total', `$${Math.round(cost).toLocaleString('en-US')} a month`);
     const prices = (await user.page.locator('.price').allTextContents()).map(text => Number(text.replace(/\D/g, '')));
-    // The judge rounds each item up to a dollar.
+    // Each box rounds its price to a dollar.
     assert.ok(Math.abs(prices.reduce((sum, one) => sum + one) - cost) <= prices.length, `${name}: ${prices}`);
-    // The arithmetic knows all work of the first service, but not the spike of the flash sale.
+    // The arithmetic knows all work of the first service.
     const first = (await user.drawn('box'))[1];
     const shown = parseFloat(await user.box(first).locator('.busy').textContent()) / 100;
     const ratio = shown / peak.real_loads.find(one => one.component === first).busy;
     // For 2,000 requests with exponential work, 10% are three standard errors of the measured load.
-    assert.ok(name === 'flash_sale' ? ratio < 1 : Math.abs(ratio - 1) < 0.1, `${name}: ${ratio}`);
+    assert.ok(Math.abs(ratio - 1) < 0.1, `${name}: ${ratio}`);
   }
+});
+
+task('a box shows the bytes of all its copies, and a step has the names of the question', async user => {
+  await user.begin('URL shortener');
+  await user.click('Show the reference design');
+  await user.click('Open a copy');
+  await user.see('[data-box=links] .stored', '73TB');  // 365G links x 100B x 2 replicas
+  await user.set('links', {replicas: 4});
+  await user.see('[data-box=links] .stored', '146TB');
+  await user.step('1', [], {key: 'the long URL', value: 'code'});
+  assert.match(await user.text(), /\{call: links.write, key: key, value: code\}/);
 });
 
 task('a moved box keeps its place after a reload, and changes no text', async user => {
