@@ -326,6 +326,12 @@ Answer answer_of(const RunResult& result) {
       std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
     why = "This run does not show the cause; napkin why tests each fault.";
   }
+  // The sentences around it may be about another operation.
+  if (const OperationResult* const shown = operation_in_question(result);
+      cause != nullptr && shown != nullptr && cause->victim &&
+      cause->victim->operation != shown->name && why.starts_with("Cause:")) {
+    why.insert(why.find(':'), " for " + cause->victim->operation);
+  }
   // Without a known cause, an overload is still worth its advice.
   const bool is_told =
       !why.empty() && (cause->kind != CauseKind::kUnsure || result.overloads.empty());

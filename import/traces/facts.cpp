@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -112,8 +113,13 @@ struct FactFiles {
   }
 
   /// A patch looks like a whole manifest, so no size of an unrendered one is known.
-  [[nodiscard]] std::vector<Deployed> deployed(const std::vector<Node>& documents,
+  [[nodiscard]] std::vector<Deployed> deployed(std::vector<Node> documents,
                                                std::vector<std::string>& notes) const {
+    std::set<std::pair<std::string, std::string>> seen;
+    std::erase_if(documents, [&](const Node& one) {
+      return !kustomizations.empty() && one.at("metadata") &&
+             !seen.emplace(one.at("kind").text(), one.at("metadata").at("name").text()).second;
+    });
     std::vector<Deployed> all = read_manifests(documents, notes);
     if (!kustomizations.empty()) {
       notes.push_back(

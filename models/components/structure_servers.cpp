@@ -112,7 +112,8 @@ class Servers final : public ShardedStore {
     return kind_.operations()[rules().of(operation).number];
   }
 
-  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request) const override;
+  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request,
+                                                    const Region& chooser) const override;
 
   const StructureKind& kind_;
   StructurePlan plan_;
@@ -143,15 +144,15 @@ void Servers::connect(const Directory& directory) {
   }
 }
 
-std::optional<std::size_t> Servers::shard_of(const Request& request) const {
+std::optional<std::size_t> Servers::shard_of(const Request& request, const Region& chooser) const {
   const OperationInfo& operation = info_of(request.operation);
   if (placement_) {
     return placement_(request.key);
   }
   if (operation.placed_by != nullptr) {
-    return shard_of_key(operation.placed_by(request.key), request.operation);
+    return shard_of_key(operation.placed_by(request.key), request.operation, chooser);
   }
-  return operation.any_server ? std::nullopt : ShardedStore::shard_of(request);
+  return operation.any_server ? std::nullopt : ShardedStore::shard_of(request, chooser);
 }
 
 void Servers::restart_statistics() {

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -169,6 +170,21 @@ std::string latencies(const OperationResult& operation,
   return text;
 }
 
+/// True if the instance has not joined yet, or has left. Null is an instance without a record.
+bool is_absent_at(std::chrono::nanoseconds time,
+                  const Replay::Instance* instance,
+                  const Replay& replay) {
+  if (instance == nullptr) {
+    return false;
+  }
+  const auto next =
+      std::ranges::upper_bound(instance->conditions, time, {}, [&replay](const auto& change) {
+        return replay.times[change.first];
+      });
+  return next == instance->conditions.begin() ||
+         std::prev(next)->second == Replay::Condition::kAbsent;
+}
+
 /// The averages over time of one level of all resources, divided by their capacity if `is_share`.
 void add_levels(std::string& text,
                 const RunResult& result,
@@ -176,14 +192,22 @@ void add_levels(std::string& text,
                 const GaugeSeries ResourceResult::* level,
                 bool is_share) {
   const std::string run = run_labels(result);
-  const auto add = [&](const std::string& labels, const ResourceResult& resource) {
+  std::map<std::string_view, const Replay::Instance*> recorded;
+  for (const Replay::Part& part : result.replay.parts) {
+    for (const Replay::Instance& instance : part.instances) {
+      recorded[instance.address] = &instance;
+    }
+  }
+  const auto add = [&](const std::string& labels,
+                       const ResourceResult& resource,
+                       const Replay::Instance* instance) {
     const GaugeSeries& series = resource.*level;
     const double unit = is_share ? static_cast<double>(resource.capacity) : 1;
     for (std::size_t index = 0; index < series.size() && unit > 0; ++index) {
-      text += sample(name,
-                     labels,
-                     shortest(series.average(index) / unit),
-                     end_of(series.windows(), index, result.duration));
+      const auto at = end_of(series.windows(), index, result.duration);
+      if (series.average(index) > 0 || !is_absent_at(at, instance, result.replay)) {
+        text += sample(name, labels, shortest(series.average(index) / unit), at);
+      }
     }
   };
   for (const ComponentResult& component : result.components) {
@@ -194,7 +218,8 @@ void add_levels(std::string& text,
                         label("component", component.name),
                         label("instance", instance.address),
                         label("resource", resource.name)),
-            resource);
+            resource,
+            recorded[instance.address]);
       }
     }
   }

@@ -81,6 +81,10 @@ class Component : public Target {
   /// The regions that its hosts are in, or its own one if it has none.
   [[nodiscard]] virtual std::vector<Region*> regions() const;
 
+  /// Prepares its regions for several threads, see sim/net/turns.h. `first` is their lowest number.
+  /// False if they share memory in another way, and need one thread.
+  [[nodiscard]] virtual bool run_regions_apart(std::size_t /*first*/) { return false; }
+
   [[nodiscard]] const std::vector<Endpoint*>& endpoints() const { return endpoints_; }
 
   [[nodiscard]] const std::vector<std::unique_ptr<OperationRecorder>>& recorders() const {

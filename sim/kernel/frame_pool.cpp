@@ -36,13 +36,29 @@ std::byte* new_slab() {
 
 constinit thread_local FramePool::FreeLists FramePool::lists{};
 
-FramePool::FreeFrame* FramePool::grow(std::size_t size_class) {
+/// Beyond its first slabs, the pool grows only with a lasting need.
+void* FramePool::allocate_new(std::size_t size_class) {
   const std::size_t bytes = (size_class + 1) * kClassBytes;
+  constexpr std::size_t kFirstSlabs = 768;
+  constexpr std::size_t kHeapFramesPerSlab = 8192;
+  if (lists.slabs >= kFirstSlabs && ++lists.from_heap % kHeapFramesPerSlab != 0) {
+    constexpr std::size_t kStep = alignof(std::max_align_t);
+    auto* const block = static_cast<unsigned char*>(::operator new(bytes + 2 * kStep));
+    const unsigned char offset = is_pooled(block + kStep) ? 2 * kStep : kStep;
+    block[offset - 1] = offset;
+    return block + offset;
+  }
+  ++lists.slabs;
   std::byte* const slab = new_slab();
-  for (std::size_t offset = 0; offset + bytes <= kSlabBytes; offset += bytes) {
+  for (std::size_t offset = bytes; offset + bytes <= kSlabBytes; offset += bytes) {
     lists.of_class[size_class] = new (slab + offset) FreeFrame{lists.of_class[size_class]};
   }
-  return lists.of_class[size_class];
+  return slab;
+}
+
+void FramePool::release_to_heap(void* frame) noexcept {
+  auto* const begin = static_cast<unsigned char*>(frame);
+  ::operator delete(begin - begin[-1]);
 }
 
 }  // namespace napkin

@@ -1,7 +1,8 @@
 #pragma once
 
 #include <cstddef>  // size_t
-#include <new>      // operator new
+#include <cstdint>
+#include <new>  // operator new
 
 #include "sim/kernel/sanitizer.h"
 
@@ -13,6 +14,9 @@ namespace napkin {
 /// malloc. Released memory is reused by the same thread and returned to the system at the end of
 /// the program. Memory has no influence on a run, so this is the only state per thread. With the
 /// address sanitizer every frame is allocated separately, so that it finds use after free.
+///
+/// A fault may keep a million requests waiting for some seconds. Such a burst takes its frames from
+/// the heap, which can use them for other data afterwards.
 class FramePool {
  public:
   [[nodiscard]] static void* allocate(std::size_t bytes) {
@@ -23,7 +27,7 @@ class FramePool {
     }
     FreeFrame* frame = lists.of_class[size_class];
     if (frame == nullptr) [[unlikely]] {
-      frame = grow(size_class);
+      return allocate_new(size_class);
     }
     lists.of_class[size_class] = frame->next;
     __builtin_prefetch(frame->next);
@@ -35,6 +39,10 @@ class FramePool {
     const std::size_t size_class = (bytes - 1) / kClassBytes;
     if (!kPooled || size_class >= kClasses) [[unlikely]] {
       ::operator delete(frame);
+      return;
+    }
+    if (!is_pooled(frame)) [[unlikely]] {
+      release_to_heap(frame);
       return;
     }
     lists.of_class[size_class] = new (frame) FreeFrame{lists.of_class[size_class]};
@@ -55,9 +63,17 @@ class FramePool {
   struct FreeLists {
     FreeFrame* of_class[kClasses];
     long in_use;
+    std::size_t slabs;
+    std::size_t from_heap;  // frames, so far
   };
 
-  static FreeFrame* grow(std::size_t size_class);
+  /// Only frames of the pool start a cache line.
+  [[nodiscard]] static bool is_pooled(const void* frame) {
+    return reinterpret_cast<std::uintptr_t>(frame) % kClassBytes == 0;
+  }
+
+  static void* allocate_new(std::size_t size_class);
+  static void release_to_heap(void* frame) noexcept;
 
   static constinit thread_local FreeLists lists;
 };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstddef>  // size_t
 #include <cstdint>  // uint32_t
 #include <utility>  // exchange, move, swap
@@ -15,15 +16,15 @@ namespace napkin {
 ///     ...
 ///     for (const std::uint64_t key : request.content.as<std::vector<std::uint64_t>>()) ...
 ///
-/// It is immutable, so all messages that carry it share one object, in pooled memory. A message to
-/// another region carries a copy, because regions share nothing.
+/// It is immutable, so all messages that carry it share one object, in pooled memory, also across
+/// regions.
 class Content {
  public:
   Content() = default;
 
   Content(const Content& other) : box_(other.box_) {
     if (box_ != nullptr) [[unlikely]] {
-      ++box_->shares;
+      box_->shares.fetch_add(1, std::memory_order_relaxed);
     }
   }
 
@@ -41,7 +42,7 @@ class Content {
     }
   }
 
-  /// Requires: a `T` can be copied and shares no state with its copy.
+  /// Requires: several threads can read a `T` at once.
   template <class T>
   [[nodiscard]] static Content of(T value) {
     Content content;
@@ -63,13 +64,6 @@ class Content {
     return static_cast<const BoxOf<T>*>(box_)->value;
   }
 
-  /// An equal object that shares no memory with this one.
-  [[nodiscard]] Content copy() const {
-    Content content;
-    content.box_ = box_ == nullptr ? nullptr : box_->copy();
-    return content;
-  }
-
  private:
   template <class T>
   static constexpr char kType = 0;  // its address identifies the type
@@ -81,21 +75,17 @@ class Content {
     Box(const Box&) = delete;
     Box& operator=(const Box&) = delete;
 
-    [[nodiscard]] virtual Box* copy() const = 0;
-
     static void* operator new(std::size_t bytes) { return FramePool::allocate(bytes); }
 
     static void operator delete(void* box, std::size_t bytes) { FramePool::release(box, bytes); }
 
     const char* type;
-    std::uint32_t shares = 1;
+    std::atomic<std::uint32_t> shares = 1;
   };
 
   template <class T>
   struct BoxOf final : Box {
     explicit BoxOf(T content) : Box(&kType<T>), value(std::move(content)) {}
-
-    [[nodiscard]] Box* copy() const override { return new BoxOf(value); }
 
     T value;
   };

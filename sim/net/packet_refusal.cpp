@@ -115,7 +115,7 @@ void Packet::return_refused(Region& here, Duration delay) {
   stage_ = Stage::kReply;
   reply_ = Reply::failed(Status::kRefused);
   blocks_ = 0;
-  request_.content = request_.content.copy();
+
   ++here.messages().sent;
   here.pass(*this, caller_.region(), delay);
 }

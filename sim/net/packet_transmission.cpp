@@ -199,8 +199,7 @@ void Packet::launch(Region& from, Region& to, Time arrival) {
     deliver(from, arrival);
     return;
   }
-  request_.content = request_.content.copy();
-  reply_.content = reply_.content.copy();
+
   from.outbox().push_back({arrival, from.kernel().take_order(), to.id(), this});
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/crew.h"
 #include "sim/net/packet.h"
+#include "sim/net/turns.h"
 
 namespace napkin {
 
@@ -41,7 +42,7 @@ void World::keep_together(const Region& one, const Region& other) {
   std::ranges::replace(group_of_region_, joined, kept);
 }
 
-void World::use_threads(int threads, std::uint64_t events_min) {
+void World::use_threads(int threads, std::uint64_t events_min, std::function<Time()> next_change) {
   NAPKIN_ASSERT(crew_ == nullptr);
   const std::set<std::size_t> groups(group_of_region_.begin(), group_of_region_.end());
   const std::size_t size = std::min(groups.size(), static_cast<std::size_t>(threads));
@@ -54,6 +55,11 @@ void World::use_threads(int threads, std::uint64_t events_min) {
   events_min_ = events_min;
   failures_.resize(regions_.size());
   crew_ = std::make_unique<Crew>(size);
+  turns_ = std::make_unique<Turns>(regions_.size());
+  next_change_ = std::move(next_change);
+  thread_of_group_.resize(groups.size());
+  events_before_.resize(regions_.size());
+  assign_threads();
 }
 
 void World::run_until(Time limit) {
@@ -114,7 +120,7 @@ bool World::is_busy() const {
 }
 
 bool World::run_window(Time limit, Watch* watch) {
-  if (crew_ != nullptr && is_busy()) {
+  if (crew_ != nullptr && is_busy() && (!next_change_ || next_change_() > limit)) {
     return run_window_on_threads(limit, watch);
   }
   for (const auto& region : regions_) {
@@ -135,19 +141,43 @@ bool World::run_window(Time limit, Watch* watch) {
   return true;
 }
 
+/// The busiest group comes first, and each goes to the thread with the fewest recent events.
+void World::assign_threads() {
+  std::vector<std::pair<std::uint64_t, std::size_t>> groups(thread_of_group_.size());
+  for (std::size_t index = 0; index < regions_.size(); ++index) {
+    const std::uint64_t events = regions_[index]->kernel().events();
+    auto& [recent, group] = groups[group_of_region_[index]];
+    recent += events - std::exchange(events_before_[index], events) + 1;
+    group = group_of_region_[index];
+  }
+  std::ranges::sort(groups, std::greater());
+  std::vector<std::uint64_t> loads(crew_->size());
+  for (const auto& [recent, group] : groups) {
+    const auto least = std::ranges::min_element(loads);
+    *least += recent;
+    thread_of_group_[group] =
+        (static_cast<std::size_t>(least - loads.begin()) + assignments_) % loads.size();
+  }
+  ++assignments_;
+  messages_ = 0;
+}
+
 /// The memory of a message stays with the thread that received it, so a region that only sends
 /// would always need more. Therefore the regions change threads after many messages. They change
 /// rarely, because each change mixes the memory of the threads, which then compete for cache lines.
 bool World::run_window_on_threads(Time limit, Watch* watch) {
   constexpr std::size_t kMessagesBetweenChanges = 1 << 16;
-  const std::size_t change = messages_ / kMessagesBetweenChanges;
+  if (messages_ >= kMessagesBetweenChanges) {
+    assign_threads();
+  }
   crew_->run([&](std::size_t member) {
     for (std::size_t index = 0; index < regions_.size(); ++index) {
-      if ((group_of_region_[index] + change) % crew_->size() == member) {
-        run_alone(*regions_[index], limit, watch);
+      if (thread_of_group_[group_of_region_[index]] == member) {
+        turns_->run(index, [&] { run_alone(*regions_[index], limit, watch); });
       }
     }
   });
+  turns_->end_window();
   for (const std::exception_ptr& failure : failures_) {
     if (failure) {
       std::rethrow_exception(failure);

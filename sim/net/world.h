@@ -3,9 +3,10 @@
 #include <atomic>     // atomic
 #include <cstdint>    // uint64_t
 #include <exception>  // exception_ptr
-#include <memory>     // unique_ptr
-#include <string>     // string
-#include <vector>     // vector
+#include <functional>
+#include <memory>  // unique_ptr
+#include <string>  // string
+#include <vector>  // vector
 
 #include "sim/net/operation_table.h"
 #include "sim/net/region.h"
@@ -13,6 +14,7 @@
 namespace napkin {
 
 class Crew;
+class Turns;
 
 /// All regions of a run, and their common time.
 ///
@@ -49,7 +51,12 @@ class World {
   /// events. Call it once, when all regions exist. The threads wait for each other after each
   /// window. So they start only if the other regions than the busiest one have at least
   /// `events_min` events in an average window.
-  void use_threads(int threads, std::uint64_t events_min = 0);
+  ///
+  /// `next_change` gives the time of the next event that may change several regions. Its window
+  /// runs on one thread.
+  void use_threads(int threads,
+                   std::uint64_t events_min = 0,
+                   std::function<Time()> next_change = {});
 
   /// All events before this time have been run.
   [[nodiscard]] Time horizon() const { return horizon_; }
@@ -99,6 +106,7 @@ class World {
   [[nodiscard]] bool is_busy() const;
   bool run_window(Time limit, Watch* watch);
   bool run_window_on_threads(Time limit, Watch* watch);
+  void assign_threads();
   void run_alone(Region& region, Time limit, Watch* watch);
   bool run(Time limit, Watch* watch);
 
@@ -112,8 +120,13 @@ class World {
   std::vector<std::size_t> group_of_region_;  // regions of one group share a thread
   std::vector<std::exception_ptr> failures_;  // by region, of the present window
   std::unique_ptr<Crew> crew_;                // null: one thread
+  std::unique_ptr<Turns> turns_;
+  std::function<Time()> next_change_;
+  std::vector<std::size_t> thread_of_group_;
+  std::vector<std::uint64_t> events_before_;  // by region, when the threads were assigned
+  std::size_t assignments_ = 0;
   std::uint64_t events_min_ = 0;
-  std::size_t messages_ = 0;  // between regions, so far
+  std::size_t messages_ = 0;  // between regions, since then
 };
 
 }  // namespace napkin

@@ -160,6 +160,14 @@ class Controllers::Loop {
 
   [[nodiscard]] Time due() const { return due_; }
 
+  [[nodiscard]] Time next_change() const {
+    Time next = kTimeMax;
+    for (const auto& change : changes_) {
+      next = std::min(next, change->due());
+    }
+    return next;
+  }
+
   void decide() {
     const Time now = due_;
     due_ = add_checked(now, control_.every);
@@ -191,7 +199,7 @@ class Controllers::Loop {
   class Change final : public Event {
    public:
     Change(Kernel& kernel, const Control& control, Time when, std::function<void()> action)
-        : kernel_(kernel), control_(control), action_(std::move(action)) {
+        : kernel_(kernel), control_(control), when_(when), action_(std::move(action)) {
       kernel_.schedule_at(when, *this);
     }
 
@@ -199,11 +207,14 @@ class Controllers::Loop {
 
     void run() override { action_(); }
 
+    [[nodiscard]] Time due() const { return pending() ? when_ : kTimeMax; }
+
     [[nodiscard]] std::string describe() const override { return "controller " + control_.name; }
 
    private:
     Kernel& kernel_;
     const Control& control_;
+    Time when_;
     std::function<void()> action_;
   };
 
@@ -354,6 +365,14 @@ Time Controllers::due() const {
     due = std::min(due, loop->due());
   }
   return due;
+}
+
+Time Controllers::next_change() const {
+  Time next = kTimeMax;
+  for (const auto& loop : loops_) {
+    next = std::min(next, loop->next_change());
+  }
+  return next;
 }
 
 void Controllers::decide() {

@@ -25,6 +25,9 @@ class Controllers {
   /// The time of the next decision; kTimeMax when there is none.
   [[nodiscard]] Time due() const;
 
+  /// The time at which the next decided change takes effect; kTimeMax without one.
+  [[nodiscard]] Time next_change() const;
+
   /// Makes the decisions that are due. Requires: every instant before due() has been run.
   void decide();
 

@@ -111,6 +111,7 @@ Simulation::Simulation(const ScenarioPlan& plan, Options options)
   measurement_ = std::make_unique<Measurement>(plan_, world_, components_, warm_up_);
   timeline_ = std::make_unique<Timeline>(plan_, world_, components_);
   controllers_ = std::make_unique<Controllers>(plan_, world_, components_);
+  use_threads();
   if (options_.replay) {
     replay_ =
         std::make_unique<ReplayWatch>(world_, components_, *timeline_, plan.keys.run.duration);
@@ -181,14 +182,23 @@ void Simulation::build_components() {
     }
     component->start();
   }
+}
+
+/// Requires: each store knows whether a history is recorded.
+void Simulation::use_threads() {
   for (const auto& component : components_) {
     const std::vector<Region*> regions = component->regions();
-    for (const Region* const region : regions) {
-      world_.keep_together(*regions.front(), *region);
+    const Region& first = **std::ranges::min_element(regions, {}, &Region::id);
+    if (regions.size() > 1 && !component->run_regions_apart(static_cast<std::size_t>(first.id()))) {
+      for (const Region* const region : regions) {
+        world_.keep_together(first, *region);
+      }
     }
   }
   // A budget ends the run at the same event for any number of threads.
-  world_.use_threads(plan_.keys.run.budget.events ? 1 : options_.threads, kEventsForThreads);
+  world_.use_threads(plan_.keys.run.budget.events ? 1 : options_.threads,
+                     kEventsForThreads,
+                     [this] { return std::min(timeline_->due(), controllers_->next_change()); });
 }
 
 RunResult Simulation::run() {

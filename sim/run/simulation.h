@@ -75,6 +75,7 @@ class Simulation {
  private:
   void build_regions();
   void build_components();
+  void use_threads();
   void build_component(std::size_t index);
   bool run_until(Time limit);
   void end_warm_up();

@@ -131,7 +131,7 @@ void Histogram::compact() {
         few_.push_back({first_index_ + slot, counts_[slot]});
       }
     }
-    counts_ = {};
+    counts_ = decltype(counts_)();
   }
   counts_.shrink_to_fit();
   few_.shrink_to_fit();
@@ -264,7 +264,7 @@ void Histogram::change_to_array() {
   for (const Few& one : few_) {
     counts_[one.index - first_index_] += one.count;
   }
-  few_ = {};
+  few_ = decltype(few_)();  // {} would keep the memory
 }
 
 void Histogram::make_room(std::size_t index) {

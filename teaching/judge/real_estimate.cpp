@@ -1,5 +1,6 @@
 #include "teaching/judge/real_estimate.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,6 +10,27 @@
 #include "teaching/judge/real_data.h"
 
 namespace napkin::planning {
+
+namespace {
+
+/// A design meets a rush by turning requests away, or with a queue. Only a run shows how many
+/// reach its stores.
+void bound_stores_in_a_rush(const SystemModel& model, EstimateSection& load) {
+  const auto has_rush = [](const LoadShape* shape) {
+    return std::ranges::any_of(shape->spikes, [](const auto& one) { return one.times > 1; });
+  };
+  if (std::ranges::none_of(model.loads(), has_rush)) {
+    return;
+  }
+  for (EstimateLine& line : load.lines) {
+    const ComponentModel* const part = model.find(line.subject.substr(line.subject.rfind(' ') + 1));
+    if (part != nullptr && part->is_database) {
+      line.name += " at most";
+    }
+  }
+}
+
+}  // namespace
 
 std::optional<std::size_t> peak_round_of(const questions::Question& question) {
   for (std::size_t round = 0; question.real && round < question.rounds.size(); ++round) {
@@ -26,12 +48,14 @@ RealEstimate estimate_answer(const ScenarioPlan& peak,
   const questions::Round& round = question.rounds[peak_round_of(question).value()].second;
   const Traffic traffic = traffic_between(
       peak, peak.keys.run.warm_up.length, peak.keys.run.duration, round.times.value_or(1));
-  const EstimateSection load{
+  EstimateSection load{
       "Load",
       load_section(traffic).lines,
       {fmt::format("These are the means of the round \"{}\" at the real size. Only napkin judge "
                    "sees misses, retries, refusals and hot keys.",
                    round.title)}};
+
+  bound_stores_in_a_rush(SystemModel(peak), load);
 
   const FleetCost cost = cost_of_design(fleet, question, prices);
   Bill bill{.currency = prices.currency(), .without_price = cost.without_price};

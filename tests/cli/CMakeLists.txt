@@ -176,6 +176,7 @@ napkin_add_generator(Generated.FeaturesWorkTogether/some generators/combinations
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
 # Its budget counts systems.
 napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 50 gate 300)
+napkin_add_generator(Generated.ThreadsChangeNoResult generators/shared_regions.py gate 8 long 150)
 napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 20)
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)

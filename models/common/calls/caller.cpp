@@ -8,6 +8,7 @@
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
 #include "sim/net/gather.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -62,6 +63,7 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   }
   auto* const numbered = dynamic_cast<NumberedRequests*>(target.component);
   if (numbered != nullptr && (policy_.retry || policy_.hedge_after)) {
+    Turns::take();
     next_number_ = (numbered->add_caller() << NumberedRequests::kSequenceBits) + 1;
   }
   auto* const callee = dynamic_cast<Callee*>(target.component);

@@ -48,8 +48,13 @@ Client& Callee::client_of(Host& caller) {
 
 Client& Callee::add_client(Host& caller, const std::shared_ptr<const ClientKeys>& keys) {
   Client::Setup setup{.callee = self_, .host = caller, .keys = keys};
-  Client& client = *regions_[static_cast<std::size_t>(caller.region().id())].all.emplace_back(
-      make_client(setup));
+  InRegion& own = regions_[static_cast<std::size_t>(caller.region().id())];
+  constexpr std::size_t kClientsBetweenLooks = 64;
+  if (own.all.size() % kClientsBetweenLooks == 0 && caller.region().world().has_begun()) {
+    std::erase_if(own.living, [](Client* one) { return one->retire_with_host(); });
+  }
+  Client& client = *own.all.emplace_back(make_client(setup));
+  own.living.push_back(&client);
   while (++setup.view < keys->views.value_or(1)) {
     client.add_view(make_client(setup));
   }

@@ -51,6 +51,7 @@ class Callee {
  private:
   struct InRegion {
     std::vector<std::unique_ptr<Client>> all;
+    std::vector<Client*> living;
     std::unordered_map<const Host*, Client*> shared;  // never iterated
   };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/component/roster.h"
+
 namespace napkin::components {
 
 namespace {
@@ -43,6 +45,24 @@ Target& Client::client_for(Host&, const Request& request) {
   }
   const std::size_t view = request.user % (views_.size() + 1);
   return view == 0 ? *this : *views_[view - 1];
+}
+
+bool Client::retire_with_host() {
+  const auto* const owner = dynamic_cast<const Component*>(host_.owner());
+  if (host_.up() || owner == nullptr || &entrance_ != &host_.region()) {
+    return false;
+  }
+  const auto own = std::find_if(owner->endpoints().rbegin(),
+                                owner->endpoints().rend(),
+                                [this](const Endpoint* one) { return &one->host() == &host_; });
+  if (own == owner->endpoints().rend() || !is_replaced(**own)) {
+    return false;
+  }
+  forget_servers();
+  for (const auto& view : views_) {
+    view->forget_servers();
+  }
+  return true;
 }
 
 Target::Patience Client::patience() const {

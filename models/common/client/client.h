@@ -41,6 +41,9 @@ class Client : public Target {
 
   [[nodiscard]] const ClientKeys& keys() const { return *keys_; }
 
+  /// Frees the list of servers if its host was replaced and has stopped. False if that is not so.
+  bool retire_with_host();
+
   /// A further client of the same host, which serves a share of the users.
   void add_view(std::unique_ptr<Client> view) { views_.push_back(std::move(view)); }
 
@@ -96,6 +99,9 @@ class Client : public Target {
   [[nodiscard]] virtual bool is_unsure_of(const Endpoint& server) const {
     return health_.doubts(number_of(server));
   }
+
+  /// Requires: it has no request in progress.
+  virtual void forget_servers() {}
 
   /// The number of the callee's endpoints that it knows.
   [[nodiscard]] virtual std::size_t known_servers() const { return callee_.endpoints().size(); }

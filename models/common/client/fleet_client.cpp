@@ -300,8 +300,18 @@ void FleetClient::learn(const Endpoint& server, const Reply& reply, Duration lat
   }
 }
 
+/// A further request would start it again.
+void FleetClient::forget_servers() {
+  balancer_.reset();
+  roster_.reset();
+  backends_ = std::vector<algorithms::Backend>();
+  is_in_use_ = std::vector<bool>();
+  in_use_ = 0;
+  health().clear();
+}
+
 void FleetClient::learn_from_check(const Endpoint& server, bool is_up) {
-  if (is_in_use_[server.index()]) {
+  if (server.index() < is_in_use_.size() && is_in_use_[server.index()]) {
     Client::learn_from_check(server, is_up);
   }
 }

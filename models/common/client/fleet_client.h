@@ -48,6 +48,7 @@ class FleetClient : public Client {
   Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) final;
   [[nodiscard]] std::size_t choices(const Request& request) const final;
   void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) final;
+  void forget_servers() final;
   void learn_from_check(const Endpoint& server, bool is_up) final;
 
   [[nodiscard]] std::size_t known_servers() const final { return backends_.size(); }

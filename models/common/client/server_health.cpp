@@ -73,7 +73,7 @@ void ServerHealth::forget(std::size_t index) {
 }
 
 void ServerHealth::clear() {
-  servers_.clear();
+  servers_ = std::vector<Server>();
   doubted_ = 0;
   ejected_ = 0;
   next_end_ = kTimeMax;

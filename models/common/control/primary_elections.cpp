@@ -9,6 +9,7 @@
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
+#include "sim/net/turns.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -87,6 +88,7 @@ void PrimaryElections::apply(const Content& entry) {
     shards_[shard].last_primary = leadership.primary;
   }
   shards_[shard].has_lost_log = false;
+  Turns::take();
   record_[shard].note(leadership);
 }
 
@@ -136,6 +138,7 @@ bool PrimaryElections::lacks_votes() {
   steps_without_votes_ =
       addresses_.front().voters != nullptr && control().leads() ? steps_without_votes_ + 1 : 0;
   if (steps_without_votes_ > std::uint32_t{HeartbeatTimes::kPerFailOver}) {
+    Turns::take();
     record_.front().lacked_votes = true;
   }
   return steps_without_votes_ > times_.steps_of_reporting();

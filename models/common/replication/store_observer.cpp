@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "models/structures/arguments.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
 void StoreObserver::found_primary(std::size_t shard, Time now) {
+  Turns::take();
   for (PrimaryLosses* const losses : {&losses_, &restores_}) {
     const auto lost = losses->without_since.find(shard);
     if (lost != losses->without_since.end()) {

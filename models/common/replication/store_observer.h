@@ -9,6 +9,7 @@
 #include "models/common/replication/member_log.h"
 #include "models/structures/movable.h"
 #include "sim/history/store_history.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -77,10 +78,16 @@ class StoreObserver {
   }
 
   /// The primary of a shard has crashed.
-  void lost_primary(std::size_t shard, Time now) { losses_.without_since.emplace(shard, now); }
+  void lost_primary(std::size_t shard, Time now) {
+    Turns::take();
+    losses_.without_since.emplace(shard, now);
+  }
 
   /// A backup replaces the data of a shard.
-  void began_restore(std::size_t shard, Time now) { restores_.without_since.emplace(shard, now); }
+  void began_restore(std::size_t shard, Time now) {
+    Turns::take();
+    restores_.without_since.emplace(shard, now);
+  }
 
   /// A member has become the primary of a shard.
   void found_primary(std::size_t shard, Time now);

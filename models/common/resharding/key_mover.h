@@ -4,6 +4,7 @@
 #include <cstdint>  // uint64_t
 #include <deque>    // deque
 #include <map>      // map
+#include <map>
 #include <memory>
 #include <optional>  // optional
 #include <string>
@@ -32,6 +33,9 @@ struct MoverSetup {
   OperationId import;                           ///< write keys that another shard has sent
   OperationId find_map;
   std::optional<StoreFlaw> flaw;
+  /// The maps that the control group has decided, by epoch. It stands for the map in a rejection.
+  std::unique_ptr<std::map<std::uint64_t, Content>> decided =
+      std::make_unique<std::map<std::uint64_t, Content>>();
 };
 
 /// The work of a member while keys move between shards.

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/turns.h"
+#include "sim/net/world.h"
+
 namespace napkin::components {
 
 KeyMoves::KeyMoves(OperationTable& operations,
@@ -11,7 +14,7 @@ KeyMoves::KeyMoves(OperationTable& operations,
                    std::optional<StoreFlaw> flaw)
     : setup_(operations, control.endpoints(), flaw),
       first_map_(Content::of(ShardMap(std::move(placement)))),
-      known_map_(first_map_) {
+      known_maps_(control.host(0).host().region().world().regions().size(), first_map_) {
   for (std::size_t number = 0; number < control.endpoints().size(); ++number) {
     maps_.push_back(std::make_unique<ShardMaps>(control.host(number), setup_, order_, first_map_));
   }
@@ -21,7 +24,9 @@ void KeyMoves::add_member(StoreMember& member) {
   if (member.shard() == setup_.movers.size()) {
     setup_.movers.emplace_back();
   }
-  auto mover = std::make_unique<KeyMover>(member, setup_, known_map_);
+  const auto epoch = [](const Content& map) { return map.as<ShardMap>().epoch; };
+  auto mover =
+      std::make_unique<KeyMover>(member, setup_, *std::ranges::max_element(known_maps_, {}, epoch));
   for (const auto& other : movers_) {
     if (&other->host() == &member.host()) {
       other->add_neighbour(member);
@@ -44,11 +49,16 @@ const ShardMap& KeyMoves::map() const {
   return (*newest)->map();
 }
 
-void KeyMoves::on_rejection(const StoreMember& member) {
-  const std::size_t index = member.shard() * setup_.movers.front().size() + member.number();
-  const Content& map = movers_[index]->map_content();
-  if (map.as<ShardMap>().epoch > known_map_.as<ShardMap>().epoch) {
-    known_map_ = map;
+void KeyMoves::on_rejection(const StoreMember& member, std::uint64_t epoch, const Region& chooser) {
+  Content& known = known_maps_[static_cast<std::size_t>(chooser.id())];
+  if (&member.host().region() == &chooser) {
+    const std::size_t index = member.shard() * setup_.movers.front().size() + member.number();
+    const Content& map = movers_[index]->map_content();
+    known = map.as<ShardMap>().epoch > known.as<ShardMap>().epoch ? map : known;
+  } else if (epoch > known.as<ShardMap>().epoch) {
+    Turns::take();
+    const auto found = setup_.decided->find(epoch);
+    known = found == setup_.decided->end() ? known : found->second;
   }
 }
 

@@ -36,14 +36,14 @@ class KeyMoves {
   /// The newest map that the control group has decided, for reports.
   [[nodiscard]] const ShardMap& map() const;
 
-  /// The shard that callers ask.
-  [[nodiscard]] std::size_t shard_of(std::uint64_t key, bool changes) const {
-    const auto& known = known_map_.as<ShardMap>();
+  /// The shard that the callers of a region ask.
+  [[nodiscard]] std::size_t shard_of(std::uint64_t key, bool changes, const Region& chooser) const {
+    const auto& known = known_maps_[static_cast<std::size_t>(chooser.id())].as<ShardMap>();
     return changes ? known.writer(key) : known.reader(key);
   }
 
   /// A shard has rejected a request for a key of another one. The callers load its map.
-  void on_rejection(const StoreMember& member);
+  void on_rejection(const StoreMember& member, std::uint64_t epoch, const Region& chooser);
 
   /// Changed keys that a shard has and another one owns. None after the end of a move.
   [[nodiscard]] std::int64_t misplaced() const;
@@ -61,7 +61,7 @@ class KeyMoves {
   MoverSetup setup_;
   MoveOrder order_;
   Content first_map_;
-  Content known_map_;                              // to the callers
+  std::vector<Content> known_maps_;                // to the callers, by region
   std::vector<std::unique_ptr<ShardMaps>> maps_;   // by host of the control group
   std::vector<std::unique_ptr<KeyMover>> movers_;  // by shard, then by number
 };

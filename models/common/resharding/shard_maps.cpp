@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/component/component.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -39,6 +40,8 @@ ShardMaps::ShardMaps(ControlHost& control,
 void ShardMaps::apply(const Content& entry) {
   if (entry.as<ShardMap>().epoch == map().epoch + 1) {
     map_ = entry;
+    Turns::take();
+    setup_.decided->emplace(map().epoch, entry);
     failed_rounds_ = 0;
   }
 }

@@ -64,6 +64,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   static constexpr std::size_t kReplicas = 1;
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
+  [[nodiscard]] bool run_regions_apart(std::size_t first) override;
 
   /// With servers in several regions, or with connections to them, each caller chooses the server.
   [[nodiscard]] Region& entrance(Region& from) const override {
@@ -156,11 +157,14 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   /// The shard of a request, as far as callers know; nothing if any shard can serve it. By default
   /// that of its key.
-  [[nodiscard]] virtual std::optional<std::size_t> shard_of(const Request& request) const {
-    return shard_of_key(request.key, request.operation);
+  [[nodiscard]] virtual std::optional<std::size_t> shard_of(const Request& request,
+                                                            const Region& chooser) const {
+    return shard_of_key(request.key, request.operation, chooser);
   }
 
-  [[nodiscard]] std::size_t shard_of_key(std::uint64_t key, OperationId operation) const;
+  [[nodiscard]] std::size_t shard_of_key(std::uint64_t key,
+                                         OperationId operation,
+                                         const Region& chooser) const;
 
   [[nodiscard]] const MemberRules& rules() const { return options_.rules; }
 

@@ -22,16 +22,24 @@ void ShardedStore::add_entrances() {
     entrances_.push_back(
         {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
          .near = near == 0 ? ~0U : near});
-    if (options_.can_move_keys || calls_by_name_) {  // all callers read the map, or the names
+    if (calls_by_name_ ||
+        (options_.can_move_keys && binds_connections())) {  // callers read the names
+
       world.keep_together(region(), *from);
     }
   }
 }
 
 void ShardedStore::share_map_with(const Host& caller) {
-  if (options_.can_move_keys && !callers_choose_ && region().world().horizon() == Time{0}) {
-    region().world().keep_together(region(), caller.region());
+  if (options_.can_move_keys && region().world().horizon() == Time{0}) {
+    for (const Region* const own : regions()) {
+      region().world().keep_together(*own, caller.region());
+    }
   }
+}
+
+bool ShardedStore::run_regions_apart(std::size_t) {
+  return history() == nullptr && !binds_connections();
 }
 
 std::vector<Region*> ShardedStore::regions() const {
@@ -42,9 +50,11 @@ std::vector<Region*> ShardedStore::regions() const {
   return regions;
 }
 
-std::size_t ShardedStore::shard_of_key(std::uint64_t key, OperationId operation) const {
+std::size_t ShardedStore::shard_of_key(std::uint64_t key,
+                                       OperationId operation,
+                                       const Region& chooser) const {
   return moves_ == nullptr ? placement_->owner(key)
-                           : moves_->shard_of(key, options_.rules.of(operation).changes);
+                           : moves_->shard_of(key, options_.rules.of(operation).changes, chooser);
 }
 
 /// A caller that is cut off together with an old primary goes on to use it, while the others have
@@ -74,6 +84,8 @@ class ShardedStore::ShardClient final : public Client {
     std::size_t primary = 0;  ///< the last member that has answered without forwarding
   };
 
+  [[nodiscard]] const Region& chooser() const { return entrance(host().region()); }
+
   void add_shards(std::size_t shard) {
     while (view_.shards() <= shard) {
       view_.add_shard();
@@ -81,7 +93,7 @@ class ShardedStore::ShardClient final : public Client {
   }
 
   Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) override {
-    if (const std::optional<std::size_t> shard = store_.shard_of(request)) [[likely]] {
+    if (const std::optional<std::size_t> shard = store_.shard_of(request, chooser())) [[likely]] {
       return &choose_in(*shard, request, now);
     }
     chooses_shards_ = true;
@@ -140,13 +152,13 @@ class ShardedStore::ShardClient final : public Client {
   [[nodiscard]] std::size_t choices(const Request& request) const override {
     constexpr std::size_t kShardsOfAMovingKey = 3;  // a rollback may send it back
     const std::size_t owners = store_.moves_ ? kShardsOfAMovingKey : 1;
-    return members_ * (store_.shard_of(request) ? owners : store_.shards());
+    return members_ * (store_.shard_of(request, chooser()) ? owners : store_.shards());
   }
 
   void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) override {
     const auto& member = static_cast<const StoreMember&>(server);
     if (reply.status == Status::kUnavailable && reply.version != 0 && store_.moves_) {
-      store_.moves_->on_rejection(member);
+      store_.moves_->on_rejection(member, reply.version, chooser());
     } else if (members_ == 1) {
       if (chooses_shards_) {
         Client::learn(server, reply, latency, now);
@@ -223,8 +235,9 @@ bool ShardedStore::may_stay_with(const Endpoint& connected,
 }
 
 Endpoint& ShardedStore::known_primary(std::uint64_t key, Host& caller) {
-  const std::size_t shard =
-      moves_ == nullptr ? placement_->owner(key) : moves_->shard_of(key, true);
+  const std::size_t shard = moves_ == nullptr
+                                ? placement_->owner(key)
+                                : moves_->shard_of(key, true, entrance(caller.region()));
   const bool may_change = replicas() > 1 && options_.rules.replication.fails_over();
   auto& client = static_cast<ShardClient&>(client_of(caller));
   return member(shard, may_change ? client.known_primary(shard) : 0);

@@ -247,7 +247,8 @@ void Checker::start() {
                                   checking::promise_of_stock,
                                   checking::promise_of_rate};
   promise_ = kByRule.at(static_cast<std::size_t>(options_.promise))(terms());
-  const auto watch = [this](const std::vector<CallReference>& operations, OperationWatcher& by) {
+  const Region* first = nullptr;
+  const auto watch = [&](const std::vector<CallReference>& operations, OperationWatcher& by) {
     for (const CallReference& operation : operations) {
       // Clients with `regions` are one component in each region.
       const Component* const named = directory_->find(operation.component);
@@ -256,7 +257,8 @@ void Checker::start() {
         users = users != nullptr ? users : directory_->find(operation.component);
         if (&users->region() == place.get() && users->kind() == named->kind()) {
           dynamic_cast<WatchedUsers&>(*users).add_watcher(operation.operation, by);
-          world_.keep_together(region(), *place);
+          first = first == nullptr ? place.get() : first;
+          world_.keep_together(*first, *place);
         }
       }
     }

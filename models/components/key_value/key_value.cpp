@@ -92,6 +92,7 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
                 : options.has_siblings()                  ? WriteObserver::Kind::kSiblings
                                                           : WriteObserver::Kind::kValues,
                 static_cast<std::size_t>(options.total_copies())),
+      samples_(context.world.regions().size()),
       rings_(options_) {
   for (std::int64_t number = 0; number < options_.nodes; ++number) {
     add_node();
@@ -103,8 +104,8 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
   }
   for (const auto& region : context.world.regions()) {
     const bool is_first = region.get() == &this->region();
-    views_.push_back({.ring = is_first ? ring_ : ring_.copy(),
-                      .random = random(is_first ? "routing" : "routing from " + region->name())});
+    views_.push_back(
+        {.ring = ring_, .random = random(is_first ? "routing" : "routing from " + region->name())});
   }
   for (const auto& node : nodes_) {
     node->adopt(view_in(node->host().region()).ring);
@@ -130,7 +131,7 @@ void KeyValue::add_node() {
                           .operations = operations_,
                           .observer = observer_,
                           .detection = detection_,
-                          .sample = sample_,
+                          .sample = samples_[static_cast<std::size_t>(region.id())],
                           .rings = gossips() ? &rings_ : nullptr,
                           .values = options_.keeps_values ? &values_ : nullptr}));
   options_.host.limit(*nodes_.back());
@@ -149,7 +150,7 @@ std::int64_t KeyValue::resize(std::int64_t by) {
                    "a store has at most 1,000 nodes; write larger ones");
   while (std::ssize(nodes_) < after + absent) {
     add_node();
-    nodes_.back()->adopt(ring().copy());
+    nodes_.back()->adopt(ring());
   }
   in_use_ = static_cast<std::size_t>(after);
   if (control_) {
@@ -202,9 +203,25 @@ std::optional<std::uint64_t> KeyValue::ring_version() const {
   return known.epoch * (kNodesMax + 1) + known.count;
 }
 
+bool KeyValue::run_regions_apart(std::size_t first) {
+  if (observer_.history() != nullptr || options_.has_siblings()) {
+    return false;
+  }
+  observer_.share_from(first);
+  detection_.share_from(first);
+  return true;
+}
+
+/// A request since the last frame comes first, and then one without its quorum.
 InsideState KeyValue::inside() const {
-  sample_.is_wanted = true;
-  return {.quorum = sample_.last};
+  const auto interest = [](const QuorumSample& one) {
+    return std::tuple(one.last.has_value(), !one.is_wanted, one.last && !one.last->is_met);
+  };
+  InsideState state{.quorum = std::ranges::max_element(samples_, {}, interest)->last};
+  for (QuorumSample& one : samples_) {
+    one.is_wanted = true;
+  }
+  return state;
 }
 
 RingState KeyValue::key_owners() const {

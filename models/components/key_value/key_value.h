@@ -53,6 +53,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] Region& entrance(Region& from) const override { return from; }
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
+  [[nodiscard]] bool run_regions_apart(std::size_t first) override;
 
   [[nodiscard]] bool writes(OperationId operation) const override {
     return operation != operations_.get;
@@ -124,7 +125,8 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   std::vector<Region*> spread_;  // the regions of the nodes in turn
   WriteObserver observer_;
   DetectionTimes detection_;
-  mutable QuorumSample sample_;
+  mutable std::vector<QuorumSample> samples_;  // by region
+
   VersionValues values_;
   RingBuilder rings_;
   std::vector<std::unique_ptr<KeyValueNode>> nodes_;

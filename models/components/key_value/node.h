@@ -23,7 +23,7 @@
 
 namespace napkin::components {
 
-/// The first request that ends after each frame of the replay.
+/// The first request of a region that ends after each frame of the replay.
 struct QuorumSample {
   bool is_wanted = false;
   std::optional<InsideState::Quorum> last{};
@@ -129,7 +129,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
 
   /// The oldest data that a read may return.
   struct Expected {
-    std::uint64_t version = 0;
+    SharedRecord::Later<std::uint64_t> version;
     structures::List siblings;  ///< with vector clocks
   };
 

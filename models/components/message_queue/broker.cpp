@@ -214,7 +214,10 @@ std::optional<Message> MessageQueue::Broker::store(Partition& partition, const R
     ++counts_.unreplicated;
     return std::nullopt;
   }
-  queue_.book_.open(partition.number, partition.log.terms().starts().back().epoch, message);
+  queue_.book_.open(partition.number,
+                    partition.log.terms().starts().back().epoch,
+                    message,
+                    static_cast<std::size_t>(host().region().id()));
   partition.log.append(message);
   ++counts_.published;
   if (options.flush_every == Duration::zero()) {

@@ -71,7 +71,10 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
   } else if (numbered_.contains(number)) {
     proposal = numbered_.at(number);
   } else {
-    book.open(partition_.number, partition_.term, proposal.message);
+    book.open(partition_.number,
+              partition_.term,
+              proposal.message,
+              static_cast<std::size_t>(broker_.host().region().id()));
     ++broker_.counts_.published;
     proposal.place = propose(proposal.message);
     if (number != 0) {

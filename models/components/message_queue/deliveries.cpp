@@ -145,7 +145,7 @@ void MessageQueue::Broker::put_back(Partition& partition,
   } else {
     ++counts_.dead;
     share_progress(partition);
-    queue_.late_batches_[consumer].on_done(1);
+    queue_.book_.record().note([&late = queue_.late_batches_[consumer]] { late.on_done(1); });
     record_decision(host().region(), DecisionType::kDeadLetter, host());
   }
 }
@@ -167,7 +167,7 @@ void MessageQueue::Broker::acknowledge(Partition& partition,
   if (partition.log.acknowledge(consumer, delivery, host().kernel().now())) {
     ++counts_.delivered;
     share_progress(partition);
-    queue_.late_batches_[consumer].on_done(1);
+    queue_.book_.record().note([&late = queue_.late_batches_[consumer]] { late.on_done(1); });
   }
 }
 
@@ -216,7 +216,8 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   if (!leads_in(partition, term)) {
     co_return Outcome::kFailed;
   }
-  const bool is_duplicate = queue_.book_.sent(partition.number, delivery.message, consumer);
+  const SharedRecord::Later<bool> is_duplicate =
+      queue_.book_.sent(partition.number, delivery.message, consumer);
   Request request = delivery.message.request;
   request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
   DeliveryTrace trace(queue_, consumer, host(), delivery.message);
@@ -240,7 +241,8 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
     const Status failure = result == Outcome::kLate ? Status::kTimeout : Status::kUnavailable;
     trace.end(request.operation, result == Outcome::kDone ? Status::kOk : failure);
   }
-  queue_.delivering_[consumer][partition.number] += host().kernel().now() - began;
+  queue_.book_.record().note([&sum = queue_.delivering_[consumer][partition.number],
+                              time = host().kernel().now() - began] { sum += time; });
   co_return result;
 }
 

@@ -7,103 +7,132 @@ namespace napkin::components {
 
 MessageBook::MessageBook(std::size_t partitions,
                          std::vector<OperationRecorder*> work,
-                         const Kernel* clock)
-    : work_(std::move(work)), clock_(clock), partitions_(partitions), terms_(partitions) {}
+                         const Kernel* clock,
+                         std::size_t regions)
+    : work_(std::move(work)),
+      clock_(clock),
+      partitions_(partitions),
+      terms_(partitions),
+      last_ids_(regions) {}
 
 /// Work of another region is recorded when it ends, with the right duration.
 OperationRecorder::Place MessageBook::begin(std::size_t consumer, Duration ago) const {
   return work_[consumer]->begin(clock_->now() - ago);
 }
 
-void MessageBook::open(std::size_t partition, std::uint64_t term, Message& message) {
-  message.id = ++opened_;
+/// Regions number their messages by the time, so that they need no common counter.
+std::uint64_t MessageBook::next_id(Time now, std::size_t region) {
+  if (clock_ == nullptr) {
+    return opened_ + 1;
+  }
+  std::uint64_t& last = last_ids_[region];
+  last = std::max(last + 1, static_cast<std::uint64_t>(now.count()) / last_ids_.size());
+  return last * last_ids_.size() + region;
+}
+
+template <class Change>
+void MessageBook::with_entry(std::size_t partition, std::uint64_t id, Change change) {
+  record_.note([&entries = partitions_[partition], id, change] {
+    if (const auto entry = entries.find(id); entry != entries.end()) {
+      change(entries, entry);
+    }
+  });
+}
+
+void MessageBook::open(std::size_t partition,
+                       std::uint64_t term,
+                       Message& message,
+                       std::size_t region) {
+  message.id = next_id(message.published, region);
   Entry entry{.published = message.published,
               .intended = message.request.intended,
               .term = term,
-              .bytes = message.request.bytes};
-  entry.is_repeated =
-      message.number != 0 && !numbers_.first_sight(message.number, message.published);
-  for (OperationRecorder* const work : work_) {
-    entry.shares.push_back(
-        {.place = clock_ == nullptr ? work->begin(message.request.intended) : 0});
-  }
-  Entries& entries = partitions_[partition];
-  entries.emplace_hint(entries.end(), message.id, std::move(entry));
-  bytes_ += message.request.bytes;
-  longest_.record(static_cast<double>(++waiting_));
+              .bytes = message.request.bytes,
+              .shares = std::vector<Share>(work_.size())};
+  record_.note([this,
+                partition,
+                id = message.id,
+                number = message.number,
+                entry = std::move(entry)]() mutable {
+    ++opened_;
+    entry.is_repeated = number != 0 && !numbers_.first_sight(number, entry.published);
+    for (std::size_t consumer = 0; clock_ == nullptr && consumer < work_.size(); ++consumer) {
+      entry.shares[consumer].place = work_[consumer]->begin(entry.intended);
+    }
+    bytes_ += entry.bytes;
+    partitions_[partition].emplace_hint(partitions_[partition].end(), id, std::move(entry));
+    longest_.record(static_cast<double>(++waiting_));
+  });
 }
 
 void MessageBook::accept(std::size_t partition, const Message& message) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry != partitions_[partition].end()) {
-    ++entry->second.acceptances;
-  }
+  with_entry(partition, message.id, [](Entries&, auto entry) { ++entry->second.acceptances; });
 }
 
 void MessageBook::withdraw(std::size_t partition, std::uint64_t id) {
-  const auto entry = partitions_[partition].find(id);
-  if (entry != partitions_[partition].end()) {
-    --entry->second.acceptances;
-  }
+  with_entry(partition, id, [](Entries&, auto entry) { --entry->second.acceptances; });
 }
 
-bool MessageBook::sent(std::size_t partition, const Message& message, std::size_t consumer) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry == partitions_[partition].end()) {
-    ++duplicated_;  // a new leader does not know yet that all are done with it
-    return true;
-  }
-  Share& share = entry->second.shares[consumer];
-  const bool is_duplicate = share.was_sent || !share.is_open || entry->second.is_repeated;
-  duplicated_ += is_duplicate ? 1 : 0;
-  share.was_sent = true;
-  return is_duplicate;
+SharedRecord::Later<bool> MessageBook::sent(std::size_t partition,
+                                            const Message& message,
+                                            std::size_t consumer) {
+  return record_.ask([this, partition, id = message.id, consumer] {
+    const auto entry = partitions_[partition].find(id);
+    if (entry == partitions_[partition].end()) {
+      ++duplicated_;  // a new leader does not know yet that all are done with it
+      return true;
+    }
+    Share& share = entry->second.shares[consumer];
+    const bool is_duplicate = share.was_sent || !share.is_open || entry->second.is_repeated;
+    duplicated_ += is_duplicate ? 1 : 0;
+    share.was_sent = true;
+    return is_duplicate;
+  });
 }
 
 void MessageBook::unsent(std::size_t partition,
                          const Message& message,
                          std::size_t consumer,
-                         bool was_duplicate) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (was_duplicate) {
-    duplicated_ -= duplicated_ > 0 ? 1 : 0;  // the warm-up may have ended meanwhile
-  } else if (entry != partitions_[partition].end()) {
-    entry->second.shares[consumer].was_sent = false;
-  }
+                         const SharedRecord::Later<bool>& was_duplicate) {
+  record_.note([this, partition, id = message.id, consumer, was_duplicate] {
+    const auto entry = partitions_[partition].find(id);
+    if (was_duplicate.get()) {
+      duplicated_ -= duplicated_ > 0 ? 1 : 0;  // the warm-up may have ended meanwhile
+    } else if (entry != partitions_[partition].end()) {
+      entry->second.shares[consumer].was_sent = false;
+    }
+  });
 }
 
 void MessageBook::finish(
     std::size_t partition, const Message& message, std::size_t consumer, Status status, Time now) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry != partitions_[partition].end() && entry->second.shares[consumer].is_open) {
-    const OperationRecorder::Place place = clock_ == nullptr
-                                               ? entry->second.shares[consumer].place
-                                               : begin(consumer, now - entry->second.intended);
-    work_[consumer]->end(place, status);
-    entry->second.shares[consumer].is_open = false;
-  }
+  with_entry(partition, message.id, [=, this](Entries&, auto entry) {
+    if (Share& share = entry->second.shares[consumer]; std::exchange(share.is_open, false)) {
+      work_[consumer]->end(
+          clock_ == nullptr ? share.place : begin(consumer, now - entry->second.intended), status);
+    }
+  });
 }
 
 void MessageBook::remove(std::size_t partition, const Message& message, Time now) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry != partitions_[partition].end()) {
+  with_entry(partition, message.id, [this, now](Entries& entries, Entries::iterator entry) {
     lag_.record(static_cast<double>((now - entry->second.published).count()));
-    close(partitions_[partition], entry);
-  }
+    close(entries, entry);
+  });
 }
 
 void MessageBook::lose(std::size_t partition, const Message& message) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry != partitions_[partition].end()) {
-    lose(partitions_[partition], entry);
-  }
+  with_entry(partition, message.id, [this](Entries& entries, Entries::iterator entry) {
+    lose(entries, entry);
+  });
 }
 
 void MessageBook::cut(std::size_t partition, const Message& message) {
-  const auto entry = partitions_[partition].find(message.id);
-  if (entry != partitions_[partition].end() && entry->second.term < terms_[partition]) {
-    lose(partitions_[partition], entry);
-  }
+  with_entry(partition, message.id, [this, partition](Entries& entries, Entries::iterator entry) {
+    if (entry->second.term < terms_[partition]) {
+      lose(entries, entry);
+    }
+  });
 }
 
 void MessageBook::lose(Entries& entries, Entries::iterator entry) {
@@ -129,19 +158,21 @@ void MessageBook::close(Entries& entries, Entries::iterator entry) {
 void MessageBook::keep_only(std::size_t partition,
                             std::uint64_t term,
                             const std::vector<std::uint64_t>& ids) {
-  if (term < terms_[partition]) {
-    return;
-  }
-  terms_[partition] = term;
-  Entries& entries = partitions_[partition];
-  for (auto entry = entries.begin(); entry != entries.end();) {
-    const auto current = entry++;
-    if (std::binary_search(ids.begin(), ids.end(), current->first)) {
-      current->second.term = term;
-    } else {
-      lose(entries, current);
+  record_.note([=, this] {
+    if (term < terms_[partition]) {
+      return;
     }
-  }
+    terms_[partition] = term;
+    Entries& entries = partitions_[partition];
+    for (auto entry = entries.begin(); entry != entries.end();) {
+      const auto current = entry++;
+      if (std::binary_search(ids.begin(), ids.end(), current->first)) {
+        current->second.term = term;
+      } else {
+        lose(entries, current);
+      }
+    }
+  });
 }
 
 void MessageBook::restart_statistics(Time now) {

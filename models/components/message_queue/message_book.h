@@ -8,6 +8,7 @@
 #include "models/algorithms/queue/deduplication_window.h"
 #include "sim/component/operation_recorder.h"
 #include "sim/net/request.h"
+#include "sim/net/turns.h"
 #include "sim/stats/peak.h"
 
 namespace napkin::components {
@@ -30,23 +31,29 @@ class MessageBook {
   /// that their clocks differ by up to the latency between them.
   MessageBook(std::size_t partitions,
               std::vector<OperationRecorder*> work,
-              const Kernel* clock = nullptr);
+              const Kernel* clock = nullptr,
+              std::size_t regions = 1);
 
-  /// The leader of `term` stores a message. Sets its id.
-  void open(std::size_t partition, std::uint64_t term, Message& message);
+  /// Orders the reports of several regions, also those to other accounts of the queue.
+  [[nodiscard]] SharedRecord& record() { return record_; }
+
+  /// The leader of `term`, in `region`, stores a message. Sets its id.
+  void open(std::size_t partition, std::uint64_t term, Message& message, std::size_t region = 0);
   /// The queue has acknowledged the message to the publisher.
   void accept(std::size_t partition, const Message& message);
   /// An acknowledgement of the message with this id has not reached its publisher.
   void withdraw(std::size_t partition, std::uint64_t id);
   /// The message leaves for a worker of a consumer group.
   /// True if it counts as a duplicate.
-  bool sent(std::size_t partition, const Message& message, std::size_t consumer);
+  SharedRecord::Later<bool> sent(std::size_t partition,
+                                 const Message& message,
+                                 std::size_t consumer);
 
   /// No worker has taken the message. `was_duplicate` is the result of `sent`.
   void unsent(std::size_t partition,
               const Message& message,
               std::size_t consumer,
-              bool was_duplicate);
+              const SharedRecord::Later<bool>& was_duplicate);
   /// A consumer group is done with the message, or gives it up.
   void finish(
       std::size_t partition, const Message& message, std::size_t consumer, Status status, Time now);
@@ -61,7 +68,9 @@ class MessageBook {
   void cut(std::size_t partition, const Message& message);
 
   /// The queue has acknowledged a message to the publisher, but has not stored it.
-  void lose_unstored() { ++unstored_; }
+  void lose_unstored() {
+    record_.note([this] { ++unstored_; });
+  }
 
   /// The leader of `term` has only the messages `ids`, in ascending order. All others are gone,
   /// unless the broker was paused and another one has led in a later term.
@@ -113,6 +122,11 @@ class MessageBook {
 
   using Entries = std::map<std::uint64_t, Entry>;
 
+  /// Calls `change` with the entry of a message, if it has one by then.
+  template <class Change>
+  void with_entry(std::size_t partition, std::uint64_t id, Change change);
+
+  [[nodiscard]] std::uint64_t next_id(Time now, std::size_t region);
   void lose(Entries& entries, Entries::iterator entry);
   void close(Entries& entries, Entries::iterator entry);
 
@@ -123,6 +137,8 @@ class MessageBook {
   std::vector<Entries> partitions_;
   std::vector<std::uint64_t> terms_;  // the newest one of each partition
   algorithms::DeduplicationWindow numbers_{{}};
+  SharedRecord record_;
+  std::vector<std::uint64_t> last_ids_;  // by region
   std::uint64_t opened_ = 0;
   std::uint64_t closed_ = 0;
   std::int64_t waiting_ = 0;

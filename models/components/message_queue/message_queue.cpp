@@ -118,7 +118,8 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
             }
             return work;
           }(),
-          is_spread_ ? &kernel() : nullptr),
+          is_spread_ ? &kernel() : nullptr,
+          context.world.regions().size()),
       order_{.brokers = layout_.brokers} {
   delivering_.assign(options.consumers.size(), std::vector<Duration>(layout_.partitions));
   late_batches_.resize(options.consumers.size());
@@ -242,6 +243,17 @@ void MessageQueue::connect(const Directory& directory) {
     broker->connect(directory);
   }
   connect_members(directory);
+}
+
+/// The book reads the clock of the first region, which must have ended its window by then.
+bool MessageQueue::run_regions_apart(std::size_t first) {
+  const auto shares_state = [](const ConsumerKeys& one) { return one.group || one.batch; };
+  if (static_cast<std::size_t>(region().id()) != first ||
+      std::ranges::any_of(options_.consumers, shares_state)) {
+    return false;
+  }
+  book_.record().share_from(first);
+  return true;
 }
 
 void MessageQueue::start() {

@@ -147,6 +147,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   [[nodiscard]] bool places_requests() const override { return true; }
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
+  [[nodiscard]] bool run_regions_apart(std::size_t first) override;
   [[nodiscard]] std::vector<Host*> find_hosts(const Address& address) const override;
   void restart_statistics() override;
   void restart_peaks() override;

@@ -5,6 +5,7 @@
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
+#include "sim/net/turns.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -93,6 +94,7 @@ void QueueControl::apply(const Content& entry) {
       break;
   }
   const Content before = std::exchange(state_, Content::of(rules_.state()));
+  Turns::take();
   if (++entries_ > order_.entries) {
     order_.entries = entries_;
     record(event, before.as<QueueState>());

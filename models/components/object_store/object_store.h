@@ -42,6 +42,8 @@ class ObjectStore final : public WithClients<> {
 
   [[nodiscard]] Region& entrance(Region& from) const override { return from; }
 
+  [[nodiscard]] bool run_regions_apart(std::size_t) override { return true; }
+
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::string lasting_draw() const override;

@@ -235,14 +235,14 @@ void Sql::equip(StoreMember& member) {
   }
 }
 
-std::optional<std::size_t> Sql::shard_of(const Request& request) const {
+std::optional<std::size_t> Sql::shard_of(const Request& request, const Region& chooser) const {
   if (!request.content.empty()) [[unlikely]] {
     const auto& changes = request.content.as<structures::Arguments>().changes;
     if (!changes.empty()) {
-      return shard_of_key(changes.front().key, request.operation);
+      return shard_of_key(changes.front().key, request.operation, chooser);
     }
   }
-  return shard_of_key(request.key, request.operation);
+  return shard_of_key(request.key, request.operation, chooser);
 }
 
 Reading Sql::imbalance() const {

@@ -79,7 +79,8 @@ class Sql final : public ShardedStore {
   bool has_refused_restore_ = false;
 
   /// The first row that a transaction changes decides about its shard.
-  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request) const override;
+  [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request,
+                                                    const Region& chooser) const override;
   void equip(StoreMember& member) override;
   [[nodiscard]] Reading imbalance() const;
   [[nodiscard]] Reading moved() const;

@@ -153,6 +153,7 @@ class Kubernetes(Case):
         self.write("k/base/web.yaml", deployment())
         self.write("k/base/kustomization.yaml", head + "resources: [web.yaml]")
         self.write("k/prod/kustomization.yaml", "resources: [../base]\nreplicas: [{name: web, count: 9}]")
+        self.write("k/prod/patch.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}")
         for path in ("k", "k/base"):
             self.assertIn("kubectl kustomize", self.create(web(), path, self.write("rest.yaml", CPU)))
             self.assert_asks("replicas")

@@ -83,6 +83,13 @@ class RealSize(unittest.TestCase):
         judged = json.loads(self.napkin(0, ANSWER, "judge", "--round", "budget", "--json"))
         self.assertAlmostEqual(estimate["bill"]["total"], judged["cost"])
 
+    def test_the_estimate_calls_no_reference_overloaded(self):
+        references = sorted(Path(__file__).resolve().parents[3].glob("scenarios/questions/*/real.yaml"))
+        self.assertEqual(len(references), 8)
+        for path in references:
+            lines = json.loads(subprocess.check_output([NAPKIN, "estimate", path, "--json"]))["lines"]
+            self.assertLess(max(one["value"] for one in lines if one["name"] == "busy"), 1, path)
+
     def test_shards_do_not_share_the_work_of_one_key(self):
         answer = ANSWER.replace("save: [", "save: [{call: sums.add, key: 0}, ")
         lost = self.round(1, "peak", answer + "  sums: {kind: counters, like: redis, shards: 8}")

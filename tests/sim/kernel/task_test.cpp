@@ -1,5 +1,6 @@
 #include "sim/kernel/task.h"
 
+#include <algorithm>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -306,6 +307,22 @@ TEST(FramePool, TakesLargeFramesToo) {
   EXPECT_EQ(FramePool::in_use(), before + 2);
   FramePool::release(large, 100'000);
   FramePool::release(small, 1);
+  EXPECT_EQ(FramePool::in_use(), before);
+}
+
+TEST(FramePool, FramesOfABurstBeyondThePoolDoNotOverlap) {
+  constexpr std::size_t kBytes = 2048;
+  const long before = FramePool::in_use();
+  std::vector<unsigned char*> frames(40'000);
+  for (std::size_t index = 0; index < frames.size(); ++index) {
+    frames[index] = static_cast<unsigned char*>(FramePool::allocate(kBytes));
+    std::fill_n(frames[index], kBytes, static_cast<unsigned char>(index));
+  }
+  for (std::size_t index = 0; index < frames.size(); ++index) {
+    EXPECT_EQ(frames[index][0], static_cast<unsigned char>(index));
+    EXPECT_EQ(frames[index][kBytes - 1], static_cast<unsigned char>(index));
+    FramePool::release(frames[index], kBytes);
+  }
   EXPECT_EQ(FramePool::in_use(), before);
 }
 

@@ -37,7 +37,7 @@ TEST_F(ContentTest, TravelsWithTheRequestAndTheReply) {
   EXPECT_EQ(&server.received.as<Numbers>(), &sent.as<Numbers>()) << "shared within a region";
 }
 
-TEST_F(ContentTest, IsCopiedOnTheWayToAnotherRegion) {
+TEST_F(ContentTest, IsSharedWithAnotherRegion) {
   Region& there = world_.add_region({.name = "there"});
   world_.connect(region_, there, LinkOptions::national());
   Appender server(there.add_host({.name = "api", .cores = {}, .access = {}}), "api");
@@ -46,7 +46,7 @@ TEST_F(ContentTest, IsCopiedOnTheWayToAnotherRegion) {
   client_->tasks().start(ask(*client_, server, sent, reply));
   run_until(1s);
   EXPECT_EQ(reply.content.as<Numbers>(), (Numbers{1, 2, 3}));
-  EXPECT_NE(&server.received.as<Numbers>(), &sent.as<Numbers>());
+  EXPECT_EQ(&server.received.as<Numbers>(), &sent.as<Numbers>());
 }
 
 TEST(Content, OfAnotherTypeIsADefect) {

@@ -35,27 +35,31 @@ void WriteObserver::add_holder(const ReportedWrite& write, std::uint32_t node) {
 }
 
 void WriteObserver::acknowledged(const ReportedWrite& write, Time since, Time now) {
-  if (kind_ == Kind::kLog) {
-    open_[write.coordinator][write.place].is_acknowledged = true;
-  } else if (kind_ == Kind::kSiblings) {
-    siblings_.acknowledge(write.key, write.version);
-  } else {
-    values_.record(write.key, write.version, since, now);
-  }
+  record_.note([=, this] {
+    if (kind_ == Kind::kLog) {
+      open_[write.coordinator][write.place].is_acknowledged = true;
+    } else if (kind_ == Kind::kSiblings) {
+      siblings_.acknowledge(write.key, write.version);
+    } else {
+      values_.record(write.key, write.version, since, now);
+    }
+  });
 }
 
 void WriteObserver::unheard(std::uint32_t coordinator, std::uint64_t key, std::uint64_t version) {
-  if (kind_ == Kind::kLog) {
-    for (OpenWrite& write : open_[coordinator]) {
-      write.is_acknowledged =
-          write.is_acknowledged && (write.key != key || write.version != version);
+  record_.note([=, this] {
+    if (kind_ == Kind::kLog) {
+      for (OpenWrite& write : open_[coordinator]) {
+        write.is_acknowledged =
+            write.is_acknowledged && (write.key != key || write.version != version);
+      }
+      log_.withdraw(key, version);
+    } else if (kind_ == Kind::kSiblings) {
+      siblings_.withdraw(key, version);
+    } else {
+      values_.withdraw(key, version);
     }
-    log_.withdraw(key, version);
-  } else if (kind_ == Kind::kSiblings) {
-    siblings_.withdraw(key, version);
-  } else {
-    values_.withdraw(key, version);
-  }
+  });
 }
 
 void WriteObserver::close(const ReportedWrite& write) {

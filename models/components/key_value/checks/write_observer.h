@@ -9,6 +9,7 @@
 #include "models/components/key_value/checks/write_ledger.h"
 #include "models/components/key_value/siblings.h"
 #include "sim/history/store_history.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -39,6 +40,9 @@ class WriteObserver {
   /// Records in `history` which version each call wrote or read.
   void report_to(StoreHistory& history) { history_ = &history; }
 
+  /// Requires: there is no history, and there are no siblings.
+  void share_from(std::size_t region) { record_.share_from(region); }
+
   /// Null if none is recorded.
   [[nodiscard]] StoreHistory* history() const { return history_; }
 
@@ -48,7 +52,7 @@ class WriteObserver {
       history_->wrote(request, write.version, now);
     }
     if (kind_ == Kind::kLog) {
-      open(write);
+      record_.note([this, write] { open(write); });
     } else if (kind_ == Kind::kSiblings) {
       const structures::List* const replaced = replaced_by(request);
       ++siblings_written_.all;
@@ -58,8 +62,8 @@ class WriteObserver {
   }
 
   /// The newest acknowledged version of a key; 0: none.
-  [[nodiscard]] std::uint64_t newest_acknowledged(std::uint64_t key) const {
-    return kind_ == Kind::kValues ? values_.newest(key) : 0;
+  [[nodiscard]] SharedRecord::Later<std::uint64_t> newest_acknowledged(std::uint64_t key) const {
+    return record_.ask([this, key] { return kind_ == Kind::kValues ? values_.newest(key) : 0; });
   }
 
   /// With siblings: the acknowledged writes that a read must return, unless they were replaced.
@@ -69,9 +73,13 @@ class WriteObserver {
 
   /// A coordinator answers the `request` of a user with this version. `expected` was the newest
   /// acknowledged one when the read began.
-  void read(const Request& request, std::uint64_t version, std::uint64_t expected) {
-    ++reads_.all;
-    reads_.current += version >= expected ? 1 : 0;
+  void read(const Request& request,
+            std::uint64_t version,
+            const SharedRecord::Later<std::uint64_t>& expected) {
+    record_.note([this, version, expected] {
+      ++reads_.all;
+      reads_.current += version >= expected.get() ? 1 : 0;
+    });
     if (history_ != nullptr) [[unlikely]] {
       history_->read(request, version);
     }
@@ -83,7 +91,7 @@ class WriteObserver {
   /// `node` has stored a copy. It counts from now on, even if the reply gets lost.
   void stored(const ReportedWrite& write, std::uint32_t node) {
     if (kind_ == Kind::kLog) {
-      add_holder(write, node);
+      record_.note([this, write, node] { add_holder(write, node); });
     }
   }
 
@@ -96,12 +104,14 @@ class WriteObserver {
   /// The coordinator has ended, or died; its place is free.
   void ended(const ReportedWrite& write) {
     if (kind_ == Kind::kLog) {
-      close(write);
+      record_.note([this, write] { close(write); });
     }
   }
 
   /// A node has lost all its copies.
-  void disk_lost(std::uint32_t node) { log_.lose_disk(node); }
+  void disk_lost(std::uint32_t node) {
+    record_.note([this, node] { log_.lose_disk(node); });
+  }
 
   struct Reads {
     std::int64_t all = 0;
@@ -142,6 +152,7 @@ class WriteObserver {
   void close(const ReportedWrite& write);
 
   Kind kind_;
+  SharedRecord record_;
   StoreHistory* history_ = nullptr;
   LogLedger log_;
   ValueLedger values_;

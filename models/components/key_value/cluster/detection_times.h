@@ -4,6 +4,7 @@
 #include <vector>   // vector
 
 #include "sim/kernel/time.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -11,18 +12,26 @@ namespace napkin::components {
 /// report to it, and never read from it.
 class DetectionTimes {
  public:
-  void crashed(std::uint32_t node, Time now) { since(node) = now; }
+  void share_from(std::size_t region) { record_.share_from(region); }
 
-  void restarted(std::uint32_t node) { since(node) = kTimeMax; }
+  void crashed(std::uint32_t node, Time now) {
+    record_.note([=, this] { since(node) = now; });
+  }
+
+  void restarted(std::uint32_t node) {
+    record_.note([=, this] { since(node) = kTimeMax; });
+  }
 
   /// Some node believes that `node` is down. Only the first one after a crash counts.
   void noticed(std::uint32_t node, Time now) {
-    Time& crash = since(node);
-    if (crash != kTimeMax) {
-      total_ += now - crash;
-      ++count_;
-      crash = kTimeMax;
-    }
+    record_.note([=, this] {
+      Time& crash = since(node);
+      if (crash != kTimeMax) {
+        total_ += now - crash;
+        ++count_;
+        crash = kTimeMax;
+      }
+    });
   }
 
   [[nodiscard]] Duration total() const { return total_; }
@@ -38,6 +47,7 @@ class DetectionTimes {
   }
 
   std::vector<Time> since_;  // of crashes that no node has noticed, by node
+  SharedRecord record_;
   Duration total_{0};
   std::int64_t count_ = 0;
 };

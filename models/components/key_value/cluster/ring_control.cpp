@@ -5,6 +5,7 @@
 
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -96,6 +97,7 @@ Task<void> RingChanges::carry_out() {
     are_told = co_await tell_all({.operation = operations_.move, .value = ring.epoch});
   }
   if (are_told) {
+    Turns::take();
     done_ = ring.epoch;
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {

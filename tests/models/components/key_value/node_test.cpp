@@ -35,7 +35,8 @@ class KeyValueNodeTest : public testing::Test {
                                                                           .options = options_,
                                                                           .operations = kOperations,
                                                                           .observer = observer_,
-                                                                          .detection = detection_});
+                                                                          .detection = detection_,
+                                                                          .sample = sample_});
       members_.push_back(nodes_[number].get());
     }
     for (const auto& node : nodes_) {
@@ -96,6 +97,7 @@ class KeyValueNodeTest : public testing::Test {
   KeyValueOptions options_;
   WriteObserver observer_{WriteObserver::Kind::kValues, kNodes};
   DetectionTimes detection_;
+  QuorumSample sample_;
   std::array<std::unique_ptr<KeyValueNode>, kNodes> nodes_;
   std::vector<Endpoint*> members_;
 
