@@ -26,6 +26,8 @@ export class Figures {
   /** True while the figures are those of an earlier text. */
   isPending = false;
   private loads: Figure[] = [];
+  /** Loads of which the arithmetic knows only an upper bound. */
+  private bounds: Figure[] = [];
   private stored: Figure[] = [];
   private bill = {items: [] as Figure[], currency: 'USD', text: ''};
   private remark = '';
@@ -39,11 +41,12 @@ export class Figures {
   }
 
   /** The busiest resource of some parts, the bytes of all their copies, and their price for a month. */
-  of(parts: Part[]): {busy?: number, stored: string, price: string} {
-    const [loads, ...sums] = [this.loads, this.stored, this.bill.items]
+  of(parts: Part[]): {busy?: number, bound?: number, stored: string, price: string} {
+    const [loads, bounds, ...sums] = [this.loads, this.bounds, this.stored, this.bill.items]
       .map(figures => figures.filter(({part}) => parts.some(({id}) => id === part)).map(({value}) => value));
     const [bytes, amount] = sums.map(values => values.reduce((sum, value) => sum + value, 0));
     return {busy: loads.length > 0 ? Math.max(...loads) : undefined, stored: bytes ? withUnit(bytes, 'B') : '',
+      bound: Math.max(...bounds) > Math.max(...loads) ? Math.max(...bounds) : undefined,
       price: amount ? this.priceOf(Math.round(amount) || amount) : ''};
   }
 
@@ -51,12 +54,14 @@ export class Figures {
     const lines = (figures: Figure[], result: (value: number) => string) =>
       figures.filter(({part}) => part === id).map(({formula, value}): [string, string] => [formula, result(value)]);
     return [...lines(this.loads, value => `${percent(value)} busy`),
+      ...lines(this.bounds, value => `at most ${percent(value)} busy`),
       ...lines(this.stored, value => `${withUnit(value, 'B')} stored`),
       ...lines(this.bill.items, value => `${this.priceOf(value)} a month`)];
   }
 
   clear(): void {
     this.loads = [];
+    this.bounds = [];
     this.stored = [];
     this.bill = {...this.bill, items: [], text: ''};
     this.remark = this.version = '';
@@ -106,9 +111,9 @@ export class Figures {
     if (!this.isCurrent(version)) return;
     if (!outcome?.output.startsWith('{')) return this.clear();
     const {lines, bill} = JSON.parse(outcome.output) as Estimate;
-    [this.loads, this.stored] = ['busy', 'stored'].map(wanted => lines.flatMap(({name, subject, value, formula}) =>
-      name === wanted && value ? {part: this.partOf(subject), value, formula: `${this.inWords(subject)}: ${formula}`}
-        : []));
+    [this.loads, this.bounds, this.stored] = ['busy', 'busy at most', 'stored'].map(wanted =>
+      lines.filter(({name, value}) => name === wanted && value).map(({subject, value, formula}) =>
+        ({part: this.partOf(subject), value: value!, formula: `${this.inWords(subject)}: ${formula}`})));
     this.remark = this.loads.length === 0 ? ''
       : question.real ? 'Loads are estimates for the peak.' : 'Loads are lower bounds.';
     this.isPending = false;

@@ -46,22 +46,24 @@ function boxView(board: Board, box: Box): ComponentChild {
   const [outline, trim] = pathsOf(box.shape, width, height);
   const figures = board.figures.of(parts);
   const played = board.playback.stateOf(parts);
-  const busy = played ? played.busy : figures.busy;
+  const busy = played ? played.busy : figures.bound ?? figures.busy;
+  const sign = !played && figures.bound ? '≤' : '';
+  const heat = heatOf((played ?? figures).busy);  // an upper bound proves no overload
   const trouble = played?.trouble || (parts.some(one => board.mistaken.has(one.id)) ? 'has a mistake' : '');
   const title = part.id === USERS || (part.holder && !isGroup) ? part.name : id;
   const caption = captionOf(board.design, box);
   const note = isGroup ? `▸ ${counted(parts.length, 'part')}` : part.isInherited ? 'from another file' : '';
   const text = (name: string, y: number, words: string, isRight = false) => words && h('text',
     {'class': name, 'x': isRight ? width - INSET : INSET, y, 'text-anchor': isRight ? 'end' : undefined}, words);
-  const track = width - 2 * INSET - 42;
+  const track = width - 2 * INSET - (sign ? 52 : 42);
   const isTall = height > 60;
   const isBorrowed = !isGroup && part.id !== USERS && (part.holder || part.path.length === 0);
   return h('g', {
     'key': id, 'data-box': id, 'tabindex': 0, 'role': 'button', 'aria-pressed': board.selected === id,
-    'class': `part ${box.shape} ${heatOf(busy)}${trouble ? ' hurt' : ''}${isBorrowed ? ' borrowed' : ''}`,
+    'class': `part ${box.shape} ${heat}${trouble ? ' hurt' : ''}${isBorrowed ? ' borrowed' : ''}`,
     'transform': `translate(${box.x - width / 2} ${box.y - height / 2})`,
   },
-  h('title', {}, [title, caption, busy !== undefined && `${loadText(busy)} busy`,
+  h('title', {}, [title, caption, busy !== undefined && `${sign}${loadText(busy)} busy`,
     figures.stored && `${figures.stored} stored`, figures.price, trouble, note].filter(Boolean).join(', ')),
   played?.isNamed && h('path', {class: 'halo', d: outline}),
   h('path', {class: 'outline', d: outline}), trim && h('path', {class: 'trim', d: trim}),
@@ -70,7 +72,7 @@ function boxView(board: Board, box: Box): ComponentChild {
   isTall && busy !== undefined && h('g', {},
     h('rect', {class: 'track', x: INSET, y: 50, width: track, height: 7, rx: 3}),
     h('rect', {class: 'level', x: INSET, y: 50, width: Math.max(3, Math.min(1, busy) * track), height: 7, rx: 3}),
-    text('busy', 58, busy >= 10 ? `${Math.round(busy)}×` : loadText(busy), true)),
+    text('busy', 58, sign + (busy >= 10 ? `${Math.round(busy)}×` : loadText(busy)), true)),
   isTall && [text('caption price', 74, figures.price), text('caption stored', 74, figures.stored, true)],
   (trouble || note) && h('text', {'class': trouble ? 'trouble' : 'remark', 'x': width / 2, 'y': height + 18,
     'text-anchor': 'middle'}, trouble || note),

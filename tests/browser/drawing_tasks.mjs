@@ -128,6 +128,13 @@ task('a box shows the bytes of all its copies, and a step has the names of the q
   assert.match(await user.text(), /\{call: links.write, key: key, value: code\}/);
 });
 
+task('an upper bound of a load is marked, and is no overload', async user => {
+  await user.begin(/flash sale/i);
+  await user.click('Show the reference design');
+  await user.click('Open a copy');
+  await user.see('[data-box=orders].calm .busy', /^≤1\d\d%$/);  // as if no article were sold out
+});
+
 task('a moved box keeps its place after a reload, and changes no text', async user => {
   await beginWith(user, SMALL);
   const place = () => user.box('front').getAttribute('transform');
