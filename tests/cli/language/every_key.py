@@ -52,7 +52,7 @@ CIRCUMSTANCES = {
     r"controller\.scale_up\.up_to": [*SCALED, "PARENT={instances: 1, per: 1s}"],
     r"^dns\.client\.check\.": [*ADDRESSES_FAIL, "PARENT={every: 100ms, timeout: 50ms}"],
     r"^dns\.client\.": ADDRESSES_FAIL,
-    r"channel_service\.client\.(eject_for|probe)": [*SERVERS_FAIL, ".client.timeouts=1"],
+    r"channel_service\.client\.(eject_for|probe|silent_for)": [*SERVERS_FAIL, ".client.timeouts=1"],
     r"push_service\.(start_up|pre_stop|grace)": [*FEW_DEVICES, ".pre_stop=1s", "timeline=[{at: 1s, do: NAME.roll}]"],
     r"controller\.resumes": [*SCALED, "components.NAME={keep: null, below: 50%, add: 1, from: 2}"],
     r"(sql|counters)\.client\.entry": [".replication=raft", ".replicas=3", "timeline=[]"],
@@ -66,6 +66,8 @@ CIRCUMSTANCES = {
                                   "components.users={calls: web.go, timeout: 5ms}"],
     r"service\.client\.learns": ["timeline=[{at: 1s, add: {to: NAME, replicas: 1}}]"],
     r"client\.connect_timeout": ["timeline=[{at: 1s, isolate: TARGET, for: 1s}, {at: 3s, isolate: NAME, for: 1s}]"],
+    r"clients\.client\.silent_for": [
+        "components.shop.replicas=2", ".timeout=100ms", "PARENT.timeouts=1", 'timeline=[{at: 1s, pause: "shop[0]"}]'],
     r"clients\.client\.(next_server|timeouts)": [
         "components.shop.replicas=2", 'timeline=[{at: 1s, kill: "shop[0]", for: 1s}, {at: 3s, pause: "shop[0]"}]'],
     r"clients\.client\.check\.successes": ["PARENT.every=100ms", KILLED],
