@@ -56,7 +56,8 @@ def system(seed: int, rate: int) -> dict[str, Any]:
             "users": {"kind": "clients", "regions": REGIONS, "arrivals": {"poisson": f"{rate}/s"}, "calls": "web.page",
                       "key": {"uniform": {"low": 0, "high": 2000}}},
             "web": {"kind": "service", "regions": dict.fromkeys(REGIONS, 2), "on": {"page": [
-                {"call": call, "timeout": "500ms", "retry": {"retries": 1}, "ignore_failure": True} for call in calls]}},
+                {"call": call, "timeout": "500ms", "retry": {"retries": 1}, "ignore_failure": True}
+                for call in calls]}},
             "workers": {"kind": "service", "regions": REGIONS, "on": {"finish": [{"work": "200us"}]}},
             **stores(draw)},
         "run": {"seed": seed, "duration": f"{SECONDS}s"}, "timeline": [event(draw) for _ in range(5)]}
