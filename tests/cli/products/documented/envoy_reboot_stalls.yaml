@@ -1,4 +1,5 @@
-# After Envoy's issue 39737. The host closes its connections and then is silent, so it has no active request, and gets
+# After github.com/envoyproxy/envoy/issues/39737.
+# The host closes its connections and then is silent, so it has no active request, and gets
 # all new ones. They wait for 5 s. The 100 users send 980 requests a second before, and again when three checks of
 # 7 s and the last connections have failed.
 napkin: 1

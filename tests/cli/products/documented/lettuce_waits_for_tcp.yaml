@@ -1,4 +1,5 @@
-# After Lettuce's issue 1942: it reads from a silent replica until TCP gives up. That is 9,250 reads here.
+# After github.com/redis/lettuce/issues/1942: Lettuce reads from a silent replica until TCP gives up.
+# That is 9,250 reads here.
 napkin: 1
 name: A client stays with a silent replica
 components:
