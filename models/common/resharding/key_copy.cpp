@@ -7,6 +7,7 @@
 #include "models/algorithms/hash/mix.h"
 #include "models/common/control/control_group.h"
 #include "models/common/resharding/key_mover.h"
+#include "models/common/resharding/key_walk.h"
 #include "models/structures/arguments.h"
 #include "models/structures/digested.h"
 #include "sim/component/simulator_limit.h"
@@ -30,9 +31,6 @@ std::int64_t patience_after(Duration latency) {
   return std::min<std::int64_t>(1 + 2 * latency / kCopyTimeout, kPatienceMax);
 }
 
-/// The delay between a failed attempt and the next one.
-constexpr Duration kRetryAfter = 20ms;
-
 /// How often a shard that has all changes asks for further ones.
 constexpr Duration kFollowEvery = 50ms;
 
@@ -41,13 +39,6 @@ constexpr std::size_t kFollowedAtOnce = 8;
 
 /// Requests of clients go first, where the cores serve by priority.
 constexpr int kLowPriority = -1;
-
-constexpr std::size_t kRemovedAtOnce = 200;
-
-/// The next key with data; nothing after the last one.
-std::optional<std::uint64_t> key_after(const structures::Movable& data, std::uint64_t key) {
-  return key == ~std::uint64_t{0} ? std::nullopt : data.next_key(key + 1);
-}
 
 /// How much a shard has copied, and which map it knows.
 struct KeyFetch {
@@ -94,7 +85,7 @@ Task<void> KeyMover::copy(KeyFlow flow) {
       is_stored = co_await store(flow, reply.content);
     }
     if (!is_stored) {
-      co_await host().sleep(kRetryAfter);
+      co_await host().sleep(kMoveRetryAfter);
       continue;
     }
     if (job_ != job || present_job() != job) {
@@ -164,7 +155,7 @@ Task<Reply> KeyMover::fetch(KeyFlow flow) {
   if (reply.status == Status::kTimeout) {
     Endpoint& owner = *setup_.movers[flow.from][member];
     const Duration wait =
-        kRetryAfter + 2 * longest_round_trip({&host().region(), &owner.host().region()});
+        kMoveRetryAfter + 2 * longest_round_trip({&host().region(), &owner.host().region()});
     const Request question{.operation = setup_.fetch, .key = shard(), .deadline = now + wait};
     const Reply answer = co_await Call(host(), owner, question);
     is_only_slow = answer.ok();
@@ -190,7 +181,7 @@ Task<Reply> KeyMover::take_over(KeyFlow flow, Content content) {
   StoreMember& neighbour = *neighbours_.at(flow.from);
   const Time deadline = add_checked(host().kernel().now(), kCopyTimeout);
   while (!neighbour.has_applied(batch.term, batch.end) && host().kernel().now() < deadline) {
-    co_await host().sleep(kRetryAfter);
+    co_await host().sleep(kMoveRetryAfter);
   }
   if (!neighbour.has_applied(batch.term, batch.end) || job_ != present_job()) {
     co_return Reply::failed(Status::kUnavailable);
@@ -362,55 +353,6 @@ std::string KeyMover::stall() const {
     }
   }
   return {};
-}
-
-std::int64_t KeyMover::count_foreign_keys(const ShardMap& map) const {
-  std::int64_t count = 0;
-  if (member_.leads()) {
-    const structures::Movable& mine = member_.movable();
-    for (std::optional<std::uint64_t> key = mine.next_key(0); key; key = key_after(mine, *key)) {
-      count += map.writer(*key) == shard() ? 0 : 1;
-    }
-  }
-  return count;
-}
-
-/// Runs after a move has succeeded or failed.
-Task<void> KeyMover::remove_foreign_keys() {
-  const std::uint64_t epoch = map().epoch;
-  const algorithms::LogPosition end = member_.log().end;
-  while (member_.leads() && member_.log().applied < end) {  // some records may have foreign keys
-    co_await host().sleep(kRetryAfter);
-    (void)member_.movable();
-  }
-  std::optional<std::uint64_t> next = 0;
-  while (next && map().epoch == epoch && member_.leads()) {
-    const structures::Movable& mine = member_.movable();
-    std::vector<KeyData> data;
-    while (next && data.size() < kRemovedAtOnce) {
-      next = mine.next_key(*next);
-      if (next && map().writer(*next) != shard()) {
-        data.push_back({.key = *next});
-      }
-      next = next && *next < ~std::uint64_t{0} ? std::optional(*next + 1) : std::nullopt;
-    }
-    KeyBatch batch;
-    batch.rows = static_cast<double>(data.size());
-    bool is_done = data.empty();
-    if (!is_done) {
-      if (co_await work_on(batch)) {
-        is_done = co_await import(shard(), {}, std::move(data));
-      }
-    }
-    if (!is_done) {
-      next = 0;
-      co_await host().sleep(kRetryAfter);
-    }
-  }
-  if (!next && map().epoch == epoch) {
-    cleaned_ = epoch;
-    changed_.notify();
-  }
 }
 
 }  // namespace napkin::components
