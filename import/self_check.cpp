@@ -24,10 +24,25 @@ namespace {
 constexpr std::array kCheckedShares{0.5, 0.9, 0.99};
 constexpr double kBeyondMin = 10;  // traced requests above a percentile
 
+/// If half of the requests are slow, a few more or fewer of them move the median across the gap.
+std::optional<std::pair<double, double>> gap_near(Samples times, double share) {
+  constexpr double kSimulatedRequests = 2000;  // of a short run
+  const double noise = 3 * std::sqrt(share * (1 - share) / kSimulatedRequests);
+  const double low = quantile_of(times, share - noise);
+  const double high = quantile_of(times, share + noise);
+  std::erase_if(times, [&](double time) { return time < low || time > high; });
+  std::ranges::sort(times);
+  const auto is_gap = [](double time, double next) { return next > 2 * time; };
+  return std::ranges::adjacent_find(times, is_gap) == times.end()
+             ? std::nullopt
+             : std::optional(std::pair(low, high));
+}
+
 Latencies latencies_of(const EntryRow& row) {
   Latencies result{.requests = row.latencies.size() + row.failed};
   for (std::size_t index = 0; index < kCheckedShares.size(); ++index) {
     result.percentiles[index] = quantile_of(row.latencies, kCheckedShares[index]);
+    result.gaps[index] = gap_near(row.latencies, kCheckedShares[index]);
   }
   result.failed = static_cast<double>(row.failed) /
                   static_cast<double>(std::max<std::size_t>(result.requests, 1));
@@ -36,7 +51,9 @@ Latencies latencies_of(const EntryRow& row) {
 
 /// Relative to the traced value. A few microseconds are the cost of simulated messages.
 double difference_of(const CheckedRow& row, std::size_t index) {
-  const double traced = row.traced.percentiles[index];
+  const auto& gap = row.traced.gaps[index];
+  const double traced = gap ? std::clamp(row.simulated.percentiles[index], gap->first, gap->second)
+                            : row.traced.percentiles[index];
   const double distance = row.simulated.percentiles[index] - traced;
   return traced == 0 || row.simulated.requests == 0 || std::abs(distance) < 5000
              ? 0
@@ -166,6 +183,17 @@ std::vector<std::string> SelfCheck::verdict() const {
         rows.empty() ? "The traces have no requests of users to compare."
                      : "The simulated p50, p90 and p99 are within 15% of the traced ones.");
   }
+  for (const CheckedRow& row : rows) {
+    for (std::size_t index = 0; index < kCheckedShares.size(); ++index) {
+      if (row.traced.gaps[index]) {
+        sentences.push_back(
+            fmt::format("p{:.0f} of {} lies at a gap between fast and slow requests, so either "
+                        "side counts as right.",
+                        100 * kCheckedShares[index],
+                        row.name));
+      }
+    }
+  }
   if (unchecked > 0) {
     sentences.push_back(fmt::format("Operations without a simulated request: {}.", unchecked));
   }
@@ -183,7 +211,7 @@ EvidenceKeys SelfCheck::evidence(double load) const {
                       .unseen = std::min(std::round(100 * unseen) / 100, 100.0)};
   Samples errors;
   for (std::size_t index = 0; index < kMembers.size(); ++index) {
-    if (all.percentiles[index] >= 1 &&
+    if (all.percentiles[index] >= 1 && !all.gaps[index] &&
         static_cast<double>(all.requests) * (1 - kCheckedShares[index]) >= kBeyondMin) {
       traced.*kMembers[index] = Law::to_duration(all.percentiles[index]);
       errors.push_back(std::abs(difference_of(rows.front(), index)));

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "import/import.h"
@@ -21,6 +22,8 @@ struct Latencies {
   std::size_t requests = 0;
   std::array<double, 3> percentiles{};  ///< 0 without successful requests
   double failed = 0;
+  /// For a percentile at a gap between fast and slow requests: the values that chance can give it.
+  std::array<std::optional<std::pair<double, double>>, 3> gaps{};
 };
 
 struct CheckedRow {

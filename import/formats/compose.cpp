@@ -173,11 +173,8 @@ void ManifestReader::note_override(const Node& value,
 void ManifestReader::read_service(const NodeEntry& entry, const Node& document) {
   const Node& service = entry.value;
   const std::string origin = origin_of(entry.mark);
-  Deployed* const found =
+  Deployed& deployed =
       named({origin, Node::scalar(entry.key, entry.mark)}, {"service", document.at("name").text()});
-  if (found == nullptr) {
-    return;
-  }
   if (const NodeEntry* const misplaced = service.find("replicas")) {
     diagnostics_.error(*misplaced, "Compose has no such key here", "move it below deploy");
   }
@@ -186,9 +183,9 @@ void ManifestReader::read_service(const NodeEntry& entry, const Node& document) 
       diagnostics_.error(map, fmt::format("expected a map of keys, found {}", shape_of(map)));
     }
   }
-  found->is_optional =
-      service.at("profiles") ? !service.at("profiles").items().empty() : found->is_optional;
-  read_settings(service, document, origin, *found);
+  deployed.is_optional =
+      service.at("profiles") ? !service.at("profiles").items().empty() : deployed.is_optional;
+  read_settings(service, document, origin, deployed);
 }
 
 void ManifestReader::read_settings(const Node& service,

@@ -89,7 +89,7 @@ void ManifestReader::read_front(const Node& service) {
   const Node selector = at_path(service, "spec.selector");
   const std::string type = at_path(service, "spec.type").text();
   for (Deployed& deployed : deployed_) {
-    const Node& labels = pods_[deployed.name].first;
+    const Node& labels = source_of(deployed).labels;
     const auto has = [&labels](const NodeEntry& label) {
       return labels.at(label.key).text() == label.value.text();
     };
@@ -139,19 +139,15 @@ void ManifestReader::read_workload(const Node& workload, const std::string& kind
   const std::vector<Node> candidates = main_containers(pod, name);
   const Node& container = candidates.front();
   const Citation own{origin_of(workload.mark()), at_path(workload, "metadata.name")};
-  const bool is_repeated = known_.contains(name);
-  Deployed* const found = named(own, {kind, at_path(workload, "metadata.namespace").text()});
-  if (found == nullptr) {
-    return;
-  }
-  if (is_repeated) {  // as with kubectl apply
+  const std::size_t programs = deployed_.size();
+  Deployed& deployed = named(own, {kind, at_path(workload, "metadata.namespace").text()});
+  if (deployed_.size() == programs) {  // as with kubectl apply
     notes_.push_back(
-        fmt::format("{}: {} replaces that of {}.", own.origin, name, found->named_at.origin));
+        fmt::format("{}: {} replaces that of {}.", own.origin, name, deployed.named_at.origin));
   }
   const Node replicas = at_path(workload, "spec.replicas");
   const Node cpu = cpu_limit_of(pod, candidates);
   const std::optional<double> limit = number(cpu, Unit::kCores);
-  Deployed& deployed = *found;
   deployed = {.name = name,
               .named_at = own,
               .image = container.at("image").text(),
@@ -174,7 +170,8 @@ void ManifestReader::read_workload(const Node& workload, const std::string& kind
   ignore(workload.at("spec"), "strategy");
   const Node labels = at_path(workload, "spec.template.metadata.labels");
   deployed.aliases = {labels.at("app").text(), labels.at("app.kubernetes.io/name").text()};
-  pods_[name] = {labels, container};
+  source_of(deployed).labels = labels;
+  source_of(deployed).container = container;
   if (const Node probe = container.at("readinessProbe")) {
     const auto given = [&](std::string_view key, double usual) {  // 0 means the default
       const double value = number(probe.at(key)).value_or(0);
@@ -187,22 +184,22 @@ void ManifestReader::read_workload(const Node& workload, const std::string& kind
   }
 }
 
-/// Null if the manifests lack the workload. An autoscaler acts only in its own namespace.
-Deployed* ManifestReader::target_of(const Node& autoscaler) {
-  const auto known = known_.find(at_path(autoscaler, "spec.scaleTargetRef.name").text());
-  if (known == known_.end()) {
-    return nullptr;
-  }
-  const auto& [index, identity] = known->second;
+/// Only a null if the manifests lack the workload. An autoscaler acts only in its own namespace.
+std::vector<Deployed*> ManifestReader::targets_of(const Node& autoscaler) {
   const std::string scope = at_path(autoscaler, "metadata.namespace").text();
-  const bool is_near = scope.empty() || identity.scope.empty() || scope == identity.scope;
-  return is_near ? &deployed_[index] : nullptr;
+  std::vector<Deployed*> targets;
+  for (const std::size_t index : known_[at_path(autoscaler, "spec.scaleTargetRef.name").text()]) {
+    const std::string& own = sources_[index].identity.scope;
+    if (scope.empty() || own.empty() || scope == own) {
+      targets.push_back(&deployed_[index]);
+    }
+  }
+  return targets.empty() ? std::vector<Deployed*>{nullptr} : targets;
 }
 
-void ManifestReader::read_autoscaler(const Node& document) {
+void ManifestReader::read_autoscaler(const Node& document, Deployed* target) {
   constexpr double kUsualPercent = 80;
   const Node spec = document.at("spec");
-  Deployed* const target = target_of(document);
   const Node metrics = spec.at("metrics");
   // A share is one of the requests of all containers, unless the metric names one.
   const auto requested_by = [target](const Node& container) {

@@ -59,10 +59,17 @@ class ManifestReader {
     kCores,  ///< also thousandths, such as `500m`
   };
 
+  struct Source {
+    Identity identity;
+    Node labels{};
+    Node container{};  // the main one
+  };
+
   /// Nothing for a variable without a default, and after a mistake.
   std::optional<double> number(const Node& node, Unit unit = Unit::kWhole);
-  /// The program of this name, which may be new. Null after a report if the name is taken.
-  Deployed* named(const Citation& name, const Identity& identity);
+  /// The program of this name and identity, which may be new.
+  Deployed& named(const Citation& name, const Identity& identity);
+  [[nodiscard]] Source& source_of(const Deployed& deployed);
   static void read_variable(std::string_view name, std::string_view value, Deployed& deployed);
   static void read_command(const Node& command, Deployed& deployed);
   void note(const Node& place, const std::string& text);
@@ -89,17 +96,17 @@ class ManifestReader {
   void read_environment(const Node& container, Deployed& deployed);
   [[nodiscard]] Node config_map(const Node& name, const Deployed& deployed);
   void read_front(const Node& service);
-  Deployed* target_of(const Node& autoscaler);
-  void read_autoscaler(const Node& document);
+  [[nodiscard]] std::vector<Deployed*> targets_of(const Node& autoscaler);
+  void read_autoscaler(const Node& document, Deployed* target);
   void add_autoscaler(const Node& spec, double cores, Deployed& target);
   [[nodiscard]] std::string step_rules_text(const Node& rules, const char* usual);
 
   std::vector<std::string>& notes_;
   Diagnostics& diagnostics_;
-  std::map<std::string, std::pair<std::size_t, Identity>> known_;  // by name; an index of deployed_
   std::vector<Deployed> deployed_;
-  std::map<std::string, std::vector<Node>> others_;    // objects that refer to workloads, by kind
-  std::map<std::string, std::pair<Node, Node>> pods_;  // by workload: labels and main container
+  std::vector<Source> sources_;                            // of each program
+  std::map<std::string, std::vector<std::size_t>> known_;  // their indices, by name
+  std::map<std::string, std::vector<Node>> others_;  // objects that refer to workloads, by kind
   std::set<std::string> ignored_;
   int followed_ = 0;  // references of include and extends
 };

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -59,7 +60,9 @@ bool is_copy_of(const Deployed& copy, const Deployed& source) {
   const auto is_named = [&copy](const std::string& name) {
     return has_word(copy.words, lower_case(name));
   };
-  return &copy != &source && product != nullptr && product == product_of_image(source.image) &&
+  return copy.name != source.name &&
+         (copy.space.empty() || source.space.empty() || copy.space == source.space) &&
+         product != nullptr && product == product_of_image(source.image) &&
          (product->kind == "sql" || product->kind == "cache") && !is_sentinel(copy) &&
          !is_sentinel(source) &&
          has_any_part(copy.words,
@@ -77,6 +80,17 @@ void absorb(Deployed& kept, Deployed& other) {
                         {kept.name, std::exchange(other.name, "")});
   kept.mentions = joined(std::move(kept.mentions), other.mentions);
   kept.is_public = kept.is_public || other.is_public;
+}
+
+std::string candidate_text(const Deployed& one) {
+  const auto text = [](const std::optional<double>& value) {
+    return value ? fmt::format("{}", *value) : "open";
+  };
+  return fmt::format("{} in {} (replicas {}, cores {})",
+                     one.identity,
+                     origin_of(one.named_at.place.mark()),
+                     text(one.replicas),
+                     text(one.cores));
 }
 
 }  // namespace
@@ -104,13 +118,16 @@ void ManifestReader::read(const Node& document, std::string kind) {
 
 std::vector<Deployed> ManifestReader::finish() {
   for (Deployed& deployed : deployed_) {
-    read_environment(pods_[deployed.name].second, deployed);
+    deployed.identity = source_of(deployed).identity.text();
+    read_environment(source_of(deployed).container, deployed);
   }
   for (const Node& service : others_["Service"]) {
     read_front(service);
   }
   for (const Node& autoscaler : others_["HorizontalPodAutoscaler"]) {
-    read_autoscaler(autoscaler);
+    for (Deployed* const target : targets_of(autoscaler)) {
+      read_autoscaler(autoscaler, target);
+    }
   }
   for (const char* const kind : {"ScaledObject",
                                  "VerticalPodAutoscaler",
@@ -135,7 +152,7 @@ std::vector<Deployed> ManifestReader::finish() {
 void ManifestReader::join_versions() {
   std::map<std::pair<std::string, std::string>, Deployed*> firsts;
   for (Deployed& one : deployed_) {
-    const Node& labels = pods_[one.name].first;
+    const Node& labels = source_of(one).labels;
     const std::string label = labels.at("app").text() + labels.at("app.kubernetes.io/name").text();
     const std::string stem = without_version(one.name);
     if (label.empty() || one.replicas == 0) {
@@ -231,27 +248,23 @@ std::optional<double> ManifestReader::number(const Node& node, Unit unit) {
   return std::nullopt;
 }
 
-Deployed* ManifestReader::named(const Citation& name, const Identity& identity) {
-  const auto [known, is_new] = known_.try_emplace(name.place.text(), deployed_.size(), identity);
-  auto& [index, earlier] = known->second;
-  if (is_new) {
-    deployed_.push_back(
-        {.name = known->first, .named_at = name, .replicas = 1, .replicas_at = name});
-  } else if (!earlier.is_same(identity)) {
-    const Mark& first = deployed_[index].named_at.place.mark();
-    diagnostics_.error(name.place,
-                       fmt::format("{} is {} here, and {} in {}:{}",
-                                   quote(known->first),
-                                   identity.text(),
-                                   earlier.text(),
-                                   first.file(),
-                                   first.line),
-                       "a scenario needs different names: pass only the manifests of one "
-                       "environment, or rename one of the two");
-    return nullptr;
+Deployed& ManifestReader::named(const Citation& name, const Identity& identity) {
+  std::vector<std::size_t>& namesakes = known_[name.place.text()];
+  for (const std::size_t index : namesakes) {
+    if (Identity& earlier = sources_[index].identity; earlier.is_same(identity)) {
+      earlier.scope = earlier.scope.empty() ? identity.scope : earlier.scope;
+      return deployed_[index];
+    }
   }
-  earlier.scope = earlier.scope.empty() ? identity.scope : earlier.scope;
-  return &deployed_[index];
+  namesakes.push_back(deployed_.size());
+  sources_.push_back({identity});
+  deployed_.push_back(
+      {.name = name.place.text(), .named_at = name, .replicas = 1, .replicas_at = name});
+  return deployed_.back();
+}
+
+ManifestReader::Source& ManifestReader::source_of(const Deployed& deployed) {
+  return sources_[static_cast<std::size_t>(&deployed - deployed_.data())];
 }
 
 void ManifestReader::read_variable(std::string_view name,
@@ -272,6 +285,36 @@ void ManifestReader::read_variable(std::string_view name,
   if (is_address) {
     deployed.mentions.emplace_back(value.substr(0, value.find_first_of(":.")));
   }
+}
+
+std::vector<Deployed> without_namesakes(std::vector<Deployed> all,
+                                        const std::function<std::size_t(const Deployed&)>& subject,
+                                        std::vector<std::string>& notes) {
+  std::map<std::pair<std::string, std::size_t>, std::vector<Deployed*>> groups;
+  for (Deployed& one : all) {
+    groups[{one.name, subject(one)}].push_back(&one);
+  }
+  for (const auto& [key, group] : groups) {
+    if (group.size() == 1) {
+      continue;
+    }
+    notes.push_back(fmt::format(
+        "Which {} is meant: {}? Its replicas, its autoscaler and a limit that differs are left "
+        "open; the rest is that of the first. To answer, pass only the manifests of one "
+        "environment, or rename one.",
+        quote(key.first),
+        fmt::join(collected(group, [](const Deployed* one) { return candidate_text(*one); }),
+                  ", or ")));
+    Deployed& first = *group.front();
+    first.replicas.reset();  // even if they are equal, because all may serve the load
+    first.autoscaler.reset();
+    for (Deployed* const other : std::span(group).subspan(1)) {
+      first.cores = first.cores == other->cores ? first.cores : std::nullopt;
+      other->name.clear();
+    }
+  }
+  std::erase_if(all, [](const Deployed& one) { return one.name.empty(); });
+  return all;
 }
 
 std::string without_version(std::string_view name) {

@@ -1,6 +1,7 @@
 // Compose files and Kubernetes manifests.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -55,15 +56,24 @@ struct Deployed {
   bool has_sentinel = false;
   std::optional<Probe> probe{};
   std::optional<Autoscaler> autoscaler{};
+  std::string identity{};  ///< its kind and its namespace or project, in words
 };
 
 /// Whether a document is a Compose file or an object of Kubernetes.
 [[nodiscard]] bool is_manifest(const Node& document);
 
 /// A later document overrides an earlier one. Adds a sentence to `notes` for each setting that is
-/// overridden or cannot be used. Throws ScenarioError, also for two different programs of one name.
+/// overridden or cannot be used. Programs of different namespaces, projects or kinds may have one
+/// name. Throws ScenarioError.
 [[nodiscard]] std::vector<Deployed> read_manifests(const std::vector<Node>& documents,
                                                    std::vector<std::string>& notes);
+
+/// Makes one program of those with the same name and `subject`, and leaves open what differs
+/// between them.
+[[nodiscard]] std::vector<Deployed> without_namesakes(
+    std::vector<Deployed> all,
+    const std::function<std::size_t(const Deployed&)>& subject,
+    std::vector<std::string>& notes);
 
 /// The name without the suffix of a version: `web` for `web-canary` and `web-v2`.
 [[nodiscard]] std::string without_version(std::string_view name);

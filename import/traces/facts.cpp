@@ -64,6 +64,18 @@ void add_conclusions(const Requests& requests, Facts& facts) {
   }
 }
 
+/// The only service that Istio would call `name.NAMESPACE`.
+std::size_t component_in_any_space(const Requests& requests, const std::string& name) {
+  const auto has_name = [&name](const Component& one) {
+    return one.role == Role::kService && one.traced_name.starts_with(name) &&
+           one.traced_name.rfind('.') == name.size();
+  };
+  const auto found = std::ranges::find_if(requests.components, has_name);
+  return std::ranges::count_if(requests.components, has_name) == 1
+             ? static_cast<std::size_t>(found - requests.components.begin())
+             : kNoIndex;
+}
+
 /// By a name, or else as the only store and the only image of a product.
 std::size_t component_of(const Deployed& deployed,
                          const std::vector<Deployed>& all,
@@ -74,6 +86,11 @@ std::size_t component_of(const Deployed& deployed,
     for (const std::string& form :
          {name, fmt::format("{}.{}", name, space), fmt::format("{}/{}", space, name)}) {
       found = found == kNoIndex && !name.empty() ? component_named(requests, form) : found;
+    }
+  }
+  for (const std::string& name : joined({deployed.name}, deployed.aliases)) {
+    if (found == kNoIndex && deployed.space.empty()) {  // kubectl apply -n gives it one
+      found = component_in_any_space(requests, name);
     }
   }
   const ImageProduct* const product = product_of_image(deployed.image);
@@ -157,7 +174,8 @@ void add_manifests(const std::vector<Deployed>& all, const Requests& requests, F
   for (const Deployed& deployed : all) {
     const std::size_t index = component_of(deployed, all, requests);
     if (index == kNoIndex) {
-      untraced.push_back(deployed.name);
+      const bool has_namesake = std::ranges::count(all, deployed.name, &Deployed::name) > 1;
+      untraced.push_back(deployed.name + (has_namesake ? " (" + deployed.identity + ")" : ""));
       continue;
     }
     ComponentFacts& known = facts.components[index];
@@ -244,7 +262,10 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
   }
   Facts facts;
   add_conclusions(requests, facts);
-  add_manifests(running(given.deployed(manifests, facts.notes), facts.notes), requests, facts);
+  const std::vector<Deployed> all = running(given.deployed(manifests, facts.notes), facts.notes);
+  // The names of Istio have the namespace, so they tell namesakes apart.
+  const auto component = [&](const Deployed& one) { return component_of(one, all, requests); };
+  add_manifests(without_namesakes(all, component, facts.notes), requests, facts);
   add_metrics(answers, requests, facts);
   for (const Node& document : files) {
     read_facts_file(document, requests, facts);
@@ -270,7 +291,8 @@ std::vector<Deployed> read_deployed(const std::vector<std::string>& paths,
   if (all.empty()) {
     refuse_at({paths.front()}, "there is no service, Deployment or StatefulSet", given.advice());
   }
-  std::vector<Deployed> deployed = running(all, notes);
+  std::vector<Deployed> deployed =
+      without_namesakes(running(all, notes), [](const Deployed&) { return kNoIndex; }, notes);
   if (deployed.empty()) {
     Diagnostics diagnostics;
     diagnostics.error(all.front().replicas_at.place,

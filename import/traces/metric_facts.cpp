@@ -72,32 +72,6 @@ Fact* fact_of(const Metric& metric, const Requests& requests, std::size_t index,
   return is_pool && databases.size() == 1 ? &known.pools[databases.front()] : nullptr;
 }
 
-/// Refuses a series that cannot be a fact of its component. `spaces` has the namespace of the
-/// earlier series, by component.
-void check_series(const std::filesystem::path& file,
-                  const Metric& metric,
-                  const std::string& component,
-                  std::map<std::string, std::string>& spaces) {
-  if (metric.value < 0) {
-    refuse_at({file},
-              fmt::format("a series of {} has the value {:.4g}", component, metric.value),
-              "expected at least 0; query the metric itself");
-  }
-  const auto space = metric.labels.find("namespace");
-  if (space == metric.labels.end()) {
-    return;
-  }
-  const std::string& first = spaces.try_emplace(component, space->second).first->second;
-  if (first != space->second) {
-    refuse_at({file},
-              fmt::format("{} has series in the namespaces {} and {}",
-                          component,
-                          quote(first),
-                          quote(space->second)),
-              fmt::format("add a selector to the query, such as {{namespace={}}}", quote(first)));
-  }
-}
-
 class MetricTable {
  public:
   MetricTable(const Requests& requests, Facts& facts) : requests_(requests), facts_(facts) {}
@@ -128,6 +102,7 @@ class MetricTable {
 
   /// Of the rows for a fact, those with the best names count.
   void decide() {
+    doubt_namespaces();
     std::vector<Fact*> subjects;
     for (const Row& row : rows_) {
       add_once(subjects, row.fact);
@@ -182,7 +157,34 @@ class MetricTable {
     std::string part{};    // within a source, different ones add up
     int rank = 0;          // of the evidence that the owner is the component
     double tolerance = 1e-6;
+    std::size_t component = 0;
+    std::string space{};
   };
+
+  /// Any of the namespaces of a component may be the traced one, so its series decide nothing.
+  void doubt_namespaces() {
+    std::map<std::size_t, std::vector<std::string>> spaces;
+    for (const Row& row : rows_) {
+      if (!row.space.empty()) {
+        add_once(spaces[row.component], quote(row.space));
+      }
+    }
+    std::erase_if(spaces, [](const auto& one) { return one.second.size() == 1; });
+    for (Row& row : rows_) {
+      if (spaces.contains(row.component) && !row.space.empty()) {
+        row.value = {.origin =
+                         "that of the namespace " + quote(row.space) + " in " + row.value.origin};
+      }
+    }
+    for (const auto& [index, names] : spaces) {
+      facts_.notes.push_back(
+          fmt::format("{} has series in the namespaces {}. Which is traced? Add a selector to the "
+                      "query, such as {{namespace={}}}.",
+                      requests_.components[index].name,
+                      fmt::join(names, " and "),
+                      names.front()));
+    }
+  }
 
   [[nodiscard]] bool is_named(std::size_t index, std::string_view name) const {
     const std::optional<Deployed>& deployed = facts_.components[index].deployed;
@@ -248,7 +250,15 @@ class MetricTable {
       ignored_.insert(metric.name);
       return;
     }
-    check_series(file, metric, requests_.components[index].name, spaces_);
+    if (metric.value < 0) {
+      refuse_at({file},
+                fmt::format("a series of {} has the value {:.4g}",
+                            requests_.components[index].name,
+                            metric.value),
+                "expected at least 0; query the metric itself");
+    }
+    row.component = index;
+    row.space = label_value(metric, "namespace");
     row.value = is_cpu ? cpu_seconds_of(file, metric)
                        : Fact{row.fact == &known.cores ? metric.value
                                                        : std::max(1.0, std::round(metric.value)),
@@ -269,7 +279,6 @@ class MetricTable {
   const Requests& requests_;
   Facts& facts_;
   std::vector<Row> rows_;
-  std::map<std::string, std::string> spaces_;
   std::set<std::string> ignored_;
 };
 

@@ -50,6 +50,9 @@ class Linker {
       if (span.kind == SpanKind::kConsumer) {
         processors_.insert(span.service);
       }
+      if (span.kind != SpanKind::kClient) {
+        programs_.insert(span.service);
+      }
     }
     for (const auto& [service, counts] : whole) {
       rounding_[service] = 2 * counts.first > counts.second ? kMillisecond : 0;
@@ -135,7 +138,10 @@ class Linker {
                       : is_among(system, "redis valkey memcached hazelcast") ? Role::kCache
                                                                              : Role::kDatabase;
     // Some programs report a call under the name of the called component.
-    const std::uint32_t peer = span.service != above.service ? span.service : span.peer;
+    const bool is_callee =
+        span.service != above.service &&
+        (!programs_.contains(span.service) || label_of(spans_.texts[span.peer]).empty());
+    const std::uint32_t peer = is_callee ? span.service : span.peer;
     const std::string label = label_of(spans_.texts[peer]);
     return component_of(role,
                         peer,
@@ -314,6 +320,7 @@ class Linker {
   std::map<std::tuple<Role, std::uint32_t, std::uint32_t>, std::size_t> components_;
   std::map<std::uint32_t, std::int64_t> rounding_;  // by service
   std::set<std::uint32_t> processors_;              // services with spans for processed messages
+  std::set<std::uint32_t> programs_;                // services with more than client spans
   ClientSpans clients_;
   std::map<std::size_t, bool> callerless_;  // by request: whether it is a server span
   std::size_t duplicates_ = 0;

@@ -88,6 +88,13 @@ class Identities(Case):
                             remoteEndpoint={"ipv4": "192.0.2.1", "port": 6379 + n}) for at in STARTS for n in (0, 1)])
         self.assertEqual(len(self.names()), 3)
 
+    def test_a_program_with_two_names_is_not_its_own_callee(self) -> None:
+        other = {"serviceName": "web-main"}
+        self.create([span for at in STARTS for span in (
+            zipkin(at, 1, 0, 10, "SERVER"), zipkin(at, 2, 1, 3, "SERVER", localEndpoint=other),
+            zipkin(at, 3, 4, 6, "CLIENT", localEndpoint=other, remoteEndpoint={"serviceName": "hot"}))])
+        self.assertEqual(self.names(), ["hot", "web", "web_main"])
+
     def test_tags_may_arrive_later(self) -> None:
         late: list[object] = [{"traceId": f"{at:016x}", "id": f"{1:016x}", "tags": {"error": "x"}} for at in STARTS]
         self.assertNotIn("impossible", self.create([zipkin(at, 1, 0, 10, "SERVER") for at in STARTS] + late[::2]))

@@ -53,6 +53,15 @@ class Waits(Case):
         times = sorted(span.end - span.start for span in traces.spans if not span.parent)
         self.assertAlmostEqual(self.estimates("run.duration=200s")["p50"] / 1e6 / times[len(times) // 2], 1, delta=0.1)
 
+    def test_a_median_between_two_operations_refutes_nothing(self) -> None:
+        for slow in (199, 200, 201):
+            traces = Traces()
+            for number in range(400):
+                name, time = ("GET /slow", 20) if number < slow else ("GET /fast", 1)
+                traces.add("web", None, SERVER, name, 50 * number, 50 * number + time)
+            self.assertNotIn("differs", self.create(traces, self.write("f.yaml", WEB)))
+            self.assertEqual([self.value(f"evidence.traced.{key}") for key in ("p50", "p90")], [None, "20ms"])
+
     def test_a_model_that_misses_its_traces_gives_no_capacity(self) -> None:
         """The facts allow one connection, and the traces have two queries at once."""
         traces = web()

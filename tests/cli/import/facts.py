@@ -102,8 +102,7 @@ class Prometheus(Case):
         self.assert_four_cpu_seconds()
 
     def test_two_namespaces_are_a_question(self) -> None:
-        self.assertRegex(self.given("p.json", answer(usage(4), usage(6, namespace="staging")), SIZE, (0, 2)),
-                         "prod.*staging")
+        self.assertRegex(self.given("p.json", answer(usage(4), usage(6, namespace="staging")), SIZE), "prod.*staging")
         self.assert_asks("cpu_seconds")
 
     def test_the_limit_is_that_of_the_program(self) -> None:
@@ -174,6 +173,27 @@ class Kubernetes(Case):
         self.create(web(resource=lambda draw, at: {"service.name": "web.prod"}),
                     self.write("m.yaml", deployment("web-v1", 2) + deployment("web-v2", 3)))
         self.assertEqual([one.get("replicas") for one in self.of_kind("service")], [5])
+
+    def test_only_a_manifest_without_a_namespace_matches_any(self) -> None:
+        for space, matches in (('""', True), ("prod", False)):
+            said = self.create(web(resource=lambda draw, at: {"service.name": "web.shop"}),
+                               self.write("m.yaml", deployment("web-v1", space=space)))
+            self.assertEqual("replicas: 6 (m.yaml" in said, matches, said)
+
+    def test_namesakes_keep_only_a_common_limit(self) -> None:
+        self.given("m.yaml", deployment() + deployment(replicas=1, space="staging") + autoscaler())
+        self.assertEqual((self.value("unknown"), self.of_kind("controller")), (["web: replicas"], []))
+        self.given("m.yaml", deployment() + deployment(space="staging", containers=APP.replace("cpu: 2", "cpu: 1")))
+        self.assertEqual(self.value("unknown"), ["web: cores, replicas"])
+
+    def test_a_stopped_namesake_is_no_candidate(self) -> None:
+        self.given("m.yaml", deployment(replicas=0, space="staging") + deployment())
+        self.assertEqual(self.size(), (6, 2))
+
+    def test_the_names_of_istio_choose_the_namespace(self) -> None:
+        self.create(web(resource=lambda draw, at: {"service.name": "web.prod"}),
+                    self.write("m.yaml", deployment(replicas=1, space="staging") + deployment()))
+        self.assertEqual([one.get("replicas") for one in self.of_kind("service")], [6])
 
     def test_the_replicas_of_a_daemon_set_are_a_question(self) -> None:
         daemons = deployment().replace("Deployment", "DaemonSet").replace("  replicas: 6\n", "")

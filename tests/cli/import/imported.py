@@ -340,17 +340,17 @@ class Manifests(Case):
         given = [word for name, text in zip("ab", texts) for word in ("--facts", self.write(f"{name}.yaml", text))]
         return self.napkin("init", "x", "--force", *given, status=status)
 
-    def test_two_programs_of_one_name_are_refused_with_both_places(self):
-        for first, second, place in ((workload(20, "production"), workload(1, "staging"), "b.yaml:4:18"),
-                                     (workload(20), workload(1, "staging"), "b.yaml:4:18"),
-                                     (workload(20), workload(1, kind="StatefulSet"), "b.yaml:4:18"),
-                                     (workload(20), "services: {web: {}}", "b.yaml:1:12"),
-                                     ("name: shop\n\n\nservices: {web: {}}", "name: blog\nservices: {web: {}}",
-                                      "b.yaml:2:12")):
-            self.assertRegex(self.skeleton(first, second, status=(2,)), f"^{place}: error: .* in a.yaml:4 .* rename")
-        self.assertFalse((self.folder / "x.yaml").exists())
+    def test_two_programs_of_one_name_are_a_question_with_both_places(self):
+        for first, second, line in ((workload(20, "production"), workload(1, "staging"), 4),
+                                    (workload(20), workload(1, "staging"), 4),
+                                    (workload(20), workload(1, kind="StatefulSet"), 4),
+                                    (workload(20), "services: {web: {}}", 1),
+                                    ("name: shop\n\n\nservices: {web: {}}", "name: blog\nservices: {web: {}}", 2)):
+            self.assertRegex(self.skeleton(first, second), f'Which "web" .* in a.yaml:4 .* in b.yaml:{line} .* rename')
+            self.assertIn("web: replicas", self.value("unknown"))
         both = self.write("k.yaml", workload(20, "production") + workload(1, "staging"))
-        self.assertRegex(self.init([ITEM] * 20, both, status=(2,)), "k.yaml:11:18: error: .*staging.*production")
+        self.assertRegex(self.init([ITEM] * 20, both), "production.* k.yaml:4 .replicas 20.*staging.* k.yaml:11 ")
+        self.assertIn("replicas", self.value("unknown")[1])
 
     def test_an_override_is_named_and_cited(self):
         self.assertIn("b.yaml:2: web replaces that of a.yaml:2", self.skeleton(workload(20), workload(3, "default")))
@@ -414,8 +414,9 @@ class Manifests(Case):
             result = [{"metric": {"__name__": "kube_deployment_status_replicas", "deployment": "web",
                                   "namespace": space}, "values": [[EPOCH, str(value)]]} for space, value in series]
             return self.write("p.json", json.dumps({"data": {"resultType": "matrix", "result": result}}))
-        self.assertIn('p.json: error: web has series in the namespaces "production" and "staging"',
-                      self.init([ITEM] * 20, answer(("production", 20), ("staging", 1)), status=(2,)))
+        self.assertIn('web has series in the namespaces "production" and "staging"',
+                      self.init([ITEM] * 20, answer(("production", 20), ("staging", 1))))
+        self.assertIn("replicas", self.value("unknown")[1])
         self.assertIn("has the value -2", self.init("t.jsonl", answer(("production", -2)), status=(2,)))
         self.assertRegex(self.init("t.jsonl", answer(("production", 20), ("production", 1))), "open: 20 .* or 1 ")
         self.assertIn("replicas", self.value("unknown")[1])
