@@ -84,6 +84,36 @@ void withdraw_verdicts(const std::string& reason, RunResult& result) {
   }
 }
 
+/// A stopped run cannot show that something holds in the time that it has not reached. A miss
+/// stays, unless more time would add to its count.
+void withdraw_unreached(const ScenarioPlan& plan, RunResult& result) {
+  const auto is_unreached = [&](const Measure& measure) {
+    return result.duration <
+           std::min(plan.keys.run.duration, measure.window.end.value_or(Duration::max()));
+  };
+  const std::string reason = "the run stopped before the end of its window";
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const Measure& measure = plan.expectations[index].measure;
+    ExpectationResult& objective = result.expectations[index];
+    const bool may_grow = measure.kind == QuantityKind::kCount &&
+                          objective.value <= objective.limit &&
+                          !objective.comparison.starts_with('<');
+    if (is_unreached(measure) && (objective.verdict != Verdict::kMissed || may_grow)) {
+      objective.verdict = Verdict::kInconclusive;
+      objective.reason = reason;
+      objective.times_longer = 0;
+    }
+  }
+  for (std::size_t index = 0; index < plan.claims.size(); ++index) {
+    if (ClaimResult& claim = result.claims.at(index);
+        !claim.is_estimated && is_unreached(plan.claims[index].measure)) {
+      claim.verdict = ClaimVerdict::kInconclusive;
+      claim.reason = reason;
+      claim.times_longer = 0;
+    }
+  }
+}
+
 /// Counts the open requests in a percentile, as objectives do.
 Estimate with_open_requests(Estimate estimate, double quantile, const Evidence& all) {
   if (all.open.empty() || (!estimate.value && all.finished() > 0) ||
@@ -229,6 +259,8 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     withdraw_verdicts("the audit failed", result);
   } else if (!result.complete && replications.front().evidence.empty()) {
     withdraw_verdicts("the run is incomplete", result);
+  } else if (!result.complete) {
+    withdraw_unreached(plan, result);
   }
   count_whole_requests(plan, result);
   result.bottleneck = find_bottleneck(plan, result);

@@ -39,6 +39,28 @@ TEST(Budgets, WallTimeEndsARunWithWhatItHas) {
   EXPECT_EQ(asked, 30);
 }
 
+TEST(Budgets, AStoppedRunMeetsOnlyTheObjectivesWhoseWindowsHaveEnded) {
+  const RunResult result = run_on(kSteady + R"(
+timeline: [{at: 50s, kill: a}]
+run: {duration: 1min, warm_up: 0s, budget: {events: 100k}}
+expect:
+  - error_rate(get) < 1%
+  - completed(get) > 100k
+  - completed(get, 0s..1s) > 5k
+  - completed(get) < 5k
+claims:
+  - {says: all are served, from: here, measure: rate(get), value: 10k/s, within: 10%}
+)",
+                                  [] { return MachineUse{}; });
+  ASSERT_FALSE(result.complete);
+  EXPECT_EQ(result.expectations.at(0).verdict, Verdict::kInconclusive);
+  EXPECT_THAT(result.expectations.at(0).reason, HasSubstr("stopped"));
+  EXPECT_EQ(result.expectations.at(1).verdict, Verdict::kInconclusive);
+  EXPECT_EQ(result.expectations.at(2).verdict, Verdict::kMet);
+  EXPECT_EQ(result.expectations.at(3).verdict, Verdict::kMissed);
+  EXPECT_EQ(result.claims.at(0).verdict, ClaimVerdict::kInconclusive);
+}
+
 TEST(Budgets, MemoryEndsARunWithWhatItHas) {
   std::int64_t used = 0;
   const RunResult result =
