@@ -161,7 +161,7 @@ void print_report(const SwarmReport& report) {
     fmt::print("\n  Seeds that broke a promise\n");
   }
   for (const TrialFailure& failure : report.failures) {
-    fmt::print("    {:<8}{}\n", failure.seed, printable(failure.broken.front()));
+    fmt::print("    {:<7} {}\n", failure.seed, printable(failure.broken.front()));
     if (!failure.explanation.empty()) {
       constexpr std::size_t kIndent = 12;
       const std::string text = wrap(printable(failure.explanation), 80, kIndent, kIndent);

@@ -145,7 +145,7 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   // The state of a host in another region is not visible here.
   blocks_ = line != nullptr ? from.blocks_from : 0;
   const std::uint64_t blocks = line != nullptr ? line->blocks : from.blocks_from & to->blocks_to;
-  if (blocks != 0) {
+  if (blocks != 0 && &from != to) {  // a host on both sides still reaches itself
     ++here.messages().blocked;
     get_lost(here, true);
     return;

@@ -230,6 +230,7 @@ void KeyMover::host_crashed(DiskFate disk) {
   sources_.clear();
   job_ = {};
   stopped_in_ = {};
+  import_patience_ = 1;
 }
 
 }  // namespace napkin::components

@@ -1,6 +1,7 @@
 #include "models/components/key_value/node.h"
 
 #include <algorithm>
+#include <array>
 
 #include "models/components/key_value/versions.h"
 
@@ -12,6 +13,12 @@ KeyCopies::Kind kind_of(const KeyValueOptions& options) {
   return options.keep == KeyValueOptions::Keep::kUnsettled ? KeyCopies::Kind::kNothing
          : options.has_siblings()                          ? KeyCopies::Kind::kSiblings
                                                            : KeyCopies::Kind::kVersions;
+}
+
+bool is_of_user(OperationId operation, const KeyValueOperations& all) {
+  const std::array internal{
+      all.store, all.fetch, all.adopt, all.hold, all.gossip, all.compare, all.move};
+  return std::ranges::find(internal, operation) == internal.end();
 }
 
 }  // namespace
@@ -68,6 +75,13 @@ Task<Reply> KeyValueNode::handle(const Request& request, Packet& packet) {
 std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const Packet& packet) {
   if (!ring().absent.empty() && is_outdated(request, packet)) [[unlikely]] {
     return Reply::failed(Status::kUnavailable);
+  }
+  if (!ring().absent.empty() && ring().is_absent(id()) &&
+      is_of_user(request.operation, setup_.operations)) [[unlikely]] {
+    // The others would refuse its copies and questions, so it cannot coordinate.
+    return Reply{.status = Status::kUnavailable,
+                 .is_redirect = true,
+                 .content = options().has_siblings() ? Content() : ring_};
   }
   if (request.content.empty()) [[likely]] {
     return std::nullopt;

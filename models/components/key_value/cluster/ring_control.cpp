@@ -99,6 +99,9 @@ Task<void> RingChanges::carry_out() {
   if (are_told) {
     Turns::take();
     done_ = ring.epoch;
+    if (ring.epoch < order_.known.as<KeyValueRing>().epoch) {
+      co_return;  // it was paused, and does not know yet that another leader has gone on
+    }
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {
       record_decision(control().host().region(),
