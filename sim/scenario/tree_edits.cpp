@@ -4,12 +4,28 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/units.h"
 #include "sim/scenario/bases.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin {
 
 namespace {
+
+Node stripped_of(const Node& node, std::string_view keys) {
+  std::vector<Node> items = node.items();
+  for (Node& item : items) {
+    item = stripped_of(item, keys);
+  }
+  std::vector<NodeEntry> entries = node.entries();
+  std::erase_if(entries, [keys](const NodeEntry& entry) { return is_among(entry.key, keys); });
+  for (NodeEntry& entry : entries) {
+    entry.value = stripped_of(entry.value, keys);
+  }
+  return node.is_map()    ? Node::map(std::move(entries), node.mark())
+         : node.is_list() ? Node::list(std::move(items), node.mark())
+                          : node;
+}
 
 /// The whole numbers and rates below a node.
 void collect_numbers(const Node& node, const std::string& path, std::vector<NumberAt>& numbers) {
@@ -33,6 +49,11 @@ ScenarioTree with_setting(ScenarioTree tree, const Setting& setting) {
   tree.root = apply_setting(tree.root, setting, {}, diagnostics);
   diagnostics.throw_if_any();
   return tree;
+}
+
+std::optional<ScenarioTree> without_keys(ScenarioTree tree, std::string_view keys) {
+  const Node whole = std::exchange(tree.root, stripped_of(tree.root, keys));
+  return yaml_text(tree.root) == yaml_text(whole) ? std::nullopt : std::optional(std::move(tree));
 }
 
 ScenarioTree bare_system(ScenarioTree tree) {

@@ -1,7 +1,9 @@
 // Makes new scenarios from the text of one, without knowing what its components mean.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/base/quantity.h"
@@ -26,5 +28,8 @@ struct NumberAt {
 
 /// A scenario as a file: a line for each component, event and objective. `comment` comes first.
 [[nodiscard]] std::string scenario_file(const ScenarioTree& scenario, const std::string& comment);
+
+/// Removes these keys, which are separated by spaces, at any depth. Nothing if it has none of them.
+[[nodiscard]] std::optional<ScenarioTree> without_keys(ScenarioTree tree, std::string_view keys);
 
 }  // namespace napkin

@@ -12,6 +12,7 @@
 #include "sim/measure/verdicts.h"
 #include "sim/scenario/tree_edits.h"
 #include "sim/spec/timeline_verb.h"
+#include "sim/swarm/recovery_reasons.h"
 #include "sim/swarm/repeat_command.h"
 
 namespace napkin {
@@ -36,50 +37,6 @@ constexpr double kLastingShare = 0.4;  // of the seeds, if the system is redunda
 
 Duration percent_of(Duration duration, std::int64_t percent) {
   return duration / 100 * percent / 1ms * 1ms;
-}
-
-/// Why a real system would not recover either; empty if napkin knows no reason. The components
-/// `hit` have lost hosts for good, and a measure differs by `difference`.
-std::string reason_to_stay_down(const Trial& trial,
-                                const RunResult& result,
-                                const std::vector<std::string>& hit,
-                                double difference) {
-  const Duration after = percent_of(result.duration, kComparedFrom);
-  for (const ComponentDecision& decision : result.decisions) {
-    const bool is_recent = std::max(decision.time, decision.last_time) >= after;
-    if (is_recent && (decision.type == DecisionType::kOutOfMemory ||
-                      decision.type == DecisionType::kFailedLiveness)) {
-      return decision.instance + " restarts again and again";
-    }
-    if (is_recent && decision.type == DecisionType::kLeftGroup) {
-      return decision.instance + " misses the time limit of its consumer group again and again";
-    }
-  }
-  for (const Overload& overload : result.overloads) {
-    if (overload.resource == "cores" && overload.load >= 1 && overload.waiting > 0) {
-      return overload.address + " stays overloaded";
-    }
-  }
-  for (const ComponentResult& component : result.components) {
-    std::int64_t rejected = 0;
-    for (const FailureCounts* const failures : {&component.caused, &component.one_way.failed}) {
-      for (const auto& [kind, count] : *failures) {
-        rejected += kind == "overloaded" || kind == "rate_limited" ? count : 0;
-      }
-    }
-    if (std::ranges::count(hit, component.name) > 0 &&
-        static_cast<double>(rejected) >= difference) {
-      return fmt::format("the rest of {} has too little capacity", component.name);
-    }
-  }
-  const bool loses_disk = std::ranges::any_of(
-      trial.events, [](const TrialEvent& event) { return event.fault == HostFault::kLostDisk; });
-  for (const NamedValue& value : result.values) {
-    if (loses_disk && value.name.starts_with("lost(") && value.value > 0) {
-      return fmt::format("a disk had the only copy of some data, see {}", value.name);
-    }
-  }
-  return {};
 }
 
 /// An operation without an answer in the run without faults cannot show a recovery. `values` are
@@ -217,6 +174,7 @@ RecoveryTrials::Finding RecoveryTrials::compare(Trial trial,
   if (outcome.is_complete) {
     note_unanswered(measures, calm.objectives, calm.result, outcome);
   }
+  std::string reason;
   for (std::size_t index = 0; outcome.is_complete && index < measures.size(); ++index) {
     const RecoveryMeasure& one = measures[index];
     const double usual = calm.objectives[index].value.value_or(0);
@@ -231,16 +189,35 @@ RecoveryTrials::Finding RecoveryTrials::compare(Trial trial,
                     is_low ? ">=" : "<=",
                     one.value_text(is_low ? one.lowest(usual) : one.highest(usual))));
     if (outcome.broken.empty()) {
-      const std::string reason =
-          reason_to_stay_down(trial, faulty.result, hit, std::abs(found - usual));
-      outcome.explanation = fmt::format("It is {}, and {} without faults.{}",
-                                        one.value_text(found),
-                                        one.value_text(usual),
-                                        reason.empty() ? "" : " Reason: " + reason + ".");
+      reason = reason_to_stay_down(trial, faulty.result, hit, std::abs(found - usual), after);
+      outcome.explanation = fmt::format(
+          "It is {}, and {} without faults.", one.value_text(found), one.value_text(usual));
     }
     outcome.broken.push_back(trial.objectives.back());
   }
-  return {std::move(trial), std::move(outcome)};
+  return {std::move(trial), std::move(outcome), std::move(reason)};
+}
+
+/// Without a reason in the result, it repeats the trial with simpler systems.
+void RecoveryTrials::explain(Finding& finding,
+                             const std::vector<std::string>& hit,
+                             Duration duration) const {
+  TrialOutcome& outcome = finding.outcome;
+  for (const SimplerSystem& simpler : simpler_systems(base_)) {
+    Diagnostics diagnostics;  // a component or an operation may have the name of a policy
+    static_cast<void>(
+        plan_scenario(scenario_of_trial(simpler.tree, planned_, finding.trial), diagnostics));
+    if (finding.reason.empty() && diagnostics.empty()) {
+      RecoveryTrials other(simpler.tree, prepare_);
+      other.planned_ = planned_;
+      other.supervision_ = supervision_;
+      const TrialOutcome second = other.compare(finding.trial, hit, duration).outcome;
+      outcome.effort += second.effort;
+      finding.reason =
+          second.is_complete && !second.is_undecided && second.broken.empty() ? simpler.reason : "";
+    }
+  }
+  outcome.explanation += finding.reason.empty() ? "" : " Reason: " + finding.reason + ".";
 }
 
 RecoveryTrials::Finding RecoveryTrials::run(std::uint64_t seed) const {
@@ -261,6 +238,9 @@ RecoveryTrials::Finding RecoveryTrials::run(std::uint64_t seed) const {
     if ((finding.outcome.broken.empty() && is_seen) || finding.outcome.is_defect ||
         !may_be_longer) {
       finding.outcome.effort = effort;
+      if (!finding.outcome.explanation.empty()) {
+        explain(finding, hit, plan_.keys.run.duration * factor);
+      }
       return finding;
     }
   }

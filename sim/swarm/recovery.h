@@ -33,6 +33,7 @@ class RecoveryTrials {
   struct Finding {
     Trial trial;
     TrialOutcome outcome;
+    std::string reason{};  ///< why it does not recover, if napkin knows
   };
 
   /// Depends only on the scenario and the seed. Thread-safe.
@@ -59,6 +60,7 @@ class RecoveryTrials {
   [[nodiscard]] Finding compare(Trial trial,
                                 const std::vector<std::string>& hit,
                                 Duration duration) const;
+  void explain(Finding& finding, const std::vector<std::string>& hit, Duration duration) const;
 
   ScenarioTree base_;
   ScenarioPlan plan_;  // of the base

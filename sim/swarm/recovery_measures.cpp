@@ -25,7 +25,8 @@ double spread_of(double count) {
   return 3 * std::sqrt(2 * std::max(count, 0.0));
 }
 
-/// Counts of bad events, and the main series of a kind.
+/// Counts of bad events, and the main series of a kind. A final value, such as the rows that were
+/// copied, sums up the past, and so keeps the trace of a fault.
 std::optional<Rule> rule_of(const PartMeasure& measure) {
   const MeasureInfo& info = measure.info;
   const bool is_of_held_part = info.name.find('.') != std::string::npos;
@@ -42,7 +43,7 @@ std::optional<Rule> rule_of(const PartMeasure& measure) {
     return info.direction == Direction::kLowerIsBetter ? std::optional(Rule::kEvents)
                                                        : std::nullopt;
   }
-  if (!measure.is_series) {
+  if (!measure.is_series || (info.pooling == Pooling::kLatest && info.rule == LevelRule::kFinal)) {
     return std::nullopt;
   }
   return info.rule == LevelRule::kBacklog  ? Rule::kEvents

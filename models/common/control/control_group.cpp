@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/net/region.h"
+#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -137,11 +138,11 @@ void ControlGroup::report_warnings(std::vector<std::string>& warnings) const {
     warnings.push_back(assumption());
   }
   if (std::ranges::any_of(record_, &PrimaryRecord::lacked_votes)) {
-    warnings.push_back(fmt::format(
-        "{} could not fail over, because that needs the votes of {} of its {} primaries",
-        store_.name(),
-        record_.size() / 2 + 1,
-        record_.size()));
+    warnings.push_back(fmt::format("{} {} {} of its {} primaries",
+                                   store_.name(),
+                                   kNoMajority,
+                                   record_.size() / 2 + 1,
+                                   record_.size()));
   }
   const auto voters = std::ranges::count_if(
       hosts_, [](const auto& host) { return host->host().up() && host->has_vote(); });

@@ -7,11 +7,13 @@
 #include <fmt/format.h>
 
 #include "models/common/control/control_group.h"
+#include "models/common/replication/raft_member.h"
 #include "models/common/replication/store_member.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/common/sharded_store/sharded_store.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -28,6 +30,24 @@ std::string text_of(Duration time) {
 void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
   if (control_) {
     control_->report_warnings(warnings);
+  }
+  for (std::size_t shard = 0; uses_raft() && replicas() > 1 && shard < shards(); ++shard) {
+    std::size_t voters = 0;
+    bool has_leader = false;
+    for (std::size_t number = 0; number < replicas(); ++number) {
+      const auto& one = dynamic_cast<const RaftMember&>(member(shard, number));
+      voters += one.raft().has_vote() ? 1 : 0;
+      has_leader = has_leader || one.leads();
+    }
+    if (!has_leader && 2 * voters <= replicas()) {
+      add_once(warnings,
+               fmt::format("{} {} {} of the {} members of a shard, and a member that has lost its "
+                           "disk has no vote",
+                           name(),
+                           kNoMajority,
+                           replicas() / 2 + 1,
+                           replicas()));
+    }
   }
   if (moves_ && moves_->differences() > 0) {
     warnings.push_back(fmt::format(

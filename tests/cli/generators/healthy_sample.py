@@ -57,7 +57,9 @@ def ailment_of(result: dict) -> str:
         causes = [(failure["count"], f"no answer: {failure['kind']} from {component['kind']}")
                   for component in result["components"] for failure in component["failures_caused"]
                   if component["kind"] not in FORWARDERS]
-        return max(causes)[1] if causes else ""
+        # A result does not list the parts of a provider.
+        is_limited = any(failure["kind"] == "rate_limited" for failure in failures)
+        return max(causes)[1] if causes else "no answer: rate_limited from a provider" if is_limited else ""
     return "" if all(one["completed"] for one in requests) else "idle: an operation has no requests"
 
 

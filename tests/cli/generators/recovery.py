@@ -54,7 +54,7 @@ outcomes = sample.try_each(range(first_seed, first_seed + count), outcome_of)
 
 exceptions = [one for one in outcomes if one.reason]
 failures = [one for one in outcomes if one.status != 0 and not one.reason]
-for one in failures[:100 if kept else 5]:
+for one in failures[:100 if kept else 20]:
     print(f"Seed {one.seed}: status {one.status}", *([] if kept else [json.dumps(one.system)]), one.text, sep="\n")
 for reason, times in collections.Counter(re.sub(r"\w+_\d+\S*", "X", one.reason) for one in exceptions).most_common():
     print(f"{times} times: {reason}")

@@ -4,6 +4,8 @@
 #include <set>
 
 #include "models/components/sql/sql.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/plan_scenario.h"
 #include "tests/sim/swarm/swarm_support.h"
 
 namespace napkin::components {
@@ -72,9 +74,20 @@ TEST(Recovery, FindsCallersThatNeverLookForTheNewPrimary) {
   EXPECT_EQ(smallest.events.size(), 1);
 }
 
+/// That of the first seed with which the system does not recover.
+std::string first_explanation(const std::string& scenario) {
+  const ScenarioTree tree = tree_of(scenario);
+  const RecoveryTrials trials(tree);
+  std::string explanation;
+  for (std::uint64_t seed = 1; seed <= 50 && explanation.empty(); ++seed) {
+    explanation = trials.run(seed).outcome.explanation;
+  }
+  return explanation;
+}
+
 // Each request has 4 attempts, so a backlog makes four times the load, which is too much.
 TEST(Recovery, NamesARetryStormAsTheReason) {
-  const ScenarioTree tree = tree_of(R"(
+  const std::string explanation = first_explanation(R"(
 components:
   users:
     kind: clients
@@ -85,12 +98,44 @@ components:
   web: {kind: service, cores: 1, queue: 200, on: {get: [{work: 25ms}]}}
 run: {duration: 10s}
 )");
-  const RecoveryTrials trials(tree);
-  std::string explanation;
-  for (std::uint64_t seed = 1; seed <= 50 && explanation.empty(); ++seed) {
-    explanation = trials.run(seed).outcome.explanation;
-  }
   EXPECT_THAT(explanation, HasSubstr("Reason: web[0] stays overloaded"));
+}
+
+TEST(Recovery, NamesALostMajorityAsTheReason) {
+  EXPECT_THAT(
+      first_explanation(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 5/s}, calls: db.write}
+  db: {kind: sql, replicas: 2, replication: raft, fail_over_after: 1s}
+run: {duration: 10s}
+)"),
+      HasSubstr("Reason: db could not fail over, because that needs the votes of 2 of the 2"));
+}
+
+TEST(Recovery, NamesOnlyAPolicyWithoutWhichItRecovers) {
+  EXPECT_THAT(first_explanation(R"(
+components:
+  users:
+    kind: clients
+    arrivals: {poisson: 10/s}
+    calls: web.get
+    hedge_after: 500ms
+    breaker: {calls_min: 2, open_for: 1h}
+  web: {kind: service, on: {get: [{work: 1ms}]}}
+run: {duration: 10s}
+)"),
+              HasSubstr("Reason: it recovers without its breakers"));
+}
+
+TEST(Recovery, DoesNotCompareTheRowsThatWereCopied) {
+  const ScenarioTree tree = tree_of(kStore);
+  Diagnostics diagnostics;
+  const ScenarioPlan plan = plan_scenario(tree, diagnostics);
+  const Simulation unstarted(plan, {.go_on = {}, .trace = false});
+  const auto names =
+      collected(recovery_measures(plan, unstarted.components()), &RecoveryMeasure::function);
+  EXPECT_THAT(names, Contains("completed"));
+  EXPECT_THAT(names, Not(Contains("copied")));
 }
 
 }  // namespace
