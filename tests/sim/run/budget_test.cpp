@@ -44,10 +44,10 @@ TEST(Budgets, AStoppedRunMeetsOnlyTheObjectivesWhoseWindowsHaveEnded) {
 timeline: [{at: 50s, kill: a}]
 run: {duration: 1min, warm_up: 0s, budget: {events: 100k}}
 expect:
-  - error_rate(get) < 1%
+  - max(get) < 1s
   - completed(get) > 100k
   - completed(get, 0s..1s) > 5k
-  - completed(get) < 5k
+  - max(get) < 10us
 claims:
   - {says: all are served, from: here, measure: rate(get), value: 10k/s, within: 10%}
 )",
