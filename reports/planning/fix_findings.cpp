@@ -70,10 +70,10 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   Findings answer;
   answer.say(fix_headline(report));
   if (const std::string trouble = trouble_text(report.shortfall); !trouble.empty()) {
-    answer.say(fmt::format(
-        "{} {}.",
-        report.before == Verdict::kMissed ? "Without a change:" : "Inconclusive without a change:",
-        trouble));
+    answer.say(fmt::format("{} {}.",
+                           report.before == Verdict::kMissed ? "Missed without a change:"
+                                                             : "Inconclusive without a change:",
+                           trouble));
   }
   answer.say(guess_text(report.best_so_far, report.prices.currency()));
   answer.say(report.before == Verdict::kMissed ? why_not_text(report.shortfall, false) : "");
