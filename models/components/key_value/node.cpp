@@ -79,7 +79,9 @@ std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const 
   if (!ring().absent.empty() && ring().is_absent(id()) &&
       is_of_user(request.operation, setup_.operations)) [[unlikely]] {
     // The others would refuse its copies and questions, so it cannot coordinate.
-    return refusal();
+    return Reply{.status = Status::kUnavailable,
+                 .is_redirect = true,
+                 .content = options().has_siblings() ? Content() : ring_};
   }
   if (request.content.empty()) [[likely]] {
     return std::nullopt;
@@ -89,17 +91,10 @@ std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const 
     return Reply{};
   }
   if (request.operation == setup_.operations.gossip) {
-    peers_.receive(request.content, packet.caller());
+    peers_.receive(request.content);
     return Reply{};
   }
   return gossip_ ? gossip_->receive(request) : std::nullopt;
-}
-
-/// The caller may try another coordinator, because this one has done nothing.
-Reply KeyValueNode::refusal() const {
-  return {.status = Status::kUnavailable,
-          .is_redirect = true,
-          .content = options().has_siblings() ? Content() : ring_};
 }
 
 bool KeyValueNode::is_outdated(const Request& request, const Packet& packet) const {

@@ -68,16 +68,14 @@ KeyValueNode::Quorum KeyValueNode::quorum_of(QuorumSize size,
           .is_near = near > 0};
 }
 
-bool KeyValueNode::refuses(std::uint64_t key, QuorumSize size) const {
-  if (!options().refuses_without_quorum || options().is_sloppy) [[likely]] {
-    return false;
-  }
+bool KeyValueNode::can_reach_write_quorum(std::uint64_t key) const {
   const std::span<const algorithms::NodeId> owners = ring().owners(key);
-  const Quorum quorum = quorum_of(size, owners);
+  const Quorum quorum = quorum_of(options().w, owners);
   const auto counts = [&](algorithms::NodeId owner) {
     return (owner == id() || seems_up(owner)) && (!quorum.is_near || is_near(owner));
   };
-  return static_cast<std::size_t>(std::ranges::count_if(owners, counts)) < quorum.wanted;
+  return options().is_sloppy ||
+         static_cast<std::size_t>(std::ranges::count_if(owners, counts)) >= quorum.wanted;
 }
 
 /// Coordinates a write: sends it to all owners at once and replies when W have it. Writes that an
@@ -86,8 +84,9 @@ bool KeyValueNode::refuses(std::uint64_t key, QuorumSize size) const {
 /// With vector clocks, this node stores the write before it sends it, because its own copy numbers
 /// its writes.
 Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
-  if (refuses(request.key, options().w)) {
-    co_return refusal();
+  if (options().refuses_without_quorum && !can_reach_write_quorum(request.key)) {
+    co_return Reply{.status = Status::kUnavailable,
+                    .content = options().has_siblings() ? Content() : ring_};
   }
   const bool stores_first = options().has_siblings();
   SiblingWrite written;

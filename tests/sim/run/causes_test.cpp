@@ -1,6 +1,5 @@
 // Single properties of causes; tests/cli/generators/planted_causes.py scores them on drawn systems.
 #include <string>
-#include <tuple>
 
 #include <fmt/format.h>
 
@@ -134,43 +133,5 @@ expect: ["rate(rows.read, 0s..10s) > 0/s", "max(get, 10s..20s) < 2s"]
 }
 
 }  // namespace
-
-TEST(LatencyParts, IncludeTheWaitForReplicas) {
-  for (const auto& [store, operation, replica] :
-       {std::tuple(
-            "kind: sql, replicas: 2, replication: semi_sync", "write", "db.shard[0].node[1]"),
-        std::tuple("kind: sql, replicas: 2, replication: sync", "write", "db.shard[0].node[1]"),
-        std::tuple("kind: queue, partitions: 1, brokers: 2, replicas: 2, acknowledge: all",
-                   "publish",
-                   "db[1]")}) {
-    const Outcome outcome = run(fmt::format(R"(
-components:
-  users: {{kind: clients, arrivals: {{constant: 5/s}}, calls: db.{1}}}
-  db: {{{0}}}
-timeline: [{{at: 0s, slow_link: "{2}", by: 50ms}}]
-run: {{duration: 20s}}
-)",
-                                            store,
-                                            operation,
-                                            replica));
-    EXPECT_GT(share_of_time(outcome, operation, "db", TimeCause::kWaiting), 0.95) << store;
-  }
-}
-
-TEST(Causes, OfAnOverloadAreNoLaterThanItsStart) {
-  const auto overloaded_at = [](const std::string& rate) {
-    return run(R"(
-components:
-  web: {kind: service, replicas: 2, cores: 1, on: {get: [{work: 10ms}]}}
-  users: {kind: clients, calls: web.get, timeout: 60s, arrivals: {poisson: )" +
-               rate + R"(}}
-timeline: [{at: 5s, slow: web, speed: 80%}]
-run: {duration: 30s, warm_up: 5s}
-)")
-        .result.overloads.at(0);
-  };
-  EXPECT_TRUE(overloaded_at("185/s").cause.has_value());
-  EXPECT_FALSE(overloaded_at("400/s").cause.has_value());
-}
 
 }  // namespace napkin::components

@@ -2,8 +2,7 @@
 
 #include <cstdint>  // int64_t, uint32_t
 #include <memory>   // unique_ptr
-#include <unordered_map>
-#include <vector>  // vector
+#include <vector>   // vector
 
 #include "models/common/client/server_health.h"
 #include "models/components/key_value/cluster/detection_times.h"
@@ -44,7 +43,7 @@ class PeerView {
   [[nodiscard]] bool doubts_any() const { return avoided_.doubts_any(); }
 
   /// A message of the protocol.
-  void receive(const Content& message, const Host& sender);
+  void receive(const Content& message);
 
   /// The host has crashed: its memory is empty.
   void forget();
@@ -68,8 +67,7 @@ class PeerView {
   RandomStream seeds_;
   std::vector<Endpoint*> members_;
   ServerHealth avoided_;
-  std::vector<bool> was_up_;                        // for the detector
-  std::unordered_map<const Host*, Time> heard_at_;  // by the protocol; never iterated
+  std::vector<bool> was_up_;  // for the detector
   std::unique_ptr<FailureDetector> detector_;
   Time wakes_at_{0};
   Signal earlier_;  // something is due before wakes_at_
