@@ -74,7 +74,9 @@ values:
     value: refuses
     setting: UnavailableException
     basis: assumed
-    note: A coordinator that knows of too few live copies stores nothing.
+    note: >-
+      A coordinator that knows of too few live copies stores nothing, and the driver tries the other owners. The real
+      one tries only one more.
   - key: client.balance
     value: power_of_two_choices
     setting: slow-replica-avoidance

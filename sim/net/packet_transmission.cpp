@@ -38,6 +38,9 @@ Duration access_latency(const Host& host, RandomStream& random) {
 /// `to` is null for a request that another region routes on arrival.
 Duration latency_on(const LinkOptions& link, Host& from, const Host* to) {
   RandomStream& random = from.network_random();
+  if (&from == to) {
+    return link.latency.sample_duration(random);  // it needs no network card
+  }
   Duration latency = add_saturating(link.latency.sample_duration(random), from.extra_latency);
   latency = add_saturating(latency, access_latency(from, random));
   if (to == nullptr) {
@@ -136,7 +139,8 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   Region::Line* const line = &here == &region ? nullptr : &here.line_to(region.id());
   const LinkOptions* good = line != nullptr ? &line->options : &line_within(here, from, *to);
   std::optional<LinkOptions> worse;
-  if (from.card_is_faulty() || (line == nullptr && to->card_is_faulty())) [[unlikely]] {
+  if (&from != to && (from.card_is_faulty() || (line == nullptr && to->card_is_faulty())))
+      [[unlikely]] {
     worse = worsened(*good, from, line == nullptr ? to : nullptr);
   }
   const LinkOptions& link = worse ? *worse : *good;

@@ -79,9 +79,7 @@ std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const 
   if (!ring().absent.empty() && ring().is_absent(id()) &&
       is_of_user(request.operation, setup_.operations)) [[unlikely]] {
     // The others would refuse its copies and questions, so it cannot coordinate.
-    return Reply{.status = Status::kUnavailable,
-                 .is_redirect = true,
-                 .content = options().has_siblings() ? Content() : ring_};
+    return refusal();
   }
   if (request.content.empty()) [[likely]] {
     return std::nullopt;
@@ -91,10 +89,17 @@ std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const 
     return Reply{};
   }
   if (request.operation == setup_.operations.gossip) {
-    peers_.receive(request.content);
+    peers_.receive(request.content, packet.caller());
     return Reply{};
   }
   return gossip_ ? gossip_->receive(request) : std::nullopt;
+}
+
+/// The caller may try another coordinator, because this one has done nothing.
+Reply KeyValueNode::refusal() const {
+  return {.status = Status::kUnavailable,
+          .is_redirect = true,
+          .content = options().has_siblings() ? Content() : ring_};
 }
 
 bool KeyValueNode::is_outdated(const Request& request, const Packet& packet) const {

@@ -170,7 +170,8 @@ class KeyValueNode final : public KeyedServer, private HostListener {
                                         const Gather& answers,
                                         Quorum quorum);
   [[nodiscard]] Quorum quorum_of(QuorumSize size, std::span<const algorithms::NodeId> owners) const;
-  [[nodiscard]] bool can_reach_write_quorum(std::uint64_t key) const;
+  [[nodiscard]] bool refuses(std::uint64_t key, QuorumSize size) const;
+  [[nodiscard]] Reply refusal() const;
   [[nodiscard]] bool is_near(algorithms::NodeId node) const;
 
   // For the replay, see node_sample.cpp.

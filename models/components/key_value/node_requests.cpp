@@ -68,14 +68,16 @@ KeyValueNode::Quorum KeyValueNode::quorum_of(QuorumSize size,
           .is_near = near > 0};
 }
 
-bool KeyValueNode::can_reach_write_quorum(std::uint64_t key) const {
+bool KeyValueNode::refuses(std::uint64_t key, QuorumSize size) const {
+  if (!options().refuses_without_quorum || options().is_sloppy) [[likely]] {
+    return false;
+  }
   const std::span<const algorithms::NodeId> owners = ring().owners(key);
-  const Quorum quorum = quorum_of(options().w, owners);
+  const Quorum quorum = quorum_of(size, owners);
   const auto counts = [&](algorithms::NodeId owner) {
     return (owner == id() || seems_up(owner)) && (!quorum.is_near || is_near(owner));
   };
-  return options().is_sloppy ||
-         static_cast<std::size_t>(std::ranges::count_if(owners, counts)) >= quorum.wanted;
+  return static_cast<std::size_t>(std::ranges::count_if(owners, counts)) < quorum.wanted;
 }
 
 /// Coordinates a write: sends it to all owners at once and replies when W have it. Writes that an
@@ -84,9 +86,8 @@ bool KeyValueNode::can_reach_write_quorum(std::uint64_t key) const {
 /// With vector clocks, this node stores the write before it sends it, because its own copy numbers
 /// its writes.
 Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
-  if (options().refuses_without_quorum && !can_reach_write_quorum(request.key)) {
-    co_return Reply{.status = Status::kUnavailable,
-                    .content = options().has_siblings() ? Content() : ring_};
+  if (refuses(request.key, options().w)) {
+    co_return refusal();
   }
   const bool stores_first = options().has_siblings();
   SiblingWrite written;

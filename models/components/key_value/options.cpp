@@ -158,8 +158,8 @@ void declare_repair(Declaration<Options>& keys) {
       .otherwise("tries")
       .acts_unless("quorum", {"sloppy"})
       .help(
-          "what a coordinator does with a write if too few copies seem to be up; tries: it stores "
-          "and sends the write, and keeps hints; refuses: it does nothing");
+          "what a coordinator does if too few copies seem to be up; tries: it stores and sends a "
+          "write, and keeps hints; refuses: it does nothing, and the caller tries the next node");
   keys.choice<Options::Versions>("versions",
                                  &Options::versions,
                                  {{"last_writer", Options::Versions::kLastWriter},

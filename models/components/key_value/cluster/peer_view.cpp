@@ -1,5 +1,7 @@
 #include "models/components/key_value/cluster/peer_view.h"
 
+#include <algorithm>
+
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 
@@ -37,6 +39,7 @@ void PeerView::meet(const std::vector<Endpoint*>& members) {
 
 void PeerView::forget() {
   avoided_.clear();
+  heard_at_.clear();
   detector_.reset();
 }
 
@@ -52,6 +55,11 @@ void PeerView::begin() {
 
 void PeerView::learn(std::uint32_t node, Status status) {
   const Time now = host_.kernel().now();
+  const auto heard = heard_at_.find(&members_[node]->host());
+  const Duration waited = std::min(options_.timeout, options_.read_timeout.value_or(kNever));
+  if (status == Status::kTimeout && heard != heard_at_.end() && now - heard->second < waited) {
+    return;  // its last sign of life is newer than this call
+  }
   if (avoided_.on_result(node, status, now).has_failed) {
     suspect(node);
   }
@@ -62,8 +70,9 @@ void PeerView::suspect(std::uint32_t node) {
   record_decision(host_.region(), DecisionType::kSuspected, members_[node]->host());
 }
 
-void PeerView::receive(const Content& message) {
+void PeerView::receive(const Content& message, const Host& sender) {
   if (detector_) {
+    heard_at_[&sender] = host_.kernel().now();
     send(detector_->receive(message, host_.kernel().now()));
     notice_failures();
     if (detector_->next_deadline() < wakes_at_) {

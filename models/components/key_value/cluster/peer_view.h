@@ -2,7 +2,8 @@
 
 #include <cstdint>  // int64_t, uint32_t
 #include <memory>   // unique_ptr
-#include <vector>   // vector
+#include <unordered_map>
+#include <vector>  // vector
 
 #include "models/common/client/server_health.h"
 #include "models/components/key_value/cluster/detection_times.h"
@@ -43,7 +44,7 @@ class PeerView {
   [[nodiscard]] bool doubts_any() const { return avoided_.doubts_any(); }
 
   /// A message of the protocol.
-  void receive(const Content& message);
+  void receive(const Content& message, const Host& sender);
 
   /// The host has crashed: its memory is empty.
   void forget();
@@ -67,7 +68,8 @@ class PeerView {
   RandomStream seeds_;
   std::vector<Endpoint*> members_;
   ServerHealth avoided_;
-  std::vector<bool> was_up_;  // for the detector
+  std::vector<bool> was_up_;                        // for the detector
+  std::unordered_map<const Host*, Time> heard_at_;  // by the protocol; never iterated
   std::unique_ptr<FailureDetector> detector_;
   Time wakes_at_{0};
   Signal earlier_;  // something is due before wakes_at_

@@ -233,5 +233,52 @@ TEST(KeyValueQuorum, AWriteThatAStandInKeepsIsNotLost) {
   }
 }
 
+Outcome split_cassandra(const std::string& keys) {
+  return run(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 400/s}, users: 1k, timeout: 1s,
+          requests: [{call: kv.get, share: 50%}, {call: kv.put, share: 50%}]}
+  kv: {kind: key_value, like: cassandra, nodes: 3, r: 2, w: 2, rows: 1k, )" +
+             keys + R"(}
+run: {duration: 20s}
+timeline: [{at: 2500ms, for: 12s, partition: ["kv[0]", "kv[1]"]},
+           {at: 2500ms, for: 12s, partition: ["kv[0]", "kv[2]"]}]
+)");
+}
+
+TEST(KeyValueQuorum, ARefusedRequestGoesToACoordinatorThatHasOne) {
+  const Outcome outcome = split_cassandra("client: {next_server: true}");
+  const Outcome without = split_cassandra("client: {next_server: false, eject_for: 0s}");
+  for (const char* const operation : {"get", "put"}) {
+    EXPECT_EQ(outcome.operation(operation).failures.total(11s, 20s), 0) << operation;
+    EXPECT_GT(without.operation(operation).failures.total(11s, 14s), 100) << operation;
+  }
+}
+
+TEST(KeyValueQuorum, ReturnsWithTheHeartbeatsAlthoughOldCallsStillTimeOut) {
+  // The reads of the first seconds of the partition time out from 15.5 s on.
+  const Outcome outcome = split_cassandra(
+      "timeout: 13s, read_timeout: 13s, client: {next_server: false, eject_for: 0s}");
+  EXPECT_EQ(outcome.operation("get").failures.total(16s, 20s), 0);
+  for (const ComponentDecision& decision : outcome.result.decisions) {
+    EXPECT_FALSE(decision.type == DecisionType::kSuspected && decision.last_time > 15s);
+  }
+}
+
+TEST(KeyValueQuorum, TheOwnCopyNeedsNoNetworkCard) {
+  const auto reads = [](const std::string& fault) {
+    return run(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 200/s}, calls: kv.get}
+  kv: {kind: key_value, nodes: 1, n: 1, r: 1, w: 1, read: 100us}
+run: {duration: 30s}
+timeline: [{at: 0s, )" +
+               fault + "}]\n");
+  };
+  // Only the request of the user and its reply pass the card.
+  EXPECT_NEAR(reads("slow_link: kv, by: 10ms").mean_ms("get"), 20.5, 0.5);
+  EXPECT_NEAR(reads("degrade: [kv], loss: 10%").operation("get").tally.error_ratio(), 0.19, 0.025);
+}
+
 }  // namespace
 }  // namespace napkin::components
