@@ -45,3 +45,12 @@ questions:
     runs:
       - set: [groups.sql.components.inboxes.fail_over_after=30s]
         shows: {"p95(send, 62s..90s)": 44.3s}
+  - ask: What if the east falls silent, as after a power failure?
+    answer: >-
+      Only their heartbeats tell its phones. With one each second, all messages arrive in time. With one every 5 s,
+      the phones need 15 s to notice and up to 13 s to connect again, so messages miss their 20 s.
+    runs:
+      - set: ["timeline[2].power_fails=true"]
+        shows: {wrong_answers(users.screens): 0}
+      - set: ["timeline[2].power_fails=true", groups.push.components.sockets.client.check.every=5s]
+        shows: {wrong_answers(users.screens): 40}

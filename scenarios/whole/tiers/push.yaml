@@ -19,3 +19,4 @@ components:
     deliver: users.phones.wake
     on_connect: users.phones.wake
     reconnect_after: {uniform: {low: 3s, high: 13s}}
+    client: {check: {every: 1s}}                    # heartbeats: a silent server is noticed after three
