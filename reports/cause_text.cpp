@@ -197,7 +197,7 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
         stop.at.component == call.at.component ? "" : "; most of it goes to " + stop.at.component);
   }
   if (cause.kind == CauseKind::kOwnFailure) {
-    return fmt::format("{} itself answered \"{}\"; none of its calls had failed",
+    return fmt::format("{} itself answered \"{}\"; no failed call explains that",
                        place_of(result, stop.at),
                        stop.failure);
   }

@@ -26,6 +26,12 @@ bool outlasts_fault(const RunResult& result, const FaultImpact& impact) {
 }
 
 std::string ending_text(const RunResult& result, const FaultImpact& impact) {
+  const auto older = std::ranges::find_if(result.overloads, [&impact](const Overload& one) {
+    return !one.cause && one.since <= impact.fault->since;
+  });
+  if (impact.outage.goes_on && older != result.overloads.end()) {
+    return fmt::format(" But {} was already overloaded.", older->component);
+  }
   if (impact.outage.goes_on) {
     return impact.next < result.duration ? " It lasted until the next fault." : " It did not end.";
   }

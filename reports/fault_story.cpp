@@ -142,7 +142,10 @@ std::string decision_text(const ComponentDecision& decision) {
 
 std::string decision_defaults(const RunResult& result, const ComponentDecision& decision) {
   const Telling* const telling = find_in(kTellings, decision.type, &Telling::type);
-  return telling == nullptr ? "" : default_text(result, decision.component, telling->keys);
+  const bool had_no_replica = decision.type == DecisionType::kContinuedAlone && decision.value == 0;
+  return telling == nullptr || had_no_replica
+             ? ""
+             : default_text(result, decision.component, telling->keys);
 }
 
 std::vector<std::string> fault_story(const RunResult& result) {

@@ -111,7 +111,8 @@ void add_availability(const AvailabilityReport& report, Findings& findings) {
   findings.note(fmt::format(
       "Runs measured the damage of each fault; the sum weighs it with the rate of the fault, and "
       "may be off by {}. A row with two faults has only their damage beyond that of each alone. "
-      "Other overlaps take {} a month, and are not in the sum.",
+      "Other overlaps take {} a month, and are not in the sum. Dead parts refuse connections in "
+      "these runs. Silent ones can do more harm; --survive tries them.",
       whole_percent(planning::kSumAccuracy),
       duration(two_digits(report.unmeasured * 30 * 86'400e9))));
 }

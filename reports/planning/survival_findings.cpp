@@ -24,11 +24,12 @@ Table::Cell verdict_cell(Verdict verdict) {
                                        : Table::Cell{"inconclusive", Colour::kYellow};
 }
 
-/// The cause of the first "no" of each group.
+/// The cause of the first "no" or endless outage of each group.
 void add_causes(const std::vector<Survival>& cases, Findings& answer) {
   std::set<std::string> groups;
   for (const Survival& one : cases) {
-    const std::string why = one.verdict == Verdict::kMissed ? why_not_text(one.shortfall) : "";
+    const bool needs_cause = one.verdict == Verdict::kMissed || one.outage.is_lasting;
+    const std::string why = needs_cause ? why_not_text(one.shortfall) : "";
     if (!why.empty() && groups.insert(one.failure.group).second) {
       answer.say(why);
     }

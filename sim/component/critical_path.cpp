@@ -65,8 +65,17 @@ CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
     children_.push_back({own.hop, 0, own.span});
   }
   std::ranges::sort(children_, [](const Child& left, const Child& right) {
-    return std::tuple(left.parent, right.span.until, right.span.since, left.hop, left.span.status) <
-           std::tuple(right.parent, left.span.until, left.span.since, right.hop, right.span.status);
+    return std::tuple(left.parent,
+                      right.span.until,
+                      right.span.since,
+                      left.hop,
+                      left.span.status,
+                      right.span.cause) < std::tuple(right.parent,
+                                                     left.span.until,
+                                                     left.span.since,
+                                                     right.hop,
+                                                     right.span.status,
+                                                     left.span.cause);
   });
   own_time_.resize(hops_.size());
   for (std::size_t hop = 0; hop < hops_.size(); ++hop) {

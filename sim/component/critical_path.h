@@ -27,6 +27,11 @@ class CriticalPath {
   /// `request` is the hop of its user, without an endpoint; `below` are the hops that it caused.
   CriticalPath(const Hop& request, SpanLog::Collected below);
 
+  /// Marks the moment at which a `server` goes on although its last call has failed.
+  [[nodiscard]] static OwnSpan handling_of(Status failure, const Target& server, Time now) {
+    return {.cause = kHandled, .since = now, .until = now, .awaited = &server, .status = failure};
+  }
+
   /// The request first, then everything that it caused.
   [[nodiscard]] const std::vector<Hop>& hops() const { return hops_; }
 
@@ -62,6 +67,8 @@ class CriticalPath {
   [[nodiscard]] Course course() const;
 
  private:
+  static constexpr TimeCause kHandled = TimeCause::kUnexplained;  // no other span has this cause
+
   // A possible part of the path of a hop: another hop, or its own work.
   struct Child {
     std::uint32_t parent = 0;  // number of the hop

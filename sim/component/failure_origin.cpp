@@ -1,4 +1,5 @@
 // Where a traced request has failed or lost its time.
+#include <algorithm>
 #include <tuple>
 
 #include "sim/component/critical_path.h"
@@ -6,16 +7,32 @@
 namespace napkin {
 
 /// The latest call of a hop that has failed. With `is_passed_on`, only one that explains the
-/// failure of the hop itself: its last call, or one with the same status.
+/// failure of the hop itself: its last call, or one with the same status, unless the server
+/// has handled it.
 const CriticalPath::Child* CriticalPath::failed_child_of(std::size_t hop, bool is_passed_on) const {
   const HopSpan& own = hops_[hop].span;
   bool is_last = true;
+  Status handled = Status::kOk;
+  std::vector<const Target*> dispensable;
   for (const Child& child : children_of(hop)) {
     const HopSpan& call = hops_[child.hop].span;
     const Status status = child.hop == 0 ? child.span.status : call.status;
     const bool was_given_up = child.hop != 0 && status == Status::kRejected &&
                               failed_child_of(child.hop, true) == nullptr;
     if (child.span.until > own.ended_at || was_given_up) {
+      continue;
+    }
+    if (child.hop == 0 && child.span.cause == kHandled) {
+      handled = is_passed_on ? status : handled;
+      continue;
+    }
+    const Target* const callee = child.hop == 0 ? child.span.awaited : component_of(call);
+    if (!is_answer(status) && status == handled) {
+      dispensable.push_back(callee);  // also in its earlier attempts
+      handled = Status::kOk;
+    }
+    if (std::ranges::count(dispensable, callee) > 0) {
+      is_last = false;
       continue;
     }
     if (!is_answer(status) && (!is_passed_on || is_last || status == own.status)) {
@@ -117,6 +134,16 @@ CriticalPath::Course CriticalPath::course() const {
   }
   if (const Child* const failed = is_by_time ? nullptr : failed_child_of(0, true)) {
     course.stops.push_back(origin_of(0, failed));
+  }
+  // A server that gives up a wait, as for its pool, has failed by that wait alone.
+  if (const auto steps = children_of(decisive); is_by_time && decisive != 0 && !course.timed_out &&
+                                                !steps.empty() && steps.front().hop == 0 &&
+                                                steps.front().on_path &&
+                                                steps.front().span.cause == TimeCause::kWaiting) {
+    for (Stop& stop : course.stops) {
+      stop.is_decisive = stop.is_decisive && stop.cause == TimeCause::kWaiting &&
+                         stop.call.ended_at >= steps.front().span.until;
+    }
   }
   return course;
 }

@@ -18,7 +18,7 @@ namespace napkin::cli {
 /// lesson, and for each change that the task does not allow. Requires a valid scenario.
 [[nodiscard]] std::optional<Lesson> check_lesson_changes(const Node& root);
 
-/// Copies of a lesson from before 0.2.1 write `length(orders)` for `length(orders, end)`. Gives
+/// Copies of a lesson from napkin 0.2.0 write `length(orders)` for `length(orders, end)`. Gives
 /// such objectives the meaning that the lesson has.
 void migrate_objectives(const Lesson& lesson, std::vector<Expectation>& objectives);
 

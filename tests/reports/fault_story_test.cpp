@@ -45,5 +45,14 @@ TEST(FaultStory, TellsSeveralFaultsWithTheirEndsAndAChangeBetweenThem) {
                                    "At 40s, east died."));
 }
 
+TEST(FaultStory, NamesATimeoutOnlyIfThePrimaryHasWaitedForIt) {
+  RunResult result;
+  result.defaults = {"components.rows.acknowledge_timeout = 1s"};
+  ComponentDecision alone{.type = DecisionType::kContinuedAlone, .component = "rows"};
+  EXPECT_EQ(decision_defaults(result, alone), "");
+  alone.value = 1;
+  EXPECT_EQ(decision_defaults(result, alone), " (default acknowledge_timeout = 1s)");
+}
+
 }  // namespace
 }  // namespace napkin::reports

@@ -72,7 +72,7 @@ void declare(Declaration<RetryKeys>& keys) {
   keys.ratio("budget", &RetryKeys::budget)
       .at_most("1000%")
       .role(KeyRole::kRetryBudget)
-      .help("maximum retries, as a share of first attempts; default: no limit");
+      .help("maximum retries, as a share of first attempts, plus 10 a second; default: no limit");
 }
 
 }  // namespace napkin::components

@@ -3,6 +3,7 @@
 // Invariant: a dead replica and a silent one delay a write alike. Only `acknowledge_timeout` or an
 // election lowers the number of acknowledgements that a write needs.
 #include <algorithm>
+#include <bit>
 #include <memory>
 #include <utility>
 
@@ -88,7 +89,8 @@ bool ShardMember::commit(Position position) {
   const bool was_alone = shipping_->is_degraded();
   shipping_->on_wait_timed_out();
   if (!was_alone && shipping_->is_degraded()) {
-    record_decision(host().region(), DecisionType::kContinuedAlone, host());
+    record_decision(
+        host().region(), DecisionType::kContinuedAlone, host(), std::popcount(awaited_));
     release_commits();
   }
   alone_.set(shipping_->is_degraded(), host().kernel().now());

@@ -145,7 +145,9 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   }
   if (rules_.replication.replicas > 1) {
     if (waits_for_replicas()) {
+      const Time since = host().kernel().now();
       co_await replicate(position);
+      host().note(request.trace, TimeCause::kWaiting, since);
     } else {
       publish();
     }

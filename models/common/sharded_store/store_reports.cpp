@@ -62,7 +62,7 @@ void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
       }
       add_once(warnings,
                fmt::format(
-                   "the primary of {} has moved from {} to {}, so each of its calls from {} "
+                   "The primary of {} has moved from {} to {}, so each of its calls from {} "
                    "crosses regions and takes {} longer{}",
                    name(),
                    region().name(),

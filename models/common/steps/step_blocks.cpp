@@ -195,10 +195,11 @@ Task<Status> StepRunner::run_block(const StepAction& action, StepFrame& frame, T
   if (frame.answer) {
     co_return status;
   }
+  const Status own = status;
   if (const StepActions* const next = steps_after(action, status)) {
     status = co_await run_actions(*next, frame, deadline);
   }
-  co_return action.step->ignore_failure ? Status::kOk : status;
+  co_return end_step(*action.step, frame, own, status);
 }
 
 Task<Status> StepRunner::start_block(const StepAction& action, StepFrame& frame, Time deadline) {

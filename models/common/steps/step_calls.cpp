@@ -208,7 +208,7 @@ Task<Status> StepRunner::end_call(const StepAction& action,
   } else if (status == Status::kNotFound) {
     status = Status::kOk;
   }
-  co_return action.step->ignore_failure ? Status::kOk : status;
+  co_return end_step(*action.step, frame, reply.status, status);
 }
 
 /// The items of `keys` or `for_each_of`: numbers in the order written; with lists, each item once.

@@ -6,6 +6,7 @@
 #include "models/algorithms/overload/scalability_law.h"
 #include "models/common/calls/ring_note.h"
 #include "models/common/calls/sharded_callee.h"
+#include "sim/component/critical_path.h"
 #include "sim/component/simulator_limit.h"
 
 namespace napkin::components {
@@ -135,7 +136,7 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
         } else if (status == Status::kNotFound) {
           status = Status::kOk;  // "not found" is an answer: the request continues
         }
-        status = step.ignore_failure ? Status::kOk : status;
+        status = end_step(step, frame, reply.status, status);
         break;
       }
       case Kind::kHeldCall:
@@ -158,6 +159,16 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
     }
   }
   co_return Status::kOk;
+}
+
+/// The request goes on after a failure, so a later one has another cause.
+void StepRunner::note_handled(StepFrame& frame, Status failure) {
+  frame.inherits_failure = false;
+  if (frame.request.trace.trace != 0) {
+    host_.region().spans().note(
+        frame.request.trace,
+        CriticalPath::handling_of(failure, *host_.owner(), host_.kernel().now()));
+  }
 }
 
 /// The CPU time of a work step. Busy cores may slow each other down.

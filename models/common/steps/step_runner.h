@@ -101,6 +101,18 @@ class StepRunner {
                                                         const StepFrame& frame,
                                                         Time deadline);
   [[nodiscard]] static const StepActions* steps_after(const StepAction& action, Status status);
+  void note_handled(StepFrame& frame, Status failure);
+
+  /// `own` is the status of a call or a block, and `last` that of the steps that have reacted to
+  /// it.
+  [[nodiscard]] Status end_step(const Step& step, StepFrame& frame, Status own, Status last) {
+    const Status status = step.ignore_failure ? Status::kOk : last;
+    if (!is_answer(own) && status == Status::kOk) [[unlikely]] {
+      note_handled(frame, own);
+    }
+    return status;
+  }
+
   void prefetch_route(const StepAction& action, const StepFrame& frame) const;
   [[nodiscard]] const StepActions* choose(const StepAction& action, const StepFrame& frame);
   void assign(const StepAction& action, StepFrame& frame);

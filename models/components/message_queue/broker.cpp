@@ -177,7 +177,9 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   }
   const PartitionLog::Offset end = partition.log.end();
   if (options.acknowledge == Acknowledge::kAll && !has_only_copy(partition)) {
+    const Time since = host().kernel().now();
     Reply reply = co_await wait_for_replicas(partition, end, request.deadline);
+    host().note(request.trace, TimeCause::kWaiting, since);
     if (!reply.ok()) {
       co_return reply;  // in doubt
     }

@@ -18,18 +18,24 @@ namespace napkin {
 namespace {
 
 /// The change that limits the retries with which `caller` loads `full`; nothing if they have a
-/// limit.
+/// limit. A budget always allows each instance some retries, so it does not protect a small server.
 std::optional<KeyChange> retry_limit(const ComponentModel& caller,
                                      const RunResult& result,
-                                     const std::string& full) {
+                                     const Bottleneck& full) {
+  constexpr double kAlwaysAllowedPerSecond = 10;  // as in RetryBudget
+  constexpr double kBearableShare = 0.1;
+  const double capacity =
+      full.overload->capacity_per_second * static_cast<double>(full.overload->alike + 1);
+  const bool is_too_small =
+      kAlwaysAllowedPerSecond * static_cast<double>(caller.instances) > kBearableShare * capacity;
   for (const CallModel& call : caller.calls) {
     std::set<std::string> reached(call.callees.begin(), call.callees.end());
     for (const std::string& callee : call.callees) {
       add_callees(result, callee, reached);
     }
-    if (call.may_storm() && reached.contains(full)) {
-      return call.budget.key.empty() ? KeyChange{call.retries.key, "0"}
-                                     : KeyChange{call.budget.key, "10%"};
+    if (call.may_storm() && reached.contains(full.component)) {
+      return call.budget.key.empty() || is_too_small ? KeyChange{call.retries.key, "0"}
+                                                     : KeyChange{call.budget.key, "10%"};
     }
   }
   return std::nullopt;
@@ -112,7 +118,7 @@ Repetition repetition_at(const SystemModel& model,
       const double factor = 1 + repeated * stretch / (first > 0.1 ? first : 1);
       repetition.factor *= factor;
       factors[caller.name()] = factor;
-      const std::optional<KeyChange> limit = retry_limit(caller, result, found.component);
+      const std::optional<KeyChange> limit = retry_limit(caller, result, found);
       if (limit && factor > most) {
         most = factor;
         repetition.limit = limit;

@@ -44,9 +44,12 @@ class Attributor {
   void explain(Attribution& one, const VictimStop& stop) const {
     one.component = stop.at.component;
     one.kind = CauseKind::kFault;
-    one.event =
-        latest(stop, [&](const TimelineEvent& event) { return hits(result_, event, stop); });
+    one.event = direct_event(*one.victim, stop);
     if (one.event != nullptr) {
+      const std::set<std::string>& hit = one.event->components;
+      if (!hit.contains(one.component) && hit.contains(stop.caller.component)) {
+        one.component = stop.caller.component;
+      }
       return;
     }
     if (stop.failure == "refused" || stop.failure == "reset" || stop.failure == "unavailable") {
@@ -107,6 +110,32 @@ class Attributor {
     return found;
   }
 
+  [[nodiscard]] bool was_overloaded(const std::string& component,
+                                    const TimelineEvent& event) const {
+    const auto* const overload = find_in(result_.overloads, component, &Overload::component);
+    return overload != nullptr && !overload->cause && overload->since <= event.since;
+  }
+
+  /// A slow link also delays the refusal of a dead host. It comes first if it has cost the victim a
+  /// similar time in a call that has not failed.
+  [[nodiscard]] const TimelineEvent* direct_event(const Victim& victim,
+                                                  const VictimStop& stop) const {
+    const auto hits_stop = [&](const TimelineEvent& event) {
+      return hits(result_, event, stop) &&
+             !(event.verb.harm == Harm::kSlows && was_overloaded(stop.at.component, event));
+    };
+    const bool was_under_way =
+        stop.cause == TimeCause::kNetwork || stop.cause == TimeCause::kTimeout;
+    const TimelineEvent* const delay = latest(stop, [&](const TimelineEvent& event) {
+      return was_under_way && event.verb.harm == Harm::kDelays && hits_stop(event) &&
+             std::ranges::any_of(victim.stops, [&](const VictimStop& other) {
+               return other.failure.empty() && 3 * other.time > stop.time &&
+                      hits(result_, event, other);
+             });
+    });
+    return delay != nullptr ? delay : latest(stop, hits_stop);
+  }
+
   /// Harm may outlast its event, but it does not begin long after it.
   [[nodiscard]] const TimelineEvent* recent_event(const VictimStop& stop,
                                                   const std::set<std::string>& components) const {
@@ -163,6 +192,9 @@ class Attributor {
     if (one.event == nullptr && contention.was_full) {
       one.event = latest(
           stop, [&](const TimelineEvent& event) { return has_sent_load(event, origin, onset); });
+    }
+    if (one.event != nullptr && was_overloaded(one.component, *one.event)) {
+      one.event = nullptr;
     }
   }
 

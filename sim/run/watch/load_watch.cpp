@@ -313,11 +313,11 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
       if (!worst || rank > worst_rank) {
         worst = std::move(overload);
         worst_rank = rank;
+        find_cause(line, *worst, timeline);
       }
     }
     if (worst) {
       worst->alike = parts[worst->resource] - 1;
-      find_cause(*worst, timeline);
       found.push_back(std::move(*worst));
     }
   }
@@ -326,10 +326,20 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
 
 /// The latest event that was active at the onset. The onset is known only to a window, so an event
 /// that started in this window gives the exact time.
-void LoadWatch::find_cause(Overload& overload, const std::vector<TimelineEvent>& timeline) const {
+void LoadWatch::find_cause(const Line& line,
+                           Overload& overload,
+                           const std::vector<TimelineEvent>& timeline) const {
+  // A long queue at the first sample shows that the overload began during the warm-up.
+  constexpr double kLongQueue = 20;
+  const auto waiting = static_cast<double>(line.counts.front().waiting);
+  const double growth = overload.queue_growth_per_second;
+  const bool is_older = line.first == 0 && growth > 0 && waiting > kLongQueue &&
+                        2 * waiting > growth * to_seconds(moments_.front()) &&
+                        overload.since <= moments_.front() + width_;
   const TimelineEvent* cause = nullptr;
   for (const TimelineEvent& event : timeline) {
-    const bool has_begun = event.since <= overload.since + width_;
+    const bool has_begun =
+        is_older ? event.since < moments_.front() : event.since <= overload.since + width_;
     const bool is_over = event.until && *event.until + width_ < overload.since;
     if (has_begun && !is_over && (cause == nullptr || event.since > cause->since)) {
       cause = &event;

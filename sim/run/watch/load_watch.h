@@ -100,7 +100,9 @@ class LoadWatch {
   [[nodiscard]] bool is_overloaded(const Line& line) const;
   [[nodiscard]] std::size_t onset_of(const Line& line) const;
   [[nodiscard]] Overload describe(const Line& line) const;
-  void find_cause(Overload& overload, const std::vector<TimelineEvent>& timeline) const;
+  void find_cause(const Line& line,
+                  Overload& overload,
+                  const std::vector<TimelineEvent>& timeline) const;
 
   const ScenarioPlan& plan_;
   World& world_;

@@ -1,5 +1,6 @@
 // Single properties of causes; tests/cli/generators/planted_causes.py scores them on drawn systems.
 #include <string>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -133,5 +134,111 @@ expect: ["rate(rows.read, 0s..10s) > 0/s", "max(get, 10s..20s) < 2s"]
 }
 
 }  // namespace
+
+TEST(LatencyParts, IncludeTheWaitForReplicas) {
+  for (const auto& [store, operation, replica] :
+       {std::tuple(
+            "kind: sql, replicas: 2, replication: semi_sync", "write", "db.shard[0].node[1]"),
+        std::tuple("kind: sql, replicas: 2, replication: sync", "write", "db.shard[0].node[1]"),
+        std::tuple("kind: queue, partitions: 1, brokers: 2, replicas: 2, acknowledge: all",
+                   "publish",
+                   "db[1]")}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 5/s}}, calls: db.{1}}}
+  db: {{{0}}}
+timeline: [{{at: 0s, slow_link: "{2}", by: 50ms}}]
+run: {{duration: 20s}}
+)",
+                                            store,
+                                            operation,
+                                            replica));
+    EXPECT_GT(share_of_time(outcome, operation, "db", TimeCause::kWaiting), 0.95) << store;
+  }
+}
+
+TEST(Causes, AreNotAFailureThatTheCallerHasHandled) {
+  for (const char* const handled : {"{call: extra.get, ignore_failure: true}",
+                                    "{call: extra.get, otherwise: [{work: 1ms}]}",
+                                    "{call: extra.get, retry: {retries: 2}, ignore_failure: true}",
+                                    "{steps: [{call: extra.get}], ignore_failure: true}"}) {
+    for (const char* const failing :
+         {"{call: rows.get, connections: {max: 1, timeout: 50ms}}", "{fail: unavailable}"}) {
+      const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 50/s}}, calls: web.get}}
+  web: {{kind: service, on: {{get: [{}, {}]}}}}
+  extra: {{kind: service, on: {{get: [{{work: 1ms}}]}}}}
+  rows: {{kind: service, on: {{get: [{{wait: 40ms}}]}}}}
+timeline: [{{at: 0s, kill: extra}}]
+run: {{duration: 10s}}
+expect: [failed(get) == 0]
+)",
+                                              handled,
+                                              failing));
+      EXPECT_EQ(outcome.result.causes.at(0).component, "web") << handled << failing;
+    }
+  }
+}
+
+TEST(Causes, AreASlowLinkOnlyIfItCostsAsMuchAsADeadServerBehindIt) {
+  const auto culprit = [](const char* delay, bool is_silent) {
+    return run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 50/s}}, calls: web.get, timeout: 2s}}
+  web: {{kind: service, on: {{get: [{{work: 1ms}}, {{call: extra.get, ignore_failure: true}}]}}}}
+  extra: {{kind: service, replicas: 2, on: {{get: [{{work: 1ms}}]}}}}
+timeline: [{{at: 5s, slow_link: web, by: {}}}, {{at: 5.2s, kill: extra, power_fails: {}}}]
+run: {{duration: 15s}}
+expect: [p90(get) < 400ms]
+)",
+                           delay,
+                           is_silent))
+        .result.causes.at(0)
+        .component;
+  };
+  EXPECT_EQ(culprit("450ms", false), "web");
+  EXPECT_EQ(culprit("5ms", true), "extra");
+}
+
+TEST(Causes, AdviseNoRetryBudgetWhoseMinimumWouldKeepTheStormAlive) {
+  const auto with = [](const std::string& retry) {
+    return run(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: web.get, timeout: 2s}
+  rows: {kind: service, cores: 1, on: {get: [{work: 8ms}]}}
+  web:
+    {kind: service, replicas: 8, on: {get: [{call: rows.get, timeout: 250ms, retry: {)" +
+               retry + R"(}}]}}
+timeline: [{at: 5s, for: 2s, pause: rows}]
+run: {duration: 30s}
+expect: ["failed(get, after 20s) == 0"]
+)")
+        .result;
+  };
+  EXPECT_EQ(with("retries: 4").causes.at(0).advice, "web.on.get[0].retry.retries=0");
+  EXPECT_EQ(with("retries: 4, budget: 10%").expectations[0].verdict, Verdict::kMissed);
+  EXPECT_EQ(with("retries: 0").expectations[0].verdict, Verdict::kMet);
+}
+
+TEST(Causes, OfAnOverloadAreNoLaterThanItsStart) {
+  const auto overloaded_at = [](const std::string& rate) {
+    return run(R"(
+components:
+  web: {kind: service, replicas: 2, cores: 1, on: {get: [{work: 10ms}]}}
+  users: {kind: clients, calls: web.get, timeout: 60s, arrivals: {poisson: )" +
+               rate + R"(}}
+timeline: [{at: 5s, slow: web, speed: 80%}]
+run: {duration: 30s, warm_up: 5s}
+expect: [p50(get) < 100ms]
+)")
+        .result;
+  };
+  for (const auto& [rate, is_by_fault] : {std::pair("185/s", true), std::pair("400/s", false)}) {
+    const RunResult result = overloaded_at(rate);
+    EXPECT_EQ(result.overloads.at(0).cause.has_value(), is_by_fault) << rate;
+    EXPECT_EQ(result.causes.at(0).event.has_value(), is_by_fault) << rate;
+  }
+}
 
 }  // namespace napkin::components
