@@ -3,15 +3,21 @@
 #include <algorithm>
 #include <atomic>
 #include <memory>
+#include <mutex>
+#include <shared_mutex>
 #include <thread>
 
 #include <sys/resource.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include "cli/process/deadline.h"
 #include "cli/process/supervised_run.h"
 #include "cli/warnings.h"
 #include "reports/files/digest.h"
 #include "sim/run/study.h"
+#include "sim/spec/budget.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin::cli {
@@ -30,6 +36,14 @@ RunPerformance performance_of(const RunResult& result, double wall_seconds, int 
   return performance;
 }
 
+/// The heap of each thread keeps freed memory for the next run, which is faster but spends the
+/// budget.
+void keep_no_freed_memory() {
+#ifdef __GLIBC__
+  [[maybe_unused]] static const int kOnce = mallopt(M_TRIM_THRESHOLD, 1 << 20);
+#endif
+}
+
 FinishedRun simulate_on(const Machine& machine,
                         const CompiledScenario& scenario,
                         const std::string& file_name,
@@ -44,11 +58,18 @@ FinishedRun simulate_on(const Machine& machine,
     const auto go_on = [&supervised](std::uint32_t replication, Time reached) {
       return supervised.go_on(replication, reached);
     };
+    const auto use = [&] {
+      const MachineUse now = supervised.use();
+      if (now.memory_bytes > plan.keys.run.budget.memory / 2) {
+        keep_no_freed_memory();
+      }
+      return now;
+    };
     run.result = run_study(plan,
                            {.seed = plan.keys.run.seed,
                             .threads = threads,
                             .go_on = go_on,
-                            .machine = [&supervised] { return supervised.use(); },
+                            .machine = use,
                             .alarm = &supervised.alarm(),
                             .history = arguments.record ? &run.history : nullptr,
                             .all_traces = arguments.all_traces,
@@ -61,6 +82,38 @@ FinishedRun simulate_on(const Machine& machine,
   run.result.scenario.hash = reports::sha256_hex(yaml_text(plan.root));
   return run;
 }
+
+/// Runs at the same time share the threads, and only one of them shows its progress. Once they have
+/// spent the memory together, they take turns, so that more cores do not cost the answer.
+class ConcurrentRuns {
+ public:
+  RunResult run(const CompiledScenario& variant, const std::string& file, SimulateArguments how) {
+    const int threads = threads_of(how);
+    if (const std::shared_lock together(mutex_); !take_turns_) {
+      const int runs = ++running_;
+      const std::shared_ptr<void> counted(nullptr, [this](void*) { --running_; });
+      how.threads = std::max(1, threads / runs);
+      how.quiet = how.quiet || runs > 1;
+      RunResult result = simulate_on(Machine(), variant, file, how).result;
+      if (threads == 1 || !result.incomplete_reason.starts_with(
+                              in_words(StopCause::kMemory, variant.plan.keys.run.budget))) {
+        return result;
+      }
+      take_turns_ = true;
+    }
+    const std::lock_guard alone(mutex_);
+#ifdef __GLIBC__
+    malloc_trim(0);
+#endif
+    how.threads = 1;
+    return simulate_on(Machine(), variant, file, how).result;
+  }
+
+ private:
+  std::shared_mutex mutex_;
+  std::atomic<int> running_ = 0;
+  std::atomic<bool> take_turns_ = false;
+};
 
 }  // namespace
 
@@ -92,17 +145,12 @@ FinishedRun simulate(const LoadedScenario& scenario,
 planning::Runner runner_of(const ScenarioArguments& scenario,
                            const SimulateArguments& arguments,
                            bool keeps_replays) {
-  // Runs at the same time share the threads, and only one of them shows its progress.
-  const auto running = std::make_shared<std::atomic<int>>(0);
+  const auto runs = std::make_shared<ConcurrentRuns>();
   const auto run = [=](const CompiledScenario& variant, std::uint64_t effort) {
     SimulateArguments how = arguments;
-    const int runs = ++*running;
-    const std::shared_ptr<void> counted(nullptr, [&running](void*) { --*running; });
-    how.threads = std::max(1, threads_of(arguments) / runs);
-    how.quiet = how.quiet || runs > 1;
     how.effort = static_cast<int>(effort);
     how.replay = keeps_replays;
-    RunResult result = simulate_on(Machine(), variant, file_name_of(scenario), how).result;
+    RunResult result = runs->run(variant, file_name_of(scenario), how);
     if (!result.complete && Deadline::has_passed()) {
       result.incomplete_reason = Deadline::reason();
     }

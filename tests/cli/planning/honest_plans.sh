@@ -129,3 +129,12 @@ answers 4 '^No answer: the search was stopped' plan tight.yaml --survive web --m
 answers 4 '^No answer: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
   --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"
+
+# One replication needs about 200 MiB, so four of them fit only one after the other.
+scenario crowded 'p50(get) < 4s' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 20k/s}, calls: web.get, timeout: 20s}
+  web: {kind: service, replicas: 2, on: {get: [{wait: 3s}]}}
+YAML
+answers 0 '^The cheapest configuration' plan crowded.yaml --min cost --vary web.cores=1,2 -j 4 --max-memory 600MiB \
+  --set 'run={duration: 6s, warm_up: 4s, replications: 4}'
