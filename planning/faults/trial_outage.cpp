@@ -10,6 +10,27 @@
 
 namespace napkin::planning {
 
+namespace {
+
+/// The first period with nearly all the harm beyond that of the `strays`. These may come in
+/// bunches, as with each probe or peak, which would prolong the outage to the end of any trial.
+OperationOutage main_outage(const RunResult& result,
+                            const OperationResult& operation,
+                            Time fault,
+                            const UsualService& strays) {
+  constexpr double kNearlyAll = 0.95;
+  const OperationOutage whole = outage_of(result, operation, fault, strays);
+  for (Duration span = 2s; span < whole.length; span += span / 2) {
+    const OperationOutage first = outage_of(result, operation, fault, strays, fault + span);
+    if (!first.goes_on && first.failed + first.slow >= kNearlyAll * (whole.failed + whole.slow)) {
+      return first;
+    }
+  }
+  return whole;
+}
+
+}  // namespace
+
 /// A run that is at least as long serves too.
 const RunResult& FaultTrials::calm_run(const std::vector<std::string>& settings,
                                        Time since,
@@ -51,7 +72,8 @@ void FaultTrials::add_harm(const RunResult& result,
              one.measure.target.text() == operation.name && !describes_phase(one);
     };
     if (harmed <= allowed) {
-      own = outage_of(result, operation, failure_time_, own.late);
+      own = depth_ == Depth::kObjectives ? main_outage(result, operation, failure_time_, own.late)
+                                         : outage_of(result, operation, failure_time_, own.late);
     } else if (depth_ == Depth::kObjectives) {
       outage.has_no_end = true;
       outage.is_forgiven = outage.is_forgiven && failing <= allowed &&

@@ -138,3 +138,11 @@ components:
 YAML
 answers 0 '^The cheapest configuration' plan crowded.yaml --min cost --vary web.cores=1,2 -j 4 --max-memory 600MiB \
   --set 'run={duration: 6s, warm_up: 4s, replications: 4}'
+
+# The users try the silent server again every 12 s, and each time 300 ms of its requests fail.
+scenario probed 'error_rate(get) < 1%' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 500/s}, calls: web.get, timeout: 300ms}
+  web: {kind: service, replicas: 4, client: {timeouts: 3, probe: requests, eject_for: 12s}, on: {get: [{work: 1ms}]}}
+YAML
+answers 0 'yes +[12]s +[34][0-9] +0.6[0-9]*% still fail' plan probed.yaml --survive 'web[0]'
