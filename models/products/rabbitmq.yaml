@@ -109,8 +109,8 @@ gaps:
       does not connect again. If it hangs, pika notices that after 65 to 130 s.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
   - what: >-
-      A silent consumer keeps one message for each worker until timeout. RabbitMQ takes all its prefetched messages back
-      when its heartbeats are missing, after about 60 s.
+      A silent consumer keeps one message for each worker until timeout, and so does a lost call to one that does not
+      pull. RabbitMQ takes all its prefetched messages back when its heartbeats are missing, after about 60 s.
     when: [callee_hung, callee_unreachable]
   - what: >-
       All cores serve a queue, and a full broker rejects messages. A real queue has one process, and blocks its

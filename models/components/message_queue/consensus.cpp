@@ -238,9 +238,9 @@ void MessageQueue::Broker::Consensus::reset() {
 Content MessageQueue::Broker::Consensus::image(std::uint64_t entries) const {
   constexpr std::size_t kEntriesMin = 4096;
   const PartitionLog& log = partition_.log;
-  return entries < std::max(kEntriesMin, log.length() / 2)
-             ? Content()
-             : Content::of(log.piece(log.first(), log.length()));
+  const auto kept = static_cast<std::size_t>(log.end() - log.first());
+  return entries < std::max(kEntriesMin, kept / 2) ? Content()
+                                                   : Content::of(log.piece(log.first(), kept));
 }
 
 void MessageQueue::Broker::Consensus::restore(const Content& image) {

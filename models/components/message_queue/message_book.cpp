@@ -15,6 +15,10 @@ MessageBook::MessageBook(std::size_t partitions,
       terms_(partitions),
       last_ids_(regions) {}
 
+bool MessageBook::Entry::is_done() const {
+  return !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
+}
+
 /// Work of another region is recorded when it ends, with the right duration.
 OperationRecorder::Place MessageBook::begin(std::size_t consumer, Duration ago) const {
   return work_[consumer]->begin(clock_->now() - ago);
@@ -110,6 +114,7 @@ void MessageBook::finish(
     if (Share& share = entry->second.shares[consumer]; std::exchange(share.is_open, false)) {
       work_[consumer]->end(
           clock_ == nullptr ? share.place : begin(consumer, now - entry->second.intended), status);
+      waiting_ -= entry->second.is_done() ? 1 : 0;
     }
   });
 }
@@ -136,9 +141,7 @@ void MessageBook::cut(std::size_t partition, const Message& message) {
 }
 
 void MessageBook::lose(Entries& entries, Entries::iterator entry) {
-  const std::vector<Share>& shares = entry->second.shares;
-  const bool is_done = !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
-  lost_ += entry->second.acceptances > 0 && !is_done ? 1 : 0;
+  lost_ += entry->second.acceptances > 0 && !entry->second.is_done() ? 1 : 0;
   close(entries, entry);
 }
 
@@ -150,7 +153,7 @@ void MessageBook::close(Entries& entries, Entries::iterator entry) {
     }
   }
   bytes_ -= entry->second.bytes;
-  --waiting_;
+  waiting_ -= entry->second.is_done() ? 0 : 1;
   ++closed_;
   entries.erase(entry);
 }
@@ -211,10 +214,12 @@ Duration MessageBook::oldest(Time now) const {
 
 bool MessageBook::balances() const {
   std::uint64_t open = 0;
+  std::int64_t owed = 0;
   for (const Entries& entries : partitions_) {
     open += entries.size();
+    owed += std::ranges::count_if(entries, [](const auto& one) { return !one.second.is_done(); });
   }
-  return opened_ == closed_ + open && waiting_ == static_cast<std::int64_t>(open);
+  return opened_ == closed_ + open && waiting_ == owed;
 }
 
 }  // namespace napkin::components

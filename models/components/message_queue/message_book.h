@@ -118,6 +118,9 @@ class MessageBook {
     std::uint32_t acceptances = 0;  // a publisher may send it several times
     bool is_repeated = false;       // the publisher has sent it again, and both are stored
     std::vector<Share> shares{};
+
+    /// Its partition keeps it until all earlier messages are done too.
+    [[nodiscard]] bool is_done() const;
   };
 
   using Entries = std::map<std::uint64_t, Entry>;

@@ -1,6 +1,7 @@
 #include "models/components/message_queue/partition_log.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace napkin::components {
 
@@ -66,6 +67,7 @@ void PartitionLog::follow(const algorithms::LeaderEpochs& terms, Offset end) {
 
 /// Messages that it has already are left out: the piece may be the answer to a repeated question.
 void PartitionLog::store(const Piece& piece) {
+  done_ = 0;
   if (piece.from > end()) {  // the leader has finished the messages in between
     log_.clear();
     first_ = piece.from;
@@ -103,6 +105,10 @@ void PartitionLog::lead(std::uint64_t term) {
     group.tried.clear();
     group.finished = std::clamp(group.finished, first_, end());
   }
+  done_ = 0;
+  while (is_done(first_ + done_)) {
+    ++done_;
+  }
 }
 
 PartitionLog::Piece PartitionLog::piece(Offset from, std::size_t count) const {
@@ -121,11 +127,10 @@ bool PartitionLog::release(Offset end, Time now) {
   for (Group& group : groups_) {
     for (Offset offset = group.finished + group.states.size(); offset < end; ++offset) {
       has_news = true;
+      group.states.push_back(State::kReady);
       if (log_[offset - first_]) {
-        group.states.push_back(State::kReady);
         group.ready.publish(offset, now);
       } else {
-        group.states.push_back(State::kFinished);
         finish(group, offset);
       }
     }
@@ -195,7 +200,7 @@ void PartitionLog::bury(std::size_t consumer, const Delivery& delivery, Time now
 
 void PartitionLog::drop_oldest(Time now) {
   for (Offset offset = first_; offset < end(); ++offset) {
-    if (log_[offset - first_] && !is_taken(offset)) {
+    if (log_[offset - first_] && !is_taken(offset) && !is_done(offset)) {
       drop(offset);
       remove_finished(now);
       return;
@@ -229,6 +234,13 @@ bool PartitionLog::is_finished(Offset offset) const {
   });
 }
 
+/// Also true for a message that has overtaken an earlier one.
+bool PartitionLog::is_done(Offset offset) const {
+  return !groups_.empty() && std::ranges::all_of(groups_, [offset](const Group& group) {
+    return offset < group.finished + group.states.size() && !group.is_open(offset);
+  });
+}
+
 void PartitionLog::finish(std::size_t consumer, const Delivery& delivery, Status status, Time now) {
   book_->finish(partition_, delivery.message, consumer, status, now);
   finish(groups_[consumer], delivery.offset);
@@ -239,7 +251,9 @@ void PartitionLog::finish(Group& group, Offset offset) {
   if (offset < group.finished || offset - group.finished >= group.states.size()) {
     return;
   }
-  group.states[offset - group.finished] = State::kFinished;
+  const bool was_open =
+      std::exchange(group.states[offset - group.finished], State::kFinished) != State::kFinished;
+  done_ += was_open && is_done(offset) ? 1 : 0;
   while (!group.states.empty() && group.states.front() == State::kFinished) {
     group.states.pop_front();
     ++group.finished;
@@ -267,11 +281,13 @@ void PartitionLog::remove_finished(Time now) {
 
 void PartitionLog::remove_first() {
   log_.pop_front();
+  done_ -= done_ > 0 ? 1 : 0;
   ++first_;
 }
 
 /// Removes the messages from `end` on. Their publishers may send them again.
 void PartitionLog::cut(Offset end) {
+  done_ = 0;
   while (!log_.empty() && this->end() > end) {
     if (log_.back()) {
       numbers_.forget(log_.back()->number);

@@ -57,7 +57,7 @@ class PartitionLog {
   [[nodiscard]] const algorithms::LeaderEpochs& terms() const { return terms_; }
 
   /// Messages that some consumer group has not finished.
-  [[nodiscard]] std::size_t length() const { return log_.size(); }
+  [[nodiscard]] std::size_t length() const { return log_.size() - done_; }
 
   /// Whether the log has had a message with this number of its publisher.
   [[nodiscard]] bool has_number(std::uint64_t number, Time now) const {
@@ -141,6 +141,7 @@ class PartitionLog {
 
   [[nodiscard]] bool is_taken(Offset offset) const;
   [[nodiscard]] bool is_finished(Offset offset) const;
+  [[nodiscard]] bool is_done(Offset offset) const;
   void finish(std::size_t consumer, const Delivery& delivery, Status status, Time now);
   void finish(Group& group, Offset offset);
   void drop(Offset offset);
@@ -151,6 +152,7 @@ class PartitionLog {
   std::size_t partition_;
   MessageBook* book_;
   std::vector<Group> groups_;
+  std::size_t done_ = 0;  // of a leader: finished messages that stay behind an open one
   std::deque<std::optional<Message>> log_;  // empty: dropped
   Offset first_ = 0;
   ServerLog positions_;  // of all messages so far

@@ -16,6 +16,7 @@ constexpr std::uint32_t kHeartbeatBytes = 100;
 
 /// A follower that has the whole log waits this long for the next message.
 constexpr Duration kPoll = 500ms;
+constexpr Duration kPollMin = 10ms;
 
 /// How long it waits before it asks again after a failure.
 constexpr Duration kFetchRetry = 50ms;
@@ -226,7 +227,8 @@ Task<Reply> MessageQueue::Broker::supply(const Request& request) {
     co_return Reply::failed(Status::kConflict);
   }
   commit(partition);
-  const Time until = add_checked(now, kPoll);
+  // A follower that has not asked for `lag_max` would seem to lag as soon as a message arrives.
+  const Time until = add_checked(now, std::clamp(queue_.options_.lag_max / 2, kPollMin, kPoll));
   const std::uint64_t version = partition.version;
   while (leads_in(partition, question.term) && partition.version == version &&
          question.from >= partition.log.end() && host().kernel().now() < until) {

@@ -9,6 +9,10 @@ namespace napkin::components {
 
 namespace {
 
+/// With a longer timeout, the broker looks for lost messages before it ends.
+constexpr Duration kLongTimeout = 60s;
+constexpr Duration kFirstLookForLoss = 10s;
+
 Client::Setup setup_for_workers(Host& broker, Component& service, ClientKeys keys) {
   keys.next_server = false;
   keys.unreachable_after = Duration::zero();
@@ -25,7 +29,9 @@ Client::Setup setup_for_workers(Host& broker, Component& service, ClientKeys key
 void QueueWorker::end_message() {
   if (message_) {
     message_.reset();
-    ++places_.instances[instance_->index()].ended;
+    WorkerPlaces::Instance& counts = places_.instances[instance_->index()];
+    ++counts.ended;
+    counts.old -= std::exchange(is_message_old_, false) ? 1 : 0;
   }
 }
 
@@ -138,7 +144,7 @@ Task<Reply> WorkerClient::ask(Endpoint& instance, Duration timeout) {
 }
 
 Task<bool> WorkerClient::is_present(const QueueWorker& worker, Duration timeout) {
-  const Reply reply = co_await ask(*worker.instance_, timeout);
+  const Reply reply = co_await ask(*worker.instance_, std::min(timeout, kLongTimeout));
   co_return reply.ok();
 }
 
@@ -151,7 +157,16 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
   ++places_.instances[index].sent;
   Gather& call = worker.message_.emplace(host(), 1);
   call.send(*this, message);
-  co_await call.until_all_ended(add_checked(now(), timeout));
+  const Time end = add_checked(now(), timeout);
+  if (timeout > kLongTimeout) {
+    const bool was_lost = co_await is_lost(worker, end);
+    if (was_lost) {
+      host().blame(&component(), Status::kReset);
+      worker.end_message();
+      co_return Outcome::kFailed;
+    }
+  }
+  co_await call.until_all_ended(end);
   if (!call.ended(0)) {
     host().blame(&component(), Status::kTimeout);
     co_return Outcome::kLate;
@@ -162,6 +177,29 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
     co_return Outcome::kNotTaken;
   }
   co_return is_answer(status) ? Outcome::kDone : Outcome::kFailed;
+}
+
+/// A real connection repeats a lost packet, or breaks and so returns its messages. Neither takes as
+/// long as the timeout of a slow job. True if the instance has fewer requests than old messages.
+Task<bool> WorkerClient::is_lost(QueueWorker& worker, Time end) {
+  NAPKIN_ASSERT(worker.message_);
+  Gather& call = *worker.message_;
+  WorkerPlaces::Instance& counts = places_.instances[worker.instance_->index()];
+  const Time since = now();
+  for (Duration wait = kFirstLookForLoss; end - now() > wait + kFirstLookForLoss;
+       wait = std::max(wait, (now() - since) / 4)) {
+    co_await call.until_all_ended(now() + wait);
+    if (call.ended(0)) {
+      break;
+    }
+    counts.old += std::exchange(worker.is_message_old_, true) ? 0 : 1;
+    const Reply reply = co_await ask(*worker.instance_, Duration::zero());
+    co_await call.until_all_ended(now() + 1s);  // the answer may have overtaken an acknowledgement
+    if (!call.ended(0) && reply.ok() && std::cmp_less(reply.value, counts.old)) {
+      co_return true;
+    }
+  }
+  co_return false;
 }
 
 /// A real worker asks again when it is free, even if the message or its acknowledgement was lost.

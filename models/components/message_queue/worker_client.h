@@ -25,6 +25,7 @@ struct WorkerPlaces {
     std::int64_t taken = 0;  ///< workers that do not ask for a message
     std::int64_t sent = 0;   ///< messages since the start
     std::int64_t ended = 0;  ///< of these
+    std::int64_t old = 0;    ///< open messages that must have arrived long ago
   };
 
   WorkerPlaces(Kernel& kernel, std::string name, std::int64_t workers)
@@ -61,6 +62,7 @@ class QueueWorker {
   WorkerPlaces& places_;
   Endpoint* instance_ = nullptr;
   std::optional<Gather> message_;
+  bool is_message_old_ = false;
 };
 
 /// The client of one broker for a service whose workers pull.
@@ -107,6 +109,7 @@ class WorkerClient final : public Client {
   void follow_roster();
   [[nodiscard]] Endpoint* find_free(const Endpoint* avoid);
   [[nodiscard]] Task<Reply> ask(Endpoint& instance, Duration timeout);
+  [[nodiscard]] Task<bool> is_lost(QueueWorker& worker, Time end);
 
   WorkerPlaces& places_;
   RosterView roster_;

@@ -49,6 +49,49 @@ expect: [dead(jobs) == 0]
   }
 }
 
+TEST(PullingWorkers, GoOnSoonAfterAPartitionHasLostTheirMessage) {
+  for (const char* const batch : {"", ", batch: 5"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 5/s}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    consumers: [{{call: worker.handle, workers: 1, in_order: false, timeout: 30min{}}}]
+  worker: {{kind: service, on: {{handle: [{{wait: 50ms}}]}}}}
+run: {{duration: 3min}}
+timeline: [{{at: 5.02s, for: 12s, partition: [jobs, worker]}}]
+expect: ["lag(jobs, after 2min) < 1s"]
+)",
+                                            batch));
+    EXPECT_LT(outcome.result.expectations[0].value.value_or(1e99), 1e9) << batch;
+  }
+}
+
+TEST(PullingWorkers, KeepASlowMessageThatDoesNotFillTheQueue) {
+  for (const char* const when_full : {"reject", "drop_oldest"}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{constant: 10/s}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    partitions: 1
+    length: 20
+    when_full: {}
+    consumers: [{{call: worker.handle, workers: 2, in_order: false, timeout: 30min}}]
+  worker:
+    kind: service
+    on: {{handle: [{{branch: [{{when: now < 150ms, steps: [{{wait: 2min}}]}}, {{steps: []}}]}}]}}
+run: {{duration: 3min, warm_up: 0s}}
+expect: [failed(publish) == 0, duplicated(jobs) == 0, lost(jobs) == 0, length(jobs) <= 2,
+         queue_max(jobs) <= 2]
+)",
+                                            when_full));
+    for (const ExpectationResult& one : outcome.result.expectations) {
+      EXPECT_EQ(one.verdict, Verdict::kMet) << one.text << when_full;
+    }
+  }
+}
+
 TEST(PullingWorkers, OfAGroupReadOnceAfterTheyJoinAgain) {
   for (int length = 150; length <= 300; length += 10) {
     const Outcome outcome = run(fmt::format(R"(

@@ -136,6 +136,17 @@ TEST(QueueWithReplicas, HasBrokersInSeveralRegions) {
   EXPECT_GT(outcome.arrived_at("workers.west[0]", "handle"), 500);
 }
 
+TEST(QueueWithReplicas, StayInSyncWhileTheyWaitForAMessage) {
+  const Outcome outcome = run(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 10/s}, calls: log.publish}
+  log: {kind: queue, partitions: 6, brokers: 2, replicas: 2, in_sync_min: 2, acknowledge: all,
+        lag_max: 200ms, fail_over_after: 200ms}
+run: {duration: 5min}
+)");
+  EXPECT_EQ(outcome.operation("publish").tally.failed_total(), 0);
+}
+
 TEST(QueueWithReplicas, LosesNoMessageWithARegion) {
   const std::string copies = "partitions: 2, replicas: 2, fail_over_after: 1s, control: provider";
   const std::string timeline = "[{at: 5s, kill: east, for: 5s}]";
