@@ -16,11 +16,12 @@ import yaml
 
 from drawn_systems import Declarations
 from healthy_sample import Sample, call
-from redundancy import weaknesses
+from redundancy import is_pushed, weaknesses
 from symmetric_systems import SymmetricDraw
 
 FAULTS = ("crash", "power failure", "partition", "partition that heals")
 SECONDS = (40, 120, 400)  # a system that seems to fail gets more time
+AFTER_TIMEOUT = 2600  # seconds; its last quarter begins after the 30 minutes of a consumer of RabbitMQ
 FEATURES = ("group", "batch", "r: local", "do: reshard", "kind: dns")
 REDUNDANT_MIN = 0.5  # of the permanent faults
 
@@ -43,6 +44,13 @@ def events_of(fault: str, place: str, system: dict, at: str) -> list[dict]:
         return [{"at": at, "isolate": place}]  # also from the users, who are in no zone
     end = {"for": "12s"} if fault == "partition that heals" else {}
     return [{"at": at, "partition": [place, other]} | end for other in places_of(system) if other != place]
+
+
+def pushes_from_rabbitmq(system: dict) -> bool:
+    """A gap that the answer names: a broker that calls its consumer notices a lost message only at the timeout."""
+    parts = system["components"]
+    return any(is_pushed(call, parts[call["call"].split(".")[0]])
+               for part in parts.values() if part.get("like") == "rabbitmq" for call in part.get("consumers", []))
 
 
 def measures_of(system: dict) -> list[tuple[str, str]]:
@@ -97,7 +105,7 @@ class Trials:
 
     def mistake(self, fault: str, must_survive: bool) -> str:
         harmed = places = places_of(self.system)
-        for seconds in SECONDS:
+        for seconds in (*SECONDS, *([AFTER_TIMEOUT] if pushes_from_rabbitmq(self.system) else [])):
             harmed = [place for place in harmed if self.harm(seconds, fault, place)]
             if not harmed or (harmed == places and not must_survive):
                 return ""

@@ -31,12 +31,20 @@ def has_leaders(part: dict) -> bool:
     return part["kind"] in ("sql", "counters", "queue")
 
 
+def is_pushed(consumer: dict, callee: dict) -> bool:
+    """Whether the broker calls this consumer, whose workers would otherwise pull."""
+    client = callee.get("client", {}) | consumer.get("client", {})
+    policies = {"retry", "deadline", "connections", "hedge", "breaker", "throttle", "limit"}
+    return (callee["kind"] != "service" or "on_demand" in callee or bool(policies & {*consumer, *client})
+            or client.get("balance", callee.get("balance", "round_robin")) != "round_robin")
+
+
 def evades(call: dict, callee: dict, is_silent: bool) -> bool:
     """Whether a caller stops sending to a lost server."""
     client = callee.get("client", {})
     balance = client.get("balance", callee.get("balance", "round_robin"))
-    is_pushed = balance != "round_robin" or "retry" in client or "deadline" in client
-    if "workers" in call and callee["kind"] == "service" and not is_pushed:
+    has_policy = balance != "round_robin" or "retry" in client or "deadline" in client
+    if "workers" in call and callee["kind"] == "service" and not has_policy:
         return True  # a dead worker fetches no messages
     if call.get("kind") == "balancer":
         check = call.get("check", {})
@@ -99,6 +107,9 @@ def weaknesses(system: dict, is_silent: bool) -> Iterator[Weakness]:
             yield Weakness("a caller keeps sending to a lost server", is_even=not has_leaders(part) and not is_rare)
         if is_silent and "on_demand" in part and any(any(calls_of(part, callee)) for callee in parts):
             yield Weakness("an instance on demand ends before it notices a silent server", is_even=False)
+        if any(call.get("throttle", {}).get("window", "").endswith("ms") for call in calls_of(parts, name)):
+            # An open call is not yet accepted, and calls overlap more often at fewer callers.
+            yield Weakness("a throttle with a window below a second rejects overlapping calls", is_even=False)
         if kind in ("sql", "counters"):
             yield from of_primaries(part)
         if kind == "key_value":
