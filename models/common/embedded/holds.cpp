@@ -98,9 +98,11 @@ Held::Held(const HoldsKeys& holds, Host& host, Owner owner, const Directory& dir
       counts_(holds.size()) {
   host_.add_listener(*this);
   for (const auto& [name, held] : holds) {
-    readers_.push_back(held.behind ? std::make_unique<HeldReader>(
-                                         *held.behind, held.has_lease, name, host, directory)
-                                   : nullptr);
+    // The name of the store is checked with the steps that read the cache, and there may be none.
+    const bool has_store = held.behind && directory.find(held.behind->call.component) != nullptr;
+    readers_.push_back(has_store ? std::make_unique<HeldReader>(
+                                       *held.behind, held.has_lease, name, host, directory)
+                                 : nullptr);
   }
 }
 
