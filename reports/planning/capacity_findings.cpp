@@ -141,7 +141,7 @@ std::string arithmetic_text(const PartLimit::Arithmetic& forecast) {
   return fmt::format("{} x {} = {} of {} {}",
                      with_unit(two_digits(forecast.requests_per_second), "1/s"),
                      duration(two_digits(work_ns)),
-                     shortest(two_digits(forecast.work_seconds_per_second)),
+                     fmt::format("{:g}", two_digits(forecast.work_seconds_per_second)),
                      cores,
                      cores == 1 ? "core" : "cores");
 }
