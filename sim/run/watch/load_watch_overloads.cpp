@@ -1,0 +1,186 @@
+// Finds overloads in the samples of a LoadWatch.
+#include <algorithm>
+#include <optional>
+
+#include "sim/base/ranges.h"
+#include "sim/run/watch/load_span.h"
+#include "sim/run/watch/load_watch.h"
+
+namespace napkin {
+
+namespace {
+
+// A run has this many parts; an overload must last through the last two.
+constexpr std::size_t kParts = 6;
+// A queue this much shorter than at the end has not yet begun to grow.
+constexpr double kShareOfQueue = 0.1;
+
+/// True if a quarter of the requests of an open loop fail between two moments.
+bool users_fail(const std::vector<const Component*>& components, Time since, Time until) {
+  const auto fails = [&](const auto& recorder) {
+    const OperationResult operation = recorder->result();
+    return !operation.closed_loop && !recorder->is_background() &&
+           4 * operation.failures.total(since, until) > operation.arrivals.total(since, until);
+  };
+  return std::ranges::any_of(components, [&](const Component* component) {
+    return std::ranges::any_of(component->recorders(), fails);
+  });
+}
+
+}  // namespace
+
+/// True if overloaded in both of the last two parts of the run. Excludes stations that recovered,
+/// and closed loops, whose queues stop growing.
+bool LoadWatch::is_overloaded(const Line& line) const {
+  const std::size_t last = line.counts.size() - 1;
+  const std::size_t part = std::max<std::size_t>(1, (moments_.size() - 1) / kParts);
+  return last >= 2 * part && span(line, last - part, last).is_overloaded() &&
+         span(line, last - 2 * part, last - part).is_overloaded();
+}
+
+/// The start of the overload: the count after the last window with idle servers and hardly any
+/// backlog.
+std::size_t LoadWatch::onset_of(const Line& line) const {
+  const double queue_min = kShareOfQueue * static_cast<double>(line.counts.back().waiting);
+  std::size_t onset = line.counts.size() - 1;
+  while (onset > 0) {
+    const Span before = span(line, onset - 1, onset);
+    const bool is_behind = static_cast<double>(before.to.waiting) > std::max(queue_min, 1.0) ||
+                           before.turned_away() > Span::kShareLeftOver * before.arrived();
+    if (!is_behind && (line.servers == 0 || !before.is_always_busy())) {
+      break;
+    }
+    --onset;
+  }
+  return std::min(onset, line.counts.size() - 2);
+}
+
+Overload LoadWatch::describe(const Line& line) const {
+  const std::size_t onset = onset_of(line);
+  const Span whole = span(line, onset, line.counts.size() - 1);
+  Overload overload;
+  overload.address = line.address;
+  overload.component = line.component == nullptr ? std::string(kLinks) : line.component->name();
+  overload.resource = line.resource;
+  overload.since = moments_[line.first + onset];
+  // Requests without a slot were turned away before they arrived at the cores.
+  const double offered = whole.served() + whole.turned_away() + whole.queue_growth();
+  const bool has_slots =
+      line.resource == "cores" && offered > whole.arrived() + static_cast<double>(line.servers);
+  overload.arrivals_per_second = (has_slots ? offered : whole.arrived()) / whole.seconds;
+  if (line.servers == 0) {
+    overload.capacity_per_second = whole.served() / whole.seconds;
+  } else if (whole.taken_ns() > 0) {
+    overload.capacity_per_second =
+        1e9 * whole.served() * static_cast<double>(line.servers) / whole.taken_ns();
+  }
+  if (overload.capacity_per_second > 0) {
+    overload.load = overload.arrivals_per_second / overload.capacity_per_second;
+  }
+  overload.queue_growth_per_second = whole.queue_growth() / whole.seconds;
+  overload.turned_away_per_second = whole.turned_away() / whole.seconds;
+  overload.waiting = whole.to.waiting;
+  return overload;
+}
+
+std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& timeline) const {
+  std::vector<Overload> found;
+  std::vector<const Component*> owners =
+      collected(components_, [](const auto& one) -> const Component* { return one.get(); });
+  const std::size_t third = (moments_.size() - 1) / 3;
+  const bool is_unexplained =
+      third > 0 && users_fail(owners, moments_[moments_.size() - 1 - third], moments_.back()) &&
+      std::ranges::none_of(lines_, [this](const auto& one) { return is_overloaded(one.second); });
+  // Callers that time out eject a server, so its queue stops growing although it remains full. The
+  // first growth of the queue shows the demand and the capacity.
+  const auto behind_ejections = [&](const Line& line) -> std::optional<Overload> {
+    const std::size_t last = line.counts.size() - 1;
+    if (!is_unexplained || line.servers == 0 || last < 2 * third) {
+      return std::nullopt;
+    }
+    const Span early = span(line, last - 2 * third, last - third);
+    const Span late = span(line, last - third, last);
+    const std::size_t onset = onset_of(line);
+    std::size_t grown = onset + 1;
+    while (grown < last &&
+           static_cast<double>(line.counts[grown].waiting) < 0.6 * late.queue_mean()) {
+      ++grown;
+    }
+    const Span growth = span(line, onset, grown);
+    if (!early.is_always_busy() || !late.is_always_busy() || growth.served() == 0 ||
+        late.queue_mean() < 0.9 * early.queue_mean() || !growth.is_overloaded()) {
+      return std::nullopt;
+    }
+    Overload overload = describe(line);
+    overload.arrivals_per_second = growth.arrived() / growth.seconds;
+    overload.capacity_per_second =
+        growth.served() / growth.seconds * growth.capacity_ns() / growth.taken_ns();
+    overload.load = overload.arrivals_per_second / overload.capacity_per_second;
+    overload.queue_growth_per_second = 0;
+    return overload.load > 1 ? std::optional(overload) : std::nullopt;
+  };
+  owners.push_back(nullptr);
+  for (const Component* const component : owners) {
+    std::optional<Overload> worst;
+    std::pair<int, double> worst_rank;
+    std::map<std::string, std::int64_t> parts;  // by resource
+    for (const auto& [name, line] : lines_) {
+      if (line.component != component) {
+        continue;
+      }
+      std::optional<Overload> overload =
+          is_overloaded(line) ? describe(line) : behind_ejections(line);
+      if (!overload) {
+        continue;
+      }
+      ++parts[line.resource];
+      // A resource explains a backlog, one that works explains one that is only held, and a quota
+      // explains its cores.
+      const bool is_held = line.state && line.state->role == ResourceRole::kHeld;
+      const int works = line.state && line.state->periods > 0 ? 3 : 2;
+      const std::pair rank(line.resource.empty() ? 0 : is_held ? 1 : works, overload->load);
+      if (!worst || rank > worst_rank) {
+        worst = std::move(overload);
+        worst_rank = rank;
+        find_cause(line, *worst, timeline);
+      }
+    }
+    if (worst) {
+      worst->alike = parts[worst->resource] - 1;
+      found.push_back(std::move(*worst));
+    }
+  }
+  return found;
+}
+
+/// The latest event that was active at the onset. The onset is known only to a window, so an event
+/// that started in this window gives the exact time.
+void LoadWatch::find_cause(const Line& line,
+                           Overload& overload,
+                           const std::vector<TimelineEvent>& timeline) const {
+  // A long queue at the first sample shows that the overload began during the warm-up.
+  constexpr double kLongQueue = 20;
+  const auto waiting = static_cast<double>(line.counts.front().waiting);
+  const double growth = overload.queue_growth_per_second;
+  const bool is_older = line.first == 0 && growth > 0 && waiting > kLongQueue &&
+                        2 * waiting > growth * to_seconds(moments_.front()) &&
+                        overload.since <= moments_.front() + width_;
+  const TimelineEvent* cause = nullptr;
+  for (const TimelineEvent& event : timeline) {
+    const bool has_begun =
+        is_older ? event.since < moments_.front() : event.since <= overload.since + width_;
+    const bool is_over = event.until && *event.until + width_ < overload.since;
+    if (has_begun && !is_over && (cause == nullptr || event.since > cause->since)) {
+      cause = &event;
+    }
+  }
+  if (cause == nullptr) {
+    return;
+  }
+  overload.cause = *cause;
+  if (cause->since + width_ >= overload.since) {
+    overload.since = cause->since;
+  }
+}
+
+}  // namespace napkin
