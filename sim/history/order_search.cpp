@@ -201,6 +201,7 @@ OrderVerdict find_order(std::span<const CallSpan> calls,
   PartialOrder order(start);
   std::vector<std::size_t> executed;       // places
   std::unordered_set<std::uint64_t> seen;  // sets of executed calls with the state after them
+  seen.reserve(calls.size());
   const auto try_call = [&](std::size_t call, std::uint64_t next_set) {
     // A call in doubt without an effect need not have happened.
     const bool is_new = order.push(call) && (calls[call].end != kTimeMax || order.has_changed()) &&

@@ -37,7 +37,7 @@ Ledger::Result Ledger::post(TransactionId id, std::span<const Entry> entries) {
   for (const auto& [account, amount] : changes) {
     accounts_.at(account).balance += amount;
   }
-  positions_.emplace(id, journal_.size());
+  positions_.insert(id);
   journal_.push_back({id, {entries.begin(), entries.end()}});
   return Result::kPosted;
 }
@@ -100,8 +100,8 @@ std::optional<Amount> Ledger::balance(AccountId account) const {
 }
 
 const Ledger::Transaction* Ledger::find(TransactionId id) const {
-  const auto found = positions_.find(id);
-  return found == positions_.end() ? nullptr : &journal_[found->second];
+  const std::uint32_t position = positions_.find(id);
+  return position == IdSlots::kNone ? nullptr : &journal_[position];
 }
 
 bool Ledger::audit() const {

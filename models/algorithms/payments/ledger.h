@@ -8,6 +8,8 @@
 #include <span>
 #include <vector>
 
+#include "models/algorithms/base/id_slots.h"
+
 namespace napkin::algorithms {
 
 /// A double-entry ledger: money only moves between accounts and is never created or lost. A
@@ -102,7 +104,7 @@ class Ledger final {
 
   std::map<AccountId, State> accounts_;
   std::vector<Transaction> journal_;
-  std::map<TransactionId, std::size_t> positions_;  // in the journal
+  IdSlots positions_;  // in the journal; no id is erased, so slots count up from 0
 };
 
 }  // namespace napkin::algorithms
