@@ -114,7 +114,10 @@ std::string abandoned_text(const RunResult& result) {
 }  // namespace
 
 std::string overload_text(const RunResult& result, const Overload& overload) {
-  std::string since = "Since " + moment_text(overload.since);
+  // The samples begin after the warm-up.
+  const bool is_older =
+      !overload.cause && result.warm_up.count() > 0 && overload.since <= result.warm_up;
+  std::string since = "Since " + (is_older ? "the warm-up" : moment_text(overload.since));
   if (overload.cause) {
     const std::string event = event_text(*overload.cause);
     since += overload.cause->since == overload.since

@@ -108,6 +108,9 @@ TEST(TerminalSummary, SaysSinceWhenAndWhyAPartIsOverloaded) {
   result.overloads.front().since = result.bottleneck->overload->since = 25s;
   EXPECT_THAT(answer_of(result).story,
               HasSubstr("Since 25s (threads.shard[1] slowed down at 20s), threads"));
+  result.warm_up = 25s;
+  result.overloads.front().cause = result.bottleneck->overload->cause = std::nullopt;
+  EXPECT_THAT(answer_of(result).story, HasSubstr("Since the warm-up, threads"));
 }
 
 TEST(TerminalSummary, NamesTheComponentThatCausesTheFailures) {
