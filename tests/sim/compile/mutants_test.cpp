@@ -111,6 +111,9 @@ std::string reason_for_type(const Mutant& mutant, bool extends) {
   if (mutant.change == "is ~" && extends) {
     return "takes out what a base scenario, a part or a product says";
   }
+  if (mutant.change == "is ~" && mutant.key == "control") {
+    return "the default control group";
+  }
   if (mutant.change == "is []" && (parent_of(mutant.path) == "on" || mutant.key == "not_found")) {
     return "an operation or an outcome without steps";
   }
