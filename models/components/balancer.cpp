@@ -109,6 +109,7 @@ void declare(Declaration<Balancer::Options>& keys) {
   keys.duration("learns_after", &Options::learns_after)
       .help("delay until it knows that a replica of a service is ready or gone; default: 0s");
   keys.duration("avoided_for", &Options::avoided_for)
+      .role(KeyRole::kAvoidance)
       .more_than("0s")
       .acts_unless("replicas", {"1"})
       .help("short for client.eject_for: when a caller probes a dead replica of the balancer");

@@ -47,6 +47,19 @@ bool loses_shard(const FailureCase& failure, const Outage& outage) {
          });
 }
 
+/// The wider windows of a longer run blur an outage with the stray requests after it. A shorter run
+/// that has seen all of it knows it better.
+void keep_sharper_outage(const Outage& shorter, Outage& longer) {
+  const auto ends = [](const Outage& one) { return !one.is_lasting && !one.has_no_end; };
+  if (ends(shorter) && ends(longer) && shorter.length > 0s && shorter.length < longer.length &&
+      longer.length < shorter.observed && longer.still_harmed > 0) {
+    longer.length = shorter.length;
+    longer.down = shorter.down;
+    longer.failed = shorter.failed;
+    longer.slow = shorter.slow;
+  }
+}
+
 /// A zone or a region without servers can be lost without harm. Removes the missed objective that a
 /// fault without a victim gives. True if no fault had a victim.
 bool excuse_empty_places(const ScenarioPlan& plan, RunResult& result) {
@@ -167,7 +180,6 @@ FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
 FaultTrial FaultTrials::kill(const FailureCase& failure,
                              HostFault manner,
                              const std::vector<std::string>& further) {
-  constexpr double kBusy = 0.8;
   constexpr int kLooksMax = 4;
   const Experiment experiment{collected(failure.addresses, [&](const std::string& address) {
     return Fault{address, manner, failure_time_};
@@ -186,6 +198,11 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
   Duration settling =
       std::max(kSettlingFirst, std::min(expected_outage_ * 9 / 8 + kSettlingFirst, longest));
   FaultTrial trial = observe(further, experiment, settling, measured_after(settling), allowed);
+  const auto look_again = [&](Duration measured) {
+    const Outage shorter = trial.outage;
+    trial = observe(further, experiment, settling, measured, allowed);
+    keep_sharper_outage(shorter, trial.outage);
+  };
   if (allowed == 0 && loses_shard(failure, trial.outage)) {
     trial.outage.is_lasting = true;
     trial.outage.unanswered = std::max(trial.outage.unanswered, kLeastShare);
@@ -205,14 +222,11 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
                            outage.length + kSettlingFirst < outage.observed;
     const Duration next = has_ended && look == 2 ? outage.length + kSettlingFirst : 7 * settling;
     settling = look == kLooksMax ? longest : std::min(next, longest);
-    trial = observe(further, experiment, settling, measured_after(settling), allowed);
+    look_again(std::max(measured_after(settling), time_for_probes(trial)));
   }
-  // The queue of a busy resource needs time to build up.
-  const Duration longer = std::min(8 * measured_, affordable() / 8);
-  const std::optional<Bottleneck>& busiest = trial.result.bottleneck;
-  if (trial.sustained == Verdict::kMet && busiest && busiest->level > kBusy &&
-      longer > 2 * measured_after(settling)) {
-    trial = observe(further, experiment, settling, longer, allowed);
+  // The first longer run may show stray requests, whose share needs a second one.
+  for (int look = 0; look < 2 && time_to_confirm(trial) > 0s; ++look) {
+    look_again(time_to_confirm(trial));
   }
   if (Outage& outage = trial.outage; !outage.is_forgiven && !outage.is_lasting) {
     outage.is_lasting = true;
@@ -229,6 +243,34 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
   return trial;
 }
 
+/// Callers may try the dead part again, and repeat the harm of the outage each time. Two of these
+/// periods show whether they do, and many give the share of the harmed requests.
+Duration FaultTrials::time_for_probes(const FaultTrial& trial) const {
+  constexpr std::int64_t kFew = 2;
+  constexpr std::int64_t kMany = 16;
+  const Outage& outage = trial.outage;
+  if (depth_ != Depth::kObjectives || outage.is_lasting || outage.failed + outage.slow == 0) {
+    return 0s;
+  }
+  const Duration period = time_between_probes(plan_, trial.result);
+  return std::clamp(
+      affordable() / 4, kFew * period, (outage.still_harmed > 0 ? kMany : kFew) * period);
+}
+
+/// The time to measure again if the trial may have met its objectives too early; otherwise 0.
+Duration FaultTrials::time_to_confirm(const FaultTrial& trial) const {
+  constexpr double kBusy = 0.8;
+  if (trial.sustained != Verdict::kMet) {
+    return 0s;
+  }
+  // The queue of a busy resource needs time to build up.
+  const Duration to_fill = std::min(8 * measured_, affordable() / 8);
+  const std::optional<Bottleneck>& busiest = trial.result.bottleneck;
+  const bool may_fill = busiest && busiest->level > kBusy && to_fill > 2 * trial.measured;
+  const Duration longer = std::max(may_fill ? to_fill : 0s, time_for_probes(trial));
+  return longer > trial.measured ? longer : 0s;
+}
+
 FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
                                 const Experiment& experiment,
                                 Duration settling,
@@ -237,6 +279,7 @@ FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
   const Time since = failure_time_ + settling;
   FaultTrial trial;
   trial.experiment = experiment;
+  trial.measured = measured;
   if (depth_ == Depth::kObjectives) {
     CompiledScenario scenario =
         trials_->load_for(joined(settings_, settings), experiment, since, since + measured);

@@ -47,6 +47,7 @@ struct FaultTrial {
   Outage outage;
   Experiment experiment{};
   Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
+  Duration measured{0};                        ///< the time that the run was asked to measure
 };
 
 /// A failure comes after the warm-up, and after the planned changes that stay.
@@ -118,6 +119,8 @@ class FaultTrials {
                                    Duration settling,
                                    Duration measured,
                                    double allowed);
+  [[nodiscard]] Duration time_for_probes(const FaultTrial& trial) const;
+  [[nodiscard]] Duration time_to_confirm(const FaultTrial& trial) const;
   void judge_totals(const std::vector<std::string>& settings, FaultTrial& trial);
   void reduce_load(double share);
   [[nodiscard]] Duration affordable() const;

@@ -17,12 +17,20 @@ namespace {
 OperationOutage main_outage(const RunResult& result,
                             const OperationResult& operation,
                             Time fault,
+                            const UsualService& usual,
                             const UsualService& strays) {
   constexpr double kNearlyAll = 0.95;
   const OperationOutage whole = outage_of(result, operation, fault, strays);
+  // A few bunches give only a rough share.
+  const double doubtful =
+      (strays.failed_share + strays.slow_share) * strays.requests / result.replications / 2;
+  const double enough = kNearlyAll * (whole.failed + whole.slow) - doubtful;
   for (Duration span = 2s; span < whole.length; span += span / 2) {
-    const OperationOutage first = outage_of(result, operation, fault, strays, fault + span);
-    if (!first.goes_on && first.failed + first.slow >= kNearlyAll * (whole.failed + whole.slow)) {
+    OperationOutage first = outage_of(result, operation, fault, strays, fault + span);
+    if (!first.goes_on && first.failed + first.slow > std::max(enough, 0.0)) {
+      const OperationOutage all = outage_of(result, operation, fault, usual, fault + first.length);
+      first.failed = std::max(first.failed, all.failed);
+      first.slow = std::max(first.slow, all.slow);
       return first;
     }
   }
@@ -72,8 +80,9 @@ void FaultTrials::add_harm(const RunResult& result,
              one.measure.target.text() == operation.name && !describes_phase(one);
     };
     if (harmed <= allowed) {
-      own = depth_ == Depth::kObjectives ? main_outage(result, operation, failure_time_, own.late)
-                                         : outage_of(result, operation, failure_time_, own.late);
+      own = depth_ == Depth::kObjectives
+                ? main_outage(result, operation, failure_time_, usual, own.late)
+                : outage_of(result, operation, failure_time_, own.late);
     } else if (depth_ == Depth::kObjectives) {
       outage.has_no_end = true;
       outage.is_forgiven = outage.is_forgiven && failing <= allowed &&

@@ -2,8 +2,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
+#include <string>
 
 #include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
+#include "sim/run/causes/resource_chain.h"
 
 namespace napkin::planning {
 
@@ -78,6 +82,24 @@ Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy) {
     }
   }
   return in_whole_seconds(Law::to_duration(1e9 * std::min(seconds, 3600.0)));
+}
+
+Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial) {
+  const auto is_hit = [&trial](const std::string& name) {
+    return std::ranges::any_of(trial.timeline, [&name](const TimelineEvent& event) {
+      return event.is_fault() && event.components.contains(name);
+    });
+  };
+  const SystemModel model(plan);
+  Duration longest{0};
+  for (const ComponentModel& component : model.components()) {
+    std::set<std::string> reached{component.name()};
+    add_callees(trial, component.name(), reached);
+    if (component.avoidance <= 5min && std::ranges::any_of(reached, is_hit)) {
+      longest = std::max(longest, component.avoidance);
+    }
+  }
+  return in_whole_seconds(longest);
 }
 
 }  // namespace napkin::planning

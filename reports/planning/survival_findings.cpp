@@ -110,8 +110,8 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   const std::int64_t open = count(Verdict::kInconclusive);
   const auto all = static_cast<std::int64_t>(report.cases.size());
   const std::string cases = report.samples.empty() ? "cases" : "sampled cases";
-  const std::string counts = met == all ? fmt::format("all {} {}", all, cases)
-                                        : fmt::format("{} of {} {}", met, all, cases);
+  const std::string counts = met == all && all != 1 ? fmt::format("all {} {}", all, cases)
+                                                    : fmt::format("{} of {} {}", met, all, cases);
   const std::string answer = !report.slice.empty()
                                  ? fmt::format("Unconfirmed, on {} of the system,", report.slice)
                              : met == all        ? "Survives"

@@ -42,6 +42,8 @@ struct ComponentModel {
   /// All resources besides the cores, also those of single calls.
   std::vector<Fact<const Profile::Limit*>> limits{};
   std::vector<Fact<Duration>> delays{};  ///< the written times, except the lifetimes of data
+  /// The longest time for which it avoids a failed server, or its callers avoid one of its own.
+  Duration avoidance{0};
 
   std::int64_t instances = 1;
   /// The numbers that spread its load, such as replicas, shards or partitions. The first one adds

@@ -222,6 +222,10 @@ class FactReader {
       case KeyRole::kRowBytes:
         model_.row_bytes = number;
         break;
+      case KeyRole::kAvoidance:
+        model_.avoidance =
+            std::max(model_.avoidance, Duration{key.quantity().value_or(Quantity{}).whole});
+        break;
       case KeyRole::kTransferPrice:
         model_.transfer_price = number;
         break;

@@ -96,7 +96,11 @@ enum class KeyRole : std::uint8_t {
   kRowBytes,
   kStorageEngine,  ///< a kind that has such a key is a database
   kTransferPrice,  ///< dollars for each GB that it sends to users
+  kAvoidance,      ///< how long callers avoid a failed server before they try it again
 };
+
+/// The retries a second that each caller may send on top of a `KeyRole::kRetryBudget`.
+inline constexpr double kRetriesBeyondBudget = 10;
 
 /// A value of another key of the same map, on which the effect of a key depends.
 struct KeyCondition {

@@ -22,6 +22,7 @@ void declare(Declaration<CircuitBreaker::Options>& keys) {
       .acts_unless("failure_ratio", {"0%"})
       .help("time over which the failure rate is measured");
   keys.duration("open_for", &CircuitBreaker::Options::open_for)
+      .role(KeyRole::kAvoidance)
       .more_than("0s")
       .otherwise("30s")
       .help("how long an open breaker rejects all calls");

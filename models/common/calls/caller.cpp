@@ -72,7 +72,8 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
     callee->note_caller(true, client_.keys->check.has_value());
   }
   if (policy_.retry && policy_.retry->budget) {
-    budget_.emplace(algorithms::RetryBudget::Options{.ratio = *policy_.retry->budget});
+    budget_.emplace(algorithms::RetryBudget::Options{
+        .ratio = *policy_.retry->budget, .retries_per_second_min = kRetriesBeyondBudget});
   }
   if (policy_.breaker) {
     breaker_.emplace(policy_.breaker->options);

@@ -68,6 +68,7 @@ void declare_failures(Declaration<ClientKeys>& keys) {
           "default: false");
   keys.go_with({"keep_alive"}, {"connect_timeout"});
   keys.duration("eject_for", &ClientKeys::eject_for)
+      .role(KeyRole::kAvoidance)
       .help("time until a failed server is probed; 0s: none is ejected; default: 1s, queue: 250ms");
   keys.count("timeouts", &ClientKeys::timeouts)
       .at_most(1000)

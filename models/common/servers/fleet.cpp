@@ -24,6 +24,7 @@ void declare(Declaration<FleetKeys>& keys) {
   keys.list_of("weights", &FleetKeys::weights, values::count<std::int64_t>().at_most("1M"))
       .help("weight of each instance, in order; round_robin ignores all but 0; default: 1");
   keys.duration("eject_for", &FleetKeys::eject_for)
+      .role(KeyRole::kAvoidance)
       .otherwise("1s")
       .help("how long a failing instance is taken out of rotation; 0s: never");
   declare_client(keys, &FleetKeys::client);

@@ -14,7 +14,8 @@ struct StepRetries {
   StepRetries(const RetryKeys& keys, RandomStream stream)
       : schedule(keys.schedule), random(stream) {
     if (keys.budget) {
-      budget.emplace(algorithms::RetryBudget::Options{.ratio = *keys.budget});
+      budget.emplace(algorithms::RetryBudget::Options{
+          .ratio = *keys.budget, .retries_per_second_min = kRetriesBeyondBudget});
     }
   }
 

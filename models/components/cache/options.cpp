@@ -94,6 +94,7 @@ void declare(Declaration<CacheOptions>& keys) {
       .role(KeyRole::kTransferPrice)
       .help("price of a GB that the cache sends to its callers, as in a CDN; see the measure cost");
   keys.duration("eject_for", &Options::eject_for)
+      .role(KeyRole::kAvoidance)
       .otherwise("1s")
       .help("short for client.eject_for: when a caller probes a server that has failed");
   declare_client(keys, &Options::client);

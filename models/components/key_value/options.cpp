@@ -339,6 +339,7 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .more_than("0s")
       .help("how long the coordinator of a read waits for a replica; default: timeout");
   keys.duration("eject_for", &Options::eject_for)
+      .role(KeyRole::kAvoidance)
       .otherwise("1s")
       .help("how long the other nodes avoid a failing one; also short for client.eject_for");
   declare_client(keys, &Options::client);

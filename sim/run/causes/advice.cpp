@@ -10,6 +10,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
+#include "sim/schema/value_info.h"
 #include "sim/stats/cause_queries.h"
 #include "sim/stats/fullness.h"
 
@@ -22,12 +23,11 @@ namespace {
 std::optional<KeyChange> retry_limit(const ComponentModel& caller,
                                      const RunResult& result,
                                      const Bottleneck& full) {
-  constexpr double kAlwaysAllowedPerSecond = 10;  // as in RetryBudget
   constexpr double kBearableShare = 0.1;
   const double capacity =
       full.overload->capacity_per_second * static_cast<double>(full.overload->alike + 1);
   const bool is_too_small =
-      kAlwaysAllowedPerSecond * static_cast<double>(caller.instances) > kBearableShare * capacity;
+      kRetriesBeyondBudget * static_cast<double>(caller.instances) > kBearableShare * capacity;
   for (const CallModel& call : caller.calls) {
     std::set<std::string> reached(call.callees.begin(), call.callees.end());
     for (const std::string& callee : call.callees) {

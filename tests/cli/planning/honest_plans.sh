@@ -146,3 +146,13 @@ components:
   web: {kind: service, replicas: 4, client: {timeouts: 3, probe: requests, eject_for: 12s}, on: {get: [{work: 1ms}]}}
 YAML
 answers 0 'yes +[12]s +[34][0-9] +0.6[0-9]*% still fail' plan probed.yaml --survive 'web[0]'
+
+# The first probe comes after a short trial has ended. A quarter of the requests fails for 0.3 s in every 30.3 s: 0.25%.
+answers 0 'yes +[12]s +[34][0-9] +0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s
+answers 1 '^Does not survive' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
+  --set 'expect=[error_rate(get) < 0.1%]'
+answers 0 'sustains the load' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
+  --set 'expect=[error_rate(get) < 0.1%]' --set web.client.probe=background
+# With 0.3 s in every 5.3 s it is 1.4%, although some periods of 10 s have only one probe.
+answers 1 'NO +[12]s .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=5s
+answers 0 'yes +[12]s +[34][0-9] +0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=2min
