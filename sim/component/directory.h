@@ -59,8 +59,9 @@ class Directory {
 
   /// The description of a component. Requires: there is one of this name.
   [[nodiscard]] const Profile& profile(std::string_view name) const {
-    NAPKIN_ASSERT(entry(name).profile != nullptr);
-    return *entry(name).profile;
+    const Profile* const found = entry(name).profile;
+    NAPKIN_ASSERT(found != nullptr);
+    return *found;
   }
 
   /// Requires: the reference was checked against the scenario.

@@ -36,6 +36,8 @@ struct ClientChoices {
   bool of_next = true;          ///< another server can take a refused request
 };
 
+// Designated initialisers fix the order of the fields, and clients share their keys.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding)
 struct ClientKeys {
   enum class Learns : std::uint8_t { kFromRegistry, kByPeriod, kAfterFailure };
   enum class Entry : std::uint8_t { kPrimary, kFollower, kAny };

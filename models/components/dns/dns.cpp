@@ -65,6 +65,7 @@ void Dns::connect(const Directory& directory) {
 void Dns::add_addresses(std::size_t destination, const Directory& directory) {
   const Destination& own = options_.destinations[destination];
   Component* const component = directory.find(own.component.name);
+  NAPKIN_ASSERT(component != nullptr);
   if (auto* const callee = dynamic_cast<Callee*>(component)) {
     const bool evades = options_.check.fail_open_below <= 0.01;
     callee->note_caller(evades, evades);
