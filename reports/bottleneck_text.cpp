@@ -113,11 +113,15 @@ std::string abandoned_text(const RunResult& result) {
 
 }  // namespace
 
-std::string overload_text(const RunResult& result, const Overload& overload) {
+std::string start_text(const RunResult& result, const Overload& overload) {
   // The samples begin after the warm-up.
   const bool is_older =
       !overload.cause && result.warm_up.count() > 0 && overload.since <= result.warm_up;
-  std::string since = "Since " + (is_older ? "the warm-up" : moment_text(overload.since));
+  return is_older ? "the warm-up" : moment_text(overload.since);
+}
+
+std::string overload_text(const RunResult& result, const Overload& overload) {
+  std::string since = "Since " + start_text(result, overload);
   if (overload.cause) {
     const std::string event = event_text(*overload.cause);
     since += overload.cause->since == overload.since

@@ -7,6 +7,9 @@
 
 namespace napkin::reports {
 
+/// "5s", or "the warm-up" if the overload is older than the measurement.
+[[nodiscard]] std::string start_text(const RunResult& result, const Overload& overload);
+
 /// "Since 5s, rows is overloaded: it receives 900/s but can serve 500/s."
 [[nodiscard]] std::string overload_text(const RunResult& result, const Overload& overload);
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/bottleneck_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/terminal_text.h"
 
@@ -11,7 +12,7 @@ namespace napkin::reports {
 namespace {
 
 /// Describes an overload: arrivals, capacity, queue and rejected requests.
-std::string in_words(const Overload& overload) {
+std::string in_words(const RunResult& result, const Overload& overload) {
   std::string text =
       overload.is_expected ? "OVERLOADED, as the scenario expects: " : "NOT STABLE: ";
   text += overload.load > 0 ? fmt::format("load {} at ", significant(overload.load)) : "";
@@ -20,7 +21,7 @@ std::string in_words(const Overload& overload) {
     text += fmt::format(" (and {} more of {})", overload.alike, one_line(overload.component));
   }
   text += fmt::format(" since {}: {} arrive, the capacity is {}.",
-                      exact_duration(overload.since.count()),
+                      start_text(result, overload),
                       with_unit(overload.arrivals_per_second, "1/s"),
                       with_unit(overload.capacity_per_second, "1/s"));
   if (overload.queue_growth_per_second > 0) {
@@ -54,7 +55,7 @@ std::vector<Warning> length_warnings(const RunResult& result) {
 std::vector<Warning> component_warnings(const RunResult& result) {
   std::vector<Warning> warnings;
   for (const Overload& overload : result.overloads) {
-    warnings.push_back({in_words(overload), Colour::kRed});
+    warnings.push_back({in_words(result, overload), Colour::kRed});
   }
   for (const std::string& warning : result.warnings) {
     warnings.push_back({one_line(warning) + "."});
