@@ -13,6 +13,7 @@
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
 #include "planning/load_parameter.h"
+#include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
@@ -25,6 +26,7 @@ namespace {
 constexpr std::int64_t kHealthyEventsMax = 2'000'000;
 /// An instance that dies can cause many more events: its users connect to others.
 constexpr std::int64_t kFaultyEventsMax = 5 * kHealthyEventsMax;
+constexpr Duration kProbePeriodMax = 5min;
 constexpr Duration kSettlingFirst = 4s;
 constexpr Duration kTimeToReturn = 180s;
 constexpr Duration kFirstLook = 10s;
@@ -48,11 +50,16 @@ bool loses_shard(const FailureCase& failure, const Outage& outage) {
 }
 
 /// The wider windows of a longer run blur an outage with the stray requests after it. A shorter run
-/// that has seen all of it knows it better.
-void keep_sharper_outage(const Outage& shorter, Outage& longer) {
+/// that has seen all of it knows it better. Probes that become rarer also look like a long outage;
+/// they repeat its harm at most once in each `period`.
+void keep_sharper_outage(const Outage& shorter, Outage& longer, Duration period) {
   const auto ends = [](const Outage& one) { return !one.is_lasting && !one.has_no_end; };
+  const bool is_repeated =
+      period > 2 * shorter.length &&
+      longer.failed + longer.slow <=
+          (shorter.failed + shorter.slow) * (1 + to_seconds(longer.length) / to_seconds(period));
   if (ends(shorter) && ends(longer) && shorter.length > 0s && shorter.length < longer.length &&
-      longer.length < shorter.observed && longer.still_harmed > 0) {
+      (longer.length < shorter.observed || is_repeated) && longer.still_harmed > 0) {
     longer.length = shorter.length;
     longer.down = shorter.down;
     longer.failed = shorter.failed;
@@ -201,7 +208,8 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
   const auto look_again = [&](Duration measured) {
     const Outage shorter = trial.outage;
     trial = observe(further, experiment, settling, measured, allowed);
-    keep_sharper_outage(shorter, trial.outage);
+    keep_sharper_outage(
+        shorter, trial.outage, time_between_probes(plan_, trial.result, kProbePeriodMax));
   };
   if (allowed == 0 && loses_shard(failure, trial.outage)) {
     trial.outage.is_lasting = true;
@@ -240,6 +248,7 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     trial.sustained = Verdict::kInconclusive;
   }
   judge_totals(further, trial);
+  name_unseen_probes(trial);
   return trial;
 }
 
@@ -252,9 +261,25 @@ Duration FaultTrials::time_for_probes(const FaultTrial& trial) const {
   if (depth_ != Depth::kObjectives || outage.is_lasting || outage.failed + outage.slow == 0) {
     return 0s;
   }
-  const Duration period = time_between_probes(plan_, trial.result);
+  const Duration period = time_between_probes(plan_, trial.result, kProbePeriodMax);
   return std::clamp(
       affordable() / 4, kFew * period, (outage.still_harmed > 0 ? kMany : kFew) * period);
+}
+
+void FaultTrials::name_unseen_probes(FaultTrial& trial) const {
+  if (depth_ != Depth::kObjectives || trial.sustained != Verdict::kMet ||
+      trial.outage.failed + trial.outage.slow == 0) {
+    return;
+  }
+  const Duration period = time_between_probes(plan_, trial.result, Duration::max());
+  if (period > trial.outage.observed) {
+    std::vector<std::string>& warnings = trial.result.warnings;
+    warnings.insert(
+        warnings.begin(),
+        fmt::format("Not judged: callers may try the dead part again after {}, when the trial has "
+                    "ended. If they probe it with requests, its outage repeats each time",
+                    reports::exact_duration(period.count())));
+  }
 }
 
 /// The time to measure again if the trial may have met its objectives too early; otherwise 0.

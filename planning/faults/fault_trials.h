@@ -121,6 +121,7 @@ class FaultTrials {
                                    double allowed);
   [[nodiscard]] Duration time_for_probes(const FaultTrial& trial) const;
   [[nodiscard]] Duration time_to_confirm(const FaultTrial& trial) const;
+  void name_unseen_probes(FaultTrial& trial) const;
   void judge_totals(const std::vector<std::string>& settings, FaultTrial& trial);
   void reduce_load(double share);
   [[nodiscard]] Duration affordable() const;

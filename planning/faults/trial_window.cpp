@@ -84,7 +84,7 @@ Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy) {
   return in_whole_seconds(Law::to_duration(1e9 * std::min(seconds, 3600.0)));
 }
 
-Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial) {
+Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial, Duration limit) {
   const auto is_hit = [&trial](const std::string& name) {
     return std::ranges::any_of(trial.timeline, [&name](const TimelineEvent& event) {
       return event.is_fault() && event.components.contains(name);
@@ -95,7 +95,7 @@ Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial) {
   for (const ComponentModel& component : model.components()) {
     std::set<std::string> reached{component.name()};
     add_callees(trial, component.name(), reached);
-    if (component.avoidance <= 5min && std::ranges::any_of(reached, is_hit)) {
+    if (component.avoidance <= limit && std::ranges::any_of(reached, is_hit)) {
       longest = std::max(longest, component.avoidance);
     }
   }

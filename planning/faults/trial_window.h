@@ -28,8 +28,10 @@ void select_objectives(ScenarioPlan& plan, bool of_outage);
 /// Long enough to prove each objective on failed or slow requests, if it holds with ease.
 [[nodiscard]] Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy);
 
-/// The longest time after which callers try a dead part of this trial again. Longer times than five
-/// minutes do not count.
-[[nodiscard]] Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial);
+/// The longest time after which callers try a dead part of this trial again. Times above `limit` do
+/// not count.
+[[nodiscard]] Duration time_between_probes(const ScenarioPlan& plan,
+                                           const RunResult& trial,
+                                           Duration limit);
 
 }  // namespace napkin::planning

@@ -156,3 +156,26 @@ answers 0 'sustains the load' plan probed.yaml --survive 'web[0]' --set web.clie
 # With 0.3 s in every 5.3 s it is 1.4%, although some periods of 10 s have only one probe.
 answers 1 'NO +[12]s .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=5s
 answers 0 'yes +[12]s +[34][0-9] +0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=2min
+answers 0 'Not judged: .* again after 600s' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=10min
+
+# The same 0.25% with a balancer. Ejections that grow leave less than 0.1%, and their rare probes are no outage.
+scenario ejected 'error_rate(get) < 0.1%' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: door.get}
+  door: {kind: balancer, to: [web.get], timeout: 300ms, eject_for: 30s, eject: {after: [time_out], failures: 1}}
+  web: {kind: service, replicas: 4, on: {get: [{work: 1ms}]}}
+YAML
+answers 0 'yes +[12]s +[0-9]+ +0.0[0-9]*% still' plan ejected.yaml --survive 'web[0]' --set door.eject.longest=5min
+answers 1 'NO +[12]s .*0.1%: 0.2' plan ejected.yaml --survive 'door[0]' --set users.timeout=300ms \
+  --set 'components.door={replicas: 4, eject_for: 1s, avoided_for: 30s, client: {timeouts: 1, probe: requests}}'
+
+# A breaker lets 20 of the 3,050 requests of each 30.5 s wait for the dead part: 0.66%.
+scenario broken 'p99(get) < 100ms' <<'YAML'
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: web.get}
+  web:
+    kind: service
+    on: {get: [{call: ads.get, ignore_failure: true, timeout: 500ms, breaker: {failures: 3, open_for: 30s, probes: 20}}]}
+  ads: {kind: service, on: {get: [{work: 1ms}]}}
+YAML
+answers 0 '0.6[0-9]*% of get requests stay far slower' plan broken.yaml --survive 'ads[0]'
