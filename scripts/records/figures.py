@@ -254,4 +254,4 @@ def records(_: Job) -> Iterator[Record]:
     yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind, latest)}**",
                                                     "latest": blind_table(latest),
                                                     "blind": blind_table(blind), "drills": drills_table(drills, known),
-                                                    "errors": errors_table(systems)})
+                                                    "errors": f"{errors_table(systems)}\n\n{headline(systems)}"})
