@@ -26,8 +26,8 @@ def column(rows, *names):
 
 
 class Documents(InFolder):
-    """The JSON of plan, estimate and judge for the inputs of each release. The stored document and today's must both
-    fit the meaning of their fields. These checks follow from the inputs, so corrected simulations pass them."""
+    """The JSON of plan, estimate, judge and why for the inputs of each release. The stored document and today's must
+    both fit the meaning of their fields. These checks follow from the inputs, so corrected simulations pass them."""
 
     def both(self, name):
         """Yields the stored and today's document of each release, after a comparison of their fields."""
@@ -37,7 +37,7 @@ class Documents(InFolder):
             folder = shutil.copytree(file.parent.parent / "inputs", self.folder / file.parent.parent.name)
             old, now = json.loads(file.read_text()), json.loads(document(PROGRAM, name, folder))
             self.assertEqual(sorted(set(typed_fields(old)) - set(typed_fields(now))), [], file)
-            for field in ("version", "question"):
+            for field in ("version", "schema_version", "question"):
                 self.assertEqual(now.get(field), old.get(field))
             self.assertLessEqual(old.get("units", {}).items(), now.get("units", {}).items())
             yield from (old, now)
@@ -114,6 +114,16 @@ class Documents(InFolder):
                              [("day", "met", 0), ("crash", "missed", 1), ("budget", "met", 0)])
             self.assertEqual(column([judgement["rounds"][1]], "title", "fault", "moment_ns", "hints"),
                              [("A server dies", "web[0]", 1e9, ["One server is not enough."])])
+
+    def test_cause_of_an_overload(self):
+        for why in self.both("why"):
+            ((cause, trials),) = column(why["explained"], "cause", "trials")
+            self.assertEqual(column([cause], "kind", "component", "resource", "objective", "until_ns"),
+                             [("resource", "web", "cores", "p90(buy) < 300ms", 10e9)])
+            self.assertTrue(0.9 <= cause["share"] <= 1)
+            remedy = next(one for one in trials if one["setting"] == cause["advice"])
+            self.assertTrue(remedy["confirms"])
+            self.assertTrue(11e6 <= remedy["value"] <= 300e6, remedy)
 
 
 class Inputs(InFolder):

@@ -23,6 +23,7 @@ DOCUMENTS = {
     "fix": (0, [*PLAN, "--fix", "--for", "load=250/s"]),
     "availability": (0, [*PLAN, "--availability"]),
     "judge": (1, ["judge", "answer.yaml", "--hint"]),
+    "why": (1, ["why", "shop.yaml", "-q", "--set", "params.load=250/s"]),
 }
 
 
