@@ -7,11 +7,15 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 EXEMPT = "scripts/lint_exempt.txt"
+# A change of one of these files can change the findings in any other.
+RULES = {EXEMPT, ".clang-tidy", "scripts/lint.py", "scripts/packages.txt", "browser/eslint.config.mjs",
+         "browser/package-lock.json", "browser/tsconfig.json"}
 COMPILER_FLAGS = ["-std=c++20", f"-I{ROOT}", "-isystem", "/usr/include/eigen3", '-DNAPKIN_COMPILER=""', "-w"]
 # The default of 225,000 nodes for each function takes six times as long.
 ANALYSER_FLAGS = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
@@ -48,13 +52,35 @@ def exempt_list_errors(rows: list[list[str]]) -> list[str]:
 
 def language_of(path: str) -> str:
     suffix = Path(path).suffix
-    if not suffix:
+    if not suffix and (ROOT / path).is_file():
         with open(ROOT / path, "rb") as file:
             first_line = file.readline(100)
         if first_line.startswith(b"#!"):
             suffix = ".py" if b"python" in first_line else ".sh"
     return {".h": "c++", ".cpp": "c++", ".sh": "shell", ".py": "python",
             ".js": "script", ".mjs": "script", ".ts": "script"}.get(suffix, "")
+
+
+def affected(files: dict[str, list[str]], commit: str) -> dict[str, list[str]]:
+    """The files whose findings can differ from those at the commit."""
+    changed = {*git("diff", "--name-only", "--no-renames", commit).splitlines(),
+               *git("ls-files", "--others", "--exclude-standard").splitlines()}
+    if changed & RULES:
+        return files
+    users = defaultdict(list)
+    for path in git("ls-files", "--cached", "--others", "--exclude-standard", "*.cpp", "*.h").splitlines():
+        if (ROOT / path).is_file():
+            for header in re.findall(r'(?m)^#include "(.*)"', (ROOT / path).read_text(errors="replace")):
+                users[header].append(path)
+    reached, pending = set(changed), list(changed)
+    while pending:
+        further = set(users[pending.pop()]) - reached
+        reached |= further
+        pending += further
+    # The other linters follow imports, and are fast. So they read all files of a language in which one has changed.
+    languages = {language_of(path) for path in changed}
+    return {language: [path for path in paths if (path in reached if language == "c++" else language in languages)]
+            for language, paths in files.items()}
 
 
 def tidy(paths: list[str], deep: bool) -> str:
@@ -116,7 +142,8 @@ def script_findings(paths: list[str]) -> str:
 
 def main() -> int:
     deep = "--deep" in sys.argv
-    named = [os.path.relpath(path, ROOT) for path in sys.argv[1:] if path != "--deep"]
+    since = [word.removeprefix("--since=") for word in sys.argv[1:] if word.startswith("--since=")]
+    named = [os.path.relpath(path, ROOT) for path in sys.argv[1:] if not re.match("--deep$|--since=", path)]
     rows = exempt_rows((ROOT / EXEMPT).read_text())
     findings = [error + "\n" for error in exempt_list_errors(rows)]
     findings += [f"{path} is not a file\n" for path in named if not (ROOT / path).is_file()]
@@ -126,6 +153,8 @@ def main() -> int:
     for path in paths:
         if (ROOT / path).is_file():
             files[language_of(path)].append(path)
+    if since:
+        files = affected(files, since[0])
 
     findings.append(script_findings(files["script"]))
     findings.append(findings_of(["shellcheck", "--external-sources", "--shell=bash"], files["shell"]))

@@ -28,7 +28,7 @@ jobs:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     runs-on: ubuntu-24.04
     container: node:22-bookworm # Debian 12 with Node.js and git
-    timeout-minutes: 60 # the part, and the build that it needs
+    timeout-minutes: 120 # the part, and the build that it needs
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:

@@ -6,7 +6,15 @@ add_test(NAME Build.RefusesGcc12WithTheReason
     -D source=${PROJECT_SOURCE_DIR} -D scratch=${CMAKE_CURRENT_BINARY_DIR}/gcc_12
     -D generator=${CMAKE_GENERATOR} -D compiler=${NAPKIN_GXX_12} -P ${CMAKE_CURRENT_SOURCE_DIR}/refuses_gcc_12.cmake)
 set_tests_properties(Build.RefusesGcc12WithTheReason PROPERTIES
-  SKIP_REGULAR_EXPRESSION "skipped: g\\+\\+-12 is not installed" TIMEOUT 120)
+  SKIP_REGULAR_EXPRESSION "skipped for lack of" TIMEOUT 120)
+
+add_test(NAME Build.ScriptsInstallOnlyWhatIsMissing
+  COMMAND ${NAPKIN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_start.py ${PROJECT_SOURCE_DIR})
+add_test(NAME Build.ProbeNamesEachMissingLibrary
+  COMMAND ${CMAKE_COMMAND}
+    -D source=${PROJECT_SOURCE_DIR} -D scratch=${CMAKE_CURRENT_BINARY_DIR}/probe
+    -D generator=${CMAKE_GENERATOR} -D compiler=${CMAKE_CXX_COMPILER} "-Dprefixes=${CMAKE_PREFIX_PATH}"
+    -P ${CMAKE_CURRENT_SOURCE_DIR}/probes_the_needs.cmake)
 
 if(TARGET napkin_algorithms)
   set(sanitizer_flags "")

@@ -1,6 +1,6 @@
 # Configures the project with g++ 12, and wants it refused for the reason that users have to read.
 if(NOT compiler)
-  message("skipped: g++-12 is not installed")
+  message("skipped for lack of g++-12")
   return()
 endif()
 

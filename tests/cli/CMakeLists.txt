@@ -7,10 +7,11 @@ endif()
 function(napkin_add_cli_test name script)
   add_test(NAME ${name}
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} ${ARGN})
-  set_tests_properties(${name} PROPERTIES TIMEOUT 300)
+  set_tests_properties(${name} PROPERTIES TIMEOUT 300 ENVIRONMENT NAPKIN_PYTHON=${NAPKIN_PYTHON})
 endfunction()
 
-set(is_current ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}/scripts/renew --check)
+set(is_current ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> NAPKIN_PYTHON=${NAPKIN_PYTHON}
+  ${PROJECT_SOURCE_DIR}/scripts/renew --check)
 
 napkin_add_cli_test(Determinism.ResultIsTheSameInEveryEnvironment commands/same_in_every_environment.sh)
 napkin_add_cli_test(CommandLine.RefusesWithTheReasonAndTheWayOut commands/refusals.sh)
@@ -18,21 +19,22 @@ napkin_add_cli_test(CommandLine.InterruptLeavesPartialResults commands/interrupt
 napkin_add_cli_test(CommandLine.WritesThroughPipesAndLinks commands/output_paths.sh)
 napkin_add_cli_test(CommandLine.EndsHonestly commands/honest_endings.sh)
 napkin_add_cli_test(CommandLine.HelpsANewcomer commands/commands.sh)
+napkin_add_test_with(man CommandLine.ManualPageHasNoWarning
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/commands/manual_page.sh $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.NeedsNoSourceTree commands/shipped_names.sh)
 napkin_add_cli_test(CommandLine.JudgesValidatesAndExplains verdicts/judging.sh)
 napkin_add_cli_test(Verdicts.DoNotDependOnLuck verdicts/luck.sh)
 napkin_add_cli_test(CommandLine.ComparesResultsAndVariants verdicts/comparing.sh)
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable verdicts/cases.sh)
 add_test(NAME Verdicts.AreTrueForKnownSystems
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/true_verdicts.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/true_verdicts.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.JudgesPullRequests
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judge_command.py $<TARGET_FILE:napkin>)
-set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-add_test(NAME Judge.KnowsGoodAndWrongDesigns/some COMMAND ${designs} quick)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judge_command.py $<TARGET_FILE:napkin>)
+set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judged_designs.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 file(GLOB questions CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/questions/*.yaml")
 foreach(question IN LISTS questions)
   cmake_path(GET question STEM question)
@@ -42,9 +44,9 @@ foreach(question IN LISTS questions)
   napkin_set_tier(long Judge.DoesNotDependOnTheSeed/${question})
 endforeach()
 add_test(NAME Judge.CalculatesTheRealSize
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
 file(GLOB questions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size/*.yaml")
-set(designs /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_designs.py $<TARGET_FILE:napkin>)
+set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_designs.py $<TARGET_FILE:napkin>)
 foreach(question IN LISTS questions)
   cmake_path(GET question STEM question)
   add_test(NAME Judge.NeedsEachMainIdea/${question} COMMAND ${designs} ${question} 1)
@@ -53,40 +55,41 @@ foreach(question IN LISTS questions)
   napkin_set_tier(long Judge.NeedsEachMainIdeaWithOtherSeeds/${question})
 endforeach()
 add_test(NAME CommandLine.ReportsAMistakeWhereItWasWritten
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/mistake_places.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/mistake_places.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.SetOrKeepEachDefault
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
 add_test(NAME Trust.FirstPredictionsStay
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.WarnOfTheirGaps
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.AgreeWithDrillsAndManuals
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
-add_test(NAME CommandLine.PlansGrowthAndBills
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+napkin_add_test_with(python:pandas CommandLine.PlansGrowthAndBills
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
           check_the_plan check_pandas check_the_bill)
 add_test(NAME CommandLine.PlansWithConditionsAndDeadEnds
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
           check_impossible_plans check_combined_questions)
 add_test(NAME CommandLine.BillsFixesAndPlansAgreeWithArithmetic
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/one_search.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/one_search.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate CommandLine.BillsFixesAndPlansAgreeWithArithmetic)
-add_test(NAME Availability.SumIsThatOfARun
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin> balanced)
 add_test(NAME Availability.SumIsThatOfARunInFiveSystems
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
   CommandLine.PlansWithUncertainInputs)
 napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill verdicts/sweeping.sh)
+set(napkin_mpi napkin-mpi)  # a missing program, unless CMake has found MPI
 if(TARGET napkin-mpi)
-  napkin_add_cli_test(CommandLine.SweepIsTheSameOnSeveralRanks verdicts/mpi.sh $<TARGET_FILE:napkin-mpi>)
-  napkin_set_tier(gate CommandLine.SweepIsTheSameOnSeveralRanks)
+  set(napkin_mpi $<TARGET_FILE:napkin-mpi>)
 endif()
+napkin_add_test_with(mpirun CommandLine.SweepIsTheSameOnSeveralRanks bash ${PROJECT_SOURCE_DIR}/tests/with_tool.sh ${napkin_mpi}
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/mpi.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} ${napkin_mpi})
+napkin_set_tier(gate CommandLine.SweepIsTheSameOnSeveralRanks)
 napkin_add_cli_test(CommandLine.DrawsASystemAndItsWeakPoints planning/graph.sh)
 napkin_add_cli_test(CommandLine.TeachesInTwelveLessons teaching/lessons.sh)
 napkin_add_cli_test(CommandLine.ProtectsTheTasksOfLessons teaching/lesson_tasks.sh)
@@ -101,57 +104,56 @@ napkin_add_cli_test(Renew.RewritesOnlyStaleRecords manual/renewal.sh)
 napkin_add_cli_test(Trust.RowsAreMetAndDocumented scenarios/trust.sh)
 napkin_set_tier(gate Trust.RowsAreMetAndDocumented)
 
-# Debian's Python, whatever else is first in the path: it has the packages of scripts/packages.txt.
-add_test(NAME CommandLine.SchemaKnowsWhatTheParserKnows
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_test_with(python:jsonschema CommandLine.SchemaKnowsWhatTheParserKnows
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.KnowsTheWordsOfTheField
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.TellsWhyAndTestsTheCause
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
 add_test(NAME Instances.StartStopAndMeetTheirLimits
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/instances.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/instances.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.HistoryIsReadableForCheckers
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/history.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/history.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.JobOfTheReadmeJudgesAScenario
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/ci_job.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/ci_job.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ManualIsCurrentAndItsLinksWork
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.CommandsOfTheManualRun
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.SlowCommandsOfTheManualRunToTheEnd
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/manual/manual_commands.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 add_test(NAME CommandLine.TranscriptsAreCurrent COMMAND ${is_current} transcripts)
 napkin_set_tier(long CommandLine.SlowCommandsOfTheManualRunToTheEnd CommandLine.TranscriptsAreCurrent)
 add_test(NAME CommandLine.EveryFieldOfAResultHasAValue
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/filled_fields.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Cache.HasTheExactHitsOfItsPolicyOnATrace
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/eviction.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/eviction.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Reports.ShowTheSameNumbers/some
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
     first/three_tier.yaml first/failover.yaml regions/two_regions.yaml resilience/retry.yaml)
 add_test(NAME Reports.ShowTheSameNumbers/all
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Keys.ActOrAreReported/some
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
 add_test(NAME Keys.ActOrAreReported/all
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_set_tier(gate Keys.ActOrAreReported/all)
 napkin_set_tier(long Reports.ShowTheSameNumbers/all)
 add_test(NAME CommandLine.MakesAScenarioFromTraces
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
-set(import /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import)
+set(import ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import)
 add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.ReadsEachLogAlike COMMAND ${import}/records.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.FindsEachFactOrAsks COMMAND ${import}/facts.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.AnswersToItsEvidence COMMAND ${import}/evidence.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Import.FindsEachFactOrAsks Import.AnswersToItsEvidence)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
-  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/import/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/users_files.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario
   CommandLine.EveryFieldOfAResultHasAValue PROPERTIES TIMEOUT 300)
 add_test(NAME Scenario.TableOfTheLadderIsTrue COMMAND ${is_current} ladder)
@@ -163,7 +165,7 @@ function(napkin_add_generator name script)
   while(ARGN)
     list(POP_FRONT ARGN tier events)
     add_test(NAME ${name}/${tier}
-      COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:napkin> ${events})
+      COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:napkin> ${events})
     if(NOT tier STREQUAL usual)
       napkin_set_tier(${tier} ${name}/${tier})
     endif()
@@ -172,7 +174,6 @@ endfunction()
 
 # scripts/generated tries all combinations, and more ordinary scenarios.
 napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 6M)
-napkin_add_generator(Generated.FeaturesWorkTogether/some generators/combinations.py gate 2500k)
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
 # Its budget counts systems.
 napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 50 gate 300)
@@ -197,7 +198,7 @@ foreach(store sql tables accounts resharding splitting key_value key_value_regio
   napkin_set_tier(gate Swarm.KeepsPromises/${store})
 endforeach()
 
-set(variations /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/variations.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+set(variations ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/variations.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Scenario.VariationsAreValid COMMAND ${variations} valid)
 add_test(NAME Scenario.FailsWithoutItsMechanisms/some COMMAND ${variations} fails help/questions.yaml)
 add_test(NAME Scenario.AnswersItsQuestions/some COMMAND ${is_current} shows ${PROJECT_SOURCE_DIR}/scenarios/help)
@@ -248,7 +249,6 @@ endforeach()
 
 # Each of these takes 4 s or more.
 napkin_set_tier(gate
-  Availability.SumIsThatOfARun
   CommandLine.BudgetLeavesPartialResults
   CommandLine.CommandsOfTheManualRun
   CommandLine.EndsHonestly
@@ -260,7 +260,6 @@ napkin_set_tier(gate
   CommandLine.PlansGrowthAndBills
   CommandLine.SchemaKnowsWhatTheParserKnows
   CommandLine.TeachesInTwelveLessons
-  Judge.KnowsGoodAndWrongDesigns/some
   Scenario.VariationsAreValid
   Verdicts.AreTrueForKnownSystems)
 # The longest tests start first, so that no core is idle at the end.

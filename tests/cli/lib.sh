@@ -2,7 +2,13 @@
 #   fail WORDS               ends the test
 #   ends STATUS ARGUMENT...  runs $napkin: output in `out`, messages in `err`, 80 columns unless it is JSON
 #   settings_of SCENARIO     sets `settings` to what scripts/shortened_scenarios.txt says of it
-set -uo pipefail
+#   edit FILE SCRIPT         changes a file with sed
+#   signal_after ...         see signal_after.py
+# The tests need only bash 3.2, POSIX tools, mktemp and $python.
+set -o pipefail
+[ "${BASH_VERSINFO[0]}" -lt 5 ] || set -u  # older versions take an empty array for unset
+python=${NAPKIN_PYTHON:-/usr/bin/python3}
+signaller=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/signal_after.py
 export LC_ALL=C  # so that awk and the eye count the same columns
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
@@ -11,6 +17,10 @@ fail() {
   printf 'FAILED: %s\n' "$*" >&2
   exit 1
 }
+
+edit() { sed "$2" "$1" >"$scratch/edited" && cat "$scratch/edited" >"$1" && rm "$scratch/edited"; }
+
+signal_after() { "$python" "$signaller" "$@"; }
 
 ends() {
   local wanted=$1 status

@@ -1,7 +1,7 @@
 # Each folder in `releases` holds what a release offered, and files that its program wrote. record.py adds a release.
 function(napkin_add_compatibility_test name script case)
   add_test(NAME Compatibility.${name}
-    COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN} ${PROJECT_SOURCE_DIR} ${case})
+    COMMAND ${NAPKIN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN} ${PROJECT_SOURCE_DIR} ${case})
   set_tests_properties(Compatibility.${name} PROPERTIES TIMEOUT 300)
 endfunction()
 
@@ -18,10 +18,6 @@ if(TARGET napkin)
   napkin_add_compatibility_test(OldInputsOpen documents.py Inputs $<TARGET_FILE:napkin>)
   napkin_add_compatibility_test(OldOptionsOfTrustWork releases.py Trust $<TARGET_FILE:napkin>)
   napkin_set_tier(gate Compatibility.DocumentsKeepTheirMeaning Compatibility.OldOptionsOfTrustWork)
-  find_program(NAPKIN_NODE node)
-  if(NAPKIN_NODE)
-    add_test(NAME Compatibility.PageOpensOldWorkAndLinks
-      COMMAND ${NAPKIN_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/page.mjs ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/node)
-    set_tests_properties(Compatibility.PageOpensOldWorkAndLinks PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 60)
-  endif()
+  napkin_add_test_with(node Compatibility.PageOpensOldWorkAndLinks
+    node ${CMAKE_CURRENT_SOURCE_DIR}/page.mjs ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/node)
 endif()

@@ -80,7 +80,7 @@ function canRun() {
 }
 
 if (!canRun()) {
-  console.log(`expected Node.js 20.12 or newer, and esbuild in ${packages}`);
+  console.log(`skipped for lack of Node.js 20.12 or newer, with esbuild in ${packages}`);
   process.exit(77);
 }
 const page = await loadPage();

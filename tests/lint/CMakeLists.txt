@@ -6,8 +6,10 @@ target_link_libraries(lint_tests PRIVATE napkin_test_support)
 napkin_optimise_test(lint_tests 1)
 gtest_discover_tests(lint_tests DISCOVERY_MODE PRE_TEST PROPERTIES TIMEOUT 300)
 
-add_test(NAME Linters.FailOnAPlantedFault COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/linters.sh ${PROJECT_SOURCE_DIR})
+napkin_add_test_with(clang-tidy-22 Linters.FailOnAPlantedFault
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/linters.sh ${PROJECT_SOURCE_DIR})
 napkin_set_tier(gate Linters.FailOnAPlantedFault)
-add_test(NAME Sources.ThatNeedTheirNeighboursAreFound COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/alone.sh ${PROJECT_SOURCE_DIR})
-add_test(NAME Checks.RunSomewhere COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/checks_run.py
+napkin_add_test_with(clang++-19 Sources.ThatNeedTheirNeighboursAreFound
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/alone.sh ${PROJECT_SOURCE_DIR})
+add_test(NAME Checks.RunSomewhere COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/checks_run.py
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/tests/programs.txt)

@@ -8,7 +8,7 @@ mkdir -p build/alone scripts sim
 cp "$tree/scripts/alone.py" scripts
 echo '[]' >build/alone/compile_commands.json
 commit() { git add sim && git -c user.name=test -c user.email=test@example.com commit -qm "$1"; }
-alone() { /usr/bin/python3 scripts/alone.py "$@" >out 2>&1; }
+alone() { "$python" scripts/alone.py "$@" >out 2>&1; }
 
 echo 'inline int one() { return 1; }' >sim/one.h
 echo '#include "sim/one.h"' >sim/two.h

@@ -5,13 +5,13 @@ tree=$1
 source "$tree/tests/cli/lib.sh"
 cd "$scratch" || exit 1
 mkdir -p browser build scripts/cmake sim tests "$tree/build/node"
-cp "$tree"/scripts/{lint,lint.py,lib.sh,packages.txt} scripts
+cp "$tree"/scripts/{lint,lint.py,lib.sh,tools.sh,needs.txt,packages.txt} scripts
 cp "$tree/scripts/cmake/node_packages.cmake" scripts/cmake
 cp "$tree"/browser/{eslint.config.mjs,package.json,package-lock.json,tsconfig.json} browser
 cp "$tree"/{.clang-tidy,.gitignore} .
 ln -s "$tree/build/node" build/node
 echo 'int BadName = 0;' >sim/old.cpp
-printf '%s\n' sim/old.cpp scripts/lint scripts/lint.py scripts/lib.sh browser/eslint.config.mjs >scripts/lint_exempt.txt
+printf '%s\n' sim/old.cpp scripts/lint scripts/lint.py scripts/{lib,tools}.sh browser/eslint.config.mjs >scripts/lint_exempt.txt
 git init -q . && git add . && git -c user.name=test -c user.email=test@example.com commit -qm 'Add old files'
 
 scripts/lint >out 2>&1 || fail "an exempt file is checked: $(cat out)"
@@ -41,5 +41,24 @@ rm sim/new.cpp
 git checkout -q scripts/lint_exempt.txt
 
 git mv sim/old.cpp sim/moved.cpp
-sed -i 's|^sim/old.cpp|sim/moved.cpp sim/old.cpp|' scripts/lint_exempt.txt
+edit scripts/lint_exempt.txt 's|^sim/old.cpp|sim/moved.cpp sim/old.cpp|'
 scripts/lint >out 2>&1 || fail "a moved file is not exempt: $(cat out)"
+
+# --changed reads a changed file and the users of a changed header, also through another header, and nothing else.
+commit() { git add . && git -c user.name=test -c user.email=test@example.com commit -qm "$1"; }
+changed() { NAPKIN_SINCE=HEAD scripts/lint --changed >out 2>&1; }
+echo '#pragma once' >sim/inner.h
+printf '#pragma once\n#include "sim/inner.h"\n' >sim/outer.h
+printf '#include "sim/outer.h"\nint BadName = 0;\n' >sim/user.cpp
+commit 'Add a fault'
+changed || fail "an unchanged file is checked: $(cat out)"
+echo '// Changed.' >>sim/inner.h
+changed && fail "the user of a changed header is not checked"
+grep -q 'sim/user.cpp.*readability-identifier-naming' out || fail "the user is not named: $(cat out)"
+commit 'Change a header'
+echo '# Changed.' >>.clang-tidy
+changed && fail "a change of the rules does not check all files"
+git checkout -q .clang-tidy
+# All commits are of today, as in a clone without history.
+NAPKIN_SINCE='' scripts/lint --changed >out 2>&1 && fail "without an earlier commit, nothing is checked"
+grep -q 'sim/user.cpp' out || fail "the fault is not named: $(cat out)"

@@ -1,6 +1,5 @@
 """Builds a test program with all changes of some source files. The sources stay as they are."""
 import concurrent.futures
-import fcntl
 import hashlib
 import json
 import os
@@ -26,9 +25,8 @@ class Build:
         self.work = root / "build/mutants"
         self.program = self.work / program
         self.changes = {}  # by file
-        with open(root / "build/.lock", "w") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)
-            subprocess.run(["ninja", "-C", self.ninja, program], check=True, stdout=sys.stderr)
+        subprocess.run(["bash", "-euo", "pipefail", "-c", '. scripts/lib.sh; lock_build; build alone "$0"; unlock_build',
+                        program], cwd=root, check=True)
         *self.compile_lines, self.link_line = self.query("commands", f"tests/{program}").strip().split("\n")
 
     def query(self, *arguments):

@@ -93,7 +93,3 @@ done
 for command in run check validate explain list help schema init completion; do
   grep -q "napkin $command" napkin.1 || fail "the manual page lacks $command"
 done
-if command -v man >/dev/null; then
-  MANWIDTH=80 LC_ALL=C.UTF-8 man --warnings -E UTF-8 -l -Tutf8 -Z napkin.1 >/dev/null 2>warnings
-  [ ! -s warnings ] || fail "the manual page is faulty: $(cat warnings)"
-fi

@@ -78,7 +78,7 @@ ends 2 validate web.yaml --set 'web.holds={near: {kind: cache, behind: {call: we
 # --max-wall bounds the command. Without it, the limit of processor time ends these commands.
 within_limit() { (ulimit -t 10 && ends "$@") || exit 1; }
 long=(--set run.duration=1y --max-wall 300ms)
-{ echo 'case,load' && seq -f 'row,%g/s' 100 199; } >rows.csv
+{ echo 'case,load' && printf 'row,%d/s\n' {100..199}; } >rows.csv
 within_limit 4 check web.yaml web.yaml --set cases=rows.csv "${long[@]}" --junit junit.xml
 [ "$(grep -c '<error type="run"' junit.xml)" = 101 ] || fail "the report lacks rows: $(head junit.xml)"
 within_limit 4 sweep web.yaml --vary run.seed=1..900000 --max-wall 300ms
@@ -105,7 +105,7 @@ ends 0 sweep web.yaml --vary run.duration=1s,10min --set load=500/s --resume --o
 stops() {
   local signal=$1 wanted=$2 status=0
   shift 2
-  timeout --foreground --preserve-status -k 20 -s "$signal" 0.4 "$napkin" "$@" >out 2>err || status=$?
+  signal_after 0.4 "$signal" "$napkin" "$@" >out 2>err || status=$?
   [ "$status" = "$wanted" ] || fail "napkin $* after SIG$signal: status $status: $(cat err)"
 }
 mkfifo unread

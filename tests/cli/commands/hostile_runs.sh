@@ -66,8 +66,8 @@ grep -q 'File too large' err || fail "no reason: $(cat err)"
   fail "the digest of the scenario is missing"
 
 # The address space is too small for the stacks of all threads.
-(ulimit -v 400000 && exec timeout 20 "$napkin" run good.yaml -j 64 --set run.replications=64 --out many) >out 2>err
-[ $? -ne 124 ] || fail "napkin hangs if it cannot start a thread"
+(ulimit -v 400000 && signal_after 20 KILL "$napkin" run good.yaml -j 64 --set run.replications=64 --out many) >out 2>err
+[ $? -ne 137 ] || fail "napkin hangs if it cannot start a thread"
 
 set -o pipefail
 "$napkin" help clients 2>err | head -1 >/dev/null || fail "a closed pipe is an error: $(cat err)"

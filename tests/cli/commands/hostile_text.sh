@@ -26,7 +26,8 @@ cp refused.yaml $'r\e[31mefused.yaml'
 
 # harmless FILE WORDS: no control character but line ends, nothing that turns the direction of writing.
 harmless() {
-  ! sed 's/\r$//' "$1" | LC_ALL=C grep -aPn '[\x00-\x09\x0b-\x1f\x7f]|\xc2[\x80-\x9f]|\xe2\x80[\xaa-\xae]|\xe2\x81[\xa6-\xa9]' ||
+  "$python" -S -c 'import re, sys; sys.exit(re.search(sys.argv[1].encode(), sys.stdin.buffer.read()))' \
+    '[\x00-\x09\x0b\x0c\x0e-\x1f\x7f]|\r(?!\n|\Z)|\xc2[\x80-\x9f]|\xe2\x80[\xaa-\xae]|\xe2\x81[\xa6-\xa9]' <"$1" ||
     fail "$2 lets a control character through"
 }
 

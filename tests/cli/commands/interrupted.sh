@@ -15,7 +15,11 @@ SCENARIO
 # Processor time of a process so far, in hundredths of a second; nothing when it has ended.
 used() {
   local fields
-  read -r -a fields 2>/dev/null <"/proc/$1/stat" && printf '%s' $((fields[13] + fields[14]))
+  if [ -d /proc/self ]; then
+    read -r -a fields 2>/dev/null <"/proc/$1/stat" && printf '%s' $((fields[13] + fields[14]))
+  else
+    ps -o time= -p "$1" | awk -F: '{ printf "%d", 100 * ($NF + 60 * $(NF - 1)) }'
+  fi
 }
 
 # Of a background job a non-interactive shell ignores SIGINT; napkin takes it over all the same.

@@ -22,7 +22,7 @@ writes_through() {
   shift
   rm -rf pipe received link second folder
   mkfifo pipe
-  timeout 60 cat pipe >received &
+  signal_after 60 KILL cat pipe >received &
   "$napkin" "$@" pipe >out 2>err || fail "napkin $* pipe: $(cat err)"
   wait
   [ -p pipe ] || fail "napkin $* replaced a pipe"

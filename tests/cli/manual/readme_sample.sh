@@ -4,5 +4,5 @@ napkin=$1 source=$2
 cd "$source" || fail "there is no folder"
 
 NAPKIN=$napkin scripts/renew --check sample || fail "README.md shows another output"
-lines=$(sed -n '/<!-- figures: sample -->/,/<!-- end -->/p' README.md | sed 1,2d | head -n -2 | wc -l)
+lines=$(sed -n '/<!-- figures: sample -->/,/<!-- end -->/p' README.md | sed 1,2d | sed '$d' | sed '$d' | wc -l)
 [ "$lines" -le 24 ] || fail "a healthy run prints $lines lines"

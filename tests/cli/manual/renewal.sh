@@ -16,17 +16,17 @@ example=tree/scenarios/help/questions.yaml page=tree/scenarios/help/page.md
 recipe=tree/docs/recipes/bulkhead.md
 parts=(shows sample manual schema drills transcripts "$example" "$page" "$recipe")
 printf '    $ napkin check questions.yaml\n\nThe servers suffice.\n' >$page
-show() { sed -i "s/shows: .*/shows: {$1}/" $example; }
+show() { edit $example "s/shows: .*/shows: {$1}/"; }
 show 'utilisation(web): 85%'  # also the limit of the objective
 renews 0 "${parts[@]}"
 diff <(grep -v shows: $example) <(grep -v shows: "$source/${example#tree/}") || fail "more than a value has changed"
 cp -r tree current
 
 show 'utilisation(web): 85%'
-sed -i 's/fingerprint [0-9a-f]*,/fingerprint 0,/; s/^- [0-9]* of/- 99 of/' tree/README.md
-sed -i '/^### gdnsd/,/^### HAProxy/{/^### HAProxy/!d}' tree/scenarios/TRUST.md
-sed -i '1a\    an old line' $page
-sed -i '/^MET/d' $recipe
+edit tree/README.md 's/fingerprint [0-9a-f]*,/fingerprint 0,/; s/^- [0-9]* of/- 99 of/'
+edit tree/scenarios/TRUST.md '/^### gdnsd/,/^### HAProxy/{/^### HAProxy/!d;}'
+edit $page $'1a\\\n\\    an old line'
+edit $recipe '/^MET/d'
 echo >>tree/scenarios/napkin.schema.json
 cp -r tree damaged
 renews 1 --check "${parts[@]}"
@@ -39,8 +39,8 @@ diff -r current tree || fail "the records are not restored"
 
 # An error does not become a record.
 show 'utilisation(nothing): 85%'
-sed -i 's/check questions/check missing/' $page
-sed -i 's/# status 1/# status 0/' $recipe
+edit $page 's/check questions/check missing/'
+edit $recipe 's/# status 1/# status 0/'
 cp -r tree broken
 renews 2 $recipe
 says "ended with status 1"

@@ -16,7 +16,7 @@ for step in "${steps[@]}"; do
   "$napkin" check "$step" --quiet --out "${step%.yaml}" >out 2>&1 || fail "$step does not meet what it expects: $(cat out)"
   cat out
 done
-last=${steps[-1]}
+last=${steps[${#steps[@]} - 1]}
 for word in 'kind: queue' workers 'kind: cache' 'replicas: 2' 'kind: balancer' timeline expect; do
   grep -q "$word" "$last" || fail "the last step has no $word"
 done

@@ -3,7 +3,7 @@ napkin=$1
 . "${0%/*}/planning_lib.sh"
 
 ends 0 plan queue.yaml --max load --json --effort 500000
-/usr/bin/python3 - <<'PYTHON' || fail "the answer is far from theory: $(cat out)"
+"$python" - <<'PYTHON' || fail "the answer is far from theory: $(cat out)"
 import json
 answer = json.load(open("out"))
 assert 145 < answer["load"] < 175, answer["load"]

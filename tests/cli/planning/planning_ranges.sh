@@ -8,7 +8,7 @@ napkin=$1
 sed -e 's/exponential: 5ms/exponential: 3ms to 7ms/' -e 's/calls: web.page/calls: web.page, bytes: 1kB to 2kB/' \
   queue.yaml >range.yaml
 ends 0 plan range.yaml --max load --for load=90/s --effort 500000 --json
-/usr/bin/python3 - <<'PYTHON' || fail "the range is far from theory: $(cat out)"
+"$python" - <<'PYTHON' || fail "the range is far from theory: $(cat out)"
 import json
 uncertain = json.load(open("out"))["uncertain"]
 assert 95 < uncertain["lowest"] < 112 and 260 < uncertain["highest"] < 310, uncertain

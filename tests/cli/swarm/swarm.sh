@@ -23,7 +23,7 @@ ends 1 check "$found" --quiet && says 'MISSED' && says 'lost(db) == 0'
 [ "$(grep -c '^  - .*at: ' "$found")" -le 2 ] || fail "the scenario is not small: $(cat "$found")"
 
 # Without that objective, the same faults break nothing. The number of threads changes nothing.
-sed -i '/^expect/d' shop.yaml
+edit shop.yaml '/^expect/d'
 ends 0 swarm shop.yaml --seeds 50 --quiet -j 1 && says 'with 50 seeds' && says 'power failure'
 cp out one
 ends 0 swarm shop.yaml --seeds 50 --quiet -j 4 && cmp one out || fail "the number of threads changes the output"
@@ -37,7 +37,7 @@ ends 2 swarm missing.yaml
 ends 4 swarm shop.yaml --seeds 100000 --max-wall 100ms --quiet
 
 # The swarm raises no alarm for an objective that is also missed in the run without random faults.
-sed -i -e '/^timeline/d' -e 's/replicas: 3, replication: async/rows: 100, backup: {every: 1s}/' shop.yaml
+edit shop.yaml '/^timeline/d; s/replicas: 3, replication: async/rows: 100, backup: {every: 1s}/'
 ends 0 swarm shop.yaml --seeds 10 --set 'timeline=[{at: 2500ms, do: db.restore}]' && says 'Missed even without faults'
 # Too many calls of these histories overlap, so their only seed proves nothing.
 for example in registry counters; do

@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 """Edition 1 of each question passes its good designs, and fails the wrong ones in the right round and for their flaw.
 
-    judged_designs.py NAPKIN SOURCE quick|all|seeds [QUESTION...]
+    judged_designs.py NAPKIN SOURCE all|seeds [QUESTION...]
 
 tests/cli/teaching/designs/QUESTION.yaml has changes of the reference design, each below a line such as
 "--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE". With "ROUND or ROUND", chance decides whether
 the first one already shows the flaw.
 
-quick: the reference designs in their checks of the answers, and four wrong designs in the rounds that they lose.
 all:   each design in all rounds. A wrong design passes the rounds before the one that it loses.
 seeds: two further seeds give the same verdicts.
 """
@@ -19,7 +18,6 @@ import sys
 import tempfile
 
 napkin, source, mode = sys.argv[1], pathlib.Path(sys.argv[2]), sys.argv[3]
-is_quick = mode == "quick"
 REQUIRED = ["stores nothing", "one server", "loses acknowledged writes", "too expensive"]
 failures = []
 
@@ -58,10 +56,9 @@ def check_question(question):
     for head, change in designs.items():
         (folder / "design.yaml").write_text("extends: reference.yaml\n" + change)
         name, round_name, pattern = re.fullmatch(r"(.*?): (?:passes|loses ([\w ]+): (.*))", head).groups("")
-        only = ["--round", round_name.split(" or ")[-1] or "answers"] if round_name or is_quick else []
-        if mode == "all" or (is_quick and (not change or (round_name and name.startswith(tuple(REQUIRED))))):
-            lost = judge("design.yaml", *(only if is_quick else []))
-            expect(f"{question}, {name}", lost, round_name, pattern)
+        only = ["--round", round_name.split(" or ")[-1]] if round_name else []
+        if mode == "all":
+            expect(f"{question}, {name}", judge("design.yaml"), round_name, pattern)
         for seed in ["2", "3"] if mode == "seeds" else []:
             expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name)
 

@@ -26,9 +26,9 @@ CSV
 grep -q 'CONFIRMED  slow, or so, load 400/s  mean(get) 2.5ms' "$scratch/out" || fail "a row has no name: $(cat "$scratch/out")"
 [ "$(grep -c 'capacity(load)' "$scratch/out")" = 2 ] || fail "no capacities: $(cat "$scratch/out")"
 
-sed -i 's/2.5ms/1.5ms/' "$scratch/shop.csv"
+edit "$scratch/shop.csv" 's/2.5ms/1.5ms/'
 "$napkin" check "$scratch/shop.yaml" >"$scratch/out" && fail "a wrong value was confirmed: $(cat "$scratch/out")"
-sed -i 's/1.5ms,$/1.5ms within 80%,/' "$scratch/shop.csv"
+edit "$scratch/shop.csv" 's/1.5ms,$/1.5ms within 80%,/'
 "$napkin" check "$scratch/shop.yaml" >"$scratch/out" || fail "a row has no tolerance of its own: $(cat "$scratch/out")"
 "$napkin" check "$scratch/shop.yaml" --rows 1 >"$scratch/out"
 grep -q 'in 1 scenario' "$scratch/out" || fail "not the first row alone: $(cat "$scratch/out")"

@@ -8,7 +8,7 @@ export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1
 on_two_ranks() {
   local wanted=$1 status=0
   shift
-  timeout 100 mpirun --oversubscribe -n 2 "$mpi" "$@" >out 2>err </dev/null || status=$?
+  signal_after 100 TERM mpirun --oversubscribe -n 2 "$mpi" "$@" >out 2>err </dev/null || status=$?
   [ $status -eq "$wanted" ] || fail "two ranks of $* end with $status, not $wanted: $(cat out err)"
 }
 
@@ -27,7 +27,7 @@ on_two_ranks 0 sweep small.yaml "${grid[@]}" --out ranks
 diff -r threads ranks || fail "ranks give other results than threads"
 
 # A lost worker ends the sweep, but only its own point is lost.
-timeout 100 mpirun --oversubscribe -n 2 "$mpi" sweep small.yaml "${grid[@]}" --out "$scratch/lost" >out 2>err </dev/null &
+signal_after 100 TERM mpirun --oversubscribe -n 2 "$mpi" sweep small.yaml "${grid[@]}" --out "$scratch/lost" >out 2>err </dev/null &
 run=$!
 until grep -qs '"point"' lost.journal || ! kill -0 $run 2>/dev/null; do sleep 0.01; done
 kill -KILL "$(pgrep -f "^$mpi sweep small.yaml .*--out $scratch/lost" | tail -n 1)" 2>/dev/null

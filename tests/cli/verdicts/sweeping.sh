@@ -33,14 +33,14 @@ ends 2 merge part1 other && says 'another sweep' err
 for delay in 0.05 0.15 0.25 0.35 0.45; do
   resume=--resume
   [ -e killed.journal ] || resume=--force
-  timeout -s KILL $delay "$napkin" sweep small.yaml "${grid[@]}" --out killed -q $resume >/dev/null 2>&1
+  signal_after $delay KILL "$napkin" sweep small.yaml "${grid[@]}" --out killed -q $resume >/dev/null 2>&1
 done
 ends 0 sweep small.yaml "${grid[@]}" --out killed -q --resume
 diff -r whole killed || fail "a resumed sweep differs"
 [ ! -e killed.journal ] || fail "the journal remains"
 
 # A half-written line of a killed sweep does not count; the journal of another sweep is refused.
-cp whole/sweep.jsonl again.journal && truncate -s -5 again.journal
+head -c $(($(wc -c <whole/sweep.jsonl) - 5)) whole/sweep.jsonl >again.journal
 ends 2 sweep small.yaml "${grid[@]}" --out again -q && says 'add --resume' err
 ends 2 sweep small.yaml --vary web.replicas=1..2 --out again -q --resume && says 'another sweep' err
 ends 0 sweep small.yaml "${grid[@]}" --out again -q --resume

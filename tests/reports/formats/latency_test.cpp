@@ -236,7 +236,7 @@ class OriginalLibrary : public testing::Test {
  protected:
   void SetUp() override {
     if (!std::filesystem::exists(kJar) || std::system("java -version > /dev/null 2>&1") != 0) {
-      GTEST_SKIP() << "needs the Debian packages libhdrhistogram-java and default-jre-headless";
+      GTEST_SKIP() << "\nskipped for lack of Java with " << kJar;
     }
     std::string pattern = testing::TempDir() + "napkin-hdr-XXXXXX";
     folder_ = ::mkdtemp(pattern.data());

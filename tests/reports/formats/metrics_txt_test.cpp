@@ -118,14 +118,18 @@ TEST(MetricsText, CarriesAnyText) {
 }
 
 TEST(MetricsText, IsReadByPrometheus) {
+  // .ci/run unpacks promtool to build/tools.
+  const std::string path = "PATH=\"$PATH\":'" + (source_folder() / "build/tools").string() + "'; ";
+  if (std::system((path + "test -x \"$(command -v promtool)\"").c_str()) != 0) {
+    GTEST_SKIP() << "\nskipped for lack of promtool";
+  }
   std::string pattern = testing::TempDir() + "napkin-metrics-XXXXXX";
   const std::filesystem::path folder = ::mkdtemp(pattern.data());
   std::ofstream(folder / "metrics.txt") << metrics(example_result());
-  const std::string command = "PATH=\"$PATH\":'" + (source_folder() / "build/tools").string() +
-                              "' promtool tsdb create-blocks-from openmetrics " +
+  const std::string command = path + "promtool tsdb create-blocks-from openmetrics " +
                               (folder / "metrics.txt").string() + " " + (folder / "data").string() +
                               " > " + (folder / "log").string() + " 2>&1";
-  EXPECT_EQ(std::system(command.c_str()), 0) << "scripts/test unpacks promtool to build/tools";
+  EXPECT_EQ(std::system(command.c_str()), 0) << command;
   EXPECT_TRUE(std::filesystem::exists(folder / "data"));
   std::filesystem::remove_all(folder);
 }

@@ -1,0 +1,12 @@
+# Writes the needs of scripts/needs.txt that CMake does not find to missing.txt. `groups` names the groups to look for.
+cmake_minimum_required(VERSION 3.25)
+project(napkin_probe LANGUAGES CXX)
+list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/../cmake")
+set(NAPKIN_PROGRAM ON)
+set(NAPKIN_PROBE ON)
+include(NapkinDependencies)
+if(groups MATCHES test)
+  include(NapkinTestDependencies)
+endif()
+list(JOIN napkin_missing " " missing)
+file(WRITE "${CMAKE_BINARY_DIR}/missing.txt" "${missing}\n")

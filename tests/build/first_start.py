@@ -1,0 +1,184 @@
+"""first_start.py SOURCE: what scripts/run and scripts/test install and say on other systems.
+
+Each system is a folder of programs: a few POSIX tools, and stand-ins for compilers, CMake and package managers. So the
+test shows the decisions of the scripts, and not that napkin compiles there. NAPKIN_BASH names another bash to try.
+"""
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+SOURCE = Path(sys.argv[1])
+POSIX_TOOLS = "awk cat cmp cp dirname env getconf grep ln mkdir readlink rm sed sleep sort touch".split()
+NEEDS = [line.split() for line in (SOURCE / "scripts/needs.txt").read_text().splitlines() if line and line[0] != "#"]
+LIBRARIES = [row[1] for row in NEEDS if row[0] == "build"]
+ALL = [row[1] for row in NEEDS]
+APT = ["apt-get", "dpkg-query"]
+TOOLS = ["cmake", "ctest", "ninja"]
+
+
+class Machine:
+    def __init__(self, folder, programs, found, variables):
+        self.folder, self.tree = folder, folder / "a tree"
+        (folder / "bin").mkdir()
+        shutil.copy(SOURCE / "tests/build/stand_in.sh", folder)
+        shutil.copytree(SOURCE / "scripts", self.tree / "scripts")
+        shutil.copy(SOURCE / "environment.yml", self.tree)
+        for tool in POSIX_TOOLS:
+            (folder / "bin" / tool).symlink_to(shutil.which(tool))
+        (folder / "bin/bash").symlink_to(shutil.which(os.environ.get("NAPKIN_BASH", "bash")))
+        for program in ["id", "uname", *programs]:
+            (folder / "bin" / program).symlink_to(folder / "stand_in.sh")
+        (folder / "found").write_text("".join(f"{name}\n" for name in found))
+        (folder / "packages").touch()
+        self.variables = {"PATH": folder / "bin", "MACHINE": folder, "NEEDS": SOURCE / "scripts/needs.txt",
+                          "PYTHON": sys.executable, "USER_ID": "1000", "SYSTEM": "Linux"} | variables
+
+    def start(self, script, *arguments, **variables):
+        return subprocess.Popen([self.tree / script, *arguments], env=self.variables | variables, cwd=self.folder,
+                                stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+    def ends(self, status, script, *arguments, **variables):
+        """Keeps the output, the messages and the calls of stand-ins."""
+        (self.folder / "calls").write_text("")
+        process = self.start(script, *arguments, **variables)
+        self.output, self.messages = process.communicate(timeout=60)
+        self.calls = (self.folder / "calls").read_text()
+        assert process.returncode == status, f"status {process.returncode}\n{self.output}{self.messages}{self.calls}"
+        assert not re.search("command not found|unexpected call|unbound variable", self.messages), self.messages
+        return self
+
+    def runs(self, **variables):
+        self.ends(0, "scripts/run", "shop.yaml", **variables)
+        assert self.output == "napkin run shop.yaml\n", self.output
+        return self
+
+    def installed(self):
+        return {word for word in (self.folder / "packages").read_text().split() if re.fullmatch(r"\w[\w.+-]*", word)
+                } - {"install"}
+
+
+class Systems(unittest.TestCase):
+    def machine(self, programs, found=(), **variables):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        return Machine(Path(folder).resolve(), programs, found, variables)
+
+    def test_mac_with_the_libraries_builds_and_tests(self):
+        mac = self.machine(["clang++", "brew", *TOOLS], ALL, SYSTEM="Darwin").runs()
+        self.assertEqual(mac.messages, "")
+        self.assertIn("ctest", mac.ends(0, "scripts/test").calls)
+        self.assertIn("^gate$ -R Queue", mac.ends(0, "scripts/test", "--gate", "-R", "Queue").calls)
+        self.assertIn("scripts/test -R Histogram", mac.ends(0, "scripts/test", "--help").output)
+
+    def test_bare_mac_gets_the_command_of_homebrew(self):
+        mac = self.machine(["clang++"], SYSTEM="Darwin").ends(2, "scripts/run")
+        self.assertRegex(mac.messages, r"untested:\n  brew install cmake ninja boost .*yaml-cpp .* node\n")
+        self.assertIn("brew has no package for rapidcheck", mac.ends(2, "scripts/test").messages)
+
+    def test_debian_without_root_takes_the_compiler_in_cxx(self):
+        debian = self.machine([*APT, "sudo", "g++-13", "clang++-14", *TOOLS], LIBRARIES, CXX="g++-13").runs()
+        self.assertIn("-DCMAKE_CXX_COMPILER=g++-13", debian.calls)
+        self.assertNotRegex(debian.calls, "apt-get|sudo")
+
+    def test_make_serves_instead_of_ninja(self):
+        machine = self.machine(["clang++", "cmake", "make"], LIBRARIES).runs()
+        self.assertIn("-G Unix Makefiles", machine.calls)
+        self.assertNotIn("cmake --preset", machine.runs().calls)
+
+    def test_debian_without_root_uses_conda(self):
+        for conda in ("micromamba", "mamba", "conda"):
+            debian = self.machine([*APT, "sudo", "g++", conda]).runs()
+            self.assertRegex(debian.messages, f"from conda-forge in build/environment, with {conda}.*Node.js")
+            self.assertIn(f"-DCMAKE_CXX_COMPILER={debian.tree}/build/environment/bin/clang++", debian.calls)
+            self.assertNotIn("apt-get", debian.calls)
+            self.assertEqual(debian.runs().messages, "")
+            self.assertNotIn(conda, debian.ends(0, "scripts/test").calls)
+
+    def test_failed_installation_with_conda_is_tried_again(self):
+        machine = self.machine(["conda"])
+        self.assertIn("Not found: compiler, CMake", machine.ends(2, "scripts/run", IS_OFFLINE="yes").messages)
+        machine.runs()
+
+    def test_debian_without_root_and_conda_gets_the_command_of_apt(self):
+        debian = self.machine([*APT, "sudo", "g++-13", "node", "npm", *TOOLS], set(LIBRARIES) - {"fmt"})
+        self.assertIn("apt-get install --no-install-recommends libfmt-dev\n", debian.ends(2, "scripts/run").messages)
+        self.assertEqual(debian.installed(), set())
+
+    def test_fedora_with_the_libraries_hears_nothing_of_packages(self):
+        self.assertEqual(self.machine(["dnf", "g++-15", *TOOLS], LIBRARIES).runs().messages, "")
+
+    def test_fedora_gets_the_command_of_dnf_for_what_it_lacks(self):
+        fedora = self.machine(["dnf", "g++-15", "node", "npm", *TOOLS], set(ALL) - {"rapidcheck"})
+        self.assertIn("untested:\n  sudo dnf install rapidcheck-devel\n", fedora.ends(2, "scripts/test").messages)
+        fedora.runs()
+
+    def test_ubuntu_installs_with_sudo_and_says_so(self):
+        ubuntu = self.machine([*APT, "sudo", "g++"], MAY_SUDO="yes").runs()
+        self.assertRegex(ubuntu.messages, "Installing Debian packages: .*clang-19 .*libyaml-cpp-dev .*nodejs npm\n")
+        self.assertIn("-DCMAKE_CXX_COMPILER=clang++-19", ubuntu.calls)
+        for_program = ubuntu.installed()
+        ubuntu.ends(0, "scripts/test")
+        self.assertEqual(ubuntu.installed() - for_program,
+                         {"libgtest-dev", "libgmock-dev", "librapidcheck-dev", "python3", "python3-yaml", "git"})
+
+    def test_apt_without_clang_19_still_provides_the_libraries(self):
+        machine = self.machine([*APT, "g++-13", *TOOLS], set(LIBRARIES) - {"CLI11"}, USER_ID="0",
+                               UNKNOWN_PACKAGES="clang-19").runs()
+        self.assertEqual(machine.installed(), {"libcli11-dev"})
+
+    def test_conda_follows_if_the_cmake_of_apt_is_too_old(self):
+        machine = self.machine([*APT, "conda"], USER_ID="0", CMAKE_VERSION="3.22.1").ends(2, "scripts/run")
+        self.assertRegex(machine.messages, "(?s)Still not found: CMake.*Installing environment.yml")
+
+    def test_user_chooses_the_way(self):
+        machine = self.machine([*APT, "conda"], USER_ID="0")
+        self.assertIn("found 'pip'", machine.ends(2, "scripts/run", NAPKIN_INSTALL="pip").messages)
+        self.assertNotRegex(machine.ends(2, "scripts/run", NAPKIN_INSTALL="none").calls, "apt-get|conda")
+        self.assertNotIn("apt-get", machine.runs(NAPKIN_INSTALL="conda").calls)
+
+    def test_missing_optional_tool_is_listed_and_fails_only_the_gate(self):
+        log = "7/9 Test: Metrics.Read\nskipped for lack of promtool"
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=log)
+        self.assertIn("Metrics.Read needs promtool", machine.ends(0, "scripts/test").output)
+        machine.ends(1, "scripts/test", NAPKIN_ALL_TOOLS="1")
+        machine.ends(0, "scripts/test", NAPKIN_ALL_TOOLS="1", TEST_LOG="")
+        machine.ends(8, "scripts/test", TEST_STATUS="8")
+
+    def test_plain_test_command_has_the_tests_of_the_library_again(self):
+        machine = self.machine(["clang++", *TOOLS], ALL)
+        self.assertIn("-DNAPKIN_LIBRARY_TESTS=OFF", machine.ends(0, "scripts/test", NAPKIN_LIBRARY_TESTS="OFF").calls)
+        self.assertIn("-DNAPKIN_LIBRARY_TESTS=ON", machine.ends(0, "scripts/test").calls)
+
+    def test_link_to_the_script_works(self):
+        machine = self.machine(["clang++", *TOOLS], LIBRARIES)
+        (machine.folder / "bin/napkin").symlink_to("../a tree/scripts/run")
+        self.assertEqual(machine.ends(0, "../bin/napkin", "list").output, "napkin list\n")
+
+    def test_second_build_waits_for_the_first_but_not_for_a_dead_one(self):
+        machine = self.machine(["clang++", *TOOLS], LIBRARIES).runs()
+        lock = machine.tree / "build/.builder"
+        first = machine.start("scripts/run", BUILD_SECONDS="2")
+        while not lock.exists() and first.poll() is None:
+            time.sleep(0.01)
+        self.assertIn(f"Waiting for process {first.pid}", machine.runs().messages)
+        self.assertEqual(re.findall("(?m)^(ninja|built)", machine.calls)[-3:], ["built", "ninja", "built"])
+        first.communicate()
+        lock.write_text(f"{first.pid}\n")
+        self.assertEqual(machine.runs().messages, "")
+
+    def test_scripts_have_nothing_that_bash_3_or_the_tools_of_bsd_lack(self):
+        newer = re.compile(r"\b(mapfile|readarray|coproc|flock|realpath|truncate|tac|declare -[Agn]|local -[An]|wait -n"
+                           r"|readlink -f|sed -[iuzr]|grep -\w*P|head -n -\d|stat -c|date -d|timeout [-\d$])"
+                           r"|&>>| \|& |;;&|\$\{\w+(,,|\^\^|@Q)|\[-\d+\]\}")
+        files = [SOURCE / "scripts" / name for name in ("run", "test", "renew", "lib.sh", "tools.sh")]
+        files += [SOURCE / "tests/with_tool.sh", *SOURCE.glob("tests/cli/**/*.sh"), *SOURCE.glob("tests/lint/*.sh")]
+        self.assertEqual([f"{file.name}: {line}" for file in files for line in file.read_text().splitlines()
+                          if newer.search(re.sub(r"(^| )# .*", "", line))], [])
+
+
+unittest.main(argv=sys.argv[:1])

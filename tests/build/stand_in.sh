@@ -1,0 +1,85 @@
+#!/bin/sh
+# Stands in for the programs of another system; see first_start.py. The name of the link says which program it is.
+# $MACHINE has the state: `bin` with the programs, `found` with the libraries that CMake finds, and `calls`, a log.
+name=${0##*/}
+echo "$name $*" >>"$MACHINE/calls"
+
+# after OPTION WORD...: prints the word after the option.
+after() {
+  option=$1
+  while [ $# -gt 1 ]; do
+    shift
+    [ "$1" != "$option" ] || echo "$2"
+  done
+}
+
+install_programs() {
+  folder=$1
+  shift
+  for program in "$@"; do ln -sf "$MACHINE/stand_in.sh" "$folder/$program"; done
+}
+
+probe() {
+  groups=$(printf '%s\n' "$@" | sed -n 's/^-Dgroups=//p')
+  awk -v groups=" $groups " 'FILENAME == ARGV[1] { found[$1]; next }
+    !/^#/ && NF && index(groups, " " $1 " ") && $2 !~ /^(compiler|CMake|Ninja)$/ && !($2 in found) { print $2 }' \
+    "$MACHINE/found" "$(after -S "$@")/../needs.txt" >"$(after -B "$@")/missing.txt"
+}
+
+configure() {
+  mkdir -p build/release
+  {
+    echo "CMAKE_HOME_DIRECTORY:INTERNAL=$(pwd -P)"
+    echo "CMAKE_GENERATOR:INTERNAL=$(after -G "$@")"
+    echo "NAPKIN_PYTHON:FILEPATH=$PYTHON"
+    printf '%s\n' "$@" | sed -n 's/^-D\([^=]*\)=/\1:STRING=/p'
+  } >build/release/CMakeCache.txt
+  if [ "$(after -G "$@")" = Ninja ]; then : >build/release/build.ninja; else : >build/release/Makefile; fi
+}
+
+install_with_apt() {
+  for package in "$@"; do
+    case " $UNKNOWN_PACKAGES " in *" $package "*) exit 100 ;; esac
+  done
+  for package in "$@"; do
+    echo "$package" >>"$MACHINE/packages"
+    awk -v package="$package" 'index("," $3 ",", "," package ",") { print $2 }' "$NEEDS" >>"$MACHINE/found"
+    case $package in
+      clang-19) install_programs "$MACHINE/bin" clang++-19 ;;
+      cmake) install_programs "$MACHINE/bin" cmake ctest ;;
+      ninja-build) install_programs "$MACHINE/bin" ninja ;;
+    esac
+  done
+}
+
+case "$name $1" in
+  'id -u') echo "$USER_ID" ;;
+  'uname -s') echo "$SYSTEM" ;;
+  'sudo -n') [ -n "$MAY_SUDO" ] ;;
+  'sudo --') [ -n "$MAY_SUDO" ] && shift && exec "$@" ;;
+  *++*' -dumpversion') case $name in *-[0-9]*) echo "${name##*-}.1.0" ;; g++) echo 12 ;; *) echo 17.0.0 ;; esac ;;
+  *++*' --version') echo "$name" ;;
+  'cmake --version') echo "cmake version ${CMAKE_VERSION:-3.25.1}" ;;
+  'cmake -S') probe "$@" ;;
+  'cmake --preset') configure "$@" ;;
+  'cmake --build' | 'ninja -C')
+    sleep "${BUILD_SECONDS:-0}"
+    install_programs "$2" napkin
+    echo built >>"$MACHINE/calls"
+    ;;
+  ctest*)
+    mkdir -p "$2/Testing/Temporary"
+    printf '%s\n' "$TEST_LOG" >"$2/Testing/Temporary/LastTest.log"
+    exit "${TEST_STATUS:-0}"
+    ;;
+  napkin*) echo "napkin $*" ;;
+  dpkg-query*) grep -qxF -e "$4" "$MACHINE/packages" && echo installed ;;
+  apt-get*) case " $* " in *' install '*) install_with_apt "$@" ;; esac ;;
+  *conda' env' | *mamba' env')
+    [ -z "$IS_OFFLINE" ] || exit 1
+    mkdir -p "$(after --prefix "$@")/bin"
+    install_programs "$(after --prefix "$@")/bin" clang++ cmake ctest ninja node npm
+    awk '{ print $2 }' "$NEEDS" >>"$MACHINE/found"
+    ;;
+  *) echo "unexpected call: $name $*" >&2 && exit 99 ;;
+esac
