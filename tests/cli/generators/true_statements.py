@@ -1,8 +1,9 @@
 """true_statements.py NAPKIN SYSTEMS [FIRST_SEED]: intervals and outages of drawn systems agree with other runs.
 
 Each system gets two more tiers, and busy web servers. With ten seeds, at least 88% of the 95% intervals must contain
-the value of the other nine. The outage of `plan --survive` must be that of a plain run with the same fault.
-An interval counts as withheld if its run says that it leaves out the decisions of an autoscaler.
+the value of the other nine, and the intervals of each system are also judged alone. No system is exempt: one with an
+autoscaler gets replications, and one whose intervals are withheld must have them in a run of four times the size.
+The outage of `plan --survive` must be that of a plain run with the same fault.
 """
 
 import collections
@@ -20,6 +21,23 @@ from drawn_systems import Declarations, Draw, write_valid
 SEEDS = 10
 MEASURES = ("mean", "p50", "p90")
 COVERAGE_MIN = 0.88
+# The other nine seeds have an error too, so a true 95% interval misses their mean in 6.3% of all cases, and their
+# median in 6.9%. For ten normal values, more than 4 misses of the mean have a chance of 0.03%, and more than 5 of the
+# median 0.04%. That is more than the binomial tail, because the ten comparisons share their values. The limit applies
+# to one measure at a time, because the measures of one run miss together.
+MISSES_MAX = {"mean": 4, "p50": 5, "p90": 5}
+# Means are nearly normal, and each interval rests on 32 periods. So the variance between the seeds, divided by the
+# variance that the intervals state, is F(9, 310), which exceeds 2 * 2 with a chance of 0.01%. Percentiles may jump.
+SCATTER_MAX = 2
+# A run that is long enough still withholds an interval if it seems to drift by chance, or barely misses a threshold.
+WITHHELD_MAX = {"objectives": 0, "reports": 2}  # of the ten intervals of a measure
+WITHHELD_SHARE_MAX = 0.05  # of all reported intervals
+LARGER_BY = 4
+LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
+UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
+# The decisions of an autoscaler last for a whole run, so only replications can show their effect.
+AUTOSCALED_REPLICATIONS = 10
+WARM_UP_SECONDS, MEASURED_SECONDS = 10, 60
 RETRY = "get.retry={retries: 100, base: 200ms, cap: 2s}"
 PLAIN_SECONDS = 250
 
@@ -40,7 +58,8 @@ class TieredDraw(Draw):
                          "next_server": self.chance(0.5), "check": {"every": self.one(["1s", "5s", "10s"])}}
         parts["get"] = {"kind": "clients", "key": parts["get"]["key"], "users": 20, "timeout": "3s",
                         "arrivals": {"poisson": "30/s"}, "calls": "edge.get"}
-        return system | {"timeline": [], "run": {"duration": "70s", "warm_up": "10s", "trace": False}}
+        run = {"duration": f"{WARM_UP_SECONDS + MEASURED_SECONDS}s", "warm_up": f"{WARM_UP_SECONDS}s", "trace": False}
+        return system | {"timeline": [], "run": run}
 
 
 def answer(command, file, *settings, options=()):
@@ -56,23 +75,61 @@ def is_healthy(result):
         one["requests"]["completed"] > 0 and not one["requests"]["failed"] for one in result["operations"])
 
 
-def count_intervals(file, counts):
+class Intervals:
+    """The estimates of one measure by one estimator, one for each seed."""
+
+    def __init__(self, estimator, measure, estimates):
+        self.estimator, self.measure, self.estimates = estimator, measure, estimates
+        self.given = [one for one in estimates if one.get("lowest") is not None and one.get("highest") is not None]
+        self.withheld = len(estimates) - len(self.given)
+        self.lacks_intervals = self.withheld > WITHHELD_MAX[estimator]
+        self.misses = sum(not own["lowest"] <= self.value_without(own) <= own["highest"] for own in self.given)
+
+    def value_without(self, own):
+        values = [one["value"] for one in self.estimates if one is not own and one["value"] is not None]
+        # Percentiles of constant times jump between a few values, so their mean may be none of them.
+        return statistics.mean(values) if self.measure == "mean" else statistics.median(values)
+
+    def flaws(self):
+        if self.misses > MISSES_MAX[self.measure]:
+            yield f"{self.misses} of {len(self.given)} intervals miss the value of the other seeds"
+        if self.measure == "mean" and not self.lacks_intervals:
+            stated = statistics.mean(((one["highest"] - one["lowest"]) / 2 / 1.96) ** 2 for one in self.given) ** 0.5
+            found = statistics.stdev(one["value"] for one in self.estimates)
+            if found > SCATTER_MAX * stated:
+                yield f"the seeds have a standard deviation of {found:.0f} ns, and the intervals state {stated:.0f} ns"
+
+
+def intervals_of(file, size):
     """Both estimators: that of objectives, and that of reported values."""
     objectives = "expect=" + json.dumps([f"{name}(get) < 1h" for name in MEASURES])
-    results = [answer("run", file, objectives, f"run.seed={seed}") for seed in range(1, SEEDS + 1)]
+    results = [answer("run", file, objectives, size, f"run.seed={seed}") for seed in range(1, SEEDS + 1)]
     reported = [next(one for one in result["operations"] if one["name"] == "get")["estimates"] for result in results]
-    for source, lists in (("objectives", [one["expectations"] for one in results]), ("reports", reported)):
-        for index in range(len(MEASURES)):
-            estimates = [one[index] for one in lists]
-            for own, result in zip(estimates, results, strict=True):
-                is_disclaimed = "other decisions of an autoscaler" in str(result["assumptions"])
-                if is_disclaimed or own.get("lowest") is None or own.get("highest") is None:
-                    counts[source, "withheld"] += 1
-                    continue
-                values = [one["value"] for one in estimates if one is not own and one["value"] is not None]
-                # Percentiles of constant times jump between a few values, so their mean may be none of them.
-                others = statistics.median(values) if index else statistics.mean(values)
-                counts[source, "inside" if own["lowest"] <= others <= own["highest"] else "outside"] += 1
+    return [Intervals(estimator, measure, [one[index] for one in lists])
+            for estimator, lists in (("objectives", [one["expectations"] for one in results]), ("reports", reported))
+            for index, measure in enumerate(MEASURES)]
+
+
+def interval_mistakes(file, system, counts):
+    is_autoscaled = any(part["kind"] == "controller" for part in system["components"].values())
+    mistakes = []
+    for times in (1, LARGER_BY):
+        size = (f"run.replications={AUTOSCALED_REPLICATIONS * times}" if is_autoscaled else
+                f"run.duration={WARM_UP_SECONDS + MEASURED_SECONDS * times}s")
+        series = intervals_of(file, size)
+        is_last = times == LARGER_BY or not any(one.lacks_intervals for one in series if one.estimator == "reports")
+        for one in series:
+            flaws = list(one.flaws())
+            counts[one.estimator, "inside"] += len(one.given) - one.misses
+            counts[one.estimator, "outside"] += one.misses
+            if is_last or one.estimator == "objectives":
+                counts[one.estimator, "withheld"] += one.withheld
+                flaws += [f"{one.withheld} of {SEEDS} intervals are withheld"] if one.lacks_intervals else []
+            mistakes += [f"{size}, {one.measure} of {one.estimator}: {flaw}" for flaw in flaws]
+        if is_last:
+            break
+        counts["systems", "with a larger run"] += 1
+    return mistakes
 
 
 def harm_in(faulty, calm, fault):
@@ -122,8 +179,7 @@ def outcome_of(seed):
             counts["systems", "discarded"] += 1
         else:
             raise AssertionError(f"seed {seed} gives no healthy system")
-        count_intervals(file, counts)
-        mistakes = []
+        mistakes = interval_mistakes(file, system, counts)
         for turn, settings in enumerate((["get.arrivals.poisson=10/s"], ["get.arrivals.poisson=10/s", RETRY],
                                          ["get.arrivals.poisson=1/s"])):
             web = ".".join([draw.web, *list(system["components"][draw.web].get("regions", []))[:1]])
@@ -133,14 +189,25 @@ def outcome_of(seed):
 
 
 declared = Declarations(str(pathlib.Path(sys.argv[1]).resolve()))
+systems = int(sys.argv[2])
 first_seed = int(sys.argv[3]) if len(sys.argv) > 3 else 1
 with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("NAPKIN_TEST_JOBS", "1"))) as pool:
-    outcomes = list(pool.map(outcome_of, range(first_seed, first_seed + int(sys.argv[2]))))
+    outcomes = list(pool.map(outcome_of, range(first_seed, first_seed + systems)))
 total = sum((counts for counts, _ in outcomes), collections.Counter())
 failures = [one for _, some in outcomes for one in some]
 print(*(f"{subject}, {outcome}: {count}" for (subject, outcome), count in sorted(total.items())), sep="\n")
 for estimator in ("objectives", "reports"):
     given = total[estimator, "inside"] + total[estimator, "outside"]
-    if total[estimator, "inside"] < COVERAGE_MIN * given or given < total[estimator, "withheld"]:
+    if total[estimator, "inside"] < COVERAGE_MIN * given:
         failures.append(f"too few intervals of {estimator} contain the value of the other seeds")
+# A single system may use its own allowance.
+if total["reports", "withheld"] > max(WITHHELD_SHARE_MAX * SEEDS * systems, WITHHELD_MAX["reports"]) * len(MEASURES):
+    failures.append("too many reported intervals are withheld")
+# The number is binomial, and may exceed its mean by three standard deviations.
+if total["systems", "with a larger run"] > LARGER_SHARE * systems + 3 * (
+        LARGER_SHARE * (1 - LARGER_SHARE) * systems) ** 0.5:
+    failures.append("too many systems have intervals only in a larger run")
+cases = sum(count for (subject, _), count in total.items() if subject == "outages")
+if total["outages", "fails without a fault"] > max(UNJUDGED_OUTAGES_MAX * cases, 3):  # the cases of one system
+    failures.append("too many outages are not judged, because the system fails without a fault")
 sys.exit("\n".join(failures) or 0)
