@@ -1,14 +1,25 @@
-# runs_as_promised.sh NAPKIN SOURCE SCENARIO [whole]: a shipped scenario runs, meets its objectives, and every audit holds. A
-# shortened run may leave something undecided, but a slice may not; with `whole` it keeps its size.
-napkin=$1 source=$2 scenario=$3
+# runs_as_promised.sh NAPKIN SOURCE SCENARIO [whole|brief]: a shipped scenario runs, meets its objectives, and every
+# audit holds. A shortened run may leave something undecided, but a slice may not. With `whole` the scenario runs
+# unchanged. With `brief` it keeps its size, has its faults in a shorter run, and must decide every objective.
+napkin=$1 source=$2 scenario=$3 form=${4-}
+# shellcheck source=tests/cli/lib.sh
 . "${0%/*}/../lib.sh"
 
-settings_of "$scenario"
-[ "${4-}" != whole ] || settings=()
-"$napkin" check "$source/scenarios/$scenario" --quiet --out "$scratch/out" "${settings[@]}" >"$scratch/verdicts"
+case $form in
+  '') settings_of "$scenario" ;;
+  whole) settings=() ;;
+  brief)
+    settings_of "brief:$scenario"
+    [ -n "${settings[*]-}" ] || fail "scripts/shortened_scenarios.txt has no line brief:$scenario"
+    ;;
+  *) fail "expected whole or brief, found $form" ;;
+esac
+"$napkin" check "$source/scenarios/$scenario" --quiet --out "$scratch/out" ${settings[@]+"${settings[@]}"} \
+  >"$scratch/verdicts"
 status=$?
 cat "$scratch/verdicts"
-[ $status -eq 0 ] || { [ $status -eq 3 ] && [[ ${settings[*]-} = *run.duration* ]]; } || fail "exit status $status"
+[ $status -eq 0 ] || { [ $status -eq 3 ] && [ -z "$form" ] && [[ ${settings[*]-} = *run.duration* ]]; } ||
+  fail "exit status $status"
 result=$(find "$scratch/out" -name result.json)
 ! grep -q '"ok": false' "$result" || fail "the audit does not hold"
 grep -q '"complete": true' "$result" || fail "the result is not complete"
