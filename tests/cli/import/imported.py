@@ -1,6 +1,7 @@
-"""imported.py NAPKIN SOURCE [--long]: from traces, facts and load tests to a capacity.
+"""imported.py NAPKIN SOURCE [--long | --search]: from traces, facts and load tests to a capacity.
 
-With --long, only the capacities of the two measured stacks are checked, with runs of full length.
+With an option, only the capacities of the two measured stacks are checked, with runs of full length. --long tries the
+two bounds of each tolerance. --search lets `plan` find the capacities, which takes several times as long.
 """
 
 import gzip
@@ -484,29 +485,81 @@ class Stacks(Case):
                 self.assertEqual("parallel" in self.read("x.yaml"), stack == "b")
 
 
-class Capacities(Case):
-    def plan(self, file):
-        return json.loads(self.napkin("plan", file, "--max", "load", "--json", "-q"))
+class Measured(Case):
+    """The real capacities, and how far those of the scenarios may be from them."""
+
+    LOOP, LOOP_LOWEST, LOOP_CALIBRATED_WITHIN = 360, 180, 0.25
+    POOL, POOL_WITHIN, POOL_CALIBRATED_WITHIN = 337, 0.15, 0.1
+
+    def trace(self, stack):
+        self.init(STACKS / f"{stack}.jsonl.gz", STACKS / f"{stack}.facts.yaml")
 
     def calibrated(self, stack, capacity):
         header, *rows = (STACKS / f"{stack}_ladder.csv").read_text().splitlines()
         self.write("m.csv", "\n".join([header] + [row for row in rows if int(row.split(",")[0]) <= 0.6 * capacity]))
         self.napkin("calibrate", "x.yaml", "--measured", "m.csv", status=(0, 3))
-        return self.plan("x.calibrated.yaml")["load"] / capacity
+        return "x.calibrated.yaml"
+
+
+class Bounds(Measured):
+    """A capacity lies between a load that is sustained and a load that is not. An inconclusive run is neither."""
+
+    def check(self, file, load, settings, status):
+        options = [word for one in (f"params.load={load:.2f}/s", *settings) for word in ("--set", one)]
+        self.napkin("check", file, "-q", "--out", "out", "--force", *options, status=(status,))
+        return json.loads(next(self.folder.glob("out/**/result.json")).read_text())
+
+    def sustains(self, file, load, *settings):
+        """Like `plan`, this accepts no resource that is more than 95% busy. Returns the result."""
+        result = self.check(file, load, settings, status=0)
+        resources = [one for part in result["components"] for host in part["instances"] for one in host["resources"]]
+        self.assertLessEqual(max(one["utilisation"] for one in resources), 0.95)
+        return result
+
+    def misses(self, file, load, *settings):
+        self.check(file, load, settings, status=1)
+
+    def has_capacity(self, file, capacity, within):
+        """Returns the result at the lower bound."""
+        self.misses(file, capacity * (1 + within))
+        return self.sustains(file, capacity * (1 - within))
 
     def test_an_event_loop_gets_a_range(self):
-        self.init(STACKS / "a.jsonl.gz", STACKS / "a.facts.yaml")
-        uncertain = self.plan("x.yaml")["uncertain"]
-        self.assertTrue(180 <= uncertain["lowest"] <= 360 <= uncertain["highest"], uncertain)
-        self.assertAlmostEqual(self.calibrated("a", 360), 1, delta=0.25)
+        self.trace("a")
+        ends = re.fullmatch(r".*\((\S+) to (\S+)\)", self.value("params.cpu_saving")).groups()
+        slow, fast = (f"params.cpu_saving={end}" for end in ends)
+        self.sustains("x.yaml", self.LOOP_LOWEST, slow)
+        self.misses("x.yaml", self.LOOP, slow)
+        self.sustains("x.yaml", self.LOOP, fast)
+        self.has_capacity(self.calibrated("a", self.LOOP), self.LOOP, self.LOOP_CALIBRATED_WITHIN)
 
     def test_a_pool_is_the_bottleneck(self):
-        self.init(STACKS / "b.jsonl.gz", STACKS / "b.facts.yaml")
+        self.trace("b")
+        result = self.has_capacity("x.yaml", self.POOL, self.POOL_WITHIN)
+        self.assertIn("postgresql_pool", result["bottleneck"]["resource"])
+        self.has_capacity(self.calibrated("b", self.POOL), self.POOL, self.POOL_CALIBRATED_WITHIN)
+
+
+class Capacities(Measured):
+    def plan(self, file):
+        return json.loads(self.napkin("plan", file, "--max", "load", "--json", "-q"))
+
+    def test_an_event_loop_gets_a_range(self):
+        self.trace("a")
+        uncertain = self.plan("x.yaml")["uncertain"]
+        self.assertTrue(self.LOOP_LOWEST <= uncertain["lowest"] <= self.LOOP <= uncertain["highest"], uncertain)
+        answer = self.plan(self.calibrated("a", self.LOOP))
+        self.assertAlmostEqual(answer["load"] / self.LOOP, 1, delta=self.LOOP_CALIBRATED_WITHIN)
+
+    def test_a_pool_is_the_bottleneck(self):
+        self.trace("b")
         answer = self.plan("x.yaml")
-        self.assertAlmostEqual(answer["load"] / 337, 1, delta=0.15)
+        self.assertAlmostEqual(answer["load"] / self.POOL, 1, delta=self.POOL_WITHIN)
         self.assertIn("postgresql_pool", answer["parts"][0]["name"])
-        self.assertAlmostEqual(self.calibrated("b", 337), 1, delta=0.1)
+        answer = self.plan(self.calibrated("b", self.POOL))
+        self.assertAlmostEqual(answer["load"] / self.POOL, 1, delta=self.POOL_CALIBRATED_WITHIN)
 
 
 QUICK = ["Structure", "Files", "Facts", "Manifests", "Calibration", "Stacks"]
-unittest.main(argv=sys.argv[:1] + (["Capacities"] if sys.argv[3:] == ["--long"] else sys.argv[3:] or QUICK))
+OPTIONS = {"--long": "Bounds", "--search": "Capacities"}
+unittest.main(argv=sys.argv[:1] + ([OPTIONS.get(word, word) for word in sys.argv[3:]] or QUICK))
