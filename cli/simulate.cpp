@@ -74,7 +74,8 @@ FinishedRun simulate_on(const Machine& machine,
                             .history = arguments.record ? &run.history : nullptr,
                             .all_traces = arguments.all_traces,
                             .replay = arguments.replay},
-                           static_cast<std::uint64_t>(arguments.effort));
+                           static_cast<std::uint64_t>(arguments.effort),
+                           arguments.fault_runs);
   }
   run.performance = performance_of(run.result, to_seconds(machine.use().wall - reading), threads);
   run.result.scenario.file_name = file_name;

@@ -7,6 +7,7 @@
 #include "cli/options.h"
 #include "cli/scenario_arguments.h"
 #include "planning/trials.h"
+#include "sim/run/study.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::cli {
@@ -24,6 +25,7 @@ struct SimulateArguments {
   bool quiet = false;
   /// Budget of events for further replications, which run until every objective is decided.
   int effort = 0;
+  FaultRuns fault_runs = FaultRuns::kAsNeeded;
   bool record = false;      ///< the calls to stores in the first replication
   bool all_traces = false;  ///< of the first replication, instead of some
   bool replay = true;       ///< false for a run that gets no page

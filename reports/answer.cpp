@@ -13,8 +13,7 @@
 
 #include "reports/bottleneck_text.h"
 #include "reports/cause_text.h"
-#include "reports/fault_impact.h"
-#include "reports/fault_story.h"
+#include "reports/episode_text.h"
 #include "reports/instance_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -27,15 +26,8 @@ namespace {
 /// "47% of view requests fail", if users suffer much more than a margin suggests; else empty.
 std::string suffering_text(const RunResult& result) {
   constexpr double kFailedMin = 0.05;
-  const std::optional<FaultImpact> worst = worst_impact(result);
-  if (worst && (worst->outage.down.count() > 0 ||
-                100 * (worst->outage.failed + worst->outage.slow) * result.replications >
-                    static_cast<double>(worst->operation->tally.arrived))) {
-    return worst->outage.goes_on && worst->next == result.duration
-               ? worst->operation->name + " does not recover"
-               : fmt::format("{} has an outage of {}",
-                             worst->operation->name,
-                             moment_text(worst->outage.length));
+  if (std::string outage = outage_clause(result); !outage.empty()) {
+    return outage;
   }
   const auto most = std::ranges::max_element(
       result.operations, {}, [](const OperationResult& one) { return one.tally.error_ratio(); });
@@ -43,6 +35,13 @@ std::string suffering_text(const RunResult& result) {
              ? ""
              : fmt::format(
                    "{} of {} requests fail", whole_percent(most->tally.error_ratio()), most->name);
+}
+
+/// A fault happens once in a run, so another seed may change the verdict.
+bool is_one_sample(const RunResult& result) {
+  return result.replications == 1 && std::ranges::any_of(result.timeline, [](const auto& event) {
+           return event.happened && !event.target.empty();
+         });
 }
 
 /// "All 4 objectives hold, with 34% to spare."
@@ -55,14 +54,15 @@ std::string met_text(const RunResult& result, const std::string& suffering) {
     used = std::max(used, expects_failures ? 0 : used_of_limit(objective).value_or(0));
   }
   const std::size_t count = result.expectations.size();
-  const std::string all = count == 1   ? "The objective holds"
-                          : count == 2 ? "Both objectives hold"
-                                       : fmt::format("All {} objectives hold", count);
+  std::string all = count == 1   ? "The objective holds"
+                    : count == 2 ? "Both objectives hold"
+                                 : fmt::format("All {} objectives hold", count);
+  all += is_one_sample(result) ? " in this run" : "";
   if (!suffering.empty()) {
     return fmt::format("{}, but {}.", all, suffering);
   }
   const bool shows_harm =
-      worst_impact(result) || (!result.causes.empty() && result.causes.front().objective);
+      !result.episodes.empty() || (!result.causes.empty() && result.causes.front().objective);
   return used > 0 && used < 1 && !shows_harm
              ? fmt::format("{}, with {:.0f}% to spare.", all, 100 * (1 - used))
              : all + ".";
@@ -173,6 +173,40 @@ std::string hidden_failures_text(const RunResult& result) {
   return text;
 }
 
+/// Work that was done twice fails no request. A fault repeats a few messages, which is no news.
+std::string repeated_text(const RunResult& result) {
+  constexpr double kShareMin = 0.05;
+  for (const ComponentResult& queue : result.components) {
+    const NamedValue* const again =
+        find_in(result.values, "duplicated(" + queue.name + ")", &NamedValue::name);
+    double deliveries = 0;
+    for (const auto& [operation, requests] : queue.sent) {
+      deliveries += static_cast<double>(requests) / result.replications;
+    }
+    if (again != nullptr && deliveries > 0 && again->value > kShareMin * deliveries) {
+      return fmt::format("{} delivered messages again {} times, so their work was repeated.",
+                         queue.name,
+                         grouped(static_cast<std::uint64_t>(again->value)));
+    }
+  }
+  return "";
+}
+
+/// True if the cause is only that calls failed at the target of a fault, and the story tells that
+/// fault as the only one that did harm.
+bool story_tells(const RunResult& result, const Cause& cause) {
+  if (cause.kind != CauseKind::kFault || !cause.event || cause.limit || cause.decision ||
+      !cause.advice.empty() || !cause.event->components.contains(cause.stop.at.component)) {
+    return false;
+  }
+  const auto has_its_event = [&](const Episode& episode) {
+    return episode.began_with &&
+           result.timeline.at(*episode.began_with).entry == cause.event->entry;
+  };
+  return (cause.others.empty() || cause.others.front().component == cause.component) &&
+         !result.episodes.empty() && std::ranges::all_of(result.episodes, has_its_event);
+}
+
 /// Requests without an end are in no error rate.
 std::string overdue_text(const RunResult& result) {
   const auto most = std::ranges::max_element(result.operations, {}, &OperationResult::overdue);
@@ -276,8 +310,8 @@ const OperationResult* operation_in_question(const RunResult& result) {
       return missed;
     }
   }
-  if (const std::optional<FaultImpact> worst = worst_impact(result)) {
-    return worst->operation;
+  if (const OperationResult* const harmed = most_harmed_operation(result)) {
+    return harmed;
   }
   if (victim != nullptr) {
     return victim;
@@ -308,6 +342,7 @@ Answer answer_of(const RunResult& result) {
     answer.headline = result.claims.empty() ? "The scenario has no objectives." : "";
   } else if (verdict == Verdict::kMissed) {
     answer = {"MISSED", Colour::kRed, value_and_limit_text(*objectives.front()), {}, {}};
+    answer.headline += is_one_sample(result) ? " This is one run." : "";
   } else if (verdict == Verdict::kInconclusive) {
     const ExpectationResult& first = *objectives.front();
     answer = {"INCONCLUSIVE",
@@ -336,12 +371,13 @@ Answer answer_of(const RunResult& result) {
   const bool is_told =
       !why.empty() && (cause->kind != CauseKind::kUnsure || result.overloads.empty());
   answer.story = joined({hidden_failures_text(result),
-                         why,
+                         cause != nullptr && story_tells(result, *cause) ? "" : why,
+                         repeated_text(result),
                          overdue_text(result),
                          dropped_text(result),
                          instance_text(result),
                          bottleneck_text(result, is_told ? cause : nullptr)});
-  answer.events = fault_story(result);
+  answer.events = run_story(result);
   answer.time_spent = time_text(result);
   return answer;
 }

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/run_story.h"
 #include "reports/text/colour.h"
 #include "sim/stats/run_result.h"
 
@@ -12,10 +13,10 @@ namespace napkin::reports {
 struct Answer {
   std::string word;  ///< "MET", "MISSED", "INCONCLUSIVE"; "DONE" for a scenario without objectives
   Colour colour = Colour::kNone;
-  std::string headline;    ///< the objective that is missed most, or the remaining margin
-  std::string story;       ///< the cause, and the bottleneck
-  std::string time_spent;  ///< where requests spend their time; may be empty
-  std::vector<std::string> events{};  ///< what happened after a fault, one line each
+  std::string headline;             ///< the objective that is missed most, or the remaining margin
+  std::string story;                ///< the cause, and the bottleneck
+  std::string time_spent;           ///< where requests spend their time; may be empty
+  std::vector<StoryLine> events{};  ///< what happened, in the order of time
 };
 
 [[nodiscard]] Answer answer_of(const RunResult& result);

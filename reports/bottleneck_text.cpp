@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"

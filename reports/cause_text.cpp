@@ -8,7 +8,7 @@
 
 #include "reports/bottleneck_text.h"
 #include "reports/decision_reasons.h"
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"

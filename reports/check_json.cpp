@@ -1,6 +1,7 @@
 #include "reports/check_json.h"
 
 #include "reports/files/json.h"
+#include "reports/spread_json.h"
 #include "reports/verdicts.h"
 #include "sim/base/ranges.h"
 
@@ -9,17 +10,33 @@ namespace napkin::reports {
 namespace {
 
 template <class Judged>
-Json judged_json(const Judged& one) {
+Json judged_json(const Judged& one, const std::optional<RunSpread>& spread) {
   const JudgedLine line = judged_line(one);
   return Json::Object{{"file", one.position.file},
                       {"highest", one.highest},
                       {"line", one.position.line},
                       {"lowest", one.lowest},
                       {"reason", line.reason},
+                      {"spread", spread_json(spread)},
                       {"text", expected_text(line)},
                       {"unit", one.unit},
                       {"value", one.value},
                       {"verdict", to_string(line.verdict)}};
+}
+
+Json objective_json(const ExpectationResult& objective) {
+  return judged_json(objective, objective.spread);
+}
+
+Json checked_claim_json(const ClaimResult& claim) {
+  return judged_json(claim, std::nullopt);
+}
+
+Json range_end_json(const RangeEnd& end) {
+  return Json::Object{{"key", end.key},
+                      {"turned", collected(end.turned, expected_text)},
+                      {"value", end.value},
+                      {"verdict", end.verdict ? Json(to_string(*end.verdict)) : Json()}};
 }
 
 std::string_view verdict_of_counts(const VerdictCounts& counts) {
@@ -38,15 +55,16 @@ std::string check_json(std::span<const CheckedScenario> scenarios) {
     own.add(one);
     all.add(one);
     const RunResult& result = one.result;
-    list.emplace_back(
-        Json::Object{{"claims", collected(result.claims, judged_json<ClaimResult>)},
-                     {"error", one.error.empty() ? trouble_of(result) : one.error},
-                     {"file", one.file},
-                     {"fingerprint", result.fingerprint},
-                     {"objectives", collected(result.expectations, judged_json<ExpectationResult>)},
-                     {"row", one.row},
-                     {"verdict", verdict_of_counts(own)},
-                     {"warnings", result.warnings}});
+    list.emplace_back(Json::Object{{"claims", collected(result.claims, checked_claim_json)},
+                                   {"error", one.error.empty() ? trouble_of(result) : one.error},
+                                   {"file", one.file},
+                                   {"fingerprint", result.fingerprint},
+                                   {"objectives", collected(result.expectations, objective_json)},
+                                   {"range_ends", collected(one.range_ends, range_end_json)},
+                                   {"row", one.row},
+                                   {"runs", result.replications},
+                                   {"verdict", verdict_of_counts(own)},
+                                   {"warnings", result.warnings}});
   }
   return Json(Json::Object{{"scenarios", std::move(list)},
                            {"verdict", verdict_of_counts(all)},

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "reports/verdicts.h"
+#include <fmt/format.h>
+
 #include "sim/base/ranges.h"
 
 namespace napkin::reports {
@@ -16,6 +17,7 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.replications = result.replications;
   checked.result.duration = result.duration;
   checked.result.warm_up = result.warm_up;
+  checked.result.steady = result.steady;
   checked.result.complete = result.complete;
   checked.result.incomplete_reason = result.incomplete_reason;
   checked.result.fingerprint = result.fingerprint;
@@ -24,11 +26,33 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.audit = result.audit;
   checked.result.warm_up_refused = result.warm_up_refused;
   checked.result.warm_up_rule = result.warm_up_rule;
-  checked.result.too_short = result.too_short;
   checked.result.lasting_draws = result.lasting_draws;
   checked.result.overloads = result.overloads;
   checked.result.warnings = result.warnings;
   return checked;
+}
+
+std::vector<std::string> range_warnings(const CheckedScenario& scenario) {
+  std::vector<std::string> warnings;
+  for (const RangeEnd& end : scenario.range_ends) {
+    const std::string setting = fmt::format("{}={}", end.key, end.value);
+    if (!end.verdict) {
+      warnings.push_back(fmt::format("There is no verdict for {}, an end of its range", setting));
+    } else if (!end.turned.empty()) {
+      const JudgedLine& first = end.turned.front();
+      warnings.push_back(
+          fmt::format("With {} instead of {}, {} is {} ({}){}",
+                      setting,
+                      end.middle,
+                      expected_text(first),
+                      first.word,
+                      first.measured,
+                      end.turned.size() > 1
+                          ? fmt::format("; further changed verdicts: {}", end.turned.size() - 1)
+                          : ""));
+    }
+  }
+  return warnings;
 }
 
 void VerdictCounts::add(const CheckedScenario& scenario) {

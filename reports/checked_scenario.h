@@ -1,12 +1,25 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
+#include "reports/verdicts.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::reports {
+
+/// The check of a scenario with one uncertain value at an end of its range.
+struct RangeEnd {
+  std::string key{};     ///< as in `--set`
+  std::string value{};   ///< "9ms"
+  std::string middle{};  ///< the value that the check itself has
+  /// Nothing if the run was stopped, or the scenario is invalid with this value.
+  std::optional<Verdict> verdict{};
+  std::vector<JudgedLine> turned{};  ///< objectives and claims whose verdict differs at this end
+};
 
 /// A scenario and the result of its check. If it could not be run, `error` contains the reason and
 /// the result is empty.
@@ -15,6 +28,7 @@ struct CheckedScenario {
   RunResult result;      ///< only identity, audit, warnings and verdicts are reported
   std::string error;     ///< several lines of text; empty if the scenario ran
   std::string row = {};  ///< of the table of `cases`; empty for the scenario itself
+  std::vector<RangeEnd> range_ends{};
 
   /// "shop.yaml", or "shop.yaml: small shop" for a row.
   [[nodiscard]] std::string title() const { return row.empty() ? file : file + ": " + row; }
@@ -22,6 +36,9 @@ struct CheckedScenario {
 
 /// Copies only the part of a result that a check reports, because the rest may be large.
 [[nodiscard]] CheckedScenario checked_scenario(std::string file, const RunResult& result);
+
+/// A sentence without its full stop for each end of a range that changes a verdict, or has none.
+[[nodiscard]] std::vector<std::string> range_warnings(const CheckedScenario& scenario);
 
 /// Numbers of objectives and claims by verdict.
 struct VerdictCounts {

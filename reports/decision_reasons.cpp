@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 
 namespace napkin::reports {
 

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/fullness.h"
@@ -166,25 +166,6 @@ void add_wrong_scaling(const RunResult& result, std::vector<std::string>& senten
   }
 }
 
-/// Names the first component whose size a controller or the timeline has changed.
-void add_scaling(const RunResult& result, std::vector<std::string>& sentences) {
-  const DecisionSeries steps = series_of(result, DecisionType::kScaled);
-  const ComponentResult* const component =
-      steps.count == 0 ? nullptr
-                       : find_in(result.components, steps.first->component, &ComponentResult::name);
-  const NamedSeries* const sizes =
-      component == nullptr ? nullptr : find_in(component->series, "instances", &NamedSeries::name);
-  if (sizes == nullptr) {
-    return;
-  }
-  const double first = sizes->values.front();
-  const double most = std::ranges::max(sizes->values);
-  if (most > first) {
-    sentences.push_back(
-        fmt::format("{} grew from {:.0f} to {:.0f} instances.", component->name, first, most));
-  }
-}
-
 void add_standstills(const RunResult& result, std::vector<std::string>& sentences) {
   constexpr double kWorthAWord = 0.01;
   const PlacedResource quota = highest_resource(
@@ -239,7 +220,6 @@ std::string instance_text(const RunResult& result) {
   add_kills(result, sentences);
   add_stops(result, sentences);
   add_wrong_scaling(result, sentences);
-  add_scaling(result, sentences);
   add_standstills(result, sentences);
   return fmt::format("{}", fmt::join(sentences, " "));
 }

@@ -50,11 +50,8 @@ std::string section(const CheckedScenario& scenario) {
                       escape_for_markdown(result.fingerprint));
   const std::string trouble = trouble_of(result);
   text += trouble.empty() ? "" : "**" + escape_for_markdown(trouble) + "**\n\n";
-  for (const std::vector<Warning>& warnings :
-       {component_warnings(result), length_warnings(result)}) {
-    for (const Warning& warning : warnings) {
-      text += escape_for_markdown(warning.text) + "\n\n";
-    }
+  for (const Warning& warning : verdict_warnings(result)) {
+    text += escape_for_markdown(warning.text) + "\n\n";
   }
   const std::vector<JudgedLine> lines = judged_lines(result);
   if (lines.empty()) {

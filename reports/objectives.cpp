@@ -75,6 +75,9 @@ Table objectives_table(const RunResult& result, std::size_t rows_max) {
     if (objective.verdict == Verdict::kInconclusive && !is_headline && !line.reason.empty()) {
       table.add_note("  " + printable(line.reason));
     }
+    if (!line.runs.empty()) {
+      table.add_note("  " + printable(line.runs));
+    }
   }
   if (hidden > 0) {
     table.add_note(fmt::format("and {} more, with -v", hidden));

@@ -63,6 +63,16 @@ std::string limit_text(const ExpectationResult& expectation) {
              : expectation.comparison + " " + number_text(expectation.limit, expectation);
 }
 
+std::string spread_text(const ExpectationResult& expectation) {
+  const std::optional<RunSpread>& spread = expectation.spread;
+  return spread ? fmt::format("{} to {} in {} runs; {} missed",
+                              number_text(spread->lowest, expectation),
+                              number_text(spread->highest, expectation),
+                              spread->runs,
+                              spread->missed)
+                : "";
+}
+
 std::string tolerance_of(const ClaimResult& claim, std::string_view sign) {
   return claim.tolerance == 0 ? std::string() : " " + std::string(sign) + percent(claim.tolerance);
 }
@@ -94,8 +104,10 @@ std::string reason_of(const ClaimResult& claim) {
 }  // namespace
 
 std::string measured_runs(const RunResult& result) {
-  const std::string runs =
-      result.replications > 1 ? fmt::format("{} runs from ", result.replications) : "";
+  const std::string runs = result.replications > 1
+                               ? fmt::format("{} runs from ", result.replications)
+                           : result.steady ? ""
+                                           : "1 run with ";
   return fmt::format(
       "{} measured, {}seed {}", exact_duration(result.measured().count()), runs, result.seed);
 }
@@ -109,7 +121,8 @@ JudgedLine judged_line(const ExpectationResult& expectation) {
           .verdict = expectation.verdict,
           .reason = expectation.reason,
           .position = expectation.position,
-          .precision = precision_text(expectation)};
+          .precision = precision_text(expectation),
+          .runs = spread_text(expectation)};
 }
 
 JudgedLine judged_line(const ClaimResult& claim) {

@@ -21,10 +21,11 @@ struct JudgedLine {
   std::string reason;                        ///< reason; empty if no explanation is needed
   SourcePosition position;
   std::string precision{};  ///< half of the interval relative to the value, " +-0.61%", if known
+  std::string runs{};       ///< "0% to 10% in 5 runs; 4 missed", if the runs disagree
 };
 
 /// Where the values come from: "50s measured, seed 42"; or "50s measured, 4 runs from seed 42", if
-/// they are means of several runs.
+/// they are means of several runs. If the system changes by plan, it also names a single run.
 [[nodiscard]] std::string measured_runs(const RunResult& result);
 
 [[nodiscard]] JudgedLine judged_line(const ExpectationResult& expectation);

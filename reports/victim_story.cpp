@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/cause_queries.h"

@@ -1,11 +1,14 @@
 #include "reports/warnings.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/terminal_text.h"
+#include "sim/measure/result_queries.h"
 
 namespace napkin::reports {
 
@@ -35,19 +38,42 @@ std::string in_words(const RunResult& result, const Overload& overload) {
   return text;
 }
 
+void add_warm_up(const RunResult& result, std::vector<Warning>& warnings) {
+  if (result.warm_up_refused) {
+    warnings.push_back({one_line("Warm-up not found. " + result.warm_up_rule + ".")});
+  }
+}
+
+void add_lasting_draws(const RunResult& result, std::vector<Warning>& warnings) {
+  if (!result.lasting_draws.empty()) {
+    warnings.push_back({one_line(
+        fmt::format("The intervals leave out {}.", fmt::join(result.lasting_draws, "; ")))});
+  }
+}
+
 }  // namespace
 
 std::vector<Warning> length_warnings(const RunResult& result) {
   std::vector<Warning> warnings;
-  if (result.warm_up_refused) {
-    warnings.push_back({one_line("Warm-up not found. " + result.warm_up_rule + ".")});
-  }
+  add_warm_up(result, warnings);
   for (const std::string& shortage : result.too_short) {
     warnings.push_back({"TOO SHORT for " + one_line(shortage) + "."});
   }
-  if (!result.lasting_draws.empty()) {
-    warnings.push_back({one_line(
-        fmt::format("The intervals leave out {}.", fmt::join(result.lasting_draws, "; ")))});
+  add_lasting_draws(result, warnings);
+  return warnings;
+}
+
+/// An objective that needs a longer run says so itself. A draw that lasts can only turn a verdict
+/// whose value is within a factor of two of its limit.
+std::vector<Warning> verdict_warnings(const RunResult& result) {
+  const auto is_close = [](const ExpectationResult& objective) {
+    const double used = used_of_limit(objective).value_or(0);
+    return objective.lowest && used > 0.5 && used < 2;
+  };
+  std::vector<Warning> warnings = component_warnings(result);
+  add_warm_up(result, warnings);
+  if (!result.claims.empty() || std::ranges::any_of(result.expectations, is_close)) {
+    add_lasting_draws(result, warnings);
   }
   return warnings;
 }

@@ -17,6 +17,9 @@ struct Warning {
 /// Warns if the run is too short for some values, or if no end of the warm-up was found.
 [[nodiscard]] std::vector<Warning> length_warnings(const RunResult& result);
 
+/// The warnings of `component_warnings` and `length_warnings` that could change a verdict.
+[[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result);
+
 /// Warns about overloaded components, and adds the warnings of the components themselves.
 [[nodiscard]] std::vector<Warning> component_warnings(const RunResult& result);
 

@@ -20,6 +20,7 @@
 #include "cli/process/interrupt.h"
 #include "cli/process/notices.h"
 #include "cli/process/watchdog.h"
+#include "cli/range_check.h"
 #include "cli/removed_mechanism.h"
 #include "cli/summary_options.h"
 #include "cli/warnings.h"
@@ -162,6 +163,32 @@ Checked check_row(const CheckArguments& arguments,
   }
 }
 
+SimulateArguments how_to_check(const CheckArguments& arguments) {
+  SimulateArguments how = arguments.how;
+  how.fault_runs = arguments.is_thorough ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
+  return how;
+}
+
+/// The status is that of the middles of the ranges.
+Checked check_with_ranges(const CheckArguments& arguments,
+                          const ScenarioArguments& scenario,
+                          LoadedScenario& loaded) {
+  const std::vector<ValueRange>& ranges = loaded.tree.ranges;
+  const bool has_verdicts = !loaded.plan.expectations.empty() || !loaded.plan.claims.empty();
+  std::erase_if(loaded.plan.warnings, [&](const Diagnostic& warning) {
+    return has_verdicts && warning.hint == kHintOfRanges;
+  });
+  print_warnings(loaded.plan);
+  const SimulateArguments how = how_to_check(arguments);
+  Checked checked = check_scenario(arguments, scenario, loaded, {}, how);
+  RunResult& result = checked.scenario.result;
+  if (has_verdicts && result.complete) {
+    checked.scenario.range_ends = check_range_ends(scenario, ranges, result, how);
+    result.warnings = joined(std::move(result.warnings), reports::range_warnings(checked.scenario));
+  }
+  return checked;
+}
+
 /// Runs several rows at once, each on its own thread.
 std::vector<Checked> check_table(const CheckArguments& arguments,
                                  const ScenarioArguments& scenario,
@@ -169,7 +196,7 @@ std::vector<Checked> check_table(const CheckArguments& arguments,
   const bool has_objectives =
       std::ranges::none_of(rows, [](const Case& row) { return row.capacity.has_value(); });
   const int threads = threads_of(arguments.how);
-  SimulateArguments how = arguments.how;
+  SimulateArguments how = how_to_check(arguments);
   how.threads = std::max(1, threads / static_cast<int>(rows.size()));
   how.quiet = true;
   const bool is_shown = !arguments.how.quiet && can_show_progress();
@@ -213,8 +240,11 @@ std::vector<Checked> check_file(const CheckArguments& arguments, const std::stri
     if (lesson) {
       migrate_objectives(*lesson, loaded.plan.expectations);
     }
-    print_warnings(loaded.plan);
     std::span<const Case> rows = loaded.plan.cases;
+    if (rows.empty() && !lesson && arguments.is_thorough) {
+      return {check_with_ranges(arguments, scenario, loaded)};
+    }
+    print_warnings(loaded.plan);
     if (rows.empty()) {
       Checked checked = check_scenario(arguments, scenario, loaded, {}, arguments.how);
       checked.lesson = lesson ? lesson->number : 0;
@@ -262,6 +292,7 @@ int check(const CheckArguments& arguments) {
 
 Command check_command() {
   const auto arguments = std::make_shared<CheckArguments>();
+  arguments->is_thorough = true;
   Command command{.name = "check",
                   .about = "Run scenarios and check objectives and claims",
                   .run = [arguments] { return check(*arguments); },
@@ -293,7 +324,7 @@ Command check_command() {
   add_simulate_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.effort,
-              "Further events for inconclusive objectives (20M)",
+              "Further events for faults and open verdicts (20M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_colour_option(command, arguments->colour);
   return command;

@@ -25,6 +25,7 @@ struct CheckArguments {
   std::string without{};  ///< a name in `fails_without`
   bool json = false;
   bool mutate = false;
+  bool is_thorough = false;  ///< repeats the faults of a timeline, and tries the ends of ranges
   int mutation_effort = 200'000'000;
 };
 

@@ -17,7 +17,7 @@ namespace {
 /// Arguments of `napkin why`.
 struct WhyArguments {
   ScenarioArguments scenario;
-  SimulateArguments how;
+  SimulateArguments how{.fault_runs = FaultRuns::kSeveral};
   bool json = false;
 };
 

@@ -34,8 +34,8 @@ auto fields_of(planning::SearchEffort& one) {
 }
 
 auto fields_of(planning::Outage& one) {
-  auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n] = one;
-  return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n);
+  auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o] = one;
+  return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
 }
 
 /// These faults never end.

@@ -44,6 +44,18 @@ bool hides_failures(const ScenarioPlan& plan, const Prediction& simulated) {
              });
 }
 
+/// The factor by which a run at this load must grow, so that its p99 is more than chance.
+double times_longer_for_tail(const RunResult& result, double load) {
+  constexpr double kRequestsMin = 1'000;      // ten beyond p99
+  constexpr double kRequestsWanted = 10'000;  // p99 is then known within about 5%
+  constexpr double kEventsMax = 1e6;          // timers may cost far more than rare requests
+  const double requests = load * to_seconds(result.measured()) * result.replications;
+  return requests >= kRequestsMin || requests <= 0
+             ? 1
+             : std::min(kRequestsWanted / requests,
+                        kEventsMax / std::max(static_cast<double>(result.events), 1.0));
+}
+
 std::string difference_text(const ScenarioPlan& plan, const Prediction& simulated) {
   const LoadStep& step = simulated.step;
   const std::string load = format_quantity(QuantityKind::kRate, step.load);
@@ -144,7 +156,8 @@ Prediction StepSimulator::predict(Values values, const LoadStep& step, double hi
       result.is_overloaded};
 }
 
-/// A run has the length of the scenario, but at most 20,000 requests.
+/// A run has the length of the scenario, but at most 20,000 requests. If it has too few for a p99,
+/// a longer one replaces it.
 StepSimulator::Simulated StepSimulator::simulate(std::vector<std::string> settings,
                                                  const LoadStep& step) const {
   constexpr double kRequestsMax = 20'000;
@@ -163,7 +176,12 @@ StepSimulator::Simulated StepSimulator::simulate(std::vector<std::string> settin
   run.duration = std::min(
       run.duration,
       run.warm_up.length + Law::to_duration(1e9 * std::clamp(kRequestsMax / step.load, 5.0, 1e8)));
-  const RunResult result = runner_.run(scenario, 0);
+  RunResult result = runner_.run(scenario, 0);
+  if (const double times = times_longer_for_tail(result, step.load); times > 1 && result.complete) {
+    run.duration =
+        result.warm_up + Law::to_duration(times * static_cast<double>(result.measured().count()));
+    result = runner_.run(scenario, 0);
+  }
   if (!result.complete || !runner_.go_on()) {
     throw CalibrationStopped{result.incomplete_reason};
   }

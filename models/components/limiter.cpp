@@ -68,7 +68,8 @@ void declare(Declaration<RateLimiter::Options>& keys) {
       .role(KeyRole::kTimeout)
       .help("how long to wait for a reply");
   keys.include(&Options::host);
-  for (const char* const key : {"queue", "cores_max", "order", "overflow"}) {
+  for (const char* const key :
+       {"queue", "cores_max", "order", "overflow", "cpu_limit", "cpu_period"}) {
     keys.included(key).acts_unless("kind", {"limiter"});  // it needs no CPU time
   }
   keys.check([](const Options& options, const KeyPlaces& places) {

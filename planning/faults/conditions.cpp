@@ -82,7 +82,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       const FaultTrial trial =
           faults.kill(failure, silent ? HostFault::kPowerFailure : HostFault::kCrash);
       if (trial.sustained != Verdict::kMissed && !trial.outage.has_no_end) {
-        outages_[kind] = trial.outage.length;
+        outages_[kind] = trial.outage.reach;
       }
       Sustained after = sustained_in(trial.result);
       if (trial.sustained != Verdict::kMet) {

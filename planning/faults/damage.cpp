@@ -160,10 +160,9 @@ Damage DamageTrials::observe(const Schedule& schedule) {
       damage.per_second.push_back(0);
       continue;
     }
-    down = std::max(
-        down,
-        outage_of(result, *operation, start, usual_service(before, first_fault_, healthy_.duration))
-            .down);
+    const OperationOutage outage = outage_of(
+        result, *operation, start, usual_service(before, first_fault_, healthy_.duration));
+    down = std::max(down, total_time(outage.episodes, &Episode::down));
     const double usual = before.tally.error_ratio();
     const double failed = operation->tally.error_ratio() - usual;
     damage.lost.push_back(std::max(failed, 0.0) * to_seconds(result.measured()));

@@ -43,7 +43,7 @@ bool belongs_to(const std::string& address, const std::string& name) {
 /// A shard without a copy never returns, also if so few requests need it that they look like
 /// chance. Requires: nothing can replace the instance.
 bool loses_shard(const FailureCase& failure, const Outage& outage) {
-  return outage.failed > 0 && outage.length > 1s &&
+  return outage.failed > 0 && outage.reach > 1s &&
          std::ranges::any_of(failure.addresses, [](const std::string& one) {
            return one.find(".shard[") != std::string::npos;
          });
@@ -55,12 +55,13 @@ bool loses_shard(const FailureCase& failure, const Outage& outage) {
 void keep_sharper_outage(const Outage& shorter, Outage& longer, Duration period) {
   const auto ends = [](const Outage& one) { return !one.is_lasting && !one.has_no_end; };
   const bool is_repeated =
-      period > 2 * shorter.length &&
+      period > 2 * shorter.reach &&
       longer.failed + longer.slow <=
-          (shorter.failed + shorter.slow) * (1 + to_seconds(longer.length) / to_seconds(period));
-  if (ends(shorter) && ends(longer) && shorter.length > 0s && shorter.length < longer.length &&
-      (longer.length < shorter.observed || is_repeated) && longer.still_harmed > 0) {
+          (shorter.failed + shorter.slow) * (1 + to_seconds(longer.reach) / to_seconds(period));
+  if (ends(shorter) && ends(longer) && shorter.reach > 0s && shorter.reach < longer.reach &&
+      (longer.reach < shorter.observed || is_repeated) && longer.still_harmed > 0) {
     longer.length = shorter.length;
+    longer.reach = shorter.reach;
     longer.down = shorter.down;
     longer.failed = shorter.failed;
     longer.slow = shorter.slow;
@@ -218,7 +219,7 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
   }
   for (int look = 2; look <= kLooksMax && settling < longest; ++look) {
     const Outage& outage = trial.outage;
-    const bool has_settled = outage.length < settling && !outage.is_lasting &&
+    const bool has_settled = outage.reach < settling && !outage.is_lasting &&
                              (outage.still_harmed == 0 || depth_ == Depth::kServiceOnly);
     const bool is_final = allowed == 0 && outage.is_lasting;  // nothing can replace the instance
     // More time does not decide what noise hides, but it lets a backlog drain or a cache fill.
@@ -226,9 +227,9 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     if ((has_settled && is_well) || is_final) {
       break;
     }
-    const bool has_ended = !has_settled && outage.still_harmed == 0 &&
-                           outage.length + kSettlingFirst < outage.observed;
-    const Duration next = has_ended && look == 2 ? outage.length + kSettlingFirst : 7 * settling;
+    const bool has_ended =
+        !has_settled && outage.still_harmed == 0 && outage.reach + kSettlingFirst < outage.observed;
+    const Duration next = has_ended && look == 2 ? outage.reach + kSettlingFirst : 7 * settling;
     settling = look == kLooksMax ? longest : std::min(next, longest);
     look_again(std::max(measured_after(settling), time_for_probes(trial)));
   }
@@ -318,7 +319,7 @@ FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
   const auto is_unseen = [](const OperationResult& one) { return one.tally.completed == 0; };
   if (depth_ == Depth::kObjectives && !trial.outage.is_lasting &&
       (!is_for_search_ || trial.outage.still_harmed > 0) &&
-      (trial.outage.length > kSettlingFirst ||
+      (trial.outage.reach > kSettlingFirst ||
        std::ranges::any_of(compared_.operations, is_unseen))) {
     trial.outage = outage_in(trial.result, calm_run(settings, since, since + measured), allowed);
   }

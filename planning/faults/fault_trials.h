@@ -24,16 +24,17 @@ struct Outage {
   std::string operation{};  ///< the one that suffers most; empty if there are no requests
   double unanswered = 0;    ///< share of its requests that still have no answer at the end
   Duration observed{0};     ///< the time from the fault to the end of the run
-  Duration length{0};       ///< from the fault to the last second with failed or slow requests
+  Duration length{0};       ///< the sum of the episodes of the operation that suffers longest
+  Duration reach{0};        ///< from the fault to the last second with failed or slow requests
   Duration down{0};         ///< the time in which most requests of an operation fail or wait
-  double failed = 0;        ///< requests that fail during `length`, beyond the usual ones
+  double failed = 0;        ///< requests that fail within `reach`, beyond the usual ones
   double slow = 0;          ///< the same for slow ones
   /// The share of the requests of `harmed_operation` that still fail or are slow at the end of the
   /// run.
   double still_harmed = 0;
   std::string harmed_operation{};
   bool has_no_end =
-      false;  ///< that share is more than a stray one, so `length` is only the time observed
+      false;  ///< that share is more than a stray one, so `reach` is only the time observed
   bool is_forgiven = true;    ///< objectives on the latency judge all of this harm
   bool hits_nothing = false;  ///< the zones or regions have no server
 };

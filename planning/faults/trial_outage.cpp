@@ -12,29 +12,35 @@ namespace napkin::planning {
 
 namespace {
 
-/// The first period with nearly all the harm beyond that of the `strays`. These may come in
-/// bunches, as with each probe or peak, which would prolong the outage to the end of any trial.
-OperationOutage main_outage(const RunResult& result,
-                            const OperationResult& operation,
-                            Time fault,
-                            const UsualService& usual,
-                            const UsualService& strays) {
-  constexpr double kNearlyAll = 0.95;
+/// The episodes that stand out from the `strays`. These may come in bunches, as with each probe or
+/// peak. A later episode is such a bunch unless it is twice as bad as each one in the later half.
+OperationOutage outage_beyond(const RunResult& result,
+                              const OperationResult& operation,
+                              Time fault,
+                              const UsualService& usual,
+                              const UsualService& strays) {
   const OperationOutage whole = outage_of(result, operation, fault, strays);
-  // A few bunches give only a rough share.
-  const double doubtful =
-      (strays.failed_share + strays.slow_share) * strays.requests / result.replications / 2;
-  const double enough = kNearlyAll * (whole.failed + whole.slow) - doubtful;
-  for (Duration span = 2s; span < whole.length; span += span / 2) {
-    OperationOutage first = outage_of(result, operation, fault, strays, fault + span);
-    if (!first.goes_on && first.failed + first.slow > std::max(enough, 0.0)) {
-      const OperationOutage all = outage_of(result, operation, fault, usual, fault + first.length);
-      first.failed = std::max(first.failed, all.failed);
-      first.slow = std::max(first.slow, all.slow);
-      return first;
+  double bunch = 0;
+  for (const Episode& episode : whole.episodes) {
+    bunch = episode.since > fault + (result.duration - fault) / 2
+                ? std::max(bunch, episode.harmed())
+                : bunch;
+  }
+  const Duration width = operation.arrivals.windows().width();
+  OperationOutage outage;
+  for (const Episode& episode : whole.episodes) {
+    if (outage.episodes.empty() || episode.harmed() > 2 * bunch) {
+      outage.episodes.push_back(episode);
+      outage.reach = std::min((episode.until / width + 1) * width, result.duration) - fault;
+      // The stray requests of this time belong to it.
+      const auto all = [&episode](double beyond, double share) {
+        return beyond > 0 ? beyond + std::max(share, 0.0) * episode.requests : 0;
+      };
+      outage.failed += all(episode.failed, strays.failed_share - usual.failed_share);
+      outage.slow += all(episode.slow, strays.slow_share - usual.slow_share);
     }
   }
-  return whole;
+  return outage;
 }
 
 }  // namespace
@@ -80,17 +86,16 @@ void FaultTrials::add_harm(const RunResult& result,
              one.measure.target.text() == operation.name && !describes_phase(one);
     };
     if (harmed <= allowed) {
-      own = depth_ == Depth::kObjectives
-                ? main_outage(result, operation, failure_time_, usual, own.late)
-                : outage_of(result, operation, failure_time_, own.late);
+      own = outage_beyond(result, operation, failure_time_, usual, own.late);
     } else if (depth_ == Depth::kObjectives) {
       outage.has_no_end = true;
       outage.is_forgiven = outage.is_forgiven && failing <= allowed &&
                            std::ranges::any_of(plan_.expectations, limits_latency);
     }
   }
-  outage.length = std::max(outage.length, own.length);
-  outage.down = std::max(outage.down, own.down);
+  outage.length = std::max(outage.length, total_time(own.episodes, &Episode::length));
+  outage.reach = std::max(outage.reach, own.reach);
+  outage.down = std::max(outage.down, total_time(own.episodes, &Episode::down));
   outage.failed += own.failed;
   outage.slow += own.slow;
 }

@@ -9,6 +9,7 @@
 #include "reports/files/format_registry.h"
 #include "reports/files/json.h"
 #include "reports/former_names.h"
+#include "reports/spread_json.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/operation_windows.h"
 
@@ -203,9 +204,28 @@ Json component(const ComponentResult& component) {
 
 Json timeline_event(const TimelineEvent& event) {
   return Json::Object{{"happened", event.happened},
+                      {"planned", event.verb.is_planned},
                       {"since_ns", event.since.count()},
+                      {"target", event.target},
                       {"text", event.text},
-                      {"until_ns", event.until ? Json(event.until->count()) : Json()}};
+                      {"until_ns", event.until ? Json(event.until->count()) : Json()},
+                      {"verb", event.name}};
+}
+
+Json episode(const Episode& episode) {
+  const auto index = [](const std::optional<std::size_t>& one) {
+    return one ? Json(static_cast<std::int64_t>(*one)) : Json();
+  };
+  return Json::Object{{"began_with", index(episode.began_with)},
+                      {"down_ns", episode.down.count()},
+                      {"ended_after", index(episode.ended_after)},
+                      {"failed", episode.failed},
+                      {"operation", episode.operation},
+                      {"since_ns", episode.since.count()},
+                      {"slow", episode.slow},
+                      {"slow_after_ns", episode.slow_after_ns},
+                      {"state", to_string(episode.state)},
+                      {"until_ns", episode.until.count()}};
 }
 
 Json position(const SourcePosition& position) {
@@ -220,6 +240,7 @@ Json expectation(const ExpectationResult& expectation) {
                       {"lowest", expectation.lowest},
                       {"position", position(expectation.position)},
                       {"reason", expectation.reason},
+                      {"spread", spread_json(expectation.spread)},
                       {"text", expectation.text},
                       {"unit", expectation.unit},
                       {"value", expectation.value},
@@ -345,6 +366,7 @@ Json document(const RunResult& result) {
                       {"decisions_left_out", result.decisions_left_out},
                       {"defaults", result.defaults},
                       {"duration_ns", result.duration.count()},
+                      {"episodes", collected(result.episodes, episode)},
                       {"events", result.events},
                       {"events_pending_max", result.events_pending_maximum},
                       {"expectations", collected(result.expectations, expectation)},

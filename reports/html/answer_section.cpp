@@ -147,7 +147,9 @@ std::string objective_row(const ExpectationResult& objective) {
   const std::optional<double> used = used_of_limit(objective);
   const bool has_ratio = used && std::isfinite(*used);
   const std::optional<double> failing = objective.failed_share;
-  const std::string& reason = objective.verdict == Verdict::kMet ? std::string() : line.reason;
+  const bool tells_reason =
+      objective.verdict != Verdict::kMet && !has_ratio && !line.reason.empty();
+  const std::string& note = tells_reason ? line.reason : line.runs;
   return fmt::format(
       "<tr><td class=\"v {0}\">{1}</td><td class=\"what\" title=\"{2}, {3}:{4}\">{5}{6}</td>"
       "<td class=\"n{11}\">{7} <small>{8}</small></td><td class=\"g\">{9}</td>"
@@ -158,7 +160,7 @@ std::string objective_row(const ExpectationResult& objective) {
       escaped(line.position.file),
       line.position.line,
       escaped(in_words(objective)),
-      has_ratio || reason.empty() ? "" : "<br><small>" + escaped(reason) + "</small>",
+      note.empty() ? "" : "<br><small>" + escaped(note) + "</small>",
       escaped(failing ? percent(*failing) + " fail" : line.measured),
       escaped(interval_text(objective)),
       used ? limit_bar(objective, *used) : "",
@@ -220,8 +222,9 @@ std::string answer_section(const RunView& view) {
       answer.headline.empty() && !result.claims.empty() ? claims_headline(result) : answer.headline;
   const std::string failures = failures_text(view);
   std::string events;
-  for (const std::string& event : answer.events) {
-    events += "<br>" + escaped(event);
+  for (const StoryLine& line : answer.events) {
+    events += answer.story.empty() && failures.empty() && events.empty() ? "" : "<br>";
+    events += (line.time ? "<b>" + time_of_line(line) + "</b> " : "") + escaped(line.text);
   }
   return fmt::format(
       "<section class=\"first\"><h1><span class=\"{}\">{}</span> {}</h1>\n{}"

@@ -7,7 +7,7 @@
 
 #include "reports/cause_text.h"
 #include "reports/decision_reasons.h"
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "reports/html/replay_data.h"
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"
@@ -37,14 +37,14 @@ std::string with_place(const RunResult& result, std::string text, const std::str
 }
 
 std::string event_clause(const RunResult& result, const TimelineEvent& event) {
-  return event.verb.past.empty() ? event.text : with_place(result, event_text(event), event.target);
+  return event.target.empty() ? event.text : with_place(result, event_text(event), event.target);
 }
 
 /// "3.02s after rows primary died", for the last fault in the component before a decision.
 std::string since_fault(const RunResult& result, const ComponentDecision& decision) {
   const TimelineEvent* last = nullptr;
   for (const TimelineEvent& event : result.timeline) {
-    if (event.happened && !event.verb.past.empty() && event.since <= decision.time &&
+    if (event.is_fault() && !event.verb.past.empty() && event.since <= decision.time &&
         (last == nullptr || event.since > last->since) &&
         event.components.contains(decision.component)) {
       last = &event;
@@ -135,7 +135,7 @@ Json marks_json(const RunView& view) {
     add(event.since, is_fault ? "fault" : "event", event_clause(result, event));
     // An event without a target is the setting of a controller, which ends with its next one.
     if (event.until && *event.until > event.since && !event.target.empty()) {
-      add(*event.until, "event", fmt::format("The end of \"{}\"", event.text));
+      add(*event.until, "event", with_place(result, event_end_text(event), event.target));
     }
   }
   for (const ComponentDecision& decision : result.decisions) {

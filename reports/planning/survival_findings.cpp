@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/event_text.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -91,7 +92,7 @@ Table table_of(const std::vector<Survival>& survivals) {
     const planning::Outage& outage = one.outage;
     table.add_row({{printable(one.failure.text())},
                    verdict_cell(one.verdict),
-                   {has_end(outage) ? exact_duration(outage.length.count()) : "no end"},
+                   {has_end(outage) ? length_text(outage.length) : "no end"},
                    {has_end(outage) ? requests_text(outage.failed + outage.slow) : "-"},
                    {printable(reason_of(one))}});
   }
@@ -146,7 +147,7 @@ std::string outage_text(const std::vector<Survival>& cases) {
   return fmt::format(
       "The worst outage that it survives is that of {}: {}, with {} failed{} requests.",
       worst->failure.text(),
-      exact_duration(outage.length.count()),
+      length_text(outage.length),
       requests_text(outage.failed),
       outage.slow > 0 ? fmt::format(" and {} slow", requests_text(outage.slow)) : "");
 }

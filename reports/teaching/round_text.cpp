@@ -9,7 +9,7 @@
 #include "planning/judgement.h"
 #include "reports/answer.h"
 #include "reports/bottleneck_text.h"
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 #include "reports/teaching/real_size_text.h"
 #include "reports/victim_story.h"
 #include "sim/base/numbers.h"

@@ -31,7 +31,8 @@ void add(Table& table, const JudgedLine& line) {
                  {printable(expected_text(line))},
                  {printable(line.measured)}});
   const bool is_good_news = line.verdict == Verdict::kMet && line.word != "refuted";
-  for (const std::string& note : {is_good_news ? std::string() : line.says, line.reason}) {
+  for (const std::string& note :
+       {is_good_news ? std::string() : line.says, line.reason, line.runs}) {
     if (!note.empty()) {
       table.add_note(printable(note));
     }
@@ -56,22 +57,23 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
                  options.colour) +
         "\n";
   }
-  for (const std::vector<Warning>& warnings :
-       {component_warnings(scenario.result), length_warnings(scenario.result)}) {
-    for (const Warning& warning : warnings) {
-      text += coloured(wrap(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
-    }
-  }
   Table table({{"verdict", kLeft}, {"objective or claim", kLeft, 20}, {"measured", kRight, 8}});
   const std::vector<JudgedLine> lines = worst_first(
       judged_lines(scenario.result), [](const JudgedLine& line) { return line.verdict; });
   for (const JudgedLine& line : lines) {
     add(table, line);
   }
-  return text + (table.empty() ? "It has no objectives or claims.\n"
-                               : table.render({.width = options.width,
-                                               .colour = options.colour,
-                                               .lines_max = kSummaryLinesMax / 2}));
+  text += table.empty() ? "It has no objectives or claims.\n"
+                        : table.render({.width = options.width,
+                                        .colour = options.colour,
+                                        .lines_max = kSummaryLinesMax / 2});
+  for (const Warning& warning : verdict_warnings(scenario.result)) {
+    text += coloured(wrap(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
+  }
+  if (!scenario.range_ends.empty() && range_warnings(scenario).empty()) {
+    text += "The verdicts are the same at both ends of each range.\n";
+  }
+  return text;
 }
 
 std::string check_text(std::span<const CheckedScenario> rows, const SummaryOptions& options) {

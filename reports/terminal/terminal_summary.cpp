@@ -176,6 +176,24 @@ void append(Block& lines, const Block& more) {
   lines.insert(lines.end(), more.begin(), more.end());
 }
 
+/// The times form a column.
+Block story_lines(const std::vector<StoryLine>& story, const SummaryOptions& options) {
+  std::size_t time_width = 0;
+  for (const StoryLine& line : story) {
+    time_width = std::max(time_width, time_of_line(line).size());
+  }
+  Block lines;
+  for (const StoryLine& line : story) {
+    const std::string time =
+        line.time ? fmt::format("{:>{}}  ", time_of_line(line), time_width) : "";
+    const std::size_t indent = kIndent + time.size();
+    append(lines,
+           lines_of(std::string(kIndent, ' ') + time +
+                    wrap(printable(line.text), options.width, indent, indent)));
+  }
+  return lines;
+}
+
 /// The verdict with its reason, followed by important warnings.
 Block answer(const RunResult& result, const SummaryOptions& options) {
   const Answer answer = answer_of(result);
@@ -205,11 +223,10 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
       lines,
       wrapped(
           fmt::format("{}{}{}", answer.story, space, answer.time_spent), options, Colour::kNone));
-  for (const std::string& event : answer.events) {
-    const std::string text = "  " + wrap(printable(event), options.width, 2 * kIndent, kIndent);
-    for (std::string_view rest = text; !rest.empty();) {
-      lines.emplace_back(take_until(rest, "\n"));
-    }
+  if (!answer.events.empty()) {
+    lines.emplace_back();
+    append(lines, story_lines(answer.events, options));
+    lines.resize(lines.size() + (result.warnings.empty() ? 0 : 1));
   }
   for (const std::string& warning : result.warnings) {
     append(lines, wrapped(warning + ".", options, Colour::kYellow));

@@ -174,7 +174,7 @@ def score(earlier: list[RecordedDrill], latest: list[RecordedDrill]) -> str:
 
 def drills_headline(drills: dict[str, list[Row]], known: list[RecordedDrill], blind_score: str) -> str:
     return (f"- {blind_score}\n  In these [blind drills](docs/accuracy.md#blind-drills), napkin predicted the damage "
-            "of each fault before the measurement,\n  as it does for you. Some errors are too hopeful.\n"
+            "of each fault before the measurement,\n  as it does for you. Some errors are optimistic.\n"
             f"- {sum(map(agrees, drills.values())) + agreeing(known)} of {len(drills) + len(known)} "
             "[known drills](docs/accuracy.md#known-drills) agree. The models were built with these drills, so this "
             "shows\n  a fit, and no prediction.")

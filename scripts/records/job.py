@@ -34,6 +34,12 @@ def prepare(command: str) -> None:
             raise SystemExit(status)
 
 
+def one_run(scenario: Path) -> list[str]:
+    """The options for `check` to run a timeline once, unless the scenario or a neighbour has `replications`."""
+    writes_them = any("replications:" in file.read_text(encoding="utf-8") for file in scenario.parent.glob("*.yaml"))
+    return [] if writes_them else ["--set", "run.replications=1"]
+
+
 @dataclass
 class Job:
     is_check: bool

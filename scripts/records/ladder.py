@@ -27,7 +27,7 @@ def first_match(pattern: str, text: str) -> str:
 
 
 def at_load(load: int) -> list[str]:
-    return ["--quiet", "--set", "claims=[]", "--set", f"params.load={load}/s"]
+    return ["--quiet", "--set", "claims=[]", "--set", "run.replications=1", "--set", f"params.load={load}/s"]
 
 
 def handled_load(job: Job, rung: Path, load: int) -> int:

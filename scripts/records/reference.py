@@ -116,7 +116,8 @@ def generate(job: Job) -> dict[Path, str]:
     bodies["library_only.md"] = ("Library only", library_only())
     bodies["README.md"] = ("Reference", "- [Commands](commands.md)\n- [Glossary](glossary.md)\n"
                            "- [Result files](files.md)\n- [Result fields](results.md)\n"
-                           "- [JSON of the commands](json.md)\n"
+                           "- [JSON of the commands](json.md)\n- [Input formats](inputs.md)\n"
+                           "- [Product files](product_files.md)\n- [Question files](question_files.md)\n"
                            "- [Options of the commands](options.md)\n- [Lists](lists.md)\n"
                            "- [Shared keys](shared_keys.md)\n- [Library only](library_only.md)\n\n"
                            "## Kinds of component, sections and products\n\n"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import yaml  # type: ignore[import]
 
-from .job import ROOT, SCENARIOS, Job, RenewError
+from .job import ROOT, SCENARIOS, Job, RenewError, one_run
 from .record import Record, read
 
 DEVIATION_MAX = 0.03
@@ -54,7 +54,8 @@ def renewed(job: Job, path: Path) -> Record:
         lines = []
         for run in value_of(question, "runs"):
             settings = [word for setting in value_of(run, "set") for word in ("--set", setting.value)]
-            output = job.output("check", path.parent / (value_of(run, "of") or path.name), *settings)
+            scenario = path.parent / (value_of(run, "of") or path.name)
+            output = job.output("check", scenario, *one_run(scenario), *settings)
             for measure, shown in value_of(run, "shows"):
                 value = printed_value(output, measure.value, shown.value)
                 if not is_about(value, shown.value):

@@ -125,7 +125,7 @@ Diagnostic warning_about(const ValueRange& range) {
           fmt::format("{} stands for {}, the middle of this range",
                       printable(range.node.text()),
                       format_quantity(range.middle())),
-          "napkin plan --max load shows how much it matters"};
+          std::string(kHintOfRanges)};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/scenario/scenario_tree.h"
@@ -22,6 +23,9 @@ using PlanCheck = std::function<void(ScenarioPlan&, Diagnostics&)>;
 /// Turns a file of another form, such as the answer to a question, into a scenario. Leaves `root`
 /// absent after a mistake. Returns a check for the plan of this scenario, or an empty function.
 using TreeRewrite = std::function<PlanCheck(Node& root, Diagnostics&)>;
+
+/// The hint of the warning that a range stands for its middle.
+inline constexpr std::string_view kHintOfRanges = "napkin check tries both ends";
 
 /// A scenario and the changes that its user asks for.
 struct LoadRequest {

@@ -63,14 +63,14 @@ void OperationRecorder::end(Place place, Status status) {
   if (is_answer(status)) {
     count_answer(intended, region_.kernel().now());
   } else {
-    count_failure(region_.kernel().now());
+    count_failure(intended, region_.kernel().now());
   }
 }
 
 void OperationRecorder::give_up(Place place) {
+  count_failure(intended_[place], region_.kernel().now());
   leave(place);
   ++given_up_;
-  count_failure(region_.kernel().now());
 }
 
 void OperationRecorder::count_answer(Time intended, Time now) {
@@ -79,6 +79,9 @@ void OperationRecorder::count_answer(Time intended, Time now) {
     begin_answers(now);
   }
   answers_.latencies_ns[answers_.count++] = (now - intended).count();
+  if (now - intended > kNoticedDelay) [[unlikely]] {
+    delayed_spans_.add({intended, now});
+  }
 }
 
 void OperationRecorder::Answers::add_to(Histogram& latency,
@@ -108,7 +111,8 @@ void OperationRecorder::begin_answers(Time now) {
   }
 }
 
-void OperationRecorder::count_failure(Time now) {
+void OperationRecorder::count_failure(Time intended, Time now) {
+  failed_spans_.add({std::min(intended, now), now});
   failures_.add(now);
   batches_.failures.add(now);
 }
@@ -306,6 +310,8 @@ OperationResult OperationRecorder::result() const {
   result.completions = completions_;
   result.failures = failures_;
   result.latencies = latencies_;
+  result.failed_spans = failed_spans_;
+  result.delayed_spans = delayed_spans_;
   answers_.add_to(result.latency, result.batches, result.completions, result.latencies);
   result.batches.align();
   // Thousands of replications may be kept.

@@ -106,7 +106,7 @@ class OperationRecorder {
   [[nodiscard]] Histogram open() const;
   void leave(Place place);
   void count_answer(Time intended, Time now);
-  void count_failure(Time now);
+  void count_failure(Time intended, Time now);
   void begin_answers(Time now);
   void keep_trace(const TraceRef& trace, const HopSpan& span);
   [[nodiscard]] Trace trace_of(const CriticalPath& path,
@@ -130,6 +130,8 @@ class OperationRecorder {
   CounterSeries completions_;
   CounterSeries failures_;
   HistogramSeries latencies_;
+  SpanSeries failed_spans_;
+  SpanSeries delayed_spans_;
   TraceKeeper::Options traces_kept_;
   TraceKeeper traces_;
   RequestSample sample_;

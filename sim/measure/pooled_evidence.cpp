@@ -92,6 +92,7 @@ PooledEvidence::PooledEvidence(std::span<const RunResult> replications,
     }
   }
   const bool by_replication = !replications.front().steady && records.size() >= kReplicationsMin;
+  has_planned_periods_ = !replications.front().steady && !by_replication;
   if (!by_replication && !records.empty()) {
     per_replication_ = std::clamp<std::size_t>(kClustersWanted / records.size(), 1, fewest);
   }
@@ -153,6 +154,49 @@ Estimate PooledEvidence::estimate() const {
       return ratio();
   }
   return {};
+}
+
+std::optional<double> PooledEvidence::value() const {
+  if (pooling_ == Pooling::kQuantile && all_.finished() + all_.open.count() > 0) {
+    return latency_at(*measure_.quantile, all_);
+  }
+  return estimate().value;
+}
+
+double PooledEvidence::share_beyond(double limit) const {
+  return slower_than(limit, all_).value();
+}
+
+std::optional<bool> PooledEvidence::is_obviously_below(double limit) const {
+  constexpr double kFactor = 3;  // by which another seed may change the effect of a fault
+  // `amount` rests on `count` events. They could be three standard deviations more or fewer.
+  const auto side_of = [](double amount, double count, double bound) -> std::optional<bool> {
+    const double root = std::sqrt(count);
+    const double each = count > 0 ? amount / count : 1;
+    if (kFactor * each * (root + 3) * (root + 3) < bound) {
+      return true;
+    }
+    return each * root * (root - 3) > kFactor * bound ? std::optional(false) : std::nullopt;
+  };
+  if (!has_planned_periods_ || clusters_.size() < kReplicationsMin || !mean_withheld_.empty()) {
+    return std::nullopt;
+  }
+  if (pooling_ == Pooling::kQuantile) {
+    const auto side_at = [&](double latency) {
+      const Fraction slower = slower_than(latency, all_);
+      return side_of(slower.amount, slower.amount, (1 - *measure_.quantile) * slower.size);
+    };
+    // The queues of a busy system may be far longer with another seed.
+    return side_at(limit / kFactor).value_or(false) ? std::optional(true)
+           : side_at(limit).value_or(true)          ? std::nullopt
+                                                    : std::optional(false);
+  }
+  const bool is_mean = measure_.function == "mean";
+  const bool is_counted = measure_.kind == QuantityKind::kCount ? pooling_ == Pooling::kTotal
+                                                                : measure_.function == "error_rate";
+  const double count = is_mean ? static_cast<double>(all_.latency.count()) : all_.value.amount;
+  return (is_mean || is_counted) && count > 0 ? side_of(value().value_or(0), count, limit)
+                                              : std::nullopt;
 }
 
 double PooledEvidence::failed_share() const {

@@ -38,6 +38,17 @@ class PooledEvidence {
   /// because it describes only these replications.
   [[nodiscard]] Estimate estimate() const;
 
+  /// The value of `estimate`, without the work for the interval of a percentile.
+  [[nodiscard]] std::optional<double> value() const;
+
+  /// For a few runs of a system that changes by plan. Their periods differ mostly by that change,
+  /// which makes the interval far too wide. True or false if the value is below or above the limit
+  /// by a factor that chance does not explain; otherwise nothing.
+  [[nodiscard]] std::optional<bool> is_obviously_below(double limit) const;
+
+  /// For a percentile: the share of the requests that were slower than the limit, or failed.
+  [[nodiscard]] double share_beyond(double limit) const;
+
   /// The largest value of all replications, or the smallest one of a minimum.
   [[nodiscard]] Estimate extreme() const;
 
@@ -49,6 +60,8 @@ class PooledEvidence {
 
   /// True for a state that was read only at the end of its window.
   [[nodiscard]] bool is_final_value() const { return pooling_ == Pooling::kLatest && !level_; }
+
+  [[nodiscard]] Pooling pooling() const { return pooling_; }
 
   /// Overdue requests and open checks at the end of the window, in all replications.
   [[nodiscard]] std::int64_t unjudged() const { return unjudged_; }
@@ -78,8 +91,9 @@ class PooledEvidence {
   const Measure& measure_;
   Pooling pooling_;
   double confidence_;
-  std::size_t per_replication_ = 1;  // clusters of each
-  std::vector<Evidence> clusters_;   // replication by replication, in order of time
+  bool has_planned_periods_ = false;  // clusters are periods of a system that changes by plan
+  std::size_t per_replication_ = 1;   // clusters of each
+  std::vector<Evidence> clusters_;    // replication by replication, in order of time
   Evidence all_;
   std::optional<LevelRange> level_;
   std::int64_t unjudged_ = 0;

@@ -92,6 +92,18 @@ bool limits_each_run(const Expectation& expectation) {
          measure.direction == Direction::kLowerIsBetter;
 }
 
+/// The value that the limit applies to. An obvious value is a fact of these runs, and has no
+/// interval.
+Estimate judged_value(const Expectation& expectation, const PooledEvidence& evidence) {
+  const Estimate measured =
+      extreme_of_level(evidence, expectation.comparison)
+          .value_or(limits_each_run(expectation) ? evidence.extreme() : evidence.estimate());
+  const bool is_obvious = measured.value &&
+                          judge(expectation, measured).verdict == Verdict::kInconclusive &&
+                          evidence.is_obviously_below(expectation.limit.value).has_value();
+  return is_obvious ? Estimate{measured.value, measured.value, measured.value} : measured;
+}
+
 std::string joined(const std::string& one, const std::string& other) {
   return one.empty() || other.empty() ? one + other : one + "; " + other;
 }
@@ -110,9 +122,7 @@ void judge_expectations(const std::vector<Expectation>& expectations,
                         double confidence) {
   for (const Expectation& expectation : expectations) {
     const PooledEvidence evidence(replications, expectation.measure, confidence);
-    const Estimate measured =
-        extreme_of_level(evidence, expectation.comparison)
-            .value_or(limits_each_run(expectation) ? evidence.extreme() : evidence.estimate());
+    const Estimate measured = judged_value(expectation, evidence);
     const Judgement by_interval = judge(expectation, measured);
     const Judgement judgement = for_whole_window(expectation, evidence, by_interval);
     ExpectationResult judged;
@@ -139,6 +149,33 @@ void judge_expectations(const std::vector<Expectation>& expectations,
       judged.highest.reset();
     }
     result.expectations.push_back(std::move(judged));
+  }
+}
+
+void add_spreads(const std::vector<Expectation>& expectations,
+                 std::span<const RunResult> replications,
+                 RunResult& result) {
+  // The runs of a steady system differ by noise alone, which the interval describes.
+  if (result.steady || replications.size() < 2) {
+    return;
+  }
+  for (std::size_t index = 0; index < expectations.size(); ++index) {
+    const Expectation& expectation = expectations[index];
+    RunSpread spread;
+    for (std::size_t run = 0; run < replications.size(); ++run) {
+      const PooledEvidence evidence(replications.subspan(run, 1), expectation.measure);
+      const std::optional<Estimate> level = extreme_of_level(evidence, expectation.comparison);
+      if (const std::optional<double> value = level ? level->value : evidence.value()) {
+        spread.lowest = spread.runs == 0 ? *value : std::min(spread.lowest, *value);
+        spread.highest = spread.runs == 0 ? *value : std::max(spread.highest, *value);
+        ++spread.runs;
+        spread.missed +=
+            judge(expectation, {value, value, value}).verdict == Verdict::kMet ? 0U : 1U;
+      }
+    }
+    if (spread.missed > 0 && spread.missed < spread.runs) {
+      result.expectations.at(index).spread = spread;
+    }
   }
 }
 

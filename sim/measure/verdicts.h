@@ -18,7 +18,12 @@ void judge_expectations(const std::vector<Expectation>& expectations,
                         RunResult& result,
                         double confidence = 0.95);
 
-/// The same for claims.
+/// Sets `spread` of the verdicts that `judge_expectations` has added to `result`.
+void add_spreads(const std::vector<Expectation>& expectations,
+                 std::span<const RunResult> replications,
+                 RunResult& result);
+
+/// Judges claims as `judge_expectations` judges expectations.
 void judge_claims(const std::vector<Claim>& claims,
                   std::span<const RunResult> replications,
                   RunResult& result);

@@ -57,6 +57,35 @@ std::optional<Estimate> extreme_of_level(const PooledEvidence& evidence, Compari
   return std::nullopt;
 }
 
+bool stays_missed(const Expectation& objective, const PooledEvidence& evidence, double covered) {
+  const Measure& measure = objective.measure;
+  const double limit = objective.limit.value;
+  const bool is_upper = is_upper_limit(objective.comparison);
+  if (const std::optional<LevelRange>& level = evidence.level()) {
+    return extreme_of_level(evidence, objective.comparison) &&
+           (is_upper || level->rule == LevelRule::kSupply);
+  }
+  const double value = evidence.value().value_or(limit);
+  const bool is_too_high =
+      is_upper || (objective.comparison == Comparison::kEqual && value > limit);
+  switch (evidence.pooling()) {
+    case Pooling::kTotal:
+    case Pooling::kHighest:
+      return is_too_high;
+    case Pooling::kLowest:
+      return !is_upper && value <= limit;
+    case Pooling::kQuantile:
+      return is_upper && covered * evidence.share_beyond(limit) > 1 - *measure.quantile;
+    case Pooling::kRatio:
+      // The rest of the window can dilute a share, but not remove it.
+      return is_too_high &&
+             (limit == 0 || (measure.kind == QuantityKind::kRatio && covered * value > limit));
+    case Pooling::kLatest:
+      return false;
+  }
+  return false;
+}
+
 Judgement for_whole_window(const Expectation& objective,
                            const PooledEvidence& evidence,
                            Judgement judgement) {

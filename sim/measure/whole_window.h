@@ -14,6 +14,12 @@ namespace napkin {
 [[nodiscard]] std::optional<Estimate> extreme_of_level(const PooledEvidence& evidence,
                                                        Comparison comparison);
 
+/// For an objective that a stopped run has missed: true if the rest of its window cannot mend that.
+/// `covered` is the share of the window's requests that the run has seen, or 0 if that is unknown.
+[[nodiscard]] bool stays_missed(const Expectation& objective,
+                                const PooledEvidence& evidence,
+                                double covered);
+
 /// Says which value of a state was judged. Withdraws "met" if the unseen part of the window could
 /// decide.
 [[nodiscard]] Judgement for_whole_window(const Expectation& objective,

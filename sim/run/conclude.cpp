@@ -14,6 +14,7 @@
 #include "sim/history/store_history.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
+#include "sim/measure/whole_window.h"
 #include "sim/model/assumptions.h"
 #include "sim/run/bottleneck.h"
 #include "sim/run/causes/causes.h"
@@ -23,7 +24,9 @@
 #include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
+#include "sim/stats/run_episodes.h"
 #include "sim/stats/run_result.h"
+#include "sim/stats/warning_phrases.h"
 
 namespace napkin {
 
@@ -84,9 +87,20 @@ void withdraw_verdicts(const std::string& reason, RunResult& result) {
   }
 }
 
-/// A stopped run cannot show that something holds in the time that it has not reached. A miss
-/// stays, unless more time would add to its count.
-void withdraw_unreached(const ScenarioPlan& plan, RunResult& result) {
+/// A stopped run gives no verdict on a window that it has not finished, unless the miss is certain.
+void withdraw_unreached(const ScenarioPlan& plan,
+                        std::span<const RunResult> replications,
+                        RunResult& result) {
+  const auto stays = [&](const Expectation& objective) {
+    const Measure& measure = objective.measure;
+    const Time since = std::max(result.warm_up, measure.window.start.value_or(Time{0}));
+    const Time until = std::min(plan.keys.run.duration, measure.window.end.value_or(kTimeMax));
+    // Only a steady load tells how many requests the rest would have had.
+    const double covered = result.steady && result.duration > since
+                               ? to_seconds(result.duration - since) / to_seconds(until - since)
+                               : 0;
+    return stays_missed(objective, PooledEvidence(replications, measure), covered);
+  };
   const auto is_unreached = [&](const Measure& measure) {
     return result.duration <
            std::min(plan.keys.run.duration, measure.window.end.value_or(Duration::max()));
@@ -95,10 +109,8 @@ void withdraw_unreached(const ScenarioPlan& plan, RunResult& result) {
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     const Measure& measure = plan.expectations[index].measure;
     ExpectationResult& objective = result.expectations[index];
-    const bool may_grow = measure.kind == QuantityKind::kCount &&
-                          objective.value <= objective.limit &&
-                          !objective.comparison.starts_with('<');
-    if (is_unreached(measure) && (objective.verdict != Verdict::kMissed || may_grow)) {
+    if (is_unreached(measure) &&
+        (objective.verdict != Verdict::kMissed || !stays(plan.expectations[index]))) {
       objective.verdict = Verdict::kInconclusive;
       objective.reason = reason;
       objective.times_longer = 0;
@@ -236,6 +248,25 @@ void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
   }
 }
 
+/// That a provider outlives its zones is worth a warning only if a fault has hit more than a part
+/// of one component.
+void demote_idle_assumptions(RunResult& result) {
+  const auto is_wide = [](const TimelineEvent& event) {
+    return event.is_fault() &&
+           (event.components.size() != 1 || !event.target.starts_with(*event.components.begin()));
+  };
+  if (std::ranges::any_of(result.timeline, is_wide)) {
+    return;
+  }
+  const auto is_idle = [](const std::string& one) { return one.ends_with(kProviderOutlives); };
+  for (const std::string& warning : result.warnings) {
+    if (is_idle(warning)) {
+      add_once(result.assumptions, warning);
+    }
+  }
+  std::erase_if(result.warnings, is_idle);
+}
+
 }  // namespace
 
 RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replications) {
@@ -252,6 +283,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     result.replicated[index].values = values_of(replications[index]);
   }
   judge_expectations(plan.expectations, replications, result);
+  add_spreads(plan.expectations, replications, result);
   explain_unjudged_histories(plan, result);
   judge_timeline(plan.keys.timeline, result);
   judge_claims(plan.claims, replications, result);
@@ -260,7 +292,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   } else if (!result.complete && replications.front().evidence.empty()) {
     withdraw_verdicts("the run is incomplete", result);
   } else if (!result.complete) {
-    withdraw_unreached(plan, result);
+    withdraw_unreached(plan, replications, result);
   }
   count_whole_requests(plan, result);
   result.bottleneck = find_bottleneck(plan, result);
@@ -270,7 +302,9 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   }
   limit_headroom(plan, result);
   result.causes = find_causes(plan, result);
+  find_episodes(result);
   result.victims = {};
+  demote_idle_assumptions(result);
   name_lasting_draws(plan, result);
   return result;
 }

@@ -102,21 +102,41 @@ bool needs_more(const ScenarioPlan& plan, std::span<const RunResult> replication
          std::ranges::any_of(judged.claims, is_doubtful);
 }
 
+/// The replications that a verdict on the timeline needs, if each has this many events.
+std::size_t runs_for_faults(const ScenarioPlan& plan, std::uint64_t events_each) {
+  constexpr std::uint64_t kRunsMax = 20;  // harm that a fifth of the seeds show is then seen in 99%
+  constexpr std::uint64_t kCheapEvents = 2'000'000;  // about a second
+  if (plan.keys.timeline.empty() || plan.root.at("run").at("replications") ||
+      (plan.expectations.empty() && plan.claims.empty())) {
+    return 1;
+  }
+  return static_cast<std::size_t>(
+      std::clamp<std::uint64_t>(kCheapEvents / events_each, kReplicationsMin, kRunsMax));
+}
+
 /// Adds replications until everything is decided, or until they have executed `effort` events. Each
 /// check of the verdicts can be wrong by chance, so the number of replications doubles between
 /// checks.
-void decide(const ScenarioPlan& plan, std::uint64_t effort, Replications& replications) {
+void decide(const ScenarioPlan& plan,
+            std::uint64_t effort,
+            FaultRuns fault_runs,
+            Replications& replications) {
   constexpr std::size_t kMost = 200;  // a short run costs more than its events
   const std::uint64_t first = events_of(replications.results());
+  const std::size_t least =
+      fault_runs == FaultRuns::kSeveral
+          ? runs_for_faults(plan, std::max<std::uint64_t>(first / replications.results().size(), 1))
+          : 1;
   while (!replications.stopped() && replications.results().size() < kMost) {
     const std::size_t present = replications.results().size();
     const std::uint64_t events = events_of(replications.results());
     const std::uint64_t left = effort - std::min(effort, events - first);
     const std::uint64_t affordable = left / std::max<std::uint64_t>(events / present, 1);
-    if (affordable == 0 || !needs_more(plan, replications.results())) {
+    if (affordable == 0 || (present >= least && !needs_more(plan, replications.results()))) {
       return;
     }
-    const std::size_t wanted = present < kReplicationsMin ? kReplicationsMin - present : present;
+    const std::size_t enough = std::max<std::size_t>(least, kReplicationsMin);
+    const std::size_t wanted = present < enough ? enough - present : present;
     replications.run(
         static_cast<std::uint32_t>(std::min<std::uint64_t>({wanted, affordable, kMost - present})));
   }
@@ -126,7 +146,8 @@ void decide(const ScenarioPlan& plan, std::uint64_t effort, Replications& replic
 
 RunResult run_study(const ScenarioPlan& plan,
                     const Replications::Options& options,
-                    std::uint64_t effort) {
+                    std::uint64_t effort,
+                    FaultRuns fault_runs) {
   const RunKeys& keys = plan.keys.run;
   Replications::Options chosen = options;
   WarmUp warm_up;
@@ -148,7 +169,7 @@ RunResult run_study(const ScenarioPlan& plan,
   if (plan.until) {
     stopping_rule = pursue(*plan.until, keys.replications_max, replications, reached);
   }
-  decide(plan, effort, replications);
+  decide(plan, effort, fault_runs, replications);
   std::vector<RunResult> usable = std::move(replications).usable();
   for (RunResult& one : usable) {
     if (keys.warm_up.automatic) {

@@ -1,10 +1,20 @@
 #pragma once
 
+#include <cstdint>
+
 #include "sim/run/replications.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin {
+
+/// A fault happens once in a run, so a run is one sample of it, however many requests it has.
+enum class FaultRuns : std::uint8_t {
+  kAsNeeded,  ///< only an undecided objective adds replications
+  /// A scenario with a timeline gets 5 replications, or up to 20 cheap ones, if the effort allows
+  /// it and the scenario does not write their number.
+  kSeveral,
+};
 
 /// Runs a scenario and returns one result. With `run.warm_up: auto`, a pilot run detects the
 /// warm-up. Then it runs `run.replications` replications; with `run.until` it adds more until the
@@ -16,6 +26,7 @@ namespace napkin {
 /// The result depends only on the scenario and the seed, not on the number of threads.
 [[nodiscard]] RunResult run_study(const ScenarioPlan& plan,
                                   const Replications::Options& options,
-                                  std::uint64_t effort = 0);
+                                  std::uint64_t effort = 0,
+                                  FaultRuns fault_runs = FaultRuns::kAsNeeded);
 
 }  // namespace napkin

@@ -42,6 +42,9 @@ class TimelineVerb {
   /// The target as results name it: "api[0]", "2 to api".
   [[nodiscard]] virtual std::string target() const = 0;
 
+  /// For a verb whose clauses are more than its target and its traits.
+  [[nodiscard]] virtual EventWords words() const { return {}; }
+
   /// They refer to this verb and to `system`.
   [[nodiscard]] virtual Effects effects(RunningSystem& system,
                                         const OccurrenceKeys& when) const = 0;

@@ -15,6 +15,9 @@ namespace {
 
 using std::chrono::nanoseconds;
 
+/// A logarithm of a likelihood ratio that chance does not explain: four standard deviations.
+constexpr double kLogRatioMin = 8;
+
 /// The requests that ended in a window.
 struct ServedWindow {
   nanoseconds since{0};
@@ -23,6 +26,9 @@ struct ServedWindow {
   double failed = 0;
   double slow = 0;
   bool has_waiting = false;  ///< at its end
+  double longest_ns = 0;
+  SpanSeries::Span harm{};  ///< of its failed and slow requests
+  bool is_harmed = false;   ///< it has harm, in a period with more harm than chance explains
 
   [[nodiscard]] double harmed() const { return failed + slow; }
 };
@@ -31,6 +37,23 @@ double count_slow(const Histogram& latency, const std::optional<std::int64_t>& l
   return !limit || latency.max() <= *limit
              ? 0
              : static_cast<double>(latency.count() - latency.count_at_or_below(*limit));
+}
+
+/// Sets the exact times of the harm in a window of this width that begins at `since`.
+void add_times(const OperationResult& operation,
+               nanoseconds since,
+               nanoseconds width,
+               ServedWindow& window) {
+  if (window.failed > 0) {
+    window.harm.cover(operation.failed_spans.total(since, since + width));
+  }
+  if (window.slow > 0) {
+    window.harm.cover(operation.delayed_spans.total(since, since + width));
+    window.longest_ns = static_cast<double>(operation.latencies.total(since, since + width).max());
+  }
+  if (window.harm.empty()) {
+    window.harm = {window.since, window.until};
+  }
 }
 
 /// Slow requests that are still open count in a last window.
@@ -71,44 +94,151 @@ std::vector<ServedWindow> windows_after(const RunResult& result,
                          .failed = static_cast<double>(failed),
                          .slow = static_cast<double>(slow),
                          .has_waiting = waiting > 0});
+      add_times(operation, since, width, windows.back());
     }
   }
   if (const double open = count_slow(operation.open, usual.slow_after_ns); open > 0) {
-    windows.push_back({.since = windows.empty() ? fault : windows.back().until,
-                       .until = result.duration,
-                       .ended = open,
-                       .slow = open});
+    windows.push_back(
+        {.since = windows.empty() ? fault : windows.back().until,
+         .until = result.duration,
+         .ended = open,
+         .slow = open,
+         .longest_ns = static_cast<double>(operation.open.max()),
+         .harm = {result.duration - nanoseconds{operation.open.max()}, result.duration}});
   }
   return windows;
 }
 
-/// The number of windows up to the end of the last period with more harm than chance explains.
-/// Each period is the one with the highest likelihood ratio of Poisson counts after the previous
-/// one.
-std::size_t count_harmed_windows(std::span<const ServedWindow> windows, const UsualService& usual) {
-  constexpr double kLogRatioMin = 8;  // four standard deviations
+/// Marks the windows of each period with more harm than chance explains. The first period is the
+/// one with the highest likelihood ratio of Poisson counts; others may lie before and after it.
+void mark_harmed_windows(std::span<ServedWindow> windows, const UsualService& usual) {
   const double seen = usual.failed_share + usual.slow_share;
   const double share = seen + 2 * std::sqrt(seen / std::max(usual.requests, 1.0));
-  std::size_t end = 0;
-  for (std::size_t begin = 0; begin < windows.size(); begin = std::max(begin + 1, end)) {
+  std::size_t first = 0;
+  std::size_t end = share == 0 ? windows.size() : 0;
+  double best = kLogRatioMin;
+  for (std::size_t begin = 0; share > 0 && begin < windows.size(); ++begin) {
     double harmed = 0;
     double expected = 0;
-    double best = kLogRatioMin;
-    for (std::size_t last = begin; last < windows.size(); ++last) {
+    for (std::size_t last = begin; windows[begin].harmed() > 0 && last < windows.size(); ++last) {
       harmed += windows[last].harmed();
       expected += share * windows[last].ended;
       if (windows[last].harmed() == 0 || harmed <= expected) {
         continue;
       }
-      const double ratio =
-          expected > 0 ? harmed * math::log(harmed / expected) - harmed + expected : best + 1;
-      if (ratio > best) {
+      if (const double ratio = harmed * math::log(harmed / expected) - harmed + expected;
+          ratio > best) {
         best = ratio;
+        first = begin;
         end = last + 1;
       }
     }
   }
-  return end;
+  if (end == 0) {
+    return;
+  }
+  for (ServedWindow& window : windows.subspan(first, end - first)) {
+    window.is_harmed = window.harmed() > 0;
+  }
+  mark_harmed_windows(windows.first(first), usual);
+  mark_harmed_windows(windows.subspan(end), usual);
+}
+
+ServedWindow sum_of(std::span<const ServedWindow> windows) {
+  ServedWindow sum;
+  for (const ServedWindow& window : windows) {
+    sum.ended += window.ended;
+    sum.failed += window.failed;
+    sum.slow += window.slow;
+    sum.longest_ns = std::max(sum.longest_ns, window.longest_ns);
+    if (window.is_harmed) {
+      sum.harm.cover(window.harm);
+    }
+  }
+  return sum;
+}
+
+/// Consecutive windows that begin and end with harm.
+struct HarmedPeriod {
+  std::size_t first = 0;
+  std::size_t end = 0;
+
+  [[nodiscard]] std::span<const ServedWindow> of(std::span<const ServedWindow> windows) const {
+    return windows.subspan(first, end - first);
+  }
+};
+
+/// The evidence that two periods are separate episodes: the logarithm of the likelihood ratio of a
+/// share of harm in each and none between them, to one share throughout. Rare harm has long calms
+/// by chance.
+double evidence_of_calm(std::span<const ServedWindow> windows,
+                        const HarmedPeriod& earlier,
+                        const HarmedPeriod& later) {
+  const ServedWindow one = sum_of(earlier.of(windows));
+  const ServedWindow two = sum_of(later.of(windows));
+  const double calm = sum_of(HarmedPeriod{earlier.end, later.first}.of(windows)).ended;
+  if (calm == 0 || two.harm.since <= one.harm.until) {
+    return 0;
+  }
+  const double share = (one.harmed() + two.harmed()) / (one.ended + calm + two.ended);
+  return one.harmed() * math::log(one.harmed() / one.ended / share) +
+         two.harmed() * math::log(two.harmed() / two.ended / share);
+}
+
+/// Joins neighbours until each calm between two periods is more than chance.
+std::vector<HarmedPeriod> harmed_periods(std::span<const ServedWindow> windows) {
+  std::vector<HarmedPeriod> periods;
+  for (std::size_t index = 0; index < windows.size(); ++index) {
+    if (windows[index].is_harmed) {
+      if (periods.empty() || periods.back().end < index) {
+        periods.push_back({.first = index});
+      }
+      periods.back().end = index + 1;
+    }
+  }
+  while (true) {
+    std::size_t closest = 0;
+    double least = kLogRatioMin;
+    for (std::size_t later = 1; later < periods.size(); ++later) {
+      if (const double evidence = evidence_of_calm(windows, periods[later - 1], periods[later]);
+          evidence < least) {
+        least = evidence;
+        closest = later;
+      }
+    }
+    if (closest == 0) {
+      return periods;
+    }
+    periods[closest - 1].end = periods[closest].end;
+    periods.erase(periods.begin() + static_cast<std::ptrdiff_t>(closest));
+  }
+}
+
+/// `after` are all windows from the end of the harmed ones on.
+EpisodeState state_of(std::span<const ServedWindow> harmed, std::span<const ServedWindow> after) {
+  const ServedWindow all = sum_of(harmed);
+  const double expected = sum_of(after).ended * all.harmed() / all.ended;
+  if (expected >= kLogRatioMin) {
+    return EpisodeState::kEnded;
+  }
+  if (after.size() > 1 && sum_of(after).ended > 0 && 4 * after.size() > harmed.size()) {
+    return EpisodeState::kUndecided;
+  }
+  // It shrinks if the last quarter has half of the share of harm, or half of the longest wait.
+  const ServedWindow last = sum_of(harmed.last((harmed.size() + 3) / 4));
+  const bool is_rarer =
+      2 * last.harmed() * all.ended < all.harmed() * last.ended &&
+      all.harmed() / all.ended * last.ended >= 2 * kLogRatioMin;  // enough requests to tell
+  const bool is_shorter = last.slow > last.failed && 2 * last.longest_ns < all.longest_ns;
+  if (!is_rarer && !is_shorter) {
+    return EpisodeState::kLasting;
+  }
+  // Harm that has fallen to a lower level and stays there does not recover.
+  const std::size_t quarter = (harmed.size() + 3) / 4;
+  const ServedWindow before = sum_of(harmed.first(harmed.size() - quarter).last(quarter));
+  const bool still_falls = 3 * last.harmed() * before.ended < 2 * before.harmed() * last.ended ||
+                           3 * last.longest_ns < 2 * before.longest_ns;
+  return still_falls ? EpisodeState::kRecovering : EpisodeState::kLasting;
 }
 
 /// Windows in which no request ends are down if the next requests are harmed, and either the
@@ -147,18 +277,47 @@ nanoseconds longest_calm(std::span<const ServedWindow> windows, nanoseconds sinc
   return longest;
 }
 
+std::vector<Episode> episodes_in(std::span<const ServedWindow> windows,
+                                 const UsualService& usual,
+                                 double replications) {
+  std::vector<Episode> episodes;
+  std::size_t previous = 0;
+  for (const HarmedPeriod& period : harmed_periods(windows)) {
+    const ServedWindow sum = sum_of(period.of(windows));
+    // Requests may have waited through the windows before the first one in which they ended.
+    const nanoseconds down = time_down(HarmedPeriod{previous, period.end}.of(windows));
+    previous = period.end;
+    Episode episode{
+        .since = std::max(sum.harm.since, windows.front().since),
+        .until = std::max(sum.harm.until, windows.front().since),
+        .failed = std::max(sum.failed - usual.failed_share * sum.ended, 0.0) / replications,
+        .slow = std::max(sum.slow - usual.slow_share * sum.ended, 0.0) / replications,
+        .requests = sum.ended / replications,
+        .slow_after_ns = usual.slow_after_ns,
+        .state = state_of(period.of(windows), windows.subspan(period.end))};
+    episode.down = std::min(down, episode.length());
+    if (sum.harmed() > replications) {  // one harmed request in a run is no episode
+      episodes.push_back(episode);
+    }
+  }
+  // Only the last one can be open.
+  for (std::size_t index = 0; index + 1 < episodes.size(); ++index) {
+    episodes[index].state = EpisodeState::kEnded;
+  }
+  return episodes;
+}
+
 }  // namespace
 
 UsualService usual_service(const OperationResult& operation, nanoseconds since, nanoseconds until) {
   constexpr std::int64_t kTimesSlower = 5;
-  constexpr std::int64_t kNoticedNs = 200'000'000;
   constexpr std::int64_t kLongestNs = std::int64_t{1} << 60U;
   const Histogram latency = operation.latencies.total(since, until);
   const auto failed = static_cast<double>(operation.failures.total(since, until));
   UsualService usual{.requests = static_cast<double>(latency.count()) + failed};
   if (!latency.empty()) {
-    usual.slow_after_ns =
-        kTimesSlower * std::min(latency.value_at_quantile(0.99), kLongestNs) + kNoticedNs;
+    usual.slow_after_ns = kTimesSlower * std::min(latency.value_at_quantile(0.99), kLongestNs) +
+                          nanoseconds{kNoticedDelay}.count();
   }
   usual.failed_share = failed / std::max(usual.requests, 1.0);
   usual.slow_share = count_slow(latency, usual.slow_after_ns) / std::max(usual.requests, 1.0);
@@ -173,12 +332,18 @@ OperationOutage outage_of(const RunResult& result,
   std::vector<ServedWindow> windows = windows_after(result, operation, fault, usual);
   std::erase_if(windows, [until](const ServedWindow& window) { return window.until > until; });
   const nanoseconds end = std::min(until, result.duration);
-  const std::span<const ServedWindow> harmed =
-      std::span(windows).first(count_harmed_windows(windows, usual));
+  mark_harmed_windows(windows, usual);
+  const auto calm =
+      std::ranges::find(windows.rbegin(), windows.rend(), true, &ServedWindow::is_harmed);
+  const std::span<const ServedWindow> harmed(windows.begin(), calm.base());
   if (harmed.empty()) {
     return {};
   }
-  OperationOutage outage{.length = harmed.back().until - fault, .down = time_down(harmed)};
+  OperationOutage outage{.episodes = episodes_in(windows, usual, result.replications),
+                         .reach = harmed.back().until - fault};
+  for (Episode& episode : outage.episodes) {
+    episode.operation = operation.name;
+  }
   for (const ServedWindow& window : harmed) {
     outage.failed += window.failed - usual.failed_share * window.ended;
     outage.slow += window.slow - usual.slow_share * window.ended;

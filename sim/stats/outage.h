@@ -1,9 +1,11 @@
-// The one definition of an outage: requests fail, or wait far longer than without the fault.
+// Finds the episodes of an operation: its requests fail, or wait far longer than without a fault.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <vector>
 
 #include "sim/stats/run_result.h"
 
@@ -23,17 +25,28 @@ struct UsualService {
                                          std::chrono::nanoseconds since,
                                          std::chrono::nanoseconds until);
 
-/// The effect of a fault on one operation, in whole windows of its series. Counts are those of one
-/// replication, beyond the usual ones.
+/// The effect of a fault on one operation. Counts are those of one replication, beyond the usual
+/// ones. They include single harmed requests, which are no episode.
 struct OperationOutage {
-  std::chrono::nanoseconds length{
-      0};  ///< from the fault to the end of the last failed or slow request
-  std::chrono::nanoseconds down{0};  ///< the time in which most requests fail or wait
+  std::vector<Episode> episodes{};  ///< by time; without their events
+  /// From the fault to the end of the last window with harm.
+  std::chrono::nanoseconds reach{0};
   double failed = 0;
   double slow = 0;
-  bool goes_on = false;  ///< the run ends too soon after such a request to call it the last one
+  bool goes_on = false;  ///< the harm has returned after calms as long as the one at the end
   UsualService late{};   ///< the service in the later half of the time after the fault
 };
+
+/// The sum of a time of the episodes, such as `length` or `down`.
+template <class TimeOf>
+[[nodiscard]] std::chrono::nanoseconds total_time(const std::vector<Episode>& episodes,
+                                                  TimeOf time_of) {
+  std::chrono::nanoseconds total{0};
+  for (const Episode& episode : episodes) {
+    total += std::invoke(time_of, episode);
+  }
+  return total;
+}
 
 /// `operation` is one of `result`. Requests that end after `until` belong to a later fault.
 [[nodiscard]] OperationOutage outage_of(

@@ -61,6 +61,8 @@ void OperationResult::merge(const OperationResult& other) {
   completions.merge(other.completions);
   failures.merge(other.failures);
   latencies.merge(other.latencies);
+  failed_spans.merge(other.failed_spans);
+  delayed_spans.merge(other.delayed_spans);
   batches.merge(other.batches);
 }
 

@@ -14,6 +14,7 @@
 #include "sim/stats/batches.h"
 #include "sim/stats/cause.h"
 #include "sim/stats/decision.h"
+#include "sim/stats/episode.h"
 #include "sim/stats/estimate.h"
 #include "sim/stats/evidence.h"
 #include "sim/stats/histogram.h"
@@ -104,6 +105,8 @@ struct OperationResult {
   CounterSeries completions{};
   CounterSeries failures{};     // failed and dropped
   HistogramSeries latencies{};  // nanoseconds, completed requests, by time of completion
+  SpanSeries failed_spans{};    // from the start to the end of failed and dropped requests
+  SpanSeries delayed_spans{};   // the same for answers that took longer than kNoticedDelay
   BatchSeries batches{};        // the measured time in intervals, for estimates
   std::vector<NamedEstimate> estimates{};
   std::string mean_withheld{};          // why the mean never has an interval; may be empty
@@ -205,6 +208,16 @@ struct SourcePosition {
   friend bool operator==(const SourcePosition&, const SourcePosition&) = default;
 };
 
+/// The values of single replications, of which some keep a limit and others do not.
+struct RunSpread {
+  double lowest = 0;
+  double highest = 0;  // infinite for a percentile among failed requests
+  std::uint32_t runs = 0;
+  std::uint32_t missed = 0;
+
+  friend bool operator==(const RunSpread&, const RunSpread&) = default;
+};
+
 /// An expectation and its result.
 struct ExpectationResult {
   std::string text{};  // "p99(send_message) < 200ms"
@@ -221,6 +234,7 @@ struct ExpectationResult {
   double times_longer = 0;  // about how many times longer a run must be to decide; 0: does not help
   MeasureName measure{};    // in no result file; empty for an event that did not happen
   std::optional<double> failed_share{};  // set if `failed` and missed; in no result file
+  std::optional<RunSpread> spread{};     // if the system changes by plan, and the runs disagree
 
   friend bool operator==(const ExpectationResult&, const ExpectationResult&) = default;
 };
@@ -367,6 +381,9 @@ struct RunResult {
   std::vector<Victim> victims{};  // of the first replication; in no result file
   std::vector<Cause> causes{};    // by the urgency of their objectives
   std::vector<TimelineEvent> timeline{};
+  std::vector<Episode> episodes{};  // by time
+  /// Episodes are known from this time on. Nothing if too few requests came before the last event.
+  std::optional<std::chrono::nanoseconds> episodes_since{};
   std::vector<ComponentDecision> decisions{};  // of the first replication, by time
   std::int64_t decisions_left_out = 0;
   std::vector<ExpectationResult> expectations{};

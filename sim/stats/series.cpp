@@ -112,6 +112,41 @@ std::int64_t CounterSeries::total(Windows::Time since, Windows::Time until) cons
   return sum;
 }
 
+void SpanSeries::add(const Span& span) {
+  while (windows_.beyond_limit(span.until)) {
+    fold();
+  }
+  const std::size_t index = windows_.index_of(span.until);
+  spans_.resize(std::max(spans_.size(), index + 1));
+  spans_[index].cover(span);
+}
+
+void SpanSeries::fold() {
+  merge_neighbours(spans_, [](Span& left, const Span& right) { left.cover(right); });
+  windows_.fold();
+}
+
+void SpanSeries::merge(const SpanSeries& other) {
+  require_mergeable(windows_, other.windows_);
+  while (windows_.width() < other.windows_.width()) {
+    fold();
+  }
+  for (const Span& span : other.spans_) {
+    if (!span.empty()) {
+      add(span);
+    }
+  }
+}
+
+SpanSeries::Span SpanSeries::total(Windows::Time since, Windows::Time until) const {
+  const auto [first, last] = range_of(windows_, spans_.size(), since, until);
+  Span all;
+  for (std::size_t index = first; index < last; ++index) {
+    all.cover(spans_[index]);
+  }
+  return all;
+}
+
 GaugeSeries::GaugeSeries(Windows::Options options, std::int64_t level)
     : windows_(options), changed_(options.start), level_(level) {}
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -96,6 +97,42 @@ class CounterSeries {
 
   Windows windows_;
   std::vector<std::int64_t> values_;
+};
+
+/// For each window, the earliest start and the latest end of the spans of time that ended in it.
+class SpanSeries {
+ public:
+  struct Span {
+    Windows::Time since = Windows::Time::max();
+    Windows::Time until = Windows::Time::min();
+
+    [[nodiscard]] bool empty() const { return since > until; }
+
+    void cover(const Span& other) {
+      since = std::min(since, other.since);
+      until = std::max(until, other.until);
+    }
+
+    friend bool operator==(const Span&, const Span&) = default;
+  };
+
+  explicit SpanSeries(Windows::Options options = {}) : windows_(options) {}
+
+  void add(const Span& span);
+
+  /// Adds another series with the same start and limit.
+  void merge(const SpanSeries& other);
+
+  /// Covers the spans of the windows that start in [since, until); empty if there are none.
+  [[nodiscard]] Span total(Windows::Time since, Windows::Time until) const;
+
+  friend bool operator==(const SpanSeries&, const SpanSeries&) = default;
+
+ private:
+  void fold();
+
+  Windows windows_;
+  std::vector<Span> spans_;
 };
 
 /// Time average and maximum of a level in each window. Ignores levels that lasted for no time.

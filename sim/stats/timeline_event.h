@@ -22,7 +22,8 @@ enum class Harm : std::uint8_t {
 
 /// The facts that a timeline verb declares about itself. The texts are string literals.
 struct VerbTraits {
-  std::string_view past{};   ///< follows the target: "died"; empty: reports quote the event
+  std::string_view past{};   ///< follows the target: "died"; empty: the verb has its own words
+  std::string_view ended{};  ///< follows the target at the end of the event: "came back"
   std::string_view state{};  ///< follows the target while the event lasts: "is down"; may be empty
   bool is_moment = false;    ///< without an end, the event is an instant and not a lasting state
   bool is_planned = false;   ///< a change that operators plan, and not a fault
@@ -32,6 +33,14 @@ struct VerbTraits {
   friend bool operator==(const VerbTraits&, const VerbTraits&) = default;
 };
 
+/// An event in clauses. Empty ones follow from the traits of its verb.
+struct EventWords {
+  std::string began{};  ///< "east and west lost contact"
+  std::string ended{};  ///< "east and west were connected again"
+
+  friend bool operator==(const EventWords&, const EventWords&) = default;
+};
+
 /// An event of the timeline: a fault, an added part, a change of load.
 struct TimelineEvent {
   std::chrono::nanoseconds since{};
@@ -39,8 +48,10 @@ struct TimelineEvent {
   std::string text{};                               // "kill threads.shard[3].primary"
   std::size_t entry{};                              // index into the timeline of the scenario
   bool happened = true;                             // false if the host did not exist
-  std::string target{};                             // "threads.shard[3].primary"; in no result file
+  std::string target{};                             // "threads.shard[3].primary"
   VerbTraits verb{};                                // in no result file
+  std::string name{};                               // of the verb: "kill"
+  EventWords words{};                               // in no result file
   // What it has hit; in no result file.
   std::set<std::string> hosts{};
   std::set<std::string> components{};

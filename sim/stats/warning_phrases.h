@@ -9,4 +9,8 @@ namespace napkin {
 inline constexpr std::string_view kNoMajority =
     "could not fail over, because that needs the votes of";
 
+/// Ends the assumption of a failover by a provider.
+inline constexpr std::string_view kProviderOutlives =
+    "the control plane of its provider outlives each zone and region";
+
 }  // namespace napkin

@@ -23,7 +23,7 @@ class Timeline::Recurrence final : public Event {
         effect_(std::move(effect)),
         text_(entry.describe(effect_.host)),
         target_(effect_.host.empty() ? entry.verb->target() : effect_.host),
-        verb_(entry.kind->traits),
+        entry_(entry),
         occurrences_(std::move(occurrences)) {
     expect_next();
   }
@@ -38,9 +38,12 @@ class Timeline::Recurrence final : public Event {
       return;
     }
     ++times_;
-    TimelineEvent event{.since = span_.start, .until = span_.end, .target = target_, .verb = verb_};
+    TimelineEvent event{
+        .since = span_.start, .until = span_.end, .target = target_, .verb = entry_.kind->traits};
     effect_.start(event);
     if (events_.size() < kEventsMax) {
+      event.name = entry_.kind->name();
+      event.words = entry_.verb->words();
       events_.push_back(std::move(event));
     }
     if (span_.end && *span_.end != kTimeMax && effect_.end) {
@@ -81,7 +84,7 @@ class Timeline::Recurrence final : public Event {
   Effect effect_;
   std::string text_;
   std::string target_;
-  VerbTraits verb_;
+  const TimelineEntry& entry_;
   Occurrences occurrences_;
   Occurrences::Span span_;
   bool is_on_ = false;

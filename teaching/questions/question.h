@@ -2,7 +2,8 @@
 //
 // The question owns everything that decides a verdict: the clients, the checkers, the rounds with
 // their faults and objectives, the CPU times and the budget. An answer has only the components of a
-// design. answer.h joins the two into the scenario of one round. See docs/guides/questions.md.
+// design. answer.h joins the two into the scenario of one round. See
+// docs/reference/question_files.md.
 #pragma once
 
 #include <filesystem>

@@ -28,6 +28,8 @@ napkin_add_cli_test(CommandLine.ComparesResultsAndVariants verdicts/comparing.sh
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable verdicts/cases.sh)
 add_test(NAME Verdicts.AreTrueForKnownSystems
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/true_verdicts.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.CoverFaultsRangesAndStops
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/fault_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.JudgesPullRequests
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
@@ -145,7 +147,10 @@ add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
+add_test(NAME CommandLine.SearchesTheCapacityOfTracedStacks
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --search)
 napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
+napkin_set_tier(long CommandLine.SearchesTheCapacityOfTracedStacks)
 set(import ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import)
 add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.ReadsEachLogAlike COMMAND ${import}/records.py $<TARGET_FILE:napkin>)
@@ -181,6 +186,7 @@ napkin_add_generator(Generated.ThreadsChangeNoResult generators/shared_regions.p
 napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 20)
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
+napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 8 long 40)
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
 napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 3 long 20)
 # Its budget counts seeds.
@@ -238,7 +244,9 @@ foreach(scenario
     data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration whole/slice)
   napkin_set_tier(gate Scenario.RunsAsPromised/${scenario}.yaml)
 endforeach()
-napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml whole)
+napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml brief)
+napkin_add_cli_test(Scenario.RunsAsPromisedAtFullLength/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml whole)
+napkin_set_tier(long Scenario.RunsAsPromisedAtFullLength/chat/peak.yaml)
 napkin_set_tier(gate Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml Verdicts.DoNotDependOnLuck
   CommandLine.SurvivesHostileScenarios)
 foreach(scenario chat_scale crawler feed unread_counts)
@@ -261,7 +269,8 @@ napkin_set_tier(gate
   CommandLine.SchemaKnowsWhatTheParserKnows
   CommandLine.TeachesInTwelveLessons
   Scenario.VariationsAreValid
-  Verdicts.AreTrueForKnownSystems)
+  Verdicts.AreTrueForKnownSystems
+  Verdicts.CoverFaultsRangesAndStops)
 # The longest tests start first, so that no core is idle at the end.
 set_tests_properties(Keys.ActOrAreReported/all Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml
   Scenario.FailsWithoutItsMechanisms/whole/slice.yaml PROPERTIES COST 1000)

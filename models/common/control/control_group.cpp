@@ -126,10 +126,7 @@ std::vector<Host*> ControlGroup::find_hosts(std::span<const AddressStep> steps) 
 }
 
 std::string ControlGroup::assumption() const {
-  return fmt::format(
-      "The fail-over of {} assumes that the control plane of its provider outlives each zone and "
-      "region",
-      store_.name());
+  return fmt::format("The failover of {} assumes that {}", store_.name(), kProviderOutlives);
 }
 
 void ControlGroup::report_warnings(std::vector<std::string>& warnings) const {

@@ -245,6 +245,7 @@ Task<void> ShardMember::apply_log() {
       applied_.notify();
     }
   }
+  report_if_serving();
   applying_ = false;
   applying_time_.set(host().kernel().now(), 0);
 }

@@ -90,6 +90,7 @@ class ShardMember final : public StoreMember, private HostListener {
   void prepare_to_serve(bool is_promoted, bool is_new_to_callers);
   [[nodiscard]] Task<void> open_later(bool is_promoted);
   void open(bool is_promoted);
+  void report_if_serving();
   void note_end_of_lease();
   void begin_restart();
   [[nodiscard]] Task<void> end_restart();

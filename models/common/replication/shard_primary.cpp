@@ -37,6 +37,7 @@ void ShardMember::lead(std::uint32_t members) {
   if (!is_promoted && crashed_at_ >= Time{0} && log_.durable.records > 0) {
     note_path(host(), "led_after_restart");
   }
+  led_from_ = log_.durable;
   prepare_to_serve(is_promoted, is_promoted);
   joined_ = term_;
   log_.cut(log_.durable);  // it has confirmed no more

@@ -178,9 +178,17 @@ Task<void> ShardMember::open_later(bool is_promoted) {
 }
 
 void ShardMember::open(bool is_promoted) {
-  observer_.found_primary(shard(), host().kernel().now());
+  report_if_serving();
   if (is_promoted) {
     record(DecisionType::kPromoted);
+  }
+}
+
+/// A failover ends when the new primary is open, and has applied the records of its predecessor.
+void ShardMember::report_if_serving() {
+  const Time now = host().kernel().now();
+  if (is_primary_ && log_.applied >= led_from_ && now >= opens_at_) {
+    observer_.found_primary(shard(), now);
   }
 }
 

@@ -301,7 +301,7 @@ void declare(Measures<Sql>& measures) {
       .unit(QuantityKind::kDuration)
       .of_run()
       .direction(Direction::kLowerIsBetter)
-      .help("mean time from the crash of a primary to the next one");
+      .help("mean time from the crash of a primary until the next one serves");
   declare_storage(measures);
   declare_connections(measures);
 }

@@ -22,6 +22,7 @@ struct Degrade final : TimelineVerb {
 
   void check(const Node& given, TimelineCheck& check) override;
   [[nodiscard]] std::string target() const override;
+  [[nodiscard]] EventWords words() const override;
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys& when) const override;
 
  private:
@@ -51,6 +52,14 @@ void Degrade::check(const Node& given, TimelineCheck& check) {
     check.error(
         given, "a network card has no latency setting", "write slow_link: api[0], by: 20ms");
   }
+}
+
+EventWords Degrade::words() const {
+  const std::string first = targets[0].text();
+  const std::string subject = targets.size() == 1 ? "the network of " + first
+                              : one_way ? "the line from " + first + " to " + targets[1].text()
+                                        : "the line between " + first + " and " + targets[1].text();
+  return {subject + " got worse", subject + " recovered"};
 }
 
 std::string Degrade::target() const {

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -30,6 +31,17 @@ struct Do final : TimelineVerb {
   }
 
   [[nodiscard]] std::string target() const override { return action.text(); }
+
+  /// "rows began to reshard to 4 shards".
+  [[nodiscard]] EventWords words() const override {
+    std::string verb = action.name;
+    std::ranges::replace(verb, '_', ' ');
+    const std::int64_t shards = parts_of(action.component, "shard");
+    return {fmt::format("{} began to {}{}",
+                        action.component.text(),
+                        verb,
+                        shards > 0 ? fmt::format(" to {} shards", shards) : "")};
+  }
 
   /// An action with the key `shards` creates missing shards.
   [[nodiscard]] std::int64_t parts_of(const Address& component,

@@ -30,7 +30,8 @@ void declare(Declaration<DriftClock>& keys) {
                "add drift_ppm, such as drift_ppm: 200");
 }
 
-const VerbRegistration<DriftClock> registration;
+const VerbRegistration<DriftClock> registration({.past = "got a drifting clock",
+                                                 .ended = "had a steady clock again"});
 
 }  // namespace
 }  // namespace napkin

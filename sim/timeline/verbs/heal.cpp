@@ -39,7 +39,9 @@ void declare(Declaration<Heal>& keys) {
   });
 }
 
-const VerbRegistration<Heal> registration({.is_moment = true, .harm = Harm::kRepairs});
+const VerbRegistration<Heal> registration({.past = "ended",
+                                           .is_moment = true,
+                                           .harm = Harm::kRepairs});
 
 }  // namespace
 }  // namespace napkin

@@ -52,8 +52,11 @@ void declare(Declaration<Isolate>& keys) {
       .help("hosts that cannot reach the rest of their region");
 }
 
-const VerbRegistration<Isolate> registration(
-    {.past = "was isolated", .state = "is isolated", .harm = Harm::kStops, .is_partition = true});
+const VerbRegistration<Isolate> registration({.past = "was isolated",
+                                              .ended = "was connected again",
+                                              .state = "is isolated",
+                                              .harm = Harm::kStops,
+                                              .is_partition = true});
 
 }  // namespace
 }  // namespace napkin

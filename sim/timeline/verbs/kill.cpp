@@ -23,9 +23,8 @@ void declare(Declaration<Kill>& keys) {
   keys.boolean("disk_lost", &Kill::disk_lost).otherwise("false").help("data on disk is lost too");
 }
 
-const VerbRegistration<Kill> registration({.past = "died",
-                                           .state = "is down",
-                                           .harm = Harm::kStops});
+const VerbRegistration<Kill> registration(
+    {.past = "died", .ended = "came back", .state = "is down", .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

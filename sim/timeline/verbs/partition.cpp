@@ -21,6 +21,16 @@ struct Partition final : TimelineVerb {
     return fmt::format("{} {} {}", sides[0].text(), one_way ? "->" : "|", sides[1].text());
   }
 
+  [[nodiscard]] EventWords words() const override {
+    const std::string one = sides[0].text();
+    const std::string other = sides[1].text();
+    if (one_way) {
+      return {one + " could no longer reach " + other, one + " could reach " + other + " again"};
+    }
+    return {one + " and " + other + " lost contact",
+            one + " and " + other + " were connected again"};
+  }
+
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {
     Effects effects;
     block(sides[0], sides[1], there, system, effects);

@@ -15,9 +15,8 @@ void declare(Declaration<Pause>& keys) {
       .help("hosts that stop working for a while, as in a long garbage collection");
 }
 
-const VerbRegistration<Pause> registration({.past = "was paused",
-                                            .state = "stands still",
-                                            .harm = Harm::kStops});
+const VerbRegistration<Pause> registration(
+    {.past = "was paused", .ended = "went on", .state = "stands still", .harm = Harm::kStops});
 
 }  // namespace
 }  // namespace napkin

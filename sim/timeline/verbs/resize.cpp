@@ -36,6 +36,16 @@ void ResizeVerb::check(const Node& given, TimelineCheck& check) {
   }
 }
 
+EventWords ResizeVerb::words() const {
+  const auto by = [this](bool grows) {
+    return fmt::format("{} {} by {}",
+                       change().component.text(),
+                       grows ? "grew" : "shrank",
+                       change().instances.count());
+  };
+  return {by(change().adds), by(!change().adds)};
+}
+
 std::string ResizeVerb::target() const {
   const auto& [component, instances, adds] = change();
   return fmt::format("{} {} {}", instances.count(), adds ? "to" : "from", component.text());

@@ -22,6 +22,7 @@ class ResizeVerb : public TimelineVerb {
  public:
   void check(const Node& given, TimelineCheck& check) final;
   [[nodiscard]] std::string target() const final;
+  [[nodiscard]] EventWords words() const final;
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const final;
   [[nodiscard]] std::int64_t added_to(const Address& component) const final;
 

@@ -11,7 +11,9 @@ void declare(Declaration<Resume>& keys) {
   keys.address<Address>("resume", &Resume::hosts).required().help("paused hosts that continue");
 }
 
-const VerbRegistration<Resume> registration({.is_moment = true, .harm = Harm::kRepairs});
+const VerbRegistration<Resume> registration({.past = "went on",
+                                             .is_moment = true,
+                                             .harm = Harm::kRepairs});
 
 }  // namespace
 }  // namespace napkin

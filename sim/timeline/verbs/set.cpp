@@ -35,6 +35,12 @@ struct Set final : TimelineVerb {
 
   [[nodiscard]] std::string target() const override { return setting.text(); }
 
+  [[nodiscard]] EventWords words() const override {
+    const std::string subject = "the " + setting.name + " of " + setting.component.text();
+    return {subject + (to.is_scalar() ? " became " + std::string(to.text()) : " changed"),
+            subject + " changed back"};
+  }
+
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {
     Effects effects;
     for (Component* const component : system.find_components(setting.component)) {

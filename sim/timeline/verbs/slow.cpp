@@ -20,9 +20,8 @@ void declare(Declaration<Slow>& keys) {
   require_with(keys, "slow", &Slow::speed, "the speed is missing", "add speed, such as speed: 10%");
 }
 
-const VerbRegistration<Slow> registration({.past = "slowed down",
-                                           .state = "is slow",
-                                           .harm = Harm::kSlows});
+const VerbRegistration<Slow> registration(
+    {.past = "slowed down", .ended = "was fast again", .state = "is slow", .harm = Harm::kSlows});
 
 }  // namespace
 }  // namespace napkin

@@ -26,6 +26,7 @@ void declare(Declaration<SlowLink>& keys) {
 }
 
 const VerbRegistration<SlowLink> registration({.past = "got a slow network link",
+                                               .ended = "had a fast link again",
                                                .state = "has a slow link",
                                                .harm = Harm::kDelays});
 

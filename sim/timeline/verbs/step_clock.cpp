@@ -21,7 +21,8 @@ void declare(Declaration<StepClock>& keys) {
                "add by, such as by: 2s");
 }
 
-const VerbRegistration<StepClock> registration({.is_moment = true});
+const VerbRegistration<StepClock> registration({.past = "had its clock stepped",
+                                                .is_moment = true});
 
 }  // namespace
 }  // namespace napkin

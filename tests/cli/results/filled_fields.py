@@ -35,6 +35,9 @@ RUNS = [
         "components.rows.read=5ms"]),
     ("help/client.yaml", [  # one-way messages are handled, wait, and are dropped
         "components.web.on.page=[{publish: api.get}]", "components.api.on.get=[{wait: 1s}]", "expect=[]"]),
+    ("help/service.yaml", [  # slow requests, in an episode of the second event
+        "timeline=[{at: 2s, add: {to: api, replicas: 1}}, {at: 5s, pause: api, for: 500ms}]"]),
+    ("first/failover.yaml", ["run.replications=5", "expect=[failed(view) < 1280]"]),  # the runs disagree
     ("help/run.yaml", ["run.until=p99(page) within 5%"]),
     ("help/run.yaml", ["run.warm_up=auto", "run.duration=200ms"]),  # too short
     ("help/run.yaml", ["run.budget.events=2k"]),

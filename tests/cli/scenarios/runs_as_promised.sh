@@ -14,6 +14,10 @@ case $form in
     ;;
   *) fail "expected whole or brief, found $form" ;;
 esac
+# One run of a timeline is enough, unless the scenario or a neighbour that it may extend has `replications`.
+if [ "$form" != whole ] && ! grep -qs replications: "$source/scenarios/${scenario%/*}"/*.yaml; then
+  settings+=(--set run.replications=1)
+fi
 "$napkin" check "$source/scenarios/$scenario" --quiet --out "$scratch/out" ${settings[@]+"${settings[@]}"} \
   >"$scratch/verdicts"
 status=$?

@@ -139,5 +139,20 @@ TEST(HistogramSeries, MergesNeighboursAndOtherSeries) {
   EXPECT_EQ(whole.at(0).count(), 4);
 }
 
+TEST(SpanSeries, KeepsExactTimesWhenWindowsMerge) {
+  using std::chrono::milliseconds;
+  const Windows::Options four{.limit = 4};
+  SpanSeries early(four);
+  early.add({milliseconds(100), milliseconds(1200)});
+  early.add({milliseconds(1300), milliseconds(1400)});
+  SpanSeries late(four);
+  late.add({milliseconds(6500), milliseconds(7100)});  // its windows now have 2 s
+  early.merge(late);
+  EXPECT_EQ(early.total(milliseconds(0), milliseconds(2000)),
+            (SpanSeries::Span{milliseconds(100), milliseconds(1400)}));
+  EXPECT_TRUE(early.total(milliseconds(2000), milliseconds(6000)).empty());
+  EXPECT_EQ(early.total(milliseconds(6000), milliseconds(8000)).until, milliseconds(7100));
+}
+
 }  // namespace
 }  // namespace napkin

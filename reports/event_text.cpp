@@ -1,19 +1,15 @@
-#include "reports/fault_story.h"
+#include "reports/event_text.h"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
-#include <map>
-#include <set>
-#include <utility>
+#include <string_view>
 
 #include <fmt/format.h>
 
-#include "reports/fault_impact.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
-#include "sim/stats/event_match.h"
 
 namespace napkin::reports {
 
@@ -79,56 +75,41 @@ std::string default_text(const RunResult& result,
   return text.empty() ? text : text + ")";
 }
 
-using Lines = std::multimap<std::chrono::nanoseconds, std::string>;
-
-/// Adds a sentence for each of the `count` most important decisions after a fault, besides the one
-/// that its own line names.
-void add_decisions(const RunResult& result,
-                   const FaultImpact& impact,
-                   std::size_t count,
-                   Lines& lines) {
-  const ComponentDecision* const ending = ending_decision(result, impact);
-  std::map<std::size_t, const Telling*> chosen;  // by the index of the decision
-  for (const Telling& telling : kTellings) {
-    std::set<std::string> told;
-    if (ending != nullptr && ending->type == telling.type) {
-      told.insert(ending->component);
-    }
-    for (std::size_t index = 0; index < result.decisions.size(); ++index) {
-      const ComponentDecision& decision = result.decisions[index];
-      if (decision.type == telling.type && decision.time >= impact.fault->since &&
-          decision.time < impact.next && chosen.size() < count &&
-          told.insert(decision.component).second) {
-        chosen.emplace(index, &telling);
-      }
-    }
-  }
-  for (const auto& [index, telling] : chosen) {
-    const ComponentDecision& decision = result.decisions[index];
-    lines.emplace(decision.time, decision_text(decision) + decision_defaults(result, decision));
-  }
-}
-
-/// Adds the first planned change, such as a resharding.
-void add_change(const RunResult& result, Lines& lines) {
-  const auto change = std::ranges::find_if(result.timeline, [](const TimelineEvent& event) {
-    return event.happened && event.verb.is_planned && !event.target.empty();
-  });
-  if (change != result.timeline.end()) {
-    lines.emplace(change->since, event_text(*change));
-  }
-}
-
 }  // namespace
 
 std::string moment_text(std::chrono::nanoseconds time) {
   return exact_duration(std::chrono::round<std::chrono::milliseconds>(time).count() * 1'000'000);
 }
 
+std::string length_text(std::chrono::nanoseconds length) {
+  const auto nanoseconds = static_cast<double>(length.count());
+  const double rounded =
+      nanoseconds < 10e9 ? two_digits(nanoseconds) : 1e9 * std::round(nanoseconds / 1e9);
+  return exact_duration(std::llround(rounded));
+}
+
 std::string event_text(const TimelineEvent& event) {
+  if (event.happened && !event.words.began.empty()) {
+    return event.words.began;
+  }
   return event.verb.past.empty() || !event.happened
              ? '"' + event.text + "\" began"
              : fmt::format("{} {}", event.target, event.verb.past);
+}
+
+std::string event_end_text(const TimelineEvent& event) {
+  if (!event.words.ended.empty()) {
+    return event.words.ended;
+  }
+  return event.verb.ended.empty() ? '"' + event.text + "\" ended"
+                                  : fmt::format("{} {}", event.target, event.verb.ended);
+}
+
+std::optional<std::size_t> rank_in_story(const ComponentDecision& decision) {
+  const Telling* const telling = find_in(kTellings, decision.type, &Telling::type);
+  return telling == nullptr
+             ? std::nullopt
+             : std::optional(static_cast<std::size_t>(telling - std::begin(kTellings)));
 }
 
 std::string decision_text(const ComponentDecision& decision) {
@@ -148,49 +129,28 @@ std::string decision_defaults(const RunResult& result, const ComponentDecision& 
              : default_text(result, decision.component, telling->keys);
 }
 
-std::vector<std::string> fault_story(const RunResult& result) {
-  constexpr std::size_t kLinesMax = 5;
-  const std::vector<FaultImpact> faults = fault_impacts(result);
-  if (faults.empty()) {
-    return {};
+std::string with_role(const RunResult& result, std::string text, const std::string& address) {
+  std::string_view rest = address;
+  const std::string component(take_until(rest, ".shard["));
+  const std::string_view shard = take_until(rest, "].");
+  const bool is_node = rest.starts_with("node[") && rest.ends_with(']');
+  const std::size_t at = text.find(address);
+  if (at == std::string::npos || shard == "*" || rest == "node[*]" ||
+      (rest != "primary" && !is_node)) {
+    return text;
   }
-
-  std::string losses;
-  for (const ComponentResult& component : result.components) {
-    const NamedValue* const lost =
-        find_in(result.values, "lost(" + component.name + ")", &NamedValue::name);
-    if (losses.empty() && lost != nullptr && lost->value > 0) {
-      losses = fmt::format("Acknowledged and lost at {}: {}{}.",
-                           component.name,
-                           with_unit(lost->value, lost->unit),
-                           result.replications > 1 ? " in a run" : "");
-    }
-  }
-  const std::size_t each = (kLinesMax - (losses.empty() ? 1 : 2)) / faults.size();
-  Lines told;
-  for (const FaultImpact& impact : faults) {
-    const TimelineEvent& fault = *impact.fault;
-    const auto end = end_of(result, fault);
-    const bool tells_end = (faults.size() > 1 || impact.operation != nullptr) &&
-                           end > fault.since && end < result.duration;
-    std::string felt = impact_text(result, impact);
-    felt = felt.empty() ? "" : ". " + felt.substr(0, felt.size() - 1);
-    told.emplace(fault.since,
-                 event_text(fault) + (tells_end ? ", until " + moment_text(end) : "") + felt);
-    add_decisions(result, impact, each - (felt.empty() || each == 0 ? 0 : 1), told);
-  }
-  if (faults.size() > 1 && told.size() > faults.size()) {
-    add_change(result, told);
-  }
-  std::vector<std::string> lines = collected(told, [](const auto& one) {
-    return fmt::format("At {}, {}.", moment_text(one.first), one.second);
-  });
-  if (!losses.empty()) {
-    lines.push_back(losses);
-  }
-  return lines.size() > faults.size() || std::ranges::any_of(faults, &FaultImpact::is_judged)
-             ? lines
-             : std::vector<std::string>();
+  const auto has_several_shards = [&component](const ComponentResult& one) {
+    return std::ranges::any_of(one.instances, [&component](const InstanceResult& instance) {
+      return instance.address.starts_with(component + ".shard[1]");
+    });
+  };
+  const std::string owner = std::ranges::any_of(result.components, has_several_shards)
+                                ? fmt::format("{} shard {}", component, shard)
+                                : component;
+  const std::string role =
+      is_node ? fmt::format("node {} of {}", rest.substr(5, rest.size() - 6), owner)
+              : "the primary of " + owner;
+  return text.replace(at, address.size(), role);
 }
 
 }  // namespace napkin::reports

@@ -1,0 +1,335 @@
+#include "reports/run_story.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <ratio>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "reports/decision_reasons.h"
+#include "reports/episode_text.h"
+#include "reports/event_text.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/stats/event_match.h"
+
+namespace napkin::reports {
+
+namespace {
+
+using std::chrono::nanoseconds;
+
+/// Episodes of several operations that overlap.
+struct Chapter {
+  std::vector<const Episode*> episodes{};
+  const Episode* worst = nullptr;
+  nanoseconds until{};
+  std::vector<const Episode*> repeats{};  ///< the worst episodes of later chapters of its event
+};
+
+/// From three chapters of one event on, the first one is told, and the others are summed up.
+void join_repeats(std::vector<Chapter>& chapters) {
+  for (std::size_t index = 0; index < chapters.size(); ++index) {
+    const std::optional<std::size_t> event = chapters[index].worst->began_with;
+    const auto is_repeat = [&event](const Chapter& one) {
+      return one.worst->began_with == event && one.worst->state == EpisodeState::kEnded;
+    };
+    const auto later = chapters.begin() + static_cast<std::ptrdiff_t>(index) + 1;
+    if (event && std::count_if(later, chapters.end(), is_repeat) >= 2) {
+      for (auto one = later; one != chapters.end(); ++one) {
+        if (is_repeat(*one)) {
+          chapters[index].repeats.push_back(one->worst);
+        }
+      }
+      chapters.erase(std::remove_if(later, chapters.end(), is_repeat), chapters.end());
+    }
+  }
+}
+
+std::vector<Chapter> chapters_of(const RunResult& result) {
+  std::vector<Chapter> chapters;
+  for (const Episode& episode : result.episodes) {
+    auto chapter = std::ranges::find_if(chapters, [&episode](const Chapter& one) {
+      return episode.since <= one.until && episode.began_with == one.worst->began_with &&
+             episode.operation != one.worst->operation;
+    });
+    if (chapter == chapters.end()) {
+      chapter = chapters.insert(chapter, {.worst = &episode});
+    }
+    chapter->episodes.push_back(&episode);
+    chapter->until = std::max(chapter->until, episode.until);
+    chapter->worst = episode.harmed() > chapter->worst->harmed() ? &episode : chapter->worst;
+  }
+  join_repeats(chapters);
+  return chapters;
+}
+
+/// Names of the scenario keep their case.
+std::string as_sentence(std::string clause) {
+  for (const char* const word : {"the ", "a ", "all ", "no ", "node ", "callers ", "service "}) {
+    if (clause.starts_with(word)) {
+      clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+    }
+  }
+  return clause + ".";
+}
+
+/// Collects the lines. Each event and decision is told once.
+class StoryTeller {
+ public:
+  explicit StoryTeller(const RunResult& result) : result_(result) {}
+
+  std::vector<StoryLine> tell() {
+    constexpr std::size_t kChaptersMax = 4;
+    std::vector<Chapter> chapters = chapters_of(result_);
+    std::multimap<double, const Chapter*> by_harm;
+    for (const Chapter& chapter : chapters) {
+      by_harm.emplace(-chapter.worst->harmed(), &chapter);
+    }
+    std::set<const Chapter*> worst;  // by time
+    for (auto one = by_harm.begin(); one != by_harm.end() && worst.size() < kChaptersMax; ++one) {
+      worst.insert(one->second);
+    }
+    for (const Chapter* const chapter : worst) {
+      tell_chapter(*chapter);
+    }
+    const std::string harmless = tell_other_events();
+    tell_scaling();
+    tell_decisions();
+    std::vector<StoryLine> story =
+        collected(lines_, [](const auto& line) { return StoryLine{line.first, line.second}; });
+    const std::size_t left_out = chapters.size() - worst.size();
+    for (const std::string& text :
+         {left_out == 0 ? "" : fmt::format("Smaller outages: {}, in result.json.", left_out),
+          harmless,
+          losses_text()}) {
+      if (!text.empty()) {
+        story.push_back({.text = text});
+      }
+    }
+    return story;
+  }
+
+ private:
+  static constexpr std::size_t kTimedLinesWanted = 5;
+
+  [[nodiscard]] std::string clause_of(const TimelineEvent& event) const {
+    return with_role(result_, event_text(event), event.target);
+  }
+
+  [[nodiscard]] std::string clause_of(const ComponentDecision& decision) const {
+    return with_role(result_, decision_text(decision), decision.instance) +
+           decision_defaults(result_, decision);
+  }
+
+  /// Nothing if the event is a moment, or lasts to the end of the run.
+  [[nodiscard]] std::optional<nanoseconds> end_time(const TimelineEvent& event) const {
+    const nanoseconds end = end_of(result_, event);
+    return end > event.since && end < result_.duration ? std::optional(end) : std::nullopt;
+  }
+
+  [[nodiscard]] std::string end_clause(const TimelineEvent& event) const {
+    if (event.verb.is_planned && !event.until) {
+      for (const ComponentDecision& step : result_.decisions) {
+        if ((step.type == DecisionType::kPhaseBegun || step.type == DecisionType::kRingChanged) &&
+            step.time == end_of(result_, event) && event.components.contains(step.component)) {
+          return decision_headline(step);
+        }
+      }
+      return fmt::format("the change of {} had its last step",
+                         fmt::join(event.components, " and "));
+    }
+    std::string clause = with_role(result_, event_end_text(event), event.target);
+    const bool was_replaced = std::ranges::any_of(result_.decisions, [&](const auto& decision) {
+      return decision.type == DecisionType::kPromoted && decision.time >= event.since &&
+             decision.time <= end_of(result_, event) &&
+             event.components.contains(decision.component);
+    });
+    return was_replaced && clause.starts_with("the primary ") ? clause.insert(4, "old ") : clause;
+  }
+
+  /// Adds a sentence to the line of this time.
+  void add(nanoseconds time, const std::string& sentence) {
+    std::string& text = lines_[std::chrono::round<Tenths>(time)];
+    text += (text.empty() ? "" : " ") + sentence;
+  }
+
+  void tell_chapter(const Chapter& chapter) {
+    const Episode& episode = *chapter.worst;
+    const TimelineEvent* const event =
+        episode.began_with ? &result_.timeline.at(*episode.began_with) : nullptr;
+    const bool is_new = event != nullptr && told_events_.insert(event).second;
+    if (is_new) {
+      add(event->since, as_sentence(clause_of(*event)));
+    }
+    // The first harmed request comes a moment after its event.
+    const bool is_at_once = is_new && 4 * (episode.since - event->since) <= episode.length();
+    add(is_at_once ? event->since : episode.since, harm_text(result_, episode, chapter.episodes));
+    if (!chapter.repeats.empty()) {
+      add(chapter.repeats.front()->since, repeats_text(chapter.repeats));
+    }
+    const std::optional<nanoseconds> end = event == nullptr ? std::nullopt : end_time(*event);
+    const bool has_ended = episode.state == EpisodeState::kEnded;
+    const bool ends_with_event = has_ended && end && *end > episode.since &&
+                                 std::chrono::abs(episode.until - *end) <= kSameMoment;
+    if (ends_with_event) {
+      add(*end, as_sentence(end_clause(*event) + ", and service returned"));
+      return;
+    }
+    if (is_new && end) {
+      add(*end, as_sentence(end_clause(*event)));
+    }
+    if (episode.ended_after) {
+      const ComponentDecision& decision = result_.decisions.at(*episode.ended_after);
+      told_decisions_.emplace(decision.type, decision.component);
+      const bool is_prompt = episode.until - decision.time <= kSameMoment;
+      add(decision.time,
+          as_sentence(clause_of(decision) + (is_prompt ? ", and service returned" : "")));
+      if (is_prompt) {
+        return;
+      }
+    }
+    if (has_ended && episode.length() > kSameMoment && chapter.repeats.empty()) {
+      add(episode.until, "Service returned.");
+    }
+  }
+
+  [[nodiscard]] bool meets_episode(const TimelineEvent& event) const {
+    return std::ranges::any_of(result_.episodes, [&](const Episode& episode) {
+      return (episode.began_with && &result_.timeline.at(*episode.began_with) == &event) ||
+             (episode.since <= end_of(result_, event) && episode.until >= event.since);
+    });
+  }
+
+  /// Planned changes get lines of their own, and so do faults that may have had a part in an
+  /// outage. Returns the sentence about the harmless faults.
+  std::string tell_other_events() {
+    constexpr std::size_t kOwnLinesMax = 3;
+    constexpr std::size_t kNamedMax = 3;
+    std::vector<const TimelineEvent*> harmless;
+    std::set<std::size_t> entries;
+    for (const TimelineEvent& event : result_.timeline) {
+      if (!event.happened || event.target.empty() || event.verb.harm == Harm::kRepairs ||
+          told_events_.contains(&event)) {
+        continue;
+      }
+      const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since;
+      const bool is_calm = is_judged && !meets_episode(event);
+      const std::string missing = is_calm ? missing_messages_text(result_, event) : "";
+      const bool is_harmless = is_calm && missing.empty();
+      if (is_harmless && event.is_fault()) {
+        harmless.push_back(&event);
+      } else if (event.since.count() > 0 && entries.size() < kOwnLinesMax &&
+                 entries.insert(event.entry).second) {
+        add(event.since, as_sentence(clause_of(event)));
+        if (is_calm) {
+          add(event.since, is_harmless ? "It caused no outage." : missing);
+        }
+        if (const std::optional<nanoseconds> end = end_time(event); end && event.verb.is_planned) {
+          add(*end, as_sentence(end_clause(event)));
+        }
+      }
+    }
+    if (harmless.size() == 1) {
+      add(harmless.front()->since,
+          as_sentence(clause_of(*harmless.front())) + " It caused no outage.");
+    }
+    if (harmless.size() <= 1) {
+      return "";
+    }
+    std::vector<std::string> clauses = collected(harmless, [this](const TimelineEvent* event) {
+      return clause_of(*event) + " at " + length_text(event->since);
+    });
+    if (clauses.size() > kNamedMax + 1) {
+      clauses.resize(kNamedMax);
+      clauses.push_back(fmt::format("and {} more", harmless.size() - kNamedMax));
+    }
+    return fmt::format("Without an outage: {}.", fmt::join(clauses, "; "));
+  }
+
+  /// One line for each component that a controller has scaled.
+  void tell_scaling() {
+    std::map<std::string, std::vector<const ComponentDecision*>> steps;
+    for (const ComponentDecision& decision : result_.decisions) {
+      if (decision.type == DecisionType::kScaled) {
+        steps[decision.component].push_back(&decision);
+      }
+    }
+    for (const auto& [component, own] : steps) {
+      told_decisions_.emplace(DecisionType::kScaled, component);
+      const auto [least, most] = std::ranges::minmax(collected(own, &ComponentDecision::value));
+      const std::string rest =
+          own.size() == 1
+              ? ""
+              : fmt::format(
+                    " It then had {} to {}, and {} at the end.", least, most, own.back()->value);
+      add(own.front()->time, as_sentence(decision_text(*own.front())) + rest);
+    }
+  }
+
+  /// Fills the room that is left with the most important decisions after the first fault.
+  void tell_decisions() {
+    nanoseconds first = nanoseconds::max();
+    for (const TimelineEvent& event : result_.timeline) {
+      first = event.is_fault() ? std::min(first, event.since) : first;
+    }
+    std::multimap<std::size_t, const ComponentDecision*> by_rank;
+    for (const ComponentDecision& decision : result_.decisions) {
+      // A new primary has no replica to wait for.
+      const bool is_idle = decision.type == DecisionType::kContinuedAlone && decision.value == 0;
+      if (const auto rank = rank_in_story(decision); rank && decision.time >= first && !is_idle) {
+        by_rank.emplace(*rank, &decision);
+      }
+    }
+    constexpr std::size_t kDecisionsMax = 2;
+    std::size_t told = 0;
+    for (const auto& [rank, decision] : by_rank) {
+      if (told < kDecisionsMax && lines_.size() < kTimedLinesWanted &&
+          told_decisions_.emplace(decision->type, decision->component).second) {
+        add(decision->time, as_sentence(clause_of(*decision)));
+        ++told;
+      }
+    }
+  }
+
+  [[nodiscard]] std::string losses_text() const {
+    for (const ComponentResult& component : result_.components) {
+      const NamedValue* const lost =
+          find_in(result_.values, "lost(" + component.name + ")", &NamedValue::name);
+      if (lost != nullptr && lost->value > 0 &&
+          std::ranges::any_of(result_.timeline, &TimelineEvent::is_fault)) {
+        return fmt::format("Acknowledged and lost at {}: {}{}.",
+                           component.name,
+                           with_unit(lost->value, lost->unit),
+                           result_.replications > 1 ? " in a mean run" : "");
+      }
+    }
+    return "";
+  }
+
+  using Tenths = std::chrono::duration<std::int64_t, std::deci>;
+  static constexpr std::chrono::seconds kSameMoment{1};
+
+  const RunResult& result_;
+  std::map<nanoseconds, std::string> lines_;
+  std::set<const TimelineEvent*> told_events_;
+  std::set<std::pair<DecisionType, std::string>> told_decisions_;
+};
+
+}  // namespace
+
+std::vector<StoryLine> run_story(const RunResult& result) {
+  return StoryTeller(result).tell();
+}
+
+std::string time_of_line(const StoryLine& line) {
+  return line.time ? fmt::format("{:.1f}s", std::chrono::duration<double>(*line.time).count()) : "";
+}
+
+}  // namespace napkin::reports

@@ -1,0 +1,163 @@
+#include "sim/stats/run_episodes.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "sim/stats/event_match.h"
+#include "sim/stats/outage.h"
+
+namespace napkin {
+
+namespace {
+
+using std::chrono::nanoseconds;
+
+bool may_begin_episode(const TimelineEvent& event) {
+  return event.happened && !event.target.empty();
+}
+
+/// The usual service of an operation, and the time of the first event that it can judge.
+struct UsualSince {
+  UsualService usual{};
+  nanoseconds since{};
+};
+
+std::optional<UsualSince> usual_before_harm(const RunResult& result,
+                                            const OperationResult& operation,
+                                            const std::set<nanoseconds>& events) {
+  constexpr double kRequestsMin = 10;  // that show the usual service
+  const nanoseconds width =
+      std::max(operation.latencies.windows().width(), operation.failures.windows().width());
+  std::optional<UsualSince> found;
+  nanoseconds calm_until{0};
+  for (const nanoseconds event : events) {
+    const nanoseconds until = event / width * width;
+    if (until == calm_until) {
+      continue;
+    }
+    if (found) {
+      const OperationOutage harm = outage_of(result, operation, calm_until, found->usual, until);
+      if (harm.failed + harm.slow > 0) {
+        break;
+      }
+    }
+    const UsualService usual = usual_service(operation, std::min(result.warm_up, event / 2), until);
+    if (usual.requests >= kRequestsMin) {
+      found = {usual, found ? found->since : event};
+      calm_until = until;
+    }
+  }
+  return found;
+}
+
+std::ptrdiff_t count_victims(const RunResult& result,
+                             const TimelineEvent& event,
+                             const Episode& episode) {
+  return std::ranges::count_if(result.victims, [&](const Victim& victim) {
+    return victim.operation == episode.operation && victim.end >= episode.since &&
+           victim.end <= episode.until &&
+           std::ranges::any_of(victim.stops,
+                               [&](const VictimStop& stop) { return hits(result, event, stop); });
+  });
+}
+
+/// An event at the start of the episode comes first. Then the one that most victims have met, then
+/// one that lasts, and then the latest one. The episode does not begin before its event.
+void name_first_event(const RunResult& result, Episode& episode) {
+  // A request that the event harms may have begun before it.
+  const nanoseconds in_flight{episode.slow_after_ns.value_or(nanoseconds{kNoticedDelay}.count())};
+  std::optional<std::tuple<bool, std::ptrdiff_t, bool, nanoseconds, bool>> best;
+  for (std::size_t index = 0; index < result.timeline.size(); ++index) {
+    const TimelineEvent& event = result.timeline[index];
+    if (!may_begin_episode(event) || event.since > episode.until ||
+        event.since - episode.since > in_flight) {
+      continue;
+    }
+    const std::tuple rank(episode.since - event.since <= std::chrono::seconds{1},
+                          count_victims(result, event, episode),
+                          end_of(result, event) >= episode.since,
+                          event.since,
+                          event.verb.harm == Harm::kStops);
+    if (!best || rank > *best) {
+      best = rank;
+      episode.began_with = index;
+    }
+  }
+  if (episode.began_with) {
+    episode.since = std::max(episode.since, result.timeline[*episode.began_with].since);
+    episode.down = std::min(episode.down, episode.length());
+  }
+}
+
+/// Nothing if the event has ended first.
+std::optional<std::size_t> ending_decision(const RunResult& result, const Episode& episode) {
+  using enum DecisionType;
+  if (!episode.began_with || episode.state != EpisodeState::kEnded) {
+    return std::nullopt;
+  }
+  const TimelineEvent& event = result.timeline[*episode.began_with];
+  if (const nanoseconds end = end_of(result, event); end > episode.since && end <= episode.until) {
+    return std::nullopt;
+  }
+  constexpr std::chrono::seconds kSlack{1};  // the last harmed request may end before the decision
+  for (const DecisionType type : {kPromoted,
+                                  kElected,
+                                  kContinuedAlone,
+                                  kRebalanced,
+                                  kRestarted,
+                                  kReplaced,
+                                  kStarted,
+                                  kEjected}) {
+    std::optional<std::size_t> last;
+    for (std::size_t index = 0; index < result.decisions.size(); ++index) {
+      const ComponentDecision& decision = result.decisions[index];
+      // A decision in the first third of an episode has not ended it.
+      const bool is_in_time = decision.time >= episode.since &&
+                              decision.time <= episode.until + kSlack &&
+                              3 * (decision.time - episode.since + kSlack) >= episode.length();
+      const bool is_related = type == kRebalanced || !event.regions.empty() ||
+                              event.components.contains(decision.component);
+      last = decision.type == type && is_in_time && is_related ? index : last;
+    }
+    if (last) {
+      return last;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+void find_episodes(RunResult& result) {
+  std::set<nanoseconds> events;
+  for (const TimelineEvent& event : result.timeline) {
+    if (may_begin_episode(event)) {
+      events.insert(event.since);
+    }
+  }
+  result.episodes.clear();
+  result.episodes_since.reset();
+  for (const OperationResult& operation : result.operations) {
+    const std::optional<UsualSince> found = usual_before_harm(result, operation, events);
+    if (!found) {
+      continue;
+    }
+    result.episodes_since = std::min(result.episodes_since.value_or(found->since), found->since);
+    for (Episode& episode : outage_of(result, operation, found->since, found->usual).episodes) {
+      name_first_event(result, episode);
+      episode.ended_after = ending_decision(result, episode);
+      result.episodes.push_back(std::move(episode));
+    }
+  }
+  std::ranges::sort(result.episodes, {}, [](const Episode& episode) {
+    return std::tie(episode.since, episode.operation);
+  });
+}
+
+}  // namespace napkin
