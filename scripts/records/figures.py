@@ -172,12 +172,9 @@ def score(earlier: list[RecordedDrill], latest: list[RecordedDrill]) -> str:
             f"{agreeing(earlier)} of {len(earlier)} by napkin 0.2.0, and {agreeing(latest)} of {len(latest)} since.")
 
 
-def drills_headline(drills: dict[str, list[Row]], known: list[RecordedDrill], blind_score: str) -> str:
-    return (f"- {blind_score}\n  In these [blind drills](docs/accuracy.md#blind-drills), napkin predicted the damage "
-            "of each fault before the measurement,\n  as it does for you. Some errors are optimistic.\n"
-            f"- {sum(map(agrees, drills.values())) + agreeing(known)} of {len(drills) + len(known)} "
-            "[known drills](docs/accuracy.md#known-drills) agree. The models were built with these drills, so this "
-            "shows\n  a fit, and no prediction.")
+def drills_headline(blind: list[RecordedDrill]) -> str:
+    return (f"- {agreeing(blind)} of {len(blind)} [blind predictions](docs/accuracy.md#blind-drills) of the damage of "
+            "a fault agree with real servers. Some errors are optimistic.")
 
 
 def verdict_cell(is_agreed: bool) -> str:
@@ -249,8 +246,7 @@ def records(_: Job) -> Iterator[Record]:
     blind = [drill for drill in recorded if drill.is_blind]
     latest = read_ledger(Ledger(ROOT / BLIND))
     yield marked_record(TRUST, {"counts": counts_table(rows)})
-    yield marked_record(ROOT / "README.md",
-                        {"headline": headline(systems) + "\n" + drills_headline(drills, known, score(blind, latest))})
+    yield marked_record(ROOT / "README.md", {"headline": headline(systems) + "\n" + drills_headline(blind + latest)})
     yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind, latest)}**",
                                                     "latest": blind_table(latest),
                                                     "blind": blind_table(blind), "drills": drills_table(drills, known),
