@@ -52,6 +52,9 @@ FinishedRun simulate_on(const Machine& machine,
   warn_of_size(plan);
   const int threads = threads_of(arguments);
   const Duration reading = machine.use().wall;
+  // A written number of replications stands.
+  const FaultRuns fault_runs =
+      plan.root.at("run").at("replications") ? FaultRuns::kAsNeeded : arguments.fault_runs;
   FinishedRun run;
   {
     SupervisedRun supervised(plan, machine, !arguments.quiet);
@@ -75,7 +78,7 @@ FinishedRun simulate_on(const Machine& machine,
                             .all_traces = arguments.all_traces,
                             .replay = arguments.replay},
                            static_cast<std::uint64_t>(arguments.effort),
-                           arguments.fault_runs);
+                           fault_runs);
   }
   run.performance = performance_of(run.result, to_seconds(machine.use().wall - reading), threads);
   run.result.scenario.file_name = file_name;

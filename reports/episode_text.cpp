@@ -143,17 +143,19 @@ std::string outage_clause(const RunResult& result) {
   const OperationResult* const operation = most_harmed_operation(result);
   const std::vector<Episode> own =
       operation == nullptr ? std::vector<Episode>() : episodes_of(result, *operation);
-  const bool is_felt = !own.empty() && (total_time(own, &Episode::down).count() > 0 ||
-                                        100 * harmed_in(own) * result.replications >
-                                            static_cast<double>(operation->tally.arrived));
+  const bool is_felt =
+      !own.empty() &&
+      (operation->closed_loop || total_time(own, &Episode::down).count() > 0 ||
+       100 * harmed_in(own) * result.replications > static_cast<double>(operation->tally.arrived));
   if (!is_felt) {
     return "";
   }
+  const std::string run = result.replications > 1 ? " in the first run" : "";
   if (own.back().state == EpisodeState::kLasting) {
-    return operation->name + " does not recover";
+    return operation->name + " does not recover" + run;
   }
   const std::string length = length_text(total_time(own, &Episode::length)) +
-                             (own.back().state == EpisodeState::kEnded ? "" : " or more");
+                             (own.back().state == EpisodeState::kEnded ? "" : " or more") + run;
   return own.size() == 1
              ? fmt::format("{} has an outage of {}", operation->name, length)
              : fmt::format("{} has {} outages, together {}", operation->name, own.size(), length);
@@ -168,15 +170,15 @@ std::string harm_text(const RunResult& result,
   const bool is_failing = episode.failed >= episode.slow;
   const double rest = is_failing ? episode.slow : episode.failed;
   const auto verb = [&limit](bool fails) { return fails ? "failed" : "took over " + limit; };
-  std::string text = fmt::format("For {}, {} {} requests {}",
+  std::string text = fmt::format("For {}, {} {} request{} {}",
                                  length_text(episode.length()),
                                  rough_count(episode.harmed() - rest),
                                  episode.operation,
+                                 episode.harmed() - rest > 1 ? "s" : "",
                                  verb(is_failing));
   if (rest >= 1) {
     text += fmt::format(", and {} {}", rough_count(rest), verb(!is_failing));
   }
-  text += result.replications > 1 ? " in a mean run" : "";
   std::set<std::string> names;
   for (const Episode* const other : others) {
     names.insert(other->operation);

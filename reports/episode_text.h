@@ -12,7 +12,7 @@ namespace napkin::reports {
 [[nodiscard]] const OperationResult* most_harmed_operation(const RunResult& result);
 
 /// "view has an outage of 3.1s" or "view does not recover", for that operation. Empty unless most
-/// of its requests suffered for some time, or a hundredth of all.
+/// of its requests suffered for some time, or a hundredth of all, or its users wait for each reply.
 [[nodiscard]] std::string outage_clause(const RunResult& result);
 
 /// "For 3.1s, about 1,300 view requests failed." `others` are the episodes of further

@@ -7,6 +7,7 @@
 #include <map>
 #include <ratio>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
@@ -17,6 +18,7 @@
 #include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/stats/event_match.h"
 
 namespace napkin::reports {
@@ -33,12 +35,15 @@ struct Chapter {
   std::vector<const Episode*> repeats{};  ///< the worst episodes of later chapters of its event
 };
 
-/// From three chapters of one event on, the first one is told, and the others are summed up.
-void join_repeats(std::vector<Chapter>& chapters) {
+/// From three chapters of one entry of the timeline on, the first one is told, and the others are
+/// summed up.
+void join_repeats(const RunResult& result, std::vector<Chapter>& chapters) {
   for (std::size_t index = 0; index < chapters.size(); ++index) {
     const std::optional<std::size_t> event = chapters[index].worst->began_with;
-    const auto is_repeat = [&event](const Chapter& one) {
-      return one.worst->began_with == event && one.worst->state == EpisodeState::kEnded;
+    const auto is_repeat = [&](const Chapter& one) {
+      const Episode& episode = *one.worst;
+      return episode.began_with && event && episode.state == EpisodeState::kEnded &&
+             result.timeline.at(*episode.began_with).entry == result.timeline.at(*event).entry;
     };
     const auto later = chapters.begin() + static_cast<std::ptrdiff_t>(index) + 1;
     if (event && std::count_if(later, chapters.end(), is_repeat) >= 2) {
@@ -66,7 +71,7 @@ std::vector<Chapter> chapters_of(const RunResult& result) {
     chapter->until = std::max(chapter->until, episode.until);
     chapter->worst = episode.harmed() > chapter->worst->harmed() ? &episode : chapter->worst;
   }
-  join_repeats(chapters);
+  join_repeats(result, chapters);
   return chapters;
 }
 
@@ -88,9 +93,11 @@ class StoryTeller {
   std::vector<StoryLine> tell() {
     constexpr std::size_t kChaptersMax = 4;
     std::vector<Chapter> chapters = chapters_of(result_);
-    std::multimap<double, const Chapter*> by_harm;
+    std::multimap<std::pair<bool, double>, const Chapter*> by_harm;  // open ones first
     for (const Chapter& chapter : chapters) {
-      by_harm.emplace(-chapter.worst->harmed(), &chapter);
+      const bool is_open = std::ranges::any_of(
+          chapter.episodes, [](const Episode* one) { return one->state != EpisodeState::kEnded; });
+      by_harm.emplace(std::pair(!is_open, -chapter.worst->harmed()), &chapter);
     }
     std::set<const Chapter*> worst;  // by time
     for (auto one = by_harm.begin(); one != by_harm.end() && worst.size() < kChaptersMax; ++one) {
@@ -108,6 +115,9 @@ class StoryTeller {
     for (const std::string& text :
          {left_out == 0 ? "" : fmt::format("Smaller outages: {}, in result.json.", left_out),
           harmless,
+          result_.replications > 1 && !story.empty()
+              ? fmt::format("This is the first of {} runs.", result_.replications)
+              : "",
           losses_text()}) {
       if (!text.empty()) {
         story.push_back({.text = text});
@@ -119,8 +129,16 @@ class StoryTeller {
  private:
   static constexpr std::size_t kTimedLinesWanted = 5;
 
+  /// A target may have several addresses, such as the sides of a partition.
+  [[nodiscard]] std::string with_roles(std::string clause, const TimelineEvent& event) const {
+    for (std::string_view rest = event.target; !rest.empty();) {
+      clause = with_role(result_, std::move(clause), std::string(take_until(rest, " ")));
+    }
+    return clause;
+  }
+
   [[nodiscard]] std::string clause_of(const TimelineEvent& event) const {
-    return with_role(result_, event_text(event), event.target);
+    return with_roles(event_text(event), event);
   }
 
   [[nodiscard]] std::string clause_of(const ComponentDecision& decision) const {
@@ -145,7 +163,7 @@ class StoryTeller {
       return fmt::format("the change of {} had its last step",
                          fmt::join(event.components, " and "));
     }
-    std::string clause = with_role(result_, event_end_text(event), event.target);
+    std::string clause = with_roles(event_end_text(event), event);
     const bool was_replaced = std::ranges::any_of(result_.decisions, [&](const auto& decision) {
       return decision.type == DecisionType::kPromoted && decision.time >= event.since &&
              decision.time <= end_of(result_, event) &&
@@ -169,9 +187,11 @@ class StoryTeller {
       add(event->since, as_sentence(clause_of(*event)));
     }
     // The first harmed request comes a moment after its event.
-    const bool is_at_once = is_new && 4 * (episode.since - event->since) <= episode.length();
+    const bool is_at_once = is_new && episode.since - event->since <=
+                                          std::max<nanoseconds>(kSameMoment, episode.length() / 4);
     add(is_at_once ? event->since : episode.since, harm_text(result_, episode, chapter.episodes));
     if (!chapter.repeats.empty()) {
+      repeated_entries_.insert(event->entry);
       add(chapter.repeats.front()->since, repeats_text(chapter.repeats));
     }
     const std::optional<nanoseconds> end = event == nullptr ? std::nullopt : end_time(*event);
@@ -200,10 +220,12 @@ class StoryTeller {
     }
   }
 
+  /// A later episode without an event may be a late effect of this one.
   [[nodiscard]] bool meets_episode(const TimelineEvent& event) const {
     return std::ranges::any_of(result_.episodes, [&](const Episode& episode) {
-      return (episode.began_with && &result_.timeline.at(*episode.began_with) == &event) ||
-             (episode.since <= end_of(result_, event) && episode.until >= event.since);
+      return episode.until >= event.since &&
+             (!episode.began_with || &result_.timeline.at(*episode.began_with) == &event ||
+              episode.since <= end_of(result_, event));
     });
   }
 
@@ -216,7 +238,8 @@ class StoryTeller {
     std::set<std::size_t> entries;
     for (const TimelineEvent& event : result_.timeline) {
       if (!event.happened || event.target.empty() || event.verb.harm == Harm::kRepairs ||
-          told_events_.contains(&event)) {
+          event.since >= result_.duration || told_events_.contains(&event) ||
+          repeated_entries_.contains(event.entry)) {
         continue;
       }
       const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since;
@@ -253,24 +276,37 @@ class StoryTeller {
     return fmt::format("Without an outage: {}.", fmt::join(clauses, "; "));
   }
 
-  /// One line for each component that a controller has scaled.
+  /// One line for the first component that has changed its size, which also names the others.
   void tell_scaling() {
-    std::map<std::string, std::vector<const ComponentDecision*>> steps;
+    constexpr std::size_t kNamedMax = 2;
+    std::vector<const ComponentDecision*> steps;
+    std::set<std::string> others;
     for (const ComponentDecision& decision : result_.decisions) {
-      if (decision.type == DecisionType::kScaled) {
-        steps[decision.component].push_back(&decision);
+      if (decision.type != DecisionType::kScaled) {
+        continue;
+      }
+      told_decisions_.emplace(decision.type, decision.component);
+      if (steps.empty() || steps.front()->component == decision.component) {
+        steps.push_back(&decision);
+      } else {
+        others.insert(decision.component);
       }
     }
-    for (const auto& [component, own] : steps) {
-      told_decisions_.emplace(DecisionType::kScaled, component);
-      const auto [least, most] = std::ranges::minmax(collected(own, &ComponentDecision::value));
-      const std::string rest =
-          own.size() == 1
-              ? ""
-              : fmt::format(
-                    " It then had {} to {}, and {} at the end.", least, most, own.back()->value);
-      add(own.front()->time, as_sentence(decision_text(*own.front())) + rest);
+    if (steps.empty()) {
+      return;
     }
+    std::string text = as_sentence(decision_text(*steps.front()));
+    if (steps.size() > 1) {
+      const auto [least, most] = std::ranges::minmax(collected(steps, &ComponentDecision::value));
+      text += fmt::format(
+          " It then had {} to {}, and {} at the end.", least, most, steps.back()->value);
+    }
+    if (others.size() > kNamedMax) {
+      text += fmt::format(" {} more components scaled too.", others.size());
+    } else if (!others.empty()) {
+      text += fmt::format(" {} scaled too.", fmt::join(others, " and "));
+    }
+    add(steps.front()->time, text);
   }
 
   /// Fills the room that is left with the most important decisions after the first fault.
@@ -281,8 +317,9 @@ class StoryTeller {
     }
     std::multimap<std::size_t, const ComponentDecision*> by_rank;
     for (const ComponentDecision& decision : result_.decisions) {
-      // A new primary has no replica to wait for.
-      const bool is_idle = decision.type == DecisionType::kContinuedAlone && decision.value == 0;
+      // A new primary has no replica to wait for, and the story tells when a server comes back.
+      const bool is_idle = decision.type == DecisionType::kReturned ||
+                           (decision.type == DecisionType::kContinuedAlone && decision.value == 0);
       if (const auto rank = rank_in_story(decision); rank && decision.time >= first && !is_idle) {
         by_rank.emplace(*rank, &decision);
       }
@@ -319,6 +356,7 @@ class StoryTeller {
   const RunResult& result_;
   std::map<nanoseconds, std::string> lines_;
   std::set<const TimelineEvent*> told_events_;
+  std::set<std::size_t> repeated_entries_;  // one line stands for all their events
   std::set<std::pair<DecisionType, std::string>> told_decisions_;
 };
 

@@ -47,8 +47,8 @@ std::string claims_headline(const RunResult& result) {
 /// "From 10s to 14s, 78% of view requests fail. Then the system recovers."
 std::string failures_text(const RunView& view) {
   const auto first = std::ranges::find_if(view.windows, is_failing);
-  if (first == view.windows.end()) {
-    return "";
+  if (first == view.windows.end() || !view.result->episodes.empty()) {
+    return "";  // the story tells the episodes
   }
   const auto last = std::find_if(view.windows.rbegin(), view.windows.rend(), is_failing);
   if (first == view.windows.begin() && last == view.windows.rbegin()) {

@@ -302,7 +302,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   }
   limit_headroom(plan, result);
   result.causes = find_causes(plan, result);
-  find_episodes(result);
+  find_episodes(replications.front(), result);
   result.victims = {};
   demote_idle_assumptions(result);
   name_lasting_draws(plan, result);

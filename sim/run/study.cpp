@@ -106,8 +106,7 @@ bool needs_more(const ScenarioPlan& plan, std::span<const RunResult> replication
 std::size_t runs_for_faults(const ScenarioPlan& plan, std::uint64_t events_each) {
   constexpr std::uint64_t kRunsMax = 20;  // harm that a fifth of the seeds show is then seen in 99%
   constexpr std::uint64_t kCheapEvents = 2'000'000;  // about a second
-  if (plan.keys.timeline.empty() || plan.root.at("run").at("replications") ||
-      (plan.expectations.empty() && plan.claims.empty())) {
+  if (plan.keys.timeline.empty() || (plan.expectations.empty() && plan.claims.empty())) {
     return 1;
   }
   return static_cast<std::size_t>(

@@ -11,8 +11,7 @@ namespace napkin {
 /// A fault happens once in a run, so a run is one sample of it, however many requests it has.
 enum class FaultRuns : std::uint8_t {
   kAsNeeded,  ///< only an undecided objective adds replications
-  /// A scenario with a timeline gets 5 replications, or up to 20 cheap ones, if the effort allows
-  /// it and the scenario does not write their number.
+  /// A scenario with a timeline gets 5 replications, or up to 20 cheap ones, if the effort allows.
   kSeveral,
 };
 

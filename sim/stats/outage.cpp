@@ -33,12 +33,6 @@ struct ServedWindow {
   [[nodiscard]] double harmed() const { return failed + slow; }
 };
 
-double count_slow(const Histogram& latency, const std::optional<std::int64_t>& limit) {
-  return !limit || latency.max() <= *limit
-             ? 0
-             : static_cast<double>(latency.count() - latency.count_at_or_below(*limit));
-}
-
 /// Sets the exact times of the harm in a window of this width that begins at `since`.
 void add_times(const OperationResult& operation,
                nanoseconds since,
@@ -168,21 +162,42 @@ struct HarmedPeriod {
   }
 };
 
+/// With so many harmed requests, their exact times show their rate, also within one window.
+constexpr double kDenseHarm = 5;
+/// A shorter calm ends no episode.
+constexpr std::chrono::seconds kCalmMin{1};
+
+double seconds_between(nanoseconds since, nanoseconds until) {
+  return std::chrono::duration<double>(until - since).count();
+}
+
 /// The evidence that two periods are separate episodes: the logarithm of the likelihood ratio of a
-/// share of harm in each and none between them, to one share throughout. Rare harm has long calms
-/// by chance.
+/// rate of harm in each and none between them, to one rate throughout. Rare harm has long calms by
+/// chance.
 double evidence_of_calm(std::span<const ServedWindow> windows,
                         const HarmedPeriod& earlier,
                         const HarmedPeriod& later) {
   const ServedWindow one = sum_of(earlier.of(windows));
   const ServedWindow two = sum_of(later.of(windows));
-  const double calm = sum_of(HarmedPeriod{earlier.end, later.first}.of(windows)).ended;
-  if (calm == 0 || two.harm.since <= one.harm.until) {
+  const auto evidence = [&](double size_of_one, double calm, double size_of_two) {
+    const double rate = (one.harmed() + two.harmed()) / (size_of_one + calm + size_of_two);
+    return one.harmed() * math::log(one.harmed() / size_of_one / rate) +
+           two.harmed() * math::log(two.harmed() / size_of_two / rate);
+  };
+  const ServedWindow all = sum_of(HarmedPeriod{earlier.first, later.end}.of(windows));
+  if (two.harm.since - one.harm.until < kCalmMin || all.ended - all.harmed() < kLogRatioMin) {
     return 0;
   }
-  const double share = (one.harmed() + two.harmed()) / (one.ended + calm + two.ended);
-  return one.harmed() * math::log(one.harmed() / one.ended / share) +
-         two.harmed() * math::log(two.harmed() / two.ended / share);
+  if (std::min(one.harmed(), two.harmed()) >= kDenseHarm) {
+    const auto seconds_of = [](const ServedWindow& sum) {
+      return seconds_between(sum.harm.since,
+                             std::max(sum.harm.until, sum.harm.since + kNoticedDelay));
+    };
+    return evidence(
+        seconds_of(one), seconds_between(one.harm.until, two.harm.since), seconds_of(two));
+  }
+  const double calm = all.ended - one.ended - two.ended;
+  return calm == 0 ? 0 : evidence(one.ended, calm, two.ended);
 }
 
 /// Joins neighbours until each calm between two periods is more than chance.
@@ -190,10 +205,7 @@ std::vector<HarmedPeriod> harmed_periods(std::span<const ServedWindow> windows) 
   std::vector<HarmedPeriod> periods;
   for (std::size_t index = 0; index < windows.size(); ++index) {
     if (windows[index].is_harmed) {
-      if (periods.empty() || periods.back().end < index) {
-        periods.push_back({.first = index});
-      }
-      periods.back().end = index + 1;
+      periods.push_back({index, index + 1});
     }
   }
   while (true) {
@@ -218,10 +230,19 @@ std::vector<HarmedPeriod> harmed_periods(std::span<const ServedWindow> windows) 
 EpisodeState state_of(std::span<const ServedWindow> harmed, std::span<const ServedWindow> after) {
   const ServedWindow all = sum_of(harmed);
   const double expected = sum_of(after).ended * all.harmed() / all.ended;
-  if (expected >= kLogRatioMin) {
+  // Dense harm also shows a calm within its last window.
+  const nanoseconds length = std::max<nanoseconds>(all.harm.until - all.harm.since, kNoticedDelay);
+  const nanoseconds calm = (after.empty() ? harmed : after).back().until - all.harm.until;
+  const bool has_stopped =
+      all.harmed() >= kDenseHarm &&
+      all.ended + sum_of(after).ended - all.harmed() >= kLogRatioMin &&
+      all.harmed() * seconds_between({}, calm) >= kLogRatioMin * seconds_between({}, length);
+  if (expected >= kLogRatioMin ||
+      (has_stopped && calm >= std::max<nanoseconds>(kCalmMin, length))) {
     return EpisodeState::kEnded;
   }
-  if (after.size() > 1 && sum_of(after).ended > 0 && 4 * after.size() > harmed.size()) {
+  if (has_stopped ||
+      (after.size() > 1 && sum_of(after).ended > 0 && 4 * after.size() > harmed.size())) {
     return EpisodeState::kUndecided;
   }
   // It shrinks if the last quarter has half of the share of harm, or half of the longest wait.
@@ -253,7 +274,8 @@ nanoseconds time_down(std::span<const ServedWindow> windows) {
       continue;
     }
     is_down = 2 * window.harmed() > window.ended;
-    down += is_down ? unseen + window.until - window.since : nanoseconds{0};
+    down += is_down ? window.until - window.since : nanoseconds{0};
+    down += is_down || window.slow > 0 ? unseen : nanoseconds{0};
     unseen = nanoseconds{0};
   }
   return down;
@@ -296,7 +318,9 @@ std::vector<Episode> episodes_in(std::span<const ServedWindow> windows,
         .slow_after_ns = usual.slow_after_ns,
         .state = state_of(period.of(windows), windows.subspan(period.end))};
     episode.down = std::min(down, episode.length());
-    if (sum.harmed() > replications) {  // one harmed request in a run is no episode
+    // One harmed request in a run is no episode, unless it has waited while no other one ended.
+    constexpr std::chrono::seconds kHangMin{3};
+    if (sum.harmed() > replications || (sum.slow > 0 && episode.down >= kHangMin)) {
       episodes.push_back(episode);
     }
   }
@@ -308,21 +332,6 @@ std::vector<Episode> episodes_in(std::span<const ServedWindow> windows,
 }
 
 }  // namespace
-
-UsualService usual_service(const OperationResult& operation, nanoseconds since, nanoseconds until) {
-  constexpr std::int64_t kTimesSlower = 5;
-  constexpr std::int64_t kLongestNs = std::int64_t{1} << 60U;
-  const Histogram latency = operation.latencies.total(since, until);
-  const auto failed = static_cast<double>(operation.failures.total(since, until));
-  UsualService usual{.requests = static_cast<double>(latency.count()) + failed};
-  if (!latency.empty()) {
-    usual.slow_after_ns = kTimesSlower * std::min(latency.value_at_quantile(0.99), kLongestNs) +
-                          nanoseconds{kNoticedDelay}.count();
-  }
-  usual.failed_share = failed / std::max(usual.requests, 1.0);
-  usual.slow_share = count_slow(latency, usual.slow_after_ns) / std::max(usual.requests, 1.0);
-  return usual;
-}
 
 OperationOutage outage_of(const RunResult& result,
                           const OperationResult& operation,

@@ -2,28 +2,13 @@
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <functional>
-#include <optional>
 #include <vector>
 
 #include "sim/stats/run_result.h"
+#include "sim/stats/usual_service.h"
 
 namespace napkin {
-
-/// How an operation is served without the fault.
-struct UsualService {
-  /// A request that takes longer is slow: five times the usual p99, plus 200 ms. Nothing if no
-  /// request was answered.
-  std::optional<std::int64_t> slow_after_ns{};
-  double failed_share = 0;
-  double slow_share = 0;
-  double requests = 0;  ///< on which these shares rest
-};
-
-[[nodiscard]] UsualService usual_service(const OperationResult& operation,
-                                         std::chrono::nanoseconds since,
-                                         std::chrono::nanoseconds until);
 
 /// The effect of a fault on one operation. Counts are those of one replication, beyond the usual
 /// ones. They include single harmed requests, which are no episode.

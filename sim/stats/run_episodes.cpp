@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
-#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -20,40 +19,6 @@ using std::chrono::nanoseconds;
 
 bool may_begin_episode(const TimelineEvent& event) {
   return event.happened && !event.target.empty();
-}
-
-/// The usual service of an operation, and the time of the first event that it can judge.
-struct UsualSince {
-  UsualService usual{};
-  nanoseconds since{};
-};
-
-std::optional<UsualSince> usual_before_harm(const RunResult& result,
-                                            const OperationResult& operation,
-                                            const std::set<nanoseconds>& events) {
-  constexpr double kRequestsMin = 10;  // that show the usual service
-  const nanoseconds width =
-      std::max(operation.latencies.windows().width(), operation.failures.windows().width());
-  std::optional<UsualSince> found;
-  nanoseconds calm_until{0};
-  for (const nanoseconds event : events) {
-    const nanoseconds until = event / width * width;
-    if (until == calm_until) {
-      continue;
-    }
-    if (found) {
-      const OperationOutage harm = outage_of(result, operation, calm_until, found->usual, until);
-      if (harm.failed + harm.slow > 0) {
-        break;
-      }
-    }
-    const UsualService usual = usual_service(operation, std::min(result.warm_up, event / 2), until);
-    if (usual.requests >= kRequestsMin) {
-      found = {usual, found ? found->since : event};
-      calm_until = until;
-    }
-  }
-  return found;
 }
 
 std::ptrdiff_t count_victims(const RunResult& result,
@@ -72,6 +37,8 @@ std::ptrdiff_t count_victims(const RunResult& result,
 void name_first_event(const RunResult& result, Episode& episode) {
   // A request that the event harms may have begun before it.
   const nanoseconds in_flight{episode.slow_after_ns.value_or(nanoseconds{kNoticedDelay}.count())};
+  // Only victims tie an episode to an event that has ended longer ago.
+  constexpr std::chrono::seconds kAftermath{10};
   std::optional<std::tuple<bool, std::ptrdiff_t, bool, nanoseconds, bool>> best;
   for (std::size_t index = 0; index < result.timeline.size(); ++index) {
     const TimelineEvent& event = result.timeline[index];
@@ -79,9 +46,14 @@ void name_first_event(const RunResult& result, Episode& episode) {
         event.since - episode.since > in_flight) {
       continue;
     }
+    const std::ptrdiff_t victims = count_victims(result, event, episode);
+    const nanoseconds end = end_of(result, event);
+    if (victims == 0 && episode.since - end > kAftermath) {
+      continue;
+    }
     const std::tuple rank(episode.since - event.since <= std::chrono::seconds{1},
-                          count_victims(result, event, episode),
-                          end_of(result, event) >= episode.since,
+                          victims,
+                          end >= episode.since,
                           event.since,
                           event.verb.harm == Harm::kStops);
     if (!best || rank > *best) {
@@ -134,26 +106,30 @@ std::optional<std::size_t> ending_decision(const RunResult& result, const Episod
 
 }  // namespace
 
-void find_episodes(RunResult& result) {
-  std::set<nanoseconds> events;
+void find_episodes(const RunResult& first_replication, RunResult& result) {
+  nanoseconds first_event = nanoseconds::max();
   for (const TimelineEvent& event : result.timeline) {
-    if (may_begin_episode(event)) {
-      events.insert(event.since);
-    }
+    first_event = may_begin_episode(event) ? std::min(first_event, event.since) : first_event;
   }
-  result.episodes.clear();
-  result.episodes_since.reset();
-  for (const OperationResult& operation : result.operations) {
-    const std::optional<UsualSince> found = usual_before_harm(result, operation, events);
-    if (!found) {
+  if (first_event >= result.duration) {
+    return;
+  }
+  std::vector<nanoseconds> judged;
+  for (const OperationResult& operation : first_replication.operations) {
+    const std::optional<ServiceOfRun> service = service_of_run(first_replication, operation);
+    if (!service) {
       continue;
     }
-    result.episodes_since = std::min(result.episodes_since.value_or(found->since), found->since);
-    for (Episode& episode : outage_of(result, operation, found->since, found->usual).episodes) {
+    judged.push_back(service->judged_since.value_or(nanoseconds::max()));
+    for (Episode& episode :
+         outage_of(first_replication, operation, first_event, service->usual).episodes) {
       name_first_event(result, episode);
       episode.ended_after = ending_decision(result, episode);
       result.episodes.push_back(std::move(episode));
     }
+  }
+  if (!judged.empty() && std::ranges::max(judged) < result.duration) {
+    result.episodes_since = std::ranges::max(judged);
   }
   std::ranges::sort(result.episodes, {}, [](const Episode& episode) {
     return std::tie(episode.since, episode.operation);

@@ -5,9 +5,8 @@
 
 namespace napkin {
 
-/// Sets `episodes` and `episodes_since`. The usual service of an operation is that before the first
-/// event of the timeline that harms it, so a harmless event changes no episode. The victims of the
-/// result decide between events of the same time.
-void find_episodes(RunResult& result);
+/// Sets `episodes` and `episodes_since` of the result. They are those of its first replication, as
+/// are its timeline, its decisions and its victims.
+void find_episodes(const RunResult& first_replication, RunResult& result);
 
 }  // namespace napkin

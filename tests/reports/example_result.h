@@ -166,8 +166,10 @@ inline RunResult example_result() {
        .until = 35s,
        .text = "kill threads.shard[1].primary",
        .target = "threads.shard[1].primary",
-       .verb = {.past = "died", .state = "is down"}},
+       .verb = {.past = "died", .ended = "came back", .state = "is down"}},
       {.since = 40s, .text = "add 2 nodes to messages", .verb = {.is_moment = true}}};
+  result.episodes = {
+      {.operation = "send_message", .since = 20s, .until = 21s, .failed = 7, .began_with = 0}};
   result.expectations = example_expectations();
   result.claims = {{.says = "one MySQL server holds about 1k queries per second",
                     .source = "A: choice of database",

@@ -80,8 +80,10 @@ def count_kept_episodes(seed):
                             "for": "1s"} for _ in range(draw.randint(1, 6))]
     after = answer("run", system)["episodes"]
     for episode in before:
+        # The count is that beyond an estimate of the usual failures, so it may differ by a part of a request.
         assert any(one["since_ns"] - 0.5e9 <= episode["since_ns"] and one["until_ns"] >= episode["until_ns"]
-                   and one["failed"] >= episode["failed"] for one in after), f"{json.dumps(system)}\n{before}\n{after}"
+                   and one["failed"] > episode["failed"] - 1
+                   for one in after), f"{json.dumps(system)}\n{before}\n{after}"
     return len(before)
 
 

@@ -139,23 +139,24 @@ YAML
 answers 0 '^The cheapest configuration' plan crowded.yaml --min cost --vary web.cores=1,2 -j 4 --max-memory 600MiB \
   --set 'run={duration: 6s, warm_up: 4s, replications: 4}'
 
-# The users try the silent server again every 12 s, and each time 300 ms of its requests fail.
+# The users try the silent server again every 12 s, and each time 300 ms of its requests fail. The last of
+# them waits 300 ms more, so the outage has about 600 ms.
 scenario probed 'error_rate(get) < 1%' <<'YAML'
 components:
   users: {kind: clients, arrivals: {poisson: 500/s}, calls: web.get, timeout: 300ms}
   web: {kind: service, replicas: 4, client: {timeouts: 3, probe: requests, eject_for: 12s}, on: {get: [{work: 1ms}]}}
 YAML
-answers 0 'yes +[12]s +[34][0-9] +0.6[0-9]*% still fail' plan probed.yaml --survive 'web[0]'
+answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.6[0-9]*% still fail' plan probed.yaml --survive 'web[0]'
 
 # The first probe comes after a short trial has ended. A quarter of the requests fails for 0.3 s in every 30.3 s: 0.25%.
-answers 0 'yes +[12]s +[34][0-9] +0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s
+answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s
 answers 1 '^Does not survive' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
   --set 'expect=[error_rate(get) < 0.1%]'
 answers 0 'sustains the load' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s \
   --set 'expect=[error_rate(get) < 0.1%]' --set web.client.probe=background
 # With 0.3 s in every 5.3 s it is 1.4%, although some periods of 10 s have only one probe.
-answers 1 'NO +[12]s .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=5s
-answers 0 'yes +[12]s +[34][0-9] +0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=2min
+answers 1 'NO +[56][0-9]0ms .*1%: 1.[345]' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=5s
+answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.0[56][0-9]*% still' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=2min
 answers 0 'Not judged: .* again after 600s' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=10min
 
 # The same 0.25% with a balancer. Ejections that grow leave less than 0.1%, and their rare probes are no outage.
@@ -165,8 +166,8 @@ components:
   door: {kind: balancer, to: [web.get], timeout: 300ms, eject_for: 30s, eject: {after: [time_out], failures: 1}}
   web: {kind: service, replicas: 4, on: {get: [{work: 1ms}]}}
 YAML
-answers 0 'yes +[12]s +[0-9]+ +0.0[0-9]*% still' plan ejected.yaml --survive 'web[0]' --set door.eject.longest=5min
-answers 1 'NO +[12]s .*0.1%: 0.2' plan ejected.yaml --survive 'door[0]' --set users.timeout=300ms \
+answers 0 'yes +[56][0-9]0ms +[0-9]+ +0.0[0-9]*% still' plan ejected.yaml --survive 'web[0]' --set door.eject.longest=5min
+answers 1 'NO +[56][0-9]0ms .*0.1%: 0.2' plan ejected.yaml --survive 'door[0]' --set users.timeout=300ms \
   --set 'components.door={replicas: 4, eject_for: 1s, avoided_for: 30s, client: {timeouts: 1, probe: requests}}'
 
 # A breaker lets 20 of the 3,050 requests of each 30.5 s wait for the dead part: 0.66%.

@@ -153,7 +153,8 @@ class Ranges(Case):
 
 class Episodes(Case):
     def test_harmless_faults_hide_no_outage(self):
-        slow = [f'{{at: {at}s, slow: "web[{index}]", speed: 90%, for: 2s}}' for index, at in enumerate([10, 60, 70, 80])]
+        slow = [f'{{at: {at}s, slow: "web[{index}]", speed: 90%, for: 2s}}'
+                for index, at in enumerate([10, 60, 70, 80])]
         faults = timeline(slow[0], "{at: 20s, pause: db, for: 20s}", *slow[1:])
         self.ends(call("run", PAUSED, faults), 0, r"outage of 2[01]s.* 20.0s db was paused.* Without an outage: web")
         result = result_of(PAUSED, faults)
@@ -174,9 +175,47 @@ class Episodes(Case):
         result = result_of(rare, timeline("{at: 30500ms, kill: web, for: 1s}"))
         self.assertEqual((sum(result["operations"][0]["windows"]["failed"]), result["episodes"]), (1, []))
 
+    def harm_in(self, *options, scenario=PAUSED):
+        """The start and the end of each episode, in whole seconds."""
+        return [(round(one["since_ns"] / 1e9), round(one["until_ns"] / 1e9))
+                for one in result_of(scenario, *options)["episodes"]]
+
+    def test_an_early_fault_is_not_the_usual_service(self):
+        self.assertEqual(self.harm_in(timeline("{at: 0s, kill: db, for: 10s}", "{at: 10s, kill: web, for: 10s}")),
+                         [(0, 20)])
+
+    def test_a_slight_slowdown_hides_no_later_outage(self):
+        faults = timeline("{at: 10s, slow_link: db, by: 90ms}", "{at: 50s, pause: web, for: 900ms}")
+        self.assertEqual(self.harm_in(faults), [(50, 51)])
+
+    def test_usual_errors_after_an_early_harmless_fault_are_no_outage(self):
+        flaky = PAUSED.replace("{work: 1ms}", "{wait: {exponential: 25ms}}").replace(
+            "poisson: 100/s}, calls: web.get, timeout: 60s", "poisson: 10/s}, calls: web.get, timeout: 100ms")
+        harmless = timeline('{at: 2s, slow: "web[0]", speed: 99%}')
+        for seed in "12345":  # about 2% time out
+            self.assertEqual(self.harm_in(harmless, "--seed", seed, scenario=flaky), [])
+
+    def test_the_wide_windows_of_a_long_run_blur_no_outage(self):
+        faults = timeline("{at: 10s, kill: web, for: 30s}", "{at: 100s, kill: web, for: 2s}",
+                          "{at: 125s, kill: web, for: 2s}")
+        rare = PAUSED.replace("poisson: 100", "constant: 9")
+        self.assertEqual(self.harm_in(faults, "--set=run.duration=30min", scenario=rare),
+                         [(10, 40), (100, 102), (125, 127)])
+
+    def test_the_only_user_hangs(self):
+        lonely = PAUSED.replace("arrivals: {poisson: 100/s}", "population: 1, think_time: 100ms")
+        self.ends(call("run", lonely), 0, "outage of 20s")
+
+    def test_a_recurring_fault_is_told_once(self):
+        answer = call("run", PAUSED, timeline("{at: 20s, every: 20s, kill: web, for: 2s}"), "--set=expect=[]")
+        self.ends(answer, 0, "3 more outages until 82s")
+        self.assertNotIn("no outage", answer[2])
+
     def test_an_open_episode_lasts_or_recovers(self):
         self.assertEqual([one["state"] for one in result_of(PAUSED, timeline("{at: 50s, kill: db}"))["episodes"]],
                          ["lasting"])
+        late = result_of(PAUSED, timeline("{at: 97600ms, kill: web, for: 2s}"))
+        self.assertEqual([one["state"] for one in late["episodes"]], ["undecided"])
         # The backlog of 2,000 reads drains at 25 a second, so the wait falls from 20 s to 4 s.
         draining = result_of(PAUSED, "--set=db={cores: 1, read: 8ms, queue: 10k}", "--set=run.duration=105s")
         self.assertEqual([one["state"] for one in draining["episodes"]], ["recovering"])
@@ -193,7 +232,7 @@ expect: [fail_over_time(db) < 10s]
 """
         result = result_of(scenario)
         self.assertAlmostEqual(result["expectations"][0]["value"] / 1e9, 20, delta=1)
-        self.assertAlmostEqual((result["episodes"][0]["until_ns"] - result["episodes"][0]["since_ns"]) / 1e9, 20, delta=2)
+        self.assertAlmostEqual(result["episodes"][0]["until_ns"] / 1e9, 40, delta=2)
 
     def test_lost_pushes_are_named(self):
         scenario = """
@@ -203,7 +242,7 @@ components:
   sockets: {kind: push_service, users: 150, connected: 150, deliver: phones.deliver}
 run: {duration: 20s}
 """
-        self.ends(call("run", scenario, timeline("{at: 10s, kill: sockets}")), 0, "about 400 deliver messages are missing")
+        self.ends(call("run", scenario, timeline("{at: 10s, kill: sockets}")), 0, "400 deliver messages are missing")
         self.ends(call("run", scenario, timeline("{at: 10s, slow: sockets, speed: 90%}")), 0, "It caused no outage")
 
     def test_repeated_jobs_are_named(self):

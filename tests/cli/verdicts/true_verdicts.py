@@ -58,7 +58,9 @@ class Draws(Case):
         self.assertLess(max(one["lowest"] for one in means), min(one["highest"] for one in means))
 
     def test_a_lasting_draw_is_named_until_replications_cover_it(self):
-        steady = ("timeline=[]", "expect=[p50(page) < 1s]")
+        # The median is about 17 ms, so no draw can take it to a second.
+        self.assertNotIn("answers of DNS", call("check", "world", "timeline=[]", "expect=[p50(page) < 1s]")[2])
+        steady = ("timeline=[]", "expect=[p50(page) < 30ms]")
         self.ends(call("check", "world", *steady), 0, "The intervals leave out the cached answers of DNS")
         self.assertNotIn("answers of DNS", call("check", "world", *steady, "run.replications=5")[2])
 
@@ -140,7 +142,7 @@ class Outages(Case):
         case = survival("hidden_outage", "east")[0]  # three checks, 10 s apart, and a ttl of 10 s
         self.assertTrue(30 <= case["outage_seconds"] <= 48 and case["down_seconds"] >= 20, case)
         self.assertTrue(case["failed_requests"] == 0 and case["slow_requests"] > 1000, case)
-        self.ends(call("run", "hidden_outage", case["setting"]), 1, "Outage of page")
+        self.ends(call("run", "hidden_outage", case["setting"]), 1, "page requests took over")
 
     def test_rare_failures_without_an_end_are_no_survival(self):
         case = survival("phase", "web[0]", "params.load=1/s", "expect=[p50(page) < 1s]")[0]

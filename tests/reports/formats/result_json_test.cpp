@@ -64,6 +64,9 @@ RunResult full_result() {
   result.operations.at(0).estimates = {{"p99", "ns", {.value = 1.0, .withheld = "too few"}}};
   result.replicated = {{0, "0123456789abcdef", 10, {{"p99(send_message)", 1.0, "ns"}}}};
   result.too_short = {"p99 of send_message"};
+  for (ExpectationResult& objective : result.expectations) {
+    objective.spread = RunSpread{.highest = 1, .runs = 5, .missed = 4};
+  }
   result.warnings = {"90% of the reads of store found nothing"};
   for (ComponentResult& component : result.components) {
     component.series = {{"lag", "ns", {0}, {1.5}}};

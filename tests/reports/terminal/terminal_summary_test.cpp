@@ -39,12 +39,14 @@ TEST(TerminalSummary, LooksLikeThis) {
                        .full_at = 122,
                        .times_the_load = 1.22};
   EXPECT_EQ(terminal_summary(result, {.folder = "results/peak"}),
-            R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%.
+            R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%. This is one run.
 The busiest part is threads.shard[1].primary, 82% busy; it would be full at
 about 120/s, 1.2 times this load. Near p99, send_message takes 99ms: 61% waiting
 for threads, 25% work of threads, 10% work of api, 4% network.
-  At 20s, threads.shard[1].primary died, until 35s. Outage of send_message: 1s;
-    7 failed.
+
+  20.0s  The primary of threads shard 1 died. For 1s, 7 send_message requests
+         failed.
+  35.0s  The primary of threads shard 1 came back.
 
   ✗  error_rate(send_message) < 0.1%   0.14%               ████████████┃██▶
   ?  lost(drafts) == 0                     -
