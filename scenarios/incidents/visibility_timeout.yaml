@@ -22,7 +22,7 @@ timeline:
   - {at: 5min, set: users.rate, to: 6/s, for: 1min}
 
 expect:
-  - duplicated(jobs, 0s..5min) == 0       # short batches are in time
+  - duplicated(jobs, 0s..5min) < 5        # short batches are in time; a long one is rare
   - duplicated(jobs, 5min..20min) > 200   # up to four messages of each full batch
   - lag(jobs, 15min..20min) > 1min        # without duplicates, the backlog is gone after 11min
 

@@ -59,7 +59,8 @@ def outcome_of_check(seed):
     unit = "%" if "rate" in measure else ""
     many = ["--seed", str(seed + 1_000_000), "--effort", "0",
             f"--set=run.replications={TRUE_RUNS_OF_RARE if is_rare else TRUE_RUNS}"]
-    true = answer("check", system | {"expect": [f"{measure} == 0{unit}"]}, *many)["scenarios"][0]["objectives"][0]["value"]
+    (checked,) = answer("check", system | {"expect": [f"{measure} == 0{unit}"]}, *many)["scenarios"]
+    true = checked["objectives"][0]["value"]
     assert true > 0, f"the fault does no harm: {json.dumps(system)}"
     holds = seed // 4 % 2 == 0
     limit = 2 * true if holds else true / 2
