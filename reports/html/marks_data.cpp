@@ -37,7 +37,8 @@ std::string with_place(const RunResult& result, std::string text, const std::str
 }
 
 std::string event_clause(const RunResult& result, const TimelineEvent& event) {
-  return event.target.empty() ? event.text : with_place(result, event_text(event), event.target);
+  const bool is_note = event.target.empty() && event.words.began.empty();
+  return is_note ? event.text : with_place(result, event_text(event), event.target);
 }
 
 /// "3.02s after rows primary died", for the last fault in the component before a decision.

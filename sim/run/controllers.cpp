@@ -322,12 +322,17 @@ class Controllers::Loop {
       events_.back().until = since;
     }
     if (++times_ <= kEventsMax) {
-      events_.push_back({.since = since,
-                         .text = fmt::format("set {}.{} to {} ({})",
-                                             control_.component.text(),
-                                             control_.setting,
-                                             format_quantity(control_.unit, value),
-                                             control_.name)});
+      const std::string component = control_.component.text();
+      const std::string amount = format_quantity(control_.unit, value);
+      events_.push_back(
+          {.since = since,
+           .text = fmt::format(
+               "set {}.{} to {} ({})", component, control_.setting, amount, control_.name),
+           .words = {.began = fmt::format("{} set the {} of {} to {}",
+                                          control_.name,
+                                          control_.setting,
+                                          component,
+                                          amount)}});
     }
   }
 
