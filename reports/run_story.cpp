@@ -35,8 +35,8 @@ struct Chapter {
   std::vector<const Episode*> repeats{};  ///< the worst episodes of later chapters of its event
 };
 
-/// From three chapters of one entry of the timeline on, the first one is told, and the others are
-/// summed up.
+/// Merges the outages of a timeline entry that has caused three or more. The first chapter stays,
+/// and gets the later ones as its `repeats`.
 void join_repeats(const RunResult& result, std::vector<Chapter>& chapters) {
   for (std::size_t index = 0; index < chapters.size(); ++index) {
     const std::optional<std::size_t> event = chapters[index].worst->began_with;
@@ -85,7 +85,7 @@ std::string as_sentence(std::string clause) {
   return clause + ".";
 }
 
-/// Collects the lines. Each event and decision is told once.
+/// Builds the lines of a story. The story mentions each event and each decision at most once.
 class StoryTeller {
  public:
   explicit StoryTeller(const RunResult& result) : result_(result) {}
