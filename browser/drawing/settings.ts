@@ -54,11 +54,10 @@ export function Settings({board, part, path}: {board: Board, part: Part, path: P
   const written = pinned ?? Object.keys(present);
   const fixed = [...listIn(question.reserved), ...Object.keys(keysIn(valueAt(question, ['kinds', part.kind, 'sets'])))];
   const all = board.language?.keys(data, path) ?? [];
-  const meant = ({about}: Explained) => about.match(/^another name for (\w+)/)?.[1];
-  const replaced = all.filter(({name}) => name in present).map(meant);
+  const replaced = all.filter(({name}) => name in present).map(key => key.aliasOf);
   const keys = all.filter(key => !DRAWN_KEYS.includes(key.name)
     && !links.some(link => isWithin(link.path, [...path, key.name]))
-    && (key.name in present || !(meant(key) || fixed.includes(key.name) || replaced.includes(key.name))));
+    && (key.name in present || !(key.aliasOf || fixed.includes(key.name) || replaced.includes(key.name))));
   const hasProducts = board.desk.contents.products.some(({kind}) => kind === part.kind);
   const isBox = path.length === part.path.length;
   const decisions = isBox ? board.language?.kind(part.kind).decisions ?? {} : {};
@@ -67,7 +66,7 @@ export function Settings({board, part, path}: {board: Board, part: Part, path: P
     .flatMap(name => keys.find(key => key.name === name) ?? []);
   const rest = keys.filter(key => !first.includes(key));
   const view = (key: Explained) => settingView(board, part, [...path, key.name], key,
-    decisions[meant(key) ?? key.name]);
+    decisions[key.aliasOf ?? key.name]);
   return [first.map(view),
     rest.length > 0 && press(`${pinned ? '▾' : '▸'} ${rest.length} other settings`,
       () => setPinned(pinned ? undefined : written), {'class': 'plain', 'aria-expanded': Boolean(pinned)}),

@@ -17,6 +17,7 @@ export interface Schema {
   description?: string;
   default?: string;
   definitions?: Record<string, Schema>;
+  'x-alias-of'?: string;
   'x-kinds'?: Record<string, DeclaredKind>;
 }
 
@@ -41,6 +42,8 @@ export interface Explained {
   name: string;
   about: string;
   default?: string;
+  /** The key for which this one is another name. */
+  aliasOf?: string;
 }
 
 export function childOf(value: unknown, step: string | number): unknown {
@@ -60,8 +63,8 @@ function holds(condition: Schema, value: unknown): boolean {
 }
 
 function explained(name: string, rule: Rule | undefined): Explained {
-  const {description = '', default: usual} = typeof rule === 'object' ? rule : {};
-  return {name, about: description, default: usual === '""' ? undefined : usual};
+  const {description = '', default: usual, 'x-alias-of': aliasOf} = typeof rule === 'object' ? rule : {};
+  return {name, about: description, default: usual === '""' ? undefined : usual, aliasOf};
 }
 
 export class Language {

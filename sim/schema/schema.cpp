@@ -71,7 +71,7 @@ class SchemaWriter {
       described.help = "another name for " + key.name + ": " + key.help;
       for (const std::string& name : common_names_of(
                place.empty() && declaration.find("call") != nullptr ? "steps" : place, key.name)) {
-        properties += "," + json_quote(name) + ":" + property(described, extent);
+        properties += "," + json_quote(name) + ":" + property(described, extent, key.name);
       }
       const bool needed = key.required && extent == MapExtent::kWhole;
       required += needed ? separator(required) + json_quote(key.name) : "";
@@ -129,13 +129,14 @@ class SchemaWriter {
     return defined("parameter", [] { return std::string(kParameter); });
   }
 
-  std::string property(const KeyInfo& key, MapExtent extent) {
+  std::string property(const KeyInfo& key, MapExtent extent, std::string_view alias_of = "") {
     std::string description = key.help;
     for (const std::string& part : {type_note(key.value), bounds_of(key.value)}) {
       description += part.empty() || description.empty() ? part : "; " + part;
     }
     std::string notes = description.empty() ? "" : R"(,"description":)" + json_quote(description);
     notes += key.default_text ? R"(,"default":)" + json_quote(*key.default_text) : "";
+    notes += alias_of.empty() ? "" : R"(,"x-alias-of":)" + json_quote(alias_of);
     // draft-07 ignores keys beside a $ref, so the notes wrap it.
     return R"({"anyOf":[)" + value(key.value, extent) + "," + parameter() + "]" + notes + "}";
   }

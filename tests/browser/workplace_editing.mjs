@@ -24,6 +24,13 @@ const applied = (text, {from, to = from, insert}) => text.slice(0, from) + inser
 const EVENT = '{at: 5s, kill: "web[0]"}';
 const withEvent = (text, files = {}) => applied(text, page.eventEdit(text, EVENT, 'own/a.yaml', files));
 
+test('another name of a key refers to that key', () => {
+  const keys = new page.Language(JSON.parse(read('napkin.schema.json')))
+    .keys({components: {web: {kind: 'service'}}}, ['components', 'web']);
+  const meant = name => keys.find(key => key.name === name).aliasOf;
+  assert.deepEqual(['instances', 'replicas'].map(meant), ['replicas', undefined]);
+});
+
 test('an event follows the style of its timeline, and comments stay', () => {
   assert.equal(withEvent('timeline:\n  - {at: 1s}  # first\n# below\nrun: {}\n'),
     `timeline:\n  - {at: 1s}  # first\n  - ${EVENT}\n# below\nrun: {}\n`);

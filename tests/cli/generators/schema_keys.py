@@ -15,6 +15,6 @@ def definitions_of(napkin):
                 definition["properties"][key] = definitions[rule["$ref"].split("/")[-1]]
     for definition in definitions.values():
         for key, rule in list(definition.get("properties", {}).items()):
-            if rule.get("description", "").startswith("another name for"):
+            if "x-alias-of" in rule:
                 del definition["properties"][key]
     return definitions

@@ -102,7 +102,8 @@ for kind in kinds:
     # Common names are tried alone, because two names of one key exclude each other.
     parts = [{"kind": kind, **{key: None for key in keys - COMMON_NAMES}}]
     parts += [{"kind": kind, key: None} for key in keys & COMMON_NAMES]
-    told = "".join(validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr for part in parts)
+    told = "".join(validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr
+                   for part in parts)
     for key in keys:
         checked += 1
         if f'unknown key "{key}"' in told:
@@ -111,7 +112,8 @@ for kind in kinds:
     told = validated(json.dumps({"napkin": 1, "name": "x", "components": {"a": part}})).stderr
     if 'unknown key "no_such_key"' not in told:
         fail(f"{kind}: the parser takes any key: {told}")
-    help_text = run("help", kind, "--all").stdout.split("\nExample ")[0].split("\nActions ")[0].split("\nOperations:")[0]
+    help_text = run("help", kind, "--all").stdout.split("\nExample ")[0].split("\nActions ")[0]
+    help_text = help_text.split("\nOperations:")[0]
     helped = set(re.findall(r"^  ([a-z]\w*) ", help_text, re.M))
     helped |= set(re.findall(r"(\w+)\s+for\s", help_text.partition("Also accepted:")[2].partition(".")[0]))
     if helped != set(keys):
@@ -120,7 +122,14 @@ print(f"{checked} keys of {len(kinds)} kinds are known to both")
 if checked < 50 or len(kinds) < 8:
     fail("too few keys were compared")
 
-# 3. The copy for those who have no napkin yet.
+# 3. Another name of a key refers to that key.
+for key, meant in {"instances": "replicas", "health_check": "readiness", "replicas": None}.items():
+    rule = schema["definitions"]["kind_service"]["properties"][key]
+    rule = schema["definitions"][rule["$ref"].split("/")[-1]] if "$ref" in rule else rule
+    if rule.get("x-alias-of") != meant:
+        fail(f"service.{key}: expected x-alias-of {meant}, found {rule.get('x-alias-of')}")
+
+# 4. The copy for those who have no napkin yet.
 committed = source / "scenarios/napkin.schema.json"
 if committed.read_text() != schema_text:
     fail("scenarios/napkin.schema.json is out of date; run scripts/renew schema")

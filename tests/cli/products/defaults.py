@@ -73,7 +73,7 @@ def keys_in(rule: Tree | bool) -> Tree:
 
 def paths_in(rule: Tree) -> Iterator[str]:
     for key, inner in keys_in(rule).items():
-        if not resolved(inner).get("description", "").startswith("another name for"):
+        if "x-alias-of" not in resolved(inner):
             yield from [f"{key}.{rest}" for rest in paths_in(inner)] or [key]
 
 
