@@ -108,15 +108,15 @@ export class Design {
   }
 
   /**
-   * What the question calls the key, the value and the user of an operation: "The key is a long URL" gives "the long
-   * URL". Empty if a step or a consumer calls the operation, because it may send something else.
+   * What the question calls the key, the value and the user of an operation, such as "the long URL".
+   * Empty if a step or a consumer calls the operation, because it may send something else.
    */
   termsOf({name, part}: Flow): Map<string, string> {
     const isInner = this.links.some(({to, operation, path}) =>
       to === part && operation === name && ['call', 'publish'].includes(String(path.at(-1))));
-    const about = isInner ? '' : textIn(valueAt(this.question, ['operations', name, 'about']));
-    return new Map([...about.matchAll(/\b(key|value|user) is (?:an?|the|its) ([\w -]{1,30}?)(?=[,.;]| \(| and |$)/g)]
-      .map(([, word, term]) => [word, `the ${term}`]));
+    const terms = isInner ? {} : keysIn(valueAt(this.question, ['operations', name, 'terms']));
+    return new Map(Object.entries(terms).filter(([, term]) => textIn(term))
+      .map(([word, term]) => [word, `the ${textIn(term)}`]));
   }
 
   /** The links that lead to an operation, its own, and all that they cause. */

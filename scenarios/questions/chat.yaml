@@ -18,8 +18,12 @@ estimates:
 operations:
   send:
     about: The key is a group. The value is the message; a later message has a larger one.
+    terms: {key: group, value: message}
     work: {exponential: 2ms}
-  history: {about: "The key is a group. The reply lists its 10 newest messages, newest first.", work: {exponential: 2ms}}
+  history:
+    about: The key is a group. The reply lists its 10 newest messages, newest first.
+    terms: {key: group}
+    work: {exponential: 2ms}
 
 offers:
   groups.followers: The members of the group that the key names, as a list.

@@ -18,8 +18,14 @@ estimates:
      because: "A user also follows 20 authors on average."}
 
 operations:
-  post: {about: The key is the author. The value is the post; a later post has a larger one., work: {exponential: 2ms}}
-  read: {about: The key is a user. The reply is the list of the feed., work: {exponential: 2ms}}
+  post:
+    about: The key is the author. The value is the post; a later post has a larger one.
+    terms: {key: author, value: post}
+    work: {exponential: 2ms}
+  read:
+    about: The key is a user. The reply is the list of the feed.
+    terms: {key: user}
+    work: {exponential: 2ms}
 
 offers:
   graph.followers: The followers of the key, as a list.

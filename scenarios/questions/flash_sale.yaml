@@ -18,8 +18,12 @@ estimates:
 operations:
   buy:
     about: The key is a new order, and the value is its address. The reply is ok, or conflict for "sold out".
+    terms: {key: new order, value: address}
     work: {exponential: 1ms}
-  look_up: {about: The key is an order. The reply is its address., work: {exponential: 1ms}}
+  look_up:
+    about: The key is an order. The reply is its address.
+    terms: {key: order}
+    work: {exponential: 1ms}
 
 params:
   rush: 12                                          # times the load before and after it
@@ -89,6 +93,7 @@ edition_2:
       about: >-
         The key is a new order, user is the article (0 to 19), and the value is the address. The reply is ok, or conflict
         for "sold out".
+      terms: {user: article}
   kinds:
     counters: {sets: {work: 50us}}
     key_value: {sets: {write: {exponential: 2ms}}}  # an order costs the same in each kind of database

@@ -17,7 +17,10 @@ estimates:
      because: "The queue needs this room."}
 
 operations:
-  notify: {about: "The key is the recipient, and the value is the notification.", work: {exponential: 2ms}}
+  notify:
+    about: The key is the recipient, and the value is the notification.
+    terms: {key: recipient, value: notification}
+    work: {exponential: 2ms}
 
 offers:
   provider.send: Shows the value to the user that the key names. It may fail.

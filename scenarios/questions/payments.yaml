@@ -19,8 +19,12 @@ estimates:
 operations:
   pay:
     about: The key is the seller, user is the buyer, and the value is the number of the payment. The reply is ok, or conflict for a declined card.
+    terms: {key: seller, user: buyer, value: number of the payment}
     work: {exponential: 3ms}
-  balance: {about: The key is a seller. The reply is the number of the seller's payments., work: {exponential: 1ms}}
+  balance:
+    about: The key is a seller. The reply is the number of the seller's payments.
+    terms: {key: seller}
+    work: {exponential: 1ms}
 
 offers:
   bank.charge: >-

@@ -15,7 +15,10 @@ estimates:
   - {ask: "How much memory do all users need?", value: "{10M * 32B}", because: "It fits into one server."}
 
 operations:
-  allow: {about: The key is a user. The reply is ok or rate_limited., work: {exponential: 1ms}}
+  allow:
+    about: The key is a user. The reply is ok or rate_limited.
+    terms: {key: user}
+    work: {exponential: 1ms}
 
 params:
   fast: [p99(allow) < 30ms, rate(flood) > 43/s]

@@ -20,8 +20,12 @@ estimates:
 operations:
   create:
     about: The key is a long URL, as a number of 16 digits. The reply is a code below 20,000 that no other URL has.
+    terms: {key: long URL}
     work: {exponential: 2ms}
-  open: {about: The key is a code. The reply is its URL., work: {exponential: 1ms}}
+  open:
+    about: The key is a code. The reply is its URL.
+    terms: {key: code}
+    work: {exponential: 1ms}
 
 params:
   retry: {retries: 3, base: 50ms}

@@ -22,10 +22,19 @@ using Named = std::vector<std::pair<std::string, Value>>;
 
 /// An operation that the design must serve.
 struct OperationKeys {
+  /// Nouns for the parts of a request, which the drawing shows. Each may be empty.
+  struct Terms {
+    std::string key;
+    std::string value;
+    std::string user;
+  };
+
   std::string about;
+  std::optional<Terms> terms;
   Node work;  ///< the CPU time of the first service on its way
 };
 
+void declare(Declaration<OperationKeys::Terms>& keys);
 void declare(Declaration<OperationKeys>& keys);
 
 /// A kind of component that the design may use.

@@ -109,9 +109,17 @@ void declare_rules(Declaration<Question>& keys) {
 
 }  // namespace
 
+void declare(Declaration<OperationKeys::Terms>& keys) {
+  keys.about("The names of the parts of a request in the drawing");
+  keys.text("key", &OperationKeys::Terms::key).optional().help("a noun, such as long URL");
+  keys.text("value", &OperationKeys::Terms::value).optional().help("a noun, such as message");
+  keys.text("user", &OperationKeys::Terms::user).optional().help("a noun, such as buyer");
+}
+
 void declare(Declaration<OperationKeys>& keys) {
   keys.about("An operation that the design must serve");
   keys.text("about", &OperationKeys::about).required().help("its request and its reply");
+  keys.object("terms", &OperationKeys::terms).help("nouns for key, value and user in the drawing");
   keys.node("work", &OperationKeys::work).help("CPU time at the first service on its way");
 }
 
