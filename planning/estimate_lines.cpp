@@ -145,6 +145,17 @@ std::string limit_text(const ResourceForecast& load, double users_per_second) {
                      reports::with_prefix(reports::two_digits(1 / load.load)));
 }
 
+/// Empty for a line between regions. The names of components and of resources may contain dots.
+std::string owner_of_resource(const ScenarioPlan& plan, const std::string& address) {
+  std::string owner;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (part.name.size() > owner.size() && address.starts_with(part.name + ".")) {
+      owner = part.name;
+    }
+  }
+  return owner;
+}
+
 }  // namespace
 
 std::string amount(double value, const std::string& unit) {
@@ -189,22 +200,28 @@ std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads) {
                      "busy",
                      load.load,
                      "ratio",
-                     fmt::format("{} / {} cores", work, reports::with_prefix(cores))});
+                     fmt::format("{} / {} cores", work, reports::with_prefix(cores)),
+                     load.part->name,
+                     load.in_order ? "log" : "cores"});
     if (!load.in_order) {  // else more cores do not help
       lines.push_back({load.name(),
                        "cores needed",
                        std::ceil(load.work_seconds_per_second / kAdvisedUse - 1e-9),
                        "",
-                       fmt::format("{} / {}", work, reports::percent(kAdvisedUse))});
+                       fmt::format("{} / {}", work, reports::percent(kAdvisedUse)),
+                       load.part->name,
+                       "cores"});
     }
   }
   return lines;
 }
 
-std::vector<EstimateLine> resource_lines(const std::vector<ResourceForecast>& resources) {
+std::vector<EstimateLine> resource_lines(const ScenarioPlan& plan,
+                                         const std::vector<ResourceForecast>& resources) {
   std::vector<EstimateLine> lines;
   for (const ResourceForecast& one : resources) {
     if (one.load >= kWorthALine) {
+      const std::string owner = owner_of_resource(plan, one.name);
       lines.push_back({one.name,
                        "busy",
                        one.load,
@@ -212,7 +229,9 @@ std::vector<EstimateLine> resource_lines(const std::vector<ResourceForecast>& re
                        fmt::format("{} × {} / {}",
                                    amount(one.requests_per_second, "1/s"),
                                    reports::duration(one.hold_ns),
-                                   reports::with_prefix(one.capacity))});
+                                   reports::with_prefix(one.capacity)),
+                       owner,
+                       owner.empty() ? "" : one.name.substr(owner.size() + 1)});
     }
   }
   return lines;

@@ -16,8 +16,10 @@ struct EstimateLine {
   std::string subject;  ///< the operation or component
   std::string name;     ///< "at peak"
   double value = 0;
-  std::string unit;     ///< as in results: "1/s", "B", "ratio"; also "bps" and "$"
-  std::string formula;  ///< "23.1k/s × 5"
+  std::string unit;         ///< as in results: "1/s", "B", "ratio"; also "bps" and "$"
+  std::string formula;      ///< "23.1k/s × 5"
+  std::string component{};  ///< empty if the line is not about one component
+  std::string resource{};   ///< of the component, for a load: "cores"
 };
 
 /// Data of at least this size counts as a file. Files are kept in object storage, not in a cache.
@@ -46,7 +48,7 @@ inline constexpr double kSecondsPerDay = 86'400;
 
 /// The utilisation of the other resources, if it is 1% or more.
 [[nodiscard]] std::vector<EstimateLine> resource_lines(
-    const std::vector<ResourceForecast>& resources);
+    const ScenarioPlan& plan, const std::vector<ResourceForecast>& resources);
 
 /// Notes on traffic that the loads omit: closed loops, and requests that are known only after a
 /// run.

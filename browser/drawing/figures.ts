@@ -7,11 +7,20 @@ import type {Board} from './board.ts';
 import type {Part} from './design.ts';
 import {textIn} from './values.ts';
 
+interface Line {
+  subject: string;
+  component: string | null;
+  resource: string | null;
+  name: string;
+  value: number | null;
+  formula: string;
+}
+
 /** The fields of `napkin estimate --json` that this page reads. */
 export interface Estimate {
-  lines: {subject: string, name: string, value: number | null, formula: string}[];
+  lines: Line[];
   bill: {currency: string, total: number, without_price: string[],
-    lines: {subject: string, name: string, amount: number, formula: string}[]};
+    lines: {component: string | null, name: string, amount: number, formula: string}[]};
 }
 
 interface Figure {
@@ -21,6 +30,11 @@ interface Figure {
 }
 
 const SECONDS_MAX = 30;
+
+/** "outbox.workers" is "outbox, workers". Other subjects are already words: "the replicas of rows". */
+function labelOf({subject, component, resource}: Line): string {
+  return resource && subject === `${component}.${resource}` ? `${component}, ${resourceInWords(resource)}` : subject;
+}
 
 export class Figures {
   /** True while the figures are those of an earlier text. */
@@ -88,16 +102,8 @@ export class Figures {
     return version === this.version && version === this.board.desk.version;
   }
 
-  /** A subject ends with the name of its part: "the replicas of rows". */
-  private partOf(subject: string): string | undefined {
-    return this.board.design.partInResult(subject.replace(/ in \S+$/, '').split(' ').at(-1)!)?.id;
-  }
-
-  /** "outbox.workers" is "outbox, workers". */
-  private inWords(subject: string): string {
-    const [, owner, resource] = subject.match(/^(\S+)\.(\w+)$/) ?? [];
-    const isResource = owner && this.partOf(subject) === owner;
-    return isResource ? `${owner}, ${resourceInWords(resource)}` : subject;
+  private partOf(component: string | null): string | undefined {
+    return component === null ? undefined : this.board.design.partInResult(component)?.id;
   }
 
   private priceOf(amount: number): string {
@@ -112,8 +118,8 @@ export class Figures {
     if (!outcome?.output.startsWith('{')) return this.clear();
     const {lines, bill} = JSON.parse(outcome.output) as Estimate;
     [this.loads, this.bounds, this.stored] = ['busy', 'busy at most', 'stored'].map(wanted =>
-      lines.filter(({name, value}) => name === wanted && value).map(({subject, value, formula}) =>
-        ({part: this.partOf(subject), value: value!, formula: `${this.inWords(subject)}: ${formula}`})));
+      lines.filter(({name, value}) => name === wanted && value).map(line =>
+        ({part: this.partOf(line.component), value: line.value!, formula: `${labelOf(line)}: ${line.formula}`})));
     this.remark = this.loads.length === 0 ? ''
       : question.real ? 'Loads are estimates for the peak.' : 'Loads are lower bounds.';
     this.isPending = false;
@@ -121,7 +127,7 @@ export class Figures {
     this.bill = {currency: bill.currency,
       text: `${bill.without_price.length > 0 ? 'At least ' : ''}${price(bill.total, bill)} a month`
         + (budget ? `; the budget is ${budget}.` : '.'),
-      items: bill.lines.map(({subject, name, amount, formula}) =>
-        ({part: this.partOf(subject), value: amount, formula: `${name}: ${formula}`}))};
+      items: bill.lines.map(({component, name, amount, formula}) =>
+        ({part: this.partOf(component), value: amount, formula: `${name}: ${formula}`}))};
   }
 }

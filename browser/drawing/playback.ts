@@ -5,6 +5,7 @@ import type {ReplayData} from '../report/data.ts';
 import {Moment} from '../report/moment.ts';
 import {moment as momentText} from '../report/units.ts';
 import {inWords, placesInWords} from '../report/words.ts';
+import type {JudgedRound, RoundLine} from '../workplace/contents.ts';
 import type {Showing} from '../workplace/replay.ts';
 import type {Board} from './board.ts';
 import {press} from './controls.ts';
@@ -20,13 +21,17 @@ function dataIn(report: string): ReplayData | undefined {
     .map(([, json]) => inWords(JSON.parse(json) as ReplayData))[0];
 }
 
+function linesOf({lines, text, story = [], moment_ns}: JudgedRound): RoundLine[] {
+  return lines ?? [text, ...story].map(one => ({text: one, moment_ns, components: []}));
+}
+
 export class Playback {
   private run?: Showing & {data: ReplayData, owners: (string | undefined)[]};
   /** Set while the drawing shows the run instead of the estimate. */
   private moment?: Moment;
   private timer?: number;
-  /** The chosen sentence of the round's story. */
-  private sentence = '';
+  /** The chosen line of the round's story. */
+  private line?: RoundLine;
 
   constructor(private readonly board: Board) {}
 
@@ -81,7 +86,7 @@ export class Playback {
       return length === 0 ? [] : instances.length === 1 ? condition : `${length} of ${instances.length} ${condition}`;
     });
     return {busy: loads.length > 0 ? Math.max(...loads) : undefined, trouble: troubles.join(', '),
-      isNamed: this.sentence.split(/[^\w.]+/).some(isOwn)};
+      isNamed: this.line?.components.some(isOwn) ?? false};
   }
 
   /** Nothing for calls that do not cross the network. */
@@ -114,21 +119,20 @@ export class Playback {
         h('b', {class: 'clock'}, momentText(time, 2)),
         press('Back to the steps', () => (this.leave(), this.board.draw()), {class: 'plain'})),
       h('div', {class: 'story'},
-        round && h('div', {}, h('h2', {class: round.verdict}, round.title), [round.text, ...round.story ?? []]
-          .map((line, index, lines) => press(placesInWords(line, this.run!.data),
-            () => this.tell(lines.slice(0, index + 1)), {'aria-current': line === this.sentence}))),
+        round && h('div', {}, h('h2', {class: round.verdict}, round.title), linesOf(round).map(line =>
+          press(placesInWords(line.text, this.run!.data), () => this.tell(line),
+            {'aria-current': line.text === this.line?.text}))),
         marks.length > 0 && h('ul', {}, marks.slice(first, first + EVENTS_SHOWN).map((one, index) =>
           h('li', {key: first + index}, press([h('b', {}, momentText(one.time, 2)), one.text], step(one.time),
             {'aria-current': one.time === marks[mark]?.time}))))),
     ];
   }
 
-  /** Marks the boxes that the last sentence names, at the last moment that the sentences name. */
-  private tell(sentences: string[]): void {
-    const times = sentences.flatMap(one => one.match(/\b(?:at|since) (\d+(?:\.\d+)?)s\b/i)?.[1] ?? []);
+  /** Marks the boxes of a line, at its moment. */
+  private tell(line: RoundLine): void {
     this.pause();
-    this.sentence = sentences.at(-1)!;
-    this.seek(Math.min(Number(times.at(-1) ?? this.moment!.time), this.run!.data.duration));
+    this.line = line;
+    this.seek(Math.min(line.moment_ns === null ? this.moment!.time : line.moment_ns / 1e9, this.run!.data.duration));
   }
 
   private isAmong(component: number, parts: Part[]): boolean {
@@ -154,6 +158,6 @@ export class Playback {
   private pause(): void {
     clearInterval(this.timer);
     this.timer = undefined;
-    this.sentence = '';
+    this.line = undefined;
   }
 }

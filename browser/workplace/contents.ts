@@ -72,6 +72,12 @@ export interface CheckedEstimate {
   mistake?: string;
 }
 
+export interface RoundLine {
+  text: string;
+  moment_ns: number | null;
+  components: string[];
+}
+
 export interface JudgedRound {
   name: string;
   title: string;
@@ -79,6 +85,8 @@ export interface JudgedRound {
   text: string;
   /** What happened to one request. Attempts of earlier releases lack it, and also the other optional fields. */
   story?: string[];
+  /** The text and the story, with their places in the replay. */
+  lines?: RoundLine[];
   real_loads?: {component: string, busy: number}[];
   runs: number;
   runs_lost: number;

@@ -16,6 +16,7 @@
 #include "planning/cost/transfer_rates.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/component/machines.h"
 #include "sim/model/managed_price.h"
 #include "sim/model/traffic.h"
 #include "sim/spec/part_owner.h"
@@ -26,6 +27,15 @@ namespace {
 
 constexpr double kGibibyte = 1024.0 * 1024 * 1024;
 constexpr double kSecondsPerMonth = kSecondsPerDay * kDaysPerMonth;
+
+struct BillSubject {
+  std::string name;
+  std::string component{};  ///< empty if no single component causes the cost
+};
+
+BillSubject of_component(const std::string& name) {
+  return {name, name};
+}
 
 class BillWriter {
  public:
@@ -63,12 +73,13 @@ class BillWriter {
   }
 
  private:
-  double add(std::string subject, std::string name, double dollars, std::string formula) {
-    bill_.lines.push_back({std::move(subject),
+  double add(BillSubject subject, std::string name, double dollars, std::string formula) {
+    bill_.lines.push_back({std::move(subject.name),
                            std::move(name),
                            dollars * bill_.currency.per_dollar,
                            bill_.currency.unit(),
-                           std::move(formula)});
+                           std::move(formula),
+                           std::move(subject.component)});
     bill_.dollars += dollars;
     return dollars;
   }
@@ -104,7 +115,8 @@ class BillWriter {
       if (!machine.type.empty()) {
         add_once(bill_.items, machine.type);
       }
-      add(machine.name,
+      const bool is_shared = plan_.find_part(machine.name)->kind == Machines::kKind;
+      add({machine.name, is_shared ? "" : machine.name},
           "machines",
           count * machine.dollars_per_hour * kHoursPerMonth,
           fmt::format("{} {} × {} an hour × {}h",
@@ -115,7 +127,7 @@ class BillWriter {
     }
   }
 
-  void add_stored(std::string subject, double bytes, std::int64_t times, std::string_view item) {
+  void add_stored(BillSubject subject, double bytes, std::int64_t times, std::string_view item) {
     const double each = price(item, bytes);
     bill_.storage_dollars += add(std::move(subject),
                                  "storage",
@@ -151,7 +163,7 @@ class BillWriter {
   void add_storage() {
     const auto grows = [this](const ScenarioPlan::Part& part) { return adds_objects(part); };
     for (const PaidStorage& one : paid_storage(plan_, model_, workload_, month_, grows)) {
-      add_stored(one.subject, one.bytes, one.times, one.item);
+      add_stored({one.subject, one.holder}, one.bytes, one.times, one.item);
       has_files_of_workload_ = has_files_of_workload_ || one.is_workload_file;
       if (!one.holder.empty()) {
         bill_.stored[one.holder] += one.used_bytes;
@@ -199,7 +211,7 @@ class BillWriter {
       return regions * all / kGibibyte * price(charges.storage_item, all);
     };
     bill_.transfer_dollars +=
-        add(store.name,
+        add(of_component(store.name),
             "new objects",
             cost(charges.stored_bytes + bytes) - cost(charges.stored_bytes),
             fmt::format("{} × {} in the middle of the month", regions, amount(bytes, "B")));
@@ -236,7 +248,7 @@ class BillWriter {
         in_a_month(operation.part->name, rate_of(operation)) * static_cast<double>(times);
     const double each = price(item);
     bill_.transfer_dollars +=
-        add(operation.part->name,
+        add(of_component(operation.part->name),
             operation.profile->name + " requests",
             requests / 1e6 * each,
             fmt::format("{} a month × {} a million", amount(requests, ""), price_text(each)));
@@ -247,8 +259,10 @@ class BillWriter {
     for (const ComponentModel& component : model_.components()) {
       const Profile::Charges charges = component.profile().charges.value_or(Profile::Charges{});
       if (!charges.monthly_item.empty() && paid.insert(component.key).second) {
-        bill_.transfer_dollars +=
-            add(billed_name(component), "fee", price(charges.monthly_item), charges.monthly_item);
+        bill_.transfer_dollars += add(of_component(billed_name(component)),
+                                      "fee",
+                                      price(charges.monthly_item),
+                                      charges.monthly_item);
       }
       if (!charges.left_out.empty()) {
         add_once(bill_.left_out, charges.left_out);
@@ -263,7 +277,7 @@ class BillWriter {
     return part.profile().charges && !is_written ? part.profile().charges->sent_item : "";
   }
 
-  void add_sent(std::string subject, double bytes, double dollars, bool is_decimal = false) {
+  void add_sent(BillSubject subject, double bytes, double dollars, bool is_decimal = false) {
     if (bytes > 0) {
       bill_.transfer_dollars +=
           add(std::move(subject),
@@ -285,7 +299,7 @@ class BillWriter {
                            static_cast<double>(operation.reply_bytes) * month_.workload;
       workload_replies_ += bytes;
       if (operation.transfer_price) {
-        add_sent(name, bytes, bytes / 1e9 * *operation.transfer_price, true);
+        add_sent({name}, bytes, bytes / 1e9 * *operation.transfer_price, true);
       } else {
         others += bytes;
       }
@@ -297,14 +311,15 @@ class BillWriter {
     for (const auto& [name, rate] : workload_replies_ > 0 ? TransferRates() : rates_) {
       const double bytes = in_a_month(name, rate.to_users);
       if (const std::string item = sent_item_of(name); !item.empty()) {
-        add_sent(name, bytes, bytes / kGibibyte * price(item, volumes[item]));
+        add_sent(of_component(name), bytes, bytes / kGibibyte * price(item, volumes[item]));
       } else if (const std::optional<Fact<double>>& own = model_.find(name)->transfer_price) {
-        add_sent(name, bytes, bytes / 1e9 * own->value, true);
+        add_sent(of_component(name), bytes, bytes / 1e9 * own->value, true);
       } else {
         others += bytes;
       }
     }
-    add_sent("replies", others, others / kGibibyte * price("transfer.internet.first_10tb", others));
+    add_sent(
+        {"replies"}, others, others / kGibibyte * price("transfer.internet.first_10tb", others));
   }
 
   void add_borders(std::string subject, std::string_view item, double TransferRate::* border) {
@@ -312,7 +327,7 @@ class BillWriter {
     for (const auto& [name, rate] : rates_) {
       bytes += in_a_month(name, rate.*border);
     }
-    add_sent(std::move(subject), bytes, bytes > 0 ? bytes / kGibibyte * price(item) : 0);
+    add_sent({std::move(subject)}, bytes, bytes > 0 ? bytes / kGibibyte * price(item) : 0);
   }
 
   void add_balancer_units() {
@@ -329,7 +344,7 @@ class BillWriter {
                                                  : in_a_month(name, rate.to_users);
       const double each = price(unit);
       bill_.transfer_dollars +=
-          add(name,
+          add(of_component(name),
               "units",
               bytes / kGibibyte * each,
               fmt::format("{} a month × {} a GiB", amount(bytes, "B"), price_text(each)));

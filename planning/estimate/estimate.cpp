@@ -64,7 +64,8 @@ void add_simulated(const RunResult& result, std::vector<EstimateSection>& sectio
       });
       if (last != section.lines.rend() && section.name != "Monthly cost" &&
           section.name != "Storage") {
-        section.lines.insert(last.base(), {subject, "simulated", value, unit, "in a run"});
+        section.lines.insert(last.base(),
+                             {subject, "simulated", value, unit, "in a run", last->component});
       }
     }
   };
@@ -88,12 +89,19 @@ EstimateSection load_section(const Traffic& traffic) {
     return one.requests_per_second >= Traffic::kEndless;  // a note names the reason
   });
   ResourceForecasts others = forecast_resources(traffic);
+  std::vector<EstimateLine> lines =
+      joined(load_lines(loads), resource_lines(traffic.plan(), others.known));
   for (const ForecastLoad& load : loads) {
-    others.known = joined(std::move(others.known), replicas_by_region(traffic, load));
+    const std::vector<ResourceForecast> regions = replicas_by_region(traffic, load);
+    for (EstimateLine& line : resource_lines(traffic.plan(), regions)) {
+      line.component = load.part->name;
+      line.resource = "cores";
+      lines.push_back(std::move(line));
+    }
+    others.known = joined(std::move(others.known), regions);
   }
-  EstimateSection section{"Load",
-                          joined(load_lines(loads), resource_lines(others.known)),
-                          {first_limit(traffic, loads, others.known), missing_load(traffic)}};
+  EstimateSection section{
+      "Load", std::move(lines), {first_limit(traffic, loads, others.known), missing_load(traffic)}};
   if (!others.unknown.empty()) {
     section.notes.push_back(
         fmt::format("Only a run shows the load of {}, which may be full earlier.",
@@ -105,7 +113,7 @@ EstimateSection load_section(const Traffic& traffic) {
 
 std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const Bill& bill) {
   const auto stored_line = [](const auto& one) {
-    return EstimateLine{one.first, "stored", one.second, "B", "all copies"};
+    return EstimateLine{one.first, "stored", one.second, "B", "all copies", one.first};
   };
   std::vector<EstimateSection> sections{{"Workload", workload_lines(*scenario.tree.workload)},
                                         load_section(Traffic(scenario.plan)),

@@ -60,6 +60,8 @@ Json json_of(const std::vector<EstimateSection>& sections, const planning::Bill&
     Json::Array own;
     for (const EstimateLine& line : section.lines) {
       Json::Object fields{{"subject", line.subject},
+                          {"component", line.component.empty() ? Json() : Json(line.component)},
+                          {"resource", line.resource.empty() ? Json() : Json(line.resource)},
                           {"name", line.name},
                           {"value", line.value},
                           {"unit", line.unit},

@@ -165,6 +165,7 @@ Table bill_table(const planning::Bill& bill, const std::string& title) {
 Json bill_json(const planning::Bill& bill) {
   Json::Array lines = collected(bill.lines, [](const planning::EstimateLine& line) -> Json {
     return Json::Object{{"amount", line.value},
+                        {"component", line.component.empty() ? Json() : Json(line.component)},
                         {"formula", line.formula},
                         {"name", line.name},
                         {"subject", line.subject}};

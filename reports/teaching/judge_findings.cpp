@@ -116,6 +116,13 @@ std::string grade_line(const DesignVerdict& verdict, const SummaryOptions& optio
   return text.empty() ? "" : text + "\n\n";
 }
 
+Json round_line_json(const RoundLine& line) {
+  return Json::Object{
+      {"text", line.text},
+      {"moment_ns", line.moment ? Json(std::int64_t{line.moment->count()}) : Json()},
+      {"components", line.components}};
+}
+
 Json round_json(const JudgedAnswer& answer,
                 const DesignVerdict& verdict,
                 const JudgedRound& round) {
@@ -127,6 +134,7 @@ Json round_json(const JudgedAnswer& answer,
       {"verdict", to_string(round.verdict)},
       {"text", round_text(verdict, round)},
       {"story", round_story(round)},
+      {"lines", collected(replay_lines(verdict, round), round_line_json)},
       {"real_loads",
        collected(round.loads,
                  [](const planning::RealLoad& load) -> Json {

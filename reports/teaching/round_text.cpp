@@ -139,6 +139,41 @@ std::string cause_of(const JudgedRound& round) {
   return two_sentences(value_and_limit_text(objective), cause);
 }
 
+/// The components that lose a round, and the target of its fault.
+std::vector<std::string> blamed_components(const DesignVerdict& verdict, const JudgedRound& round) {
+  std::vector<std::string> names;
+  if (round.flaw == RoundFlaw::kRealLoad) {
+    for (const planning::RealLoad& load : round.loads) {
+      if (load.busy > verdict.question->real.value().busy) {
+        add_once(names, load.component);
+      }
+    }
+  } else if (round.flaw == RoundFlaw::kRealData) {
+    names = collected(verdict.stores, &planning::RealStore::component);
+    if (planning::keep_all(verdict.stores)) {
+      names.resize(1);  // the fullest one
+    }
+  } else if (round.verdict == Verdict::kMissed) {
+    const Cause* const cause = traced_cause(round);
+    names = {round.fault.part};
+    add_once(names, cause != nullptr ? cause->component : round.view);
+  }
+  std::erase(names, "");
+  return names;
+}
+
+/// From the user to the place of the cause.
+std::vector<std::string> components_on_route(const Victim& victim, const VictimStop& last) {
+  std::vector<std::string> names{last.at.component};
+  std::vector<CallEnd> seen;
+  for (const VictimStop* stop = &last; stop != nullptr && find_in(seen, stop->at) == nullptr;
+       stop = find_in(victim.stops, stop->caller, &VictimStop::at)) {
+    seen.push_back(stop->at);
+    add_once(names, stop->caller.component);
+  }
+  return {names.rbegin(), names.rend()};
+}
+
 }  // namespace
 
 std::string price_text(const DesignVerdict& verdict, double dollars) {
@@ -191,6 +226,19 @@ std::vector<std::string> round_story(const JudgedRound& round) {
       cause != nullptr && round.verdict == Verdict::kMissed &&
       (round.flaw == RoundFlaw::kObjective || round.flaw == RoundFlaw::kWrongAnswers);
   return has_victim ? victim_story(*round.result, *cause) : std::vector<std::string>();
+}
+
+std::vector<RoundLine> replay_lines(const DesignVerdict& verdict, const JudgedRound& round) {
+  const bool has_run = round.result && round.result->complete;
+  std::vector<RoundLine> lines{{round_text(verdict, round),
+                                has_run ? std::optional(round.moment) : std::nullopt,
+                                blamed_components(verdict, round)}};
+  for (const std::string& sentence : round_story(round)) {
+    const Cause& cause = *traced_cause(round);
+    const Victim& victim = cause.victim.value();
+    lines.push_back({sentence, victim.start, components_on_route(victim, cause.stop)});
+  }
+  return lines;
 }
 
 std::string replay_place(const JudgedRound& round) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,5 +24,16 @@ namespace napkin::reports {
 
 /// What happened to one request of a lost round; may be empty.
 [[nodiscard]] std::vector<std::string> round_story(const planning::JudgedRound& round);
+
+/// A text about a round, with its place in the replay.
+struct RoundLine {
+  std::string text{};
+  std::optional<Time> moment{};  ///< nothing without a complete run
+  std::vector<std::string> components{};
+};
+
+/// The text of a round, followed by its story.
+[[nodiscard]] std::vector<RoundLine> replay_lines(const planning::DesignVerdict& verdict,
+                                                  const planning::JudgedRound& round);
 
 }  // namespace napkin::reports

@@ -23,8 +23,9 @@ void bound_stores_in_a_rush(const SystemModel& model, EstimateSection& load) {
     return;
   }
   for (EstimateLine& line : load.lines) {
-    const ComponentModel* const part = model.find(line.subject.substr(line.subject.rfind(' ') + 1));
-    if (part != nullptr && part->is_database) {
+    const ComponentModel* const part = model.find(line.component);
+    if (part != nullptr && part->is_database &&
+        (line.resource == "cores" || line.resource == "log")) {
       line.name += " at most";
     }
   }
@@ -65,7 +66,8 @@ RealEstimate estimate_answer(const ScenarioPlan& peak,
                               name,
                               dollars * bill.currency.per_dollar,
                               bill.currency.unit(),
-                              std::move(formula)});
+                              std::move(formula),
+                              subject});
         return dollars;
       };
   for (const MachineCost& one : cost.machines) {
@@ -78,7 +80,8 @@ RealEstimate estimate_answer(const ScenarioPlan& peak,
   for (const RealStore& store : real_stores(SystemModel(fleet), question, traffic)) {
     const std::string disks =
         fmt::format("{} × {}", store.servers, amount(store.bytes_each(), "B"));
-    storage.lines.push_back({store.component, "stored", store.bytes, "B", disks + ", all copies"});
+    storage.lines.push_back(
+        {store.component, "stored", store.bytes, "B", disks + ", all copies", store.component});
     bill.storage_dollars +=
         add(store.component, "storage", cost_of_disks(store, prices).dollars_per_month(), disks);
   }
@@ -87,6 +90,7 @@ RealEstimate estimate_answer(const ScenarioPlan& peak,
                      bill.fixed_dollars(),
                      "a month; the budget is " +
                          amount(question.budget * bill.currency.per_dollar, bill.currency.unit()));
+  bill.lines.back().component.clear();
   std::vector<EstimateSection> sections{
       load, storage, {"Monthly cost", bill.lines, notes_of(bill)}};
   std::erase_if(sections, [](const EstimateSection& one) { return one.lines.empty(); });

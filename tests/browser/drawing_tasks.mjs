@@ -255,8 +255,8 @@ task('a lost round plays on the drawing', async user => {
   await user.see('.words.failing', 'fail');
   const sentence = user.page.locator('.story button', {hasText: 'set out'});
   await sentence.click();
-  assert.equal(await user.page.getByLabel('Moment in the drawing').inputValue(),
-    (await sentence.textContent()).match(/^At ([\d.]+)s/)[1]);
+  const moment = Number(await user.page.getByLabel('Moment in the drawing').inputValue());
+  assert.ok(Math.abs(moment - (await sentence.textContent()).match(/^At ([\d.]+)s/)[1]) < 0.001, `at ${moment}s`);
   assert.deepEqual(await user.page.locator('.halo ~ .name').allTextContents(), ['users', 'web']);
   await user.lookTwice('round');
   await user.page.getByLabel('Moment in the drawing').fill('2');

@@ -10,7 +10,7 @@ NAPKIN = Path(sys.argv.pop(1)).resolve()
 QUESTION = """napkin: 1
 name: Notes
 story: Keep notes.
-operations: {save: {about: Saves one., work: 1ms}, load: {about: Loads one., work: 1ms}}
+operations: {save: {about: Saves one., terms: {key: note}, work: 1ms}, load: {about: Loads one., work: 1ms}}
 params: {share: 1, right: [wrong_answers(kept) == 0, error_rate(load) < 50%]}
 components:
   writers:
@@ -74,6 +74,7 @@ class RealSize(unittest.TestCase):
             self.assertAlmostEqual(busy["rows"], (8000 * 0.001 + 2000 * 0.002) / 20, delta=0.05)
         fewer = self.round(1, "peak", ANSWER.replace("replicas: 5", "replicas: 3"))
         self.assertIn("web.cores would be 84% busy", fewer["text"])
+        self.assertEqual(fewer["lines"][0]["components"], ["web"])
 
     def test_the_estimate_has_the_real_load_and_the_bill_of_the_judge(self):
         estimate = json.loads(self.napkin(0, ANSWER, "estimate", "--json"))
@@ -82,6 +83,24 @@ class RealSize(unittest.TestCase):
         self.assertEqual(lines["rows", "stored"], 10e9 * 1000 * 2)
         judged = json.loads(self.napkin(0, ANSWER, "judge", "--round", "budget", "--json"))
         self.assertAlmostEqual(estimate["bill"]["total"], judged["cost"])
+        self.assertIsNone(judged["rounds"][0]["lines"][0]["moment_ns"])
+
+    def test_the_lines_of_an_estimate_name_their_component(self):
+        def owners(lines):
+            return {one["subject"]: (one["component"], one.get("resource")) for one in lines}
+
+        answer = json.loads(self.napkin(0, ANSWER, "estimate", "--json"))
+        self.assertEqual(owners(answer["Load"])["the log of rows"], ("rows", "log"))
+        self.assertEqual(owners(answer["Storage"]), {"rows": ("rows", None)})
+        self.assertEqual(owners(answer["lines"])["total"], (None, None))
+        self.assertEqual(owners(answer["bill"]["lines"]), {"web": ("web", None), "rows": ("rows", None)})
+        shop = json.loads(self.napkin(0, """napkin: 1\nname: Shop\nmachines: {box: {type: m7g.large}}\ncomponents:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: web.view}
+  web: {kind: service, requests: 10, on: {view: [{work: 2ms}]}}
+  rows: {kind: sql, machine: box}
+run: {duration: 1s}""", "estimate", "--json"))
+        self.assertEqual(owners(shop["Load"]), {"web": ("web", "cores"), "web.requests": ("web", "requests")})
+        self.assertEqual(owners(shop["bill"]["lines"]), {"web": ("web", None), "box": (None, None)})
 
     def test_the_estimate_calls_no_reference_overloaded(self):
         references = sorted(Path(__file__).resolve().parents[3].glob("scenarios/questions/*/real.yaml"))
@@ -125,6 +144,11 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
         lost = self.round(1, "crash", answer.replace("edition: 2", ""))
         self.assertEqual(lost["fault"], "web[0]")
         self.assertIn("readers → web", lost["story"][0])
+        self.assertEqual([one["text"] for one in lost["lines"]], [lost["text"], *lost["story"]])
+        cause, request = lost["lines"][:2]
+        self.assertEqual((cause["moment_ns"], cause["components"][0]), (1.5e9, "web"))
+        self.assertIn(f"At {round(request['moment_ns'] / 1e6) / 1000:g}s,", request["text"])
+        self.assertEqual(request["components"][:2], ["readers", "web"])
         self.assertIn("No store keeps", self.round(1, "years", answer)["text"])
 
     def test_no_hint_proposes_what_the_design_has(self):
