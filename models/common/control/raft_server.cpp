@@ -188,7 +188,7 @@ std::optional<RaftServer::Place> RaftServer::propose(Content entry) {
 
 Task<bool> RaftServer::committed(Place place) {
   while (applied_ < place.index && leads()) {
-    co_await changed_.wait(host_.tasks());
+    co_await applied_to_.wait(host_.tasks(), place.index);
   }
   const auto& log = raft_->state().log;
   co_return applied_ >= place.index&& place.index >= log.first_index() &&
@@ -204,14 +204,14 @@ Task<bool> RaftServer::confirm() {
   proceed(std::move(messages));
   auto read = std::ranges::find(reads_, *ticket, &RaftRead::ticket);
   while (read == reads_.end()) {
-    co_await changed_.wait(host_.tasks());
+    co_await decided_reads_.wait(host_.tasks(), *ticket);
     read = std::ranges::find(reads_, *ticket, &RaftRead::ticket);
   }
   const std::optional<RaftIndex> index = read->index;
   reads_.erase(read);
   // A new leader may be confirmed before the first entry of its term is committed.
   while (index && applied_ < *index && leads()) {
-    co_await changed_.wait(host_.tasks());
+    co_await applied_to_.wait(host_.tasks(), *index);
   }
   co_return index&& applied_ >= *index;
 }
@@ -284,7 +284,6 @@ void RaftServer::send(const Raft::Messages& messages) {
 }
 
 void RaftServer::apply() {
-  const std::uint64_t applied_before = applied_;
   if (const Raft::Snapshot* const snapshot = raft_->take_snapshot()) {
     machine_.restore(snapshot->image);
     applied_ = snapshot->index;
@@ -310,8 +309,12 @@ void RaftServer::apply() {
     machine_.lead();
   }
   known_lead_ = leads();
-  if (is_new_period || !reads.empty() || applied_ != applied_before) {
-    changed_.notify();
+  if (is_new_period) {
+    applied_to_.notify_all();
+  }
+  applied_to_.notify_up_to(applied_);
+  for (const RaftRead& read : reads) {
+    decided_reads_.notify_up_to(read.ticket);
   }
 }
 

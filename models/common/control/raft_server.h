@@ -9,6 +9,7 @@
 
 #include "models/algorithms/consensus/raft.h"
 #include "sim/net/endpoint.h"
+#include "sim/station/progress_signal.h"
 #include "sim/station/signal.h"
 
 namespace napkin::components {
@@ -161,8 +162,9 @@ class RaftServer final : private HostListener {
   bool has_first_votes_ = false;  // see start_with_leader()
   Duration skipped_{0};           // by hasten_election()
   Time wakes_at_{0};
-  Signal earlier_;  // something is due before wakes_at_
-  Signal changed_;  // entries were applied, reads were decided, or the leader has changed
+  Signal earlier_;                // something is due before wakes_at_
+  ProgressSignal applied_to_;     // also if the leader has changed
+  ProgressSignal decided_reads_;  // by their tickets
 };
 
 }  // namespace napkin::components

@@ -11,6 +11,7 @@
 #include "models/components/message_queue/message_queue.h"
 #include "models/components/message_queue/partition_log.h"
 #include "models/components/message_queue/queue_control.h"
+#include "sim/station/progress_signal.h"
 #include "sim/station/signal.h"
 
 namespace napkin::components {
@@ -107,6 +108,8 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
     Signal appended;
     Signal acknowledged;  // a message, after its timeout
     Signal committed;     // more in-sync replicas have the log, or the term has ended
+    /// The publishers that wait for replicas, by the end of their messages.
+    ProgressSignal publishers;
   };
 
   /// The messages of the control group and of other brokers.

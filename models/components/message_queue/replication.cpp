@@ -177,6 +177,7 @@ void MessageQueue::Broker::step_down(Partition& partition) {
   std::fill(partition.active.begin(), partition.active.end(), 0);
   partition.appended.notify();
   partition.committed.notify();
+  partition.publishers.notify_all();
 }
 
 void MessageQueue::Broker::commit(Partition& partition) {
@@ -186,6 +187,7 @@ void MessageQueue::Broker::commit(Partition& partition) {
     wake(partition, consumer);
   }
   partition.committed.notify();
+  partition.publishers.notify_up_to(partition.followers->high_watermark());
 }
 
 /// A follower that holds up a message leaves the in-sync set after `lag_max`. If the wait takes
@@ -200,7 +202,7 @@ Task<Reply> MessageQueue::Broker::wait_for_replicas(Partition& partition,
     if (partition.followers->is_acknowledged(end, InSyncReplicas::Acknowledge::kAllInSync)) {
       co_return Reply{};
     }
-    co_await partition.committed.wait(host().tasks(), until);
+    co_await partition.publishers.wait(host().tasks(), end, until);
   }
   if (leads_in(partition, term)) {
     co_return Reply::failed(Status::kTimeout);
