@@ -1,7 +1,6 @@
 #include "cli/open_inputs.h"
 
 #include <cmath>
-#include <cstdio>
 #include <string>
 #include <vector>
 
@@ -10,30 +9,24 @@
 #include "import/calibration/step_simulator.h"
 #include "reports/files/json.h"
 #include "sim/base/numbers.h"
-#include "sim/base/printable.h"
-#include "sim/base/terminal_text.h"
 #include "sim/scenario/input_basis.h"
 
 namespace napkin::cli {
 
-bool print_unknown_facts(const ScenarioPlan& plan, bool as_json) {
+std::optional<NoAnswer> for_unknown_facts(const ScenarioPlan& plan) {
   const std::vector<std::string> facts = unknown_facts(plan.root);
   if (facts.empty()) {
-    return false;
+    return std::nullopt;
   }
-  if (as_json) {
-    fmt::print("{}\n", reports::Json(reports::Json::Object{{"unknown", facts}}).pretty());
-    return true;
-  }
-  std::fputs("No answer: the scenario has placeholders for these facts.\n", stdout);
+  NoAnswer none{{}, {{"unknown", facts}}};
+  none.findings.say("No answer: the scenario has placeholders for these facts.");
   for (const std::string& fact : facts) {
-    fmt::print("  {}\n", wrap(printable(fact), 80, 4, 2));
+    none.findings.say("- " + fact);
   }
-  std::fputs(
-      "Give them to napkin init with --facts. Or enter them in the scenario, as values\n"
-      "or as ranges, and remove them from its list \"unknown\".\n",
-      stdout);
-  return true;
+  none.findings.say(
+      "Give them to napkin init with --facts. Or enter them in the scenario, as values "
+      "or as ranges, and remove them from its list \"unknown\".");
+  return none;
 }
 
 reports::Findings with_low_load_bound(reports::Findings findings,
@@ -81,17 +74,14 @@ EvidenceCheck check_against_evidence(const ScenarioPlan& plan,
   return {traced::missed_evidence(scenario, runner)};
 }
 
-void print_missed_evidence(const std::string& missed, bool as_json) {
-  if (as_json) {
-    fmt::print("{}\n", reports::Json(reports::Json::Object{{"missed_evidence", missed}}).pretty());
-    return;
-  }
-  fmt::print("{}\n{}\n",
-             wrap("No answer: the model misses its evidence: " + printable(missed) + ".", 80),
-             wrap("Correct the facts, add the limit that the model lacks, or use napkin calibrate. "
-                  "To plan another system than the measured one, change it with --set, or remove "
-                  "the section evidence.",
-                  80));
+NoAnswer for_missed_evidence(const std::string& missed) {
+  NoAnswer none{{}, {{"missed_evidence", missed}}};
+  none.findings.say("No answer: the model misses its evidence: " + missed + ".");
+  none.findings.say(
+      "Correct the facts, add the limit that the model lacks, or use napkin calibrate. "
+      "To plan another system than the measured one, change it with --set, or remove "
+      "the section evidence.");
+  return none;
 }
 
 OpenWaits::OpenWaits(const ScenarioPlan& plan, double confirmed, double asked) {

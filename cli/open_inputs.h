@@ -2,13 +2,20 @@
 #pragma once
 
 #include "planning/capacity/capacity.h"
+#include "reports/files/json.h"
 #include "reports/planning/findings.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin::cli {
 
-/// Prints the unknown facts of a scenario in place of an answer. Returns false if there are none.
-[[nodiscard]] bool print_unknown_facts(const ScenarioPlan& plan, bool as_json);
+/// The reason why a question gets no answer.
+struct NoAnswer {
+  reports::Findings findings;
+  reports::Json::Object fields;
+};
+
+/// Nothing if the scenario has no unknown facts.
+[[nodiscard]] std::optional<NoAnswer> for_unknown_facts(const ScenarioPlan& plan);
 
 /// Puts a range or a lower bound before the capacity, if CPU times are from a low utilisation.
 [[nodiscard]] reports::Findings with_low_load_bound(reports::Findings findings,
@@ -27,7 +34,7 @@ struct EvidenceCheck {
                                                    LoadRequest scenario,
                                                    const planning::Runner& runner);
 
-void print_missed_evidence(const std::string& missed, bool as_json);
+[[nodiscard]] NoAnswer for_missed_evidence(const std::string& missed);
 
 /// The unknown places that may be too few for the load of an answer.
 struct OpenWaits {

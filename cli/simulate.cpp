@@ -52,9 +52,10 @@ FinishedRun simulate_on(const Machine& machine,
   warn_of_size(plan);
   const int threads = threads_of(arguments);
   const Duration reading = machine.use().wall;
-  // A written number of replications stands.
-  const FaultRuns fault_runs =
-      plan.root.at("run").at("replications") ? FaultRuns::kAsNeeded : arguments.fault_runs;
+  Steering steering = arguments.steering;
+  if (plan.root.at("run").at("replications")) {
+    steering.fault_runs = FaultRuns::kAsNeeded;  // a written number stands
+  }
   FinishedRun run;
   {
     SupervisedRun supervised(plan, machine, !arguments.quiet);
@@ -78,7 +79,7 @@ FinishedRun simulate_on(const Machine& machine,
                             .all_traces = arguments.all_traces,
                             .replay = arguments.replay},
                            static_cast<std::uint64_t>(arguments.effort),
-                           fault_runs);
+                           steering);
   }
   run.performance = performance_of(run.result, to_seconds(machine.use().wall - reading), threads);
   run.result.scenario.file_name = file_name;
@@ -150,16 +151,19 @@ planning::Runner runner_of(const ScenarioArguments& scenario,
                            const SimulateArguments& arguments,
                            bool keeps_replays) {
   const auto runs = std::make_shared<ConcurrentRuns>();
-  const auto run = [=](const CompiledScenario& variant, std::uint64_t effort) {
-    SimulateArguments how = arguments;
-    how.effort = static_cast<int>(effort);
-    how.replay = keeps_replays;
-    RunResult result = runs->run(variant, file_name_of(scenario), how);
-    if (!result.complete && Deadline::has_passed()) {
-      result.incomplete_reason = Deadline::reason();
-    }
-    return result;
-  };
+  const auto run =
+      [=](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+        SimulateArguments how = arguments;
+        how.effort = static_cast<int>(effort);
+        how.steering = steering;
+        how.steering.fault_runs = arguments.steering.fault_runs;
+        how.replay = keeps_replays;
+        RunResult result = runs->run(variant, file_name_of(scenario), how);
+        if (!result.complete && Deadline::has_passed()) {
+          result.incomplete_reason = Deadline::reason();
+        }
+        return result;
+      };
   const auto read = [scenario](const LoadRequest& request) {
     Diagnostics diagnostics;
     LoadedScenario loaded = load(scenario, request, diagnostics);

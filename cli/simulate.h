@@ -25,7 +25,7 @@ struct SimulateArguments {
   bool quiet = false;
   /// Budget of events for further replications, which run until every objective is decided.
   int effort = 0;
-  FaultRuns fault_runs = FaultRuns::kAsNeeded;
+  Steering steering{};
   bool record = false;      ///< the calls to stores in the first replication
   bool all_traces = false;  ///< of the first replication, instead of some
   bool replay = true;       ///< false for a run that gets no page

@@ -41,6 +41,7 @@ struct MonthlyObjective {
   std::string worst_fault{};
   double worst_share = 0;  ///< of the failed requests
   Verdict verdict = Verdict::kInconclusive;
+  std::string check{};  ///< the setting of a health check that the worst fault lacks
 };
 
 /// The reasons why a run is not good enough. All are empty if it is.

@@ -15,6 +15,15 @@ namespace {
 /// The search gives up if the load is this many times smaller or larger than the first one.
 constexpr double kFarthest = 1000;
 
+/// An undecided load is near the limit, and its run is the most costly one. So the search steps
+/// from it by these shares, and divides such a step no further.
+constexpr double kStepDown = 0.025;
+constexpr double kStepUp = 0.045;
+
+bool is_near_limit(const LoadTrial& trial) {
+  return trial.verdict == Verdict::kInconclusive && !trial.is_idle;
+}
+
 bool is_met(const LoadTrial& trial) {
   return trial.verdict == Verdict::kMet;
 }
@@ -111,7 +120,9 @@ std::optional<double> LoadSearch::next_load() const {
 std::optional<double> LoadSearch::load_above() const {
   const auto& [highest, last] = *trials_.rbegin();
   const double expected = last.full_at > 0 ? options_.aim * last.full_at : 2 * highest;
-  const double next = std::clamp(expected, 1.1 * highest, 4 * highest);
+  const bool is_first_doubt = is_near_limit(last) && bracket(is_met).above == highest;
+  const double next =
+      std::clamp(expected, (is_first_doubt ? 1 + kStepUp : 1.1) * highest, 4 * highest);
   return untried(options_.round(next) > highest ? next : highest + 1);  // a small count
 }
 
@@ -154,7 +165,14 @@ std::optional<double> Descent::find(const std::function<bool(double load)>& pass
 
 /// Nothing if there is no further load between the ends.
 std::optional<double> LoadSearch::load_between(const Bracket& bracket) const {
-  const double middle = options_.round(std::sqrt(*bracket.below * *bracket.above));
+  double middle = options_.round(std::sqrt(*bracket.below * *bracket.above));
+  if (is_met(trials_.at(*bracket.below)) && is_near_limit(trials_.at(*bracket.above))) {
+    const auto doubts =
+        std::ranges::count_if(trials_, [](const auto& one) { return is_near_limit(one.second); });
+    const double step =
+        options_.round(*bracket.above * (1 - kStepDown * static_cast<double>(doubts * doubts)));
+    middle = step == *bracket.below || (step > middle && step < *bracket.above) ? step : middle;
+  }
   return middle > *bracket.below && middle < *bracket.above ? std::optional(middle) : std::nullopt;
 }
 

@@ -14,6 +14,7 @@
 #include "sim/compile/slice.h"
 #include "sim/model/system_model.h"
 #include "sim/model/traffic.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin::planning {
 
@@ -161,6 +162,36 @@ std::optional<Reduction> reduction_for(const ScenarioPlan& plan, bool may_slice)
   const Duration written = plan.keys.run.duration;
   return Reduction{.slice = parts > 1 ? fmt::format("1/{}", parts) : "",
                    .duration = has_recorded_load(plan) ? written : std::min(duration, written)};
+}
+
+bool shorten_to_requests(ScenarioPlan& plan) {
+  constexpr double kRequestsLeast = 50'000;
+  constexpr Duration kShortest = 6s;
+  RunKeys& run = plan.keys.run;
+  const bool changes = std::ranges::any_of(SystemModel(plan).loads(), [](const LoadShape* load) {
+    return load->is_closed || load->is_recorded || !load->hold_peak.empty() ||
+           !load->spikes.empty();
+  });
+  // A shorter run would not reach a window, or the goal of a count.
+  const bool needs_length = std::ranges::any_of(plan.expectations, [](const Expectation& one) {
+    const Measure& measure = one.measure;
+    return !measure.window.is_whole() ||
+           (!measure.quantile && measure.info.pooling != Pooling::kRatio &&
+            symbol_of(one.comparison).front() == '>');
+  });
+  if (changes || needs_length || !plan.keys.timeline.empty() || !plan.controls.empty() ||
+      run.warm_up.automatic || plan.until) {
+    return false;
+  }
+  const double seconds = std::ceil(kRequestsLeast / std::max(requests_of_users(plan), 1e-3));
+  const Duration duration =
+      run.warm_up.length + std::max(Law::to_duration(1e9 * seconds), kShortest);
+  if (duration > run.duration / 2) {
+    return false;
+  }
+  run.duration = duration;
+  plan.claims.clear();
+  return true;
 }
 
 bool fit_whole_run(ScenarioPlan& plan) {

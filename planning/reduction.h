@@ -24,6 +24,10 @@ struct Reduction {
 /// Nothing for a system whose runs are short enough. `may_slice`: false if it is a slice already.
 [[nodiscard]] std::optional<Reduction> reduction_for(const ScenarioPlan& plan, bool may_slice);
 
+/// Shortens a steady run to the requests that can decide its objectives. Returns false, and changes
+/// nothing, if the run is not steady, or if that would save less than half of it.
+bool shorten_to_requests(ScenarioPlan& plan);
+
 /// Shortens the run of a large system, but keeps its faults, its peaks and the windows of its
 /// objectives. Returns false if the run is still too long for a search.
 [[nodiscard]] bool fit_whole_run(ScenarioPlan& plan);

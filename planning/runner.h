@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "sim/compile/load_request.h"
+#include "sim/run/study.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
@@ -29,7 +30,8 @@ struct Guess {
 struct Runner {
   /// Simulates a variant. `effort` is a budget of events for further replications, which run while
   /// an objective is undecided.
-  std::function<RunResult(const CompiledScenario& variant, std::uint64_t effort)> run;
+  std::function<RunResult(const CompiledScenario& variant, std::uint64_t effort, const Steering&)>
+      run;
   /// Reads a variant. Throws ScenarioError.
   std::function<CompiledScenario(const LoadRequest&)> load = [](const LoadRequest& request) {
     return compile_scenario(request);
@@ -39,6 +41,9 @@ struct Runner {
 
   /// Gets the answer of arithmetic, before the first run.
   std::function<void(const Guess&)> announce = [](const Guess&) {};
+  /// Gets each verdict on the way: of a load, a fleet or a failure. May be called on any thread.
+  std::function<void(const std::string& subject, Verdict)> tell = [](const std::string&, Verdict) {
+  };
 };
 
 /// A budget or the caller has ended a search. The search catches it, and returns what it knows.

@@ -83,6 +83,18 @@ bool is_large_run(const ScenarioPlan& plan) {
   return requests_of(traffic_between(plan, Time{0}, length)) * to_seconds(length) > kCallsLeast;
 }
 
+/// No further replication makes such a load a sustained one.
+bool is_overloaded(const RunResult& run) {
+  return !run.overloads.empty();
+}
+
+RunResult completed(RunResult result) {
+  if (!result.complete) {
+    throw SearchStopped(result);
+  }
+  return result;
+}
+
 /// True if `times` as many requests as allowed have failed or were slow.
 bool is_far_off(const Expectation& objective, const RunResult& result, double times) {
   const Measure& measure = objective.measure;
@@ -234,7 +246,8 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
   } else if (!fit_whole_run(plan)) {
     return std::nullopt;
   }
-  return run(scenario);
+  return saves_events_ ? run(scenario)
+                       : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
 }
 
 ScenarioPlan Trials::whole_plan(const std::vector<std::string>& settings) const {
@@ -270,51 +283,57 @@ std::optional<RunResult> Trials::early_miss(CompiledScenario scenario) {
 }
 
 RunResult Trials::run(CompiledScenario& scenario) {
-  if (saves_events_ && scenario.plan.keys.run.replications == kReplicationsFirst &&
-      is_large_run(scenario.plan)) {
-    scenario.plan.keys.run.replications = 1;
-    RunResult first = measure(scenario);
-    scenario.plan.keys.run.replications = kReplicationsFirst;
+  const ScenarioPlan& plan = scenario.plan;
+  // The run at the peak of a costly day decides more than a second day would.
+  const auto is_decided = [&](const RunResult& first) {
+    return is_overloaded(first) ||
+           (saves_events_ && has_daily_load(plan) && first.events > options_.effort);
+  };
+  const bool may_run_once = (saves_events_ || plan.keys.timeline.empty()) &&
+                            plan.keys.run.replications == kReplicationsFirst && is_large_run(plan);
+  return completed(
+      run(scenario, options_.effort, {.is_decided = is_decided, .may_run_once = may_run_once}));
+}
 
-    // The few replications that it can afford would hardly prove an objective whose value misses.
-    const LoadTrial judged = judge_load_test(first);
-    if (judged.verdict != Verdict::kInconclusive ||
-        (!judged.holds && 3 * first.events > options_.effort && options_.effort > 0) ||
-        (has_daily_load(scenario.plan) && first.events > options_.effort)) {
-      return first;
-    }
-  }
-  RunResult result = run(scenario, options_.effort);
-  if (!result.complete) {
-    throw SearchStopped(result);
-  }
-  return result;
+RunResult Trials::follow(const CompiledScenario& scenario,
+                         const Pacing& pacing,
+                         const std::function<bool()>& is_decided) {
+  return completed(run(
+      scenario,
+      options_.effort,
+      {.is_decided = [&](const RunResult& first) { return is_overloaded(first) || is_decided(); },
+       .may_run_once = true,
+       .pacing = &pacing}));
 }
 
 RunResult Trials::measure(const CompiledScenario& scenario) {
-  RunResult result = run(scenario, 0);
-  if (!result.complete) {
-    throw SearchStopped(result);
-  }
-  return result;
+  return completed(run(scenario, 0, {}));
 }
 
-RunResult Trials::run_once(CompiledScenario scenario, std::int64_t events_max) {
+void Trials::add_note(const std::string& note) {
+  add_once(notes_, note);
+}
+
+RunResult Trials::run_once(CompiledScenario& scenario,
+                           std::int64_t events_max,
+                           const Pacing* pacing) {
   RunKeys& keys = scenario.plan.keys.run;
   keys.replications = 1;
   keys.budget.events = std::min(keys.budget.events.value_or(events_max), events_max);
-  RunResult result = run(scenario, 0);
+  RunResult result = run(scenario, 0, {.pacing = pacing});
   if (!result.complete && std::cmp_less(result.events, events_max)) {
     throw SearchStopped(result);
   }
   return result;
 }
 
-RunResult Trials::run(const CompiledScenario& scenario, std::uint64_t effort) {
+RunResult Trials::run(const CompiledScenario& scenario,
+                      std::uint64_t effort,
+                      const Steering& steering) {
   if (!go_on()) {
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
-  RunResult result = options_.runner.run(scenario, effort);
+  RunResult result = options_.runner.run(scenario, effort, steering);
   const double load = requests_of_users(scenario.plan);
   highest_load_ = std::max(highest_load_, load);
   const auto is_larger = [this](const auto& size) {

@@ -28,8 +28,9 @@ struct RunSize {
 /// Runs variants of one scenario and judges them. All variants draw the same random numbers, so
 /// they differ only by their settings.
 ///
-/// Every variant runs twice, on two cores. Only if noise hides the answer, it gets more
-/// replications. Each function that runs a variant throws SearchStopped if the run is incomplete.
+/// A variant runs twice, and a large one at first only once. Only if noise hides its verdict, it
+/// gets more replications. Each function that runs a variant throws SearchStopped if the run is
+/// incomplete.
 class Trials {
  public:
   struct Options {
@@ -82,21 +83,45 @@ class Trials {
 
   [[nodiscard]] RunResult run(CompiledScenario&& scenario) { return run(scenario); }
 
+  /// A run that pauses. Further replications run only while its verdict is open, and unless
+  /// `is_decided` is true after the first one.
+  [[nodiscard]] RunResult follow(const CompiledScenario& scenario,
+                                 const Pacing& pacing,
+                                 const std::function<bool()>& is_decided);
+
   /// The same without further replications, for values that decide nothing.
   [[nodiscard]] RunResult measure(const CompiledScenario& scenario);
 
   /// One replication. The result may be incomplete after `events_max`.
-  [[nodiscard]] RunResult run_once(CompiledScenario scenario, std::int64_t events_max);
+  [[nodiscard]] RunResult run_once(CompiledScenario& scenario,
+                                   std::int64_t events_max,
+                                   const Pacing* pacing);
+
+  [[nodiscard]] RunResult run_once(CompiledScenario&& scenario, std::int64_t events_max) {
+    return run_once(scenario, events_max, nullptr);
+  }
 
   /// Runs a fifth of a large steady variant. Returns that run if it has already spent the whole
   /// allowance of an objective.
   [[nodiscard]] std::optional<RunResult> early_miss(CompiledScenario scenario);
 
-  /// From now on, a large variant gets its second replication only if the first one does not
-  /// decide.
+  /// From now on, also a large variant with a timeline gets its second replication only if the
+  /// first one does not decide.
   void save_events() { saves_events_ = true; }
 
   void announce(const Guess& guess) const { options_.runner.announce(guess); }
+
+  void tell(const std::string& subject, Verdict verdict) const {
+    options_.runner.tell(subject, verdict);
+  }
+
+  /// Keeps a caveat of a trial with a fault, which the answer must repeat.
+  void add_note(const std::string& note);
+
+  [[nodiscard]] const std::vector<std::string>& notes() const { return notes_; }
+
+  /// The events that a variant may spend on an open verdict.
+  [[nodiscard]] std::uint64_t further_events() const { return options_.effort; }
 
   /// Tests an answer on the whole system with its faults, other random numbers, and up to ten times
   /// the length. `size` is that of the variant. Nothing if the run would take too long.
@@ -148,7 +173,9 @@ class Trials {
       const std::string& slice,
       const std::optional<PeakWindow>& window,
       const std::optional<Experiment>& experiment = {}) const;
-  [[nodiscard]] RunResult run(const CompiledScenario& scenario, std::uint64_t effort);
+  [[nodiscard]] RunResult run(const CompiledScenario& scenario,
+                              std::uint64_t effort,
+                              const Steering& steering);
 
   Options options_;
   std::optional<Reduction> reduction_;
@@ -163,6 +190,7 @@ class Trials {
   double highest_load_ = 0;
   SearchEffort effort_;
   std::string stop_reason_;
+  std::vector<std::string> notes_;
 };
 
 }  // namespace napkin::planning

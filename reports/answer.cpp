@@ -15,6 +15,7 @@
 #include "reports/cause_text.h"
 #include "reports/episode_text.h"
 #include "reports/instance_text.h"
+#include "reports/unseen_harm.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
@@ -66,23 +67,6 @@ std::string met_text(const RunResult& result, const std::string& suffering) {
   return used > 0 && used < 1 && !shows_harm
              ? fmt::format("{}, with {:.0f}% to spare.", all, 100 * (1 - used))
              : all + ".";
-}
-
-/// The behaviour of a component, by the kind of failure.
-std::string_view words_for_failure(std::string_view kind) {
-  static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
-      {"time_out", "did not answer in time"},
-      {"refused", "was down"},
-      {"reset", "died during the call"},
-      {"overloaded", "rejected requests"},
-      {"rate_limited", "limited the rate"},
-      {"unavailable", "had no healthy instance"},
-      {"unreachable", "could not be reached"},
-      {"sender_died", "had not confirmed them when their sender died"},
-      {"rejected", "was not called after earlier failures"}};
-  const auto* const words =
-      std::ranges::find(kWords, kind, [](const auto& one) { return one.first; });
-  return words == std::end(kWords) ? "failed" : words->second;
 }
 
 std::string_view words_for(TimeCause cause) {
@@ -145,107 +129,22 @@ std::string time_text(const RunResult& result) {
                      rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "");
 }
 
-/// Operations that mostly fail and that no objective is about, and dead letters.
-std::string hidden_failures_text(const RunResult& result) {
-  constexpr std::size_t kNamedMax = 3;
-  std::vector<std::string> failing;
-  for (const OperationResult& operation : result.operations) {
-    const bool is_judged = std::ranges::any_of(
-        result.expectations,
-        [&](const ExpectationResult& one) { return one.measure.target == operation.name; });
-    if (!is_judged && operation.tally.error_ratio() > 0.5 && failing.size() < kNamedMax) {
-      failing.push_back(
-          fmt::format("{} of {}", whole_percent(operation.tally.error_ratio()), operation.name));
-    }
-  }
-  std::string text =
-      failing.empty() ? "" : fmt::format("{} requests fail.", fmt::join(failing, " and "));
-  for (const ComponentResult& component : result.components) {
-    const NamedValue* const dead =
-        find_in(result.values, "dead(" + component.name + ")", &NamedValue::name);
-    if (dead != nullptr && dead->value > 0) {
-      text += fmt::format("{}Dead letters of {}: {}.",
-                          text.empty() ? "" : " ",
-                          component.name,
-                          with_prefix(dead->value));
-    }
-  }
-  return text;
-}
-
-/// Work that was done twice fails no request. A fault repeats a few messages, which is no news.
-std::string repeated_text(const RunResult& result) {
-  constexpr double kShareMin = 0.05;
-  for (const ComponentResult& queue : result.components) {
-    const NamedValue* const again =
-        find_in(result.values, "duplicated(" + queue.name + ")", &NamedValue::name);
-    double deliveries = 0;
-    for (const auto& [operation, requests] : queue.sent) {
-      deliveries += static_cast<double>(requests) / result.replications;
-    }
-    if (again != nullptr && deliveries > 0 && again->value > kShareMin * deliveries) {
-      return fmt::format("{} delivered messages again {} times, so their work was repeated.",
-                         queue.name,
-                         grouped(static_cast<std::uint64_t>(again->value)));
-    }
-  }
-  return "";
-}
-
-/// True if the cause is only that calls failed at the target of a fault, and the story tells that
-/// fault as the only one that did harm.
+/// True if the cause is only that calls failed at the targets of faults, and the story tells these
+/// faults with their harm.
 bool story_tells(const RunResult& result, const Cause& cause) {
-  if (cause.kind != CauseKind::kFault || !cause.event || cause.limit || cause.decision ||
-      !cause.advice.empty() || !cause.event->components.contains(cause.stop.at.component)) {
-    return false;
-  }
-  const auto has_its_event = [&](const Episode& episode) {
-    return episode.began_with &&
-           result.timeline.at(*episode.began_with).entry == cause.event->entry;
+  const auto is_told = [&result](const Cause& one) {
+    return one.kind == CauseKind::kFault && one.event && !one.limit && !one.decision &&
+           one.advice.empty() && one.event->components.contains(one.stop.at.component) &&
+           std::ranges::any_of(result.episodes, [&](const Episode& episode) {
+             return episode.began_with &&
+                    result.timeline.at(*episode.began_with).entry == one.event->entry;
+           });
   };
-  return (cause.others.empty() || cause.others.front().component == cause.component) &&
-         !result.episodes.empty() && std::ranges::all_of(result.episodes, has_its_event);
-}
-
-/// Requests without an end are in no error rate.
-std::string overdue_text(const RunResult& result) {
-  const auto most = std::ranges::max_element(result.operations, {}, &OperationResult::overdue);
-  if (most == result.operations.end() || most->overdue() == 0) {
-    return "";
-  }
-  return fmt::format("At the end, {} of {} {} requests are still open, the oldest for {}.",
-                     grouped(static_cast<std::uint64_t>(most->tally.in_flight)),
-                     grouped(static_cast<std::uint64_t>(most->tally.arrived)),
-                     most->name,
-                     duration(static_cast<double>(most->open.max())));
-}
-
-/// Names the components that lack most one-way messages, each with its main reason.
-std::string dropped_text(const RunResult& result) {
-  constexpr std::size_t kNamedMax = 2;
-  std::vector<const ComponentResult*> receivers;
-  for (const ComponentResult& component : result.components) {
-    if (component.one_way.failed_total() > 0) {
-      receivers.push_back(&component);
-    }
-  }
-  std::ranges::sort(receivers, [](const ComponentResult* left, const ComponentResult* right) {
-    return std::pair(right->one_way.failed_total(), left) <
-           std::pair(left->one_way.failed_total(), right);
-  });
-  receivers.resize(std::min(receivers.size(), kNamedMax));
-  const std::vector<std::string> sentences = collected(receivers, [](const ComponentResult* one) {
-    const Tally& messages = one->one_way;
-    const auto main =
-        std::ranges::max_element(messages.failed, {}, [](const auto& kind) { return kind.second; });
-    return fmt::format("Dropped one-way messages to {}: {} of {}, {}because it {}.",
-                       one->name,
-                       grouped(static_cast<std::uint64_t>(messages.failed_total())),
-                       grouped(static_cast<std::uint64_t>(messages.arrived)),
-                       messages.failed.size() > 1 ? "mostly " : "",
-                       words_for_failure(main->first));
-  });
-  return fmt::format("{}", fmt::join(sentences, " "));
+  const bool has_others = !cause.others.empty();
+  return cause.kind == CauseKind::kUnsure
+             ? has_others && std::ranges::all_of(cause.others, is_told)
+             : is_told(cause) && (!has_others || is_told(cause.others.front()) ||
+                                  cause.others.front().component == cause.component);
 }
 
 std::string joined(const std::vector<std::string>& sentences) {
@@ -331,6 +230,17 @@ const OperationResult* operation_in_question(const RunResult& result) {
   return result.operations.empty() ? nullptr : &result.operations.front();
 }
 
+std::string next_command(const RunResult& result) {
+  const std::vector<const ExpectationResult*> objectives = by_urgency(result);
+  if (objectives.empty() || !result.complete) {
+    return "";
+  }
+  const Verdict verdict = objectives.front()->verdict;
+  return verdict == Verdict::kMissed                                  ? "why"
+         : verdict == Verdict::kInconclusive || is_one_sample(result) ? "check"
+                                                                      : "";
+}
+
 Answer answer_of(const RunResult& result) {
   const std::vector<const ExpectationResult*> objectives = by_urgency(result);
   const Verdict verdict = objectives.empty() ? Verdict::kMet : objectives.front()->verdict;
@@ -357,7 +267,7 @@ Answer answer_of(const RunResult& result) {
   answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
   const Cause* const cause = main_cause(result);
   std::string why = cause == nullptr ? "" : cause_text(result, *cause);
-  if (cause != nullptr && why.empty() && result.overloads.empty() &&
+  if (cause != nullptr && why.empty() && result.overloads.empty() && result.episodes.empty() &&
       std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
     why = "This run does not show the cause; napkin why tests each fault.";
   }
@@ -378,7 +288,9 @@ Answer answer_of(const RunResult& result) {
                          instance_text(result),
                          bottleneck_text(result, is_told ? cause : nullptr)});
   answer.events = run_story(result);
-  answer.time_spent = time_text(result);
+  // An outage matters more than the time of requests that meet their objectives.
+  answer.time_spent =
+      verdict != Verdict::kMet || outage_clause(result).empty() ? time_text(result) : "";
   return answer;
 }
 

@@ -21,6 +21,9 @@ struct Answer {
 
 [[nodiscard]] Answer answer_of(const RunResult& result);
 
+/// "why" after a miss, and "check" if further runs could change the verdict; else empty.
+[[nodiscard]] std::string next_command(const RunResult& result);
+
 /// "47% of view requests fail; the limit is 0.1%." Also for an objective that is met.
 [[nodiscard]] std::string value_and_limit_text(const ExpectationResult& objective);
 

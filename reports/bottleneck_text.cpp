@@ -74,7 +74,10 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
                                  resource_text(result, limit.address, limit.resource),
                                  whole_percent(limit.level),
                                  result.steady ? "" : " at its peak");
-  if (limit.full_at && *limit.full_at >= 0.001) {
+  // A system that misses an objective has no headroom to promise.
+  const bool is_missed =
+      find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) != nullptr;
+  if (limit.full_at && *limit.full_at >= 0.001 && !is_missed) {
     text += fmt::format("; it would be full at about {}, {} times this load",
                         with_unit(two_digits(*limit.full_at), "1/s"),
                         with_prefix(two_digits(limit.times_the_load)));

@@ -26,8 +26,8 @@ std::string rough_time(std::chrono::nanoseconds time) {
   return duration(two_digits(static_cast<double>(time.count())));
 }
 
-std::string timed_event(const TimelineEvent& event) {
-  return event_text(event) + " at " + moment_text(event.since);
+std::string timed_event(const RunResult& result, const TimelineEvent& event) {
+  return with_role(result, event_text(event), event.target) + " at " + moment_text(event.since);
 }
 
 std::string loss_clause(const RunResult& result, const Cause& cause) {
@@ -36,12 +36,12 @@ std::string loss_clause(const RunResult& result, const Cause& cause) {
   return fmt::format("{} acknowledged {} and then lost them{}",
                      cause.component,
                      with_unit(std::ceil(lost->value), lost->unit),
-                     cause.event ? " when " + timed_event(*cause.event) : "");
+                     cause.event ? " when " + timed_event(result, *cause.event) : "");
 }
 
 std::string resource_clause(const RunResult& result, const Cause& cause, const Bottleneck& limit) {
   const std::string name = resource_text(result, limit.address, limit.resource);
-  const std::string after = cause.event ? ", after " + timed_event(*cause.event) : "";
+  const std::string after = cause.event ? ", after " + timed_event(result, *cause.event) : "";
   if (!cause.was_full) {
     const bool refuses = cause.stop.failure == "overloaded" || cause.stop.failure == "rejected";
     return fmt::format("requests {} {}, which was {} busy{}",
@@ -180,12 +180,17 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
   }
   if (cause.event && cause.kind == CauseKind::kStaleView) {
     return fmt::format("{}, and {} kept calling {} although other instances could answer",
-                       timed_event(*cause.event),
+                       timed_event(result, *cause.event),
                        stop.caller.component,
                        cause.event->target == stop.at.address ? "it" : stop.at.address);
   }
   if (cause.event) {
-    return fmt::format("{}, so {}", timed_event(*cause.event), stop_text(result, stop));
+    // A healthy copy answers so while its shard has no primary.
+    VictimStop told = stop;
+    if (stop.failure == "unavailable" && stop.at.address.find(".shard[") != std::string::npos) {
+      told.at.address = stop.at.component;
+    }
+    return fmt::format("{}, so {}", timed_event(result, *cause.event), stop_text(result, told));
   }
   if (cause.kind == CauseKind::kTimeout && cause.victim && cause.victim->timed_out) {
     const VictimStop& call = *cause.victim->timed_out;
@@ -196,10 +201,21 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
         rough_time(call.time),
         stop.at.component == call.at.component ? "" : "; most of it goes to " + stop.at.component);
   }
-  if (cause.kind == CauseKind::kOwnFailure) {
+  if (cause.kind == CauseKind::kOwnFailure && stop.failure != "overloaded") {
     return fmt::format("{} itself answered \"{}\"; no failed call explains that",
                        place_of(result, stop.at),
                        stop.failure);
+  }
+  std::chrono::nanoseconds alike{0};
+  for (const VictimStop& other : cause.victim ? cause.victim->stops : std::vector<VictimStop>()) {
+    const bool is_alike = other.cause == stop.cause && other.at.component == stop.at.component;
+    alike += is_alike ? other.time : std::chrono::nanoseconds{0};
+  }
+  if (constexpr int kMany = 4; stop.failure.empty() && alike > kMany * stop.time) {
+    return fmt::format("a request makes many calls to {} in a row, whose {} time adds up to {}",
+                       stop.at.component,
+                       to_string(stop.cause),
+                       rough_time(alike));
   }
   return stop_text(result, stop) +
          (cause.kind == CauseKind::kBreaker ? " after earlier failures" : "");

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
-#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
@@ -11,18 +10,26 @@
 
 #include "reports/event_text.h"
 #include "sim/base/numbers.h"
-#include "sim/stats/event_match.h"
 #include "sim/stats/outage.h"
 
 namespace napkin::reports {
 
 namespace {
 
+/// The outages of an operation, by time. Repeated work is none, and a push that found no connection
+/// may be one of the late ones.
 std::vector<Episode> episodes_of(const RunResult& result, const OperationResult& operation) {
   std::vector<Episode> own;
-  std::ranges::copy_if(result.episodes, std::back_inserter(own), [&operation](const Episode& one) {
-    return one.operation == operation.name;
-  });
+  for (const Episode& one : result.episodes) {
+    if (one.operation != operation.name || one.kind == EpisodeKind::kRepeated) {
+      continue;
+    }
+    if (own.empty() || own.back().kind == one.kind || own.back().until < one.since) {
+      own.push_back(one);
+    } else if (one.length() > own.back().length()) {
+      own.back() = one;
+    }
+  }
   return own;
 }
 
@@ -62,70 +69,32 @@ std::string open_end_text(const RunResult& result, const Episode& episode) {
   return "";
 }
 
-/// True if a component sends it to the users that measure it.
-bool is_message(const RunResult& result, const OperationResult& operation) {
-  return std::ranges::any_of(result.components, [&](const ComponentResult& users) {
-    return users.sent.contains(operation.name) &&
-           std::ranges::any_of(result.components, [&](const ComponentResult& sender) {
-             return sender.calls.contains({users.name, operation.name}) ||
-                    sender.calls.contains({users.common_name, operation.name});
-           });
-  });
+/// "about 180 deliver messages found no working connection".
+std::string mishap_clause(const Episode& episode, double count) {
+  return fmt::format("{} {} messages {}",
+                     rough_count(count),
+                     episode.operation,
+                     episode.kind == EpisodeKind::kRepeated ? "were delivered again"
+                                                            : "found no working connection");
 }
 
-/// The messages that are missing from `since` to `until`, by their earlier ratio to the requests.
-/// 0 within four standard deviations, which the windows before `since` show.
-double count_missing(const RunResult& result,
-                     const OperationResult& messages,
-                     std::chrono::nanoseconds since,
-                     std::chrono::nanoseconds until) {
-  struct Counts {
-    double messages = 0;
-    double requests = 0;
-  };
-
-  std::vector<const OperationResult*> requests;
-  for (const OperationResult& operation : result.operations) {
-    if (!operation.in_background && !is_message(result, operation)) {
-      requests.push_back(&operation);
-    }
+/// "about 1,300 view requests failed, and 25 took over 230ms".
+std::string harm_clause(const Episode& episode) {
+  if (episode.kind != EpisodeKind::kRequests) {
+    return mishap_clause(episode, episode.failed);
   }
-  std::vector<Counts> before;
-  Counts usual;
-  Counts after;
-  double windows_after = 0;
-  std::chrono::nanoseconds width{0};
-  for (const OperationResult& operation : result.operations) {
-    width = std::max(width, operation.arrivals.windows().width());
-  }
-  const auto first = (std::min(result.warm_up, since / 2) + width / 2) / width * width;
-  for (auto begin = first; begin < std::min(until, result.duration); begin += width) {
-    Counts counts{.messages = static_cast<double>(messages.arrivals.total(begin, begin + width))};
-    for (const OperationResult* const operation : requests) {
-      counts.requests += static_cast<double>(operation->arrivals.total(begin, begin + width));
-    }
-    Counts& sum = begin + width <= since ? usual : after;
-    sum = {sum.messages + counts.messages, sum.requests + counts.requests};
-    if (begin + width <= since) {
-      before.push_back(counts);
-    } else {
-      ++windows_after;
-    }
-  }
-  if (before.size() < 3 || usual.requests == 0) {
-    return 0;
-  }
-  const double ratio = usual.messages / usual.requests;
-  const auto windows_before = static_cast<double>(before.size());
-  double variance = 1;  // of one window; a message may end in the next one
-  for (const Counts& counts : before) {
-    const double residual = counts.messages - ratio * counts.requests;
-    variance += residual * residual / (windows_before - 1);
-  }
-  const double missing = ratio * after.requests - after.messages;
-  const double chance =
-      4 * std::sqrt(variance * windows_after * (1 + windows_after / windows_before));
-  return missing > chance ? missing / result.replications : 0;
+  const std::string limit =
+      duration(two_digits(static_cast<double>(episode.slow_after_ns.value_or(0))));
+  const bool is_failing = episode.failed >= episode.slow;
+  const double rest = is_failing ? episode.slow : episode.failed;
+  const auto verb = [&limit](bool fails) { return fails ? "failed" : "took over " + limit; };
+  return fmt::format(
+      "{} {} request{} {}{}",
+      rough_count(episode.harmed() - rest),
+      episode.operation,
+      episode.harmed() - rest > 1 ? "s" : "",
+      verb(is_failing),
+      rest < 1 ? "" : fmt::format(", and {} {}", rough_count(rest), verb(!is_failing)));
 }
 
 }  // namespace
@@ -156,38 +125,45 @@ std::string outage_clause(const RunResult& result) {
   }
   const std::string length = length_text(total_time(own, &Episode::length)) +
                              (own.back().state == EpisodeState::kEnded ? "" : " or more") + run;
-  return own.size() == 1
-             ? fmt::format("{} has an outage of {}", operation->name, length)
-             : fmt::format("{} has {} outages, together {}", operation->name, own.size(), length);
+  const bool is_partial = std::ranges::all_of(own, [](const Episode& one) {
+    return one.length() > std::chrono::seconds{2} && 2 * one.down < one.length();
+  });
+  return own.size() == 1 ? fmt::format("{} has {} outage of {}",
+                                       operation->name,
+                                       is_partial ? "a partial" : "an",
+                                       length)
+                         : fmt::format("{} has {} {}outages, together {}",
+                                       operation->name,
+                                       own.size(),
+                                       is_partial ? "partial " : "",
+                                       length);
 }
 
 std::string harm_text(const RunResult& result,
                       const Episode& episode,
                       const std::vector<const Episode*>& others) {
   constexpr std::size_t kNamedMax = 2;
-  const std::string limit =
-      duration(two_digits(static_cast<double>(episode.slow_after_ns.value_or(0))));
-  const bool is_failing = episode.failed >= episode.slow;
-  const double rest = is_failing ? episode.slow : episode.failed;
-  const auto verb = [&limit](bool fails) { return fails ? "failed" : "took over " + limit; };
-  std::string text = fmt::format("For {}, {} {} request{} {}",
-                                 length_text(episode.length()),
-                                 rough_count(episode.harmed() - rest),
-                                 episode.operation,
-                                 episode.harmed() - rest > 1 ? "s" : "",
-                                 verb(is_failing));
-  if (rest >= 1) {
-    text += fmt::format(", and {} {}", rough_count(rest), verb(!is_failing));
-  }
+  std::string text = fmt::format("For {}, {}", length_text(episode.length()), harm_clause(episode));
   std::set<std::string> names;
+  const Episode* repeats = nullptr;
+  double repeated = 0;
   for (const Episode* const other : others) {
-    names.insert(other->operation);
+    if (other->kind != EpisodeKind::kRepeated) {
+      names.insert(other->operation);
+    } else if (other != &episode &&
+               (repeats == nullptr || repeats->operation == other->operation)) {
+      repeats = other;
+      repeated += other->failed;
+    }
   }
   names.erase(episode.operation);
   if (names.size() > kNamedMax) {
     text += fmt::format("; {} more operations suffered", names.size());
   } else if (!names.empty()) {
     text += fmt::format("; {} suffered too", fmt::join(names, " and "));
+  }
+  if (repeats != nullptr) {
+    text += "; " + mishap_clause(*repeats, repeated);
   }
   return text + "." + open_end_text(result, episode);
 }
@@ -201,22 +177,6 @@ std::string repeats_text(const std::vector<const Episode*>& episodes) {
                      episodes.size(),
                      length_text(episodes.back()->until),
                      rough_count(harmed));
-}
-
-std::string missing_messages_text(const RunResult& result, const TimelineEvent& event) {
-  // Devices need some time to connect again.
-  const auto until = end_of(result, event) + std::chrono::seconds{10};
-  for (const OperationResult& operation : result.operations) {
-    if (const double missing = is_message(result, operation)
-                                   ? count_missing(result, operation, event.since, until)
-                                   : 0;
-        missing > 1) {
-      return fmt::format("No request failed, but {} {} messages are missing afterwards.",
-                         rough_count(missing),
-                         operation.name);
-    }
-  }
-  return "";
 }
 
 }  // namespace napkin::reports

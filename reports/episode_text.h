@@ -24,9 +24,4 @@ namespace napkin::reports {
 /// "3 more outages until 45s harmed about 350 requests."
 [[nodiscard]] std::string repeats_text(const std::vector<const Episode*>& episodes);
 
-/// For an event without an episode. A push that never reaches its device is no failed request, so
-/// this compares the messages with the requests that cause them. Empty if none are missing.
-[[nodiscard]] std::string missing_messages_text(const RunResult& result,
-                                                const TimelineEvent& event);
-
 }  // namespace napkin::reports

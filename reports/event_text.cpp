@@ -66,7 +66,10 @@ std::string default_text(const RunResult& result,
     });
     if (found != result.defaults.end()) {
       std::string_view rest = std::string_view(*found).substr(found->find(wanted) + 1);
-      const std::string_view setting = take_until(rest, kOfProduct);
+      std::string setting(take_until(rest, kOfProduct));
+      if (const std::size_t law = setting.find(" = {"); law != std::string::npos) {
+        setting = "a random " + setting.substr(0, law);
+      }
       const std::string origin =
           rest.empty() ? "default" : std::string(take_until(rest, " ")) + ":";
       text += text.empty() ? fmt::format(" ({} {}", origin, setting) : fmt::format(", {}", setting);

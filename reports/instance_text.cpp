@@ -11,6 +11,7 @@
 #include "reports/event_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/stats/event_match.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::reports {
@@ -62,7 +63,8 @@ struct DecisionSeries {
 DecisionSeries series_of(const RunResult& result, DecisionType type, std::int64_t value_min = 0) {
   DecisionSeries series{.is_partial = result.decisions_left_out > 0};
   for (const ComponentDecision& decision : result.decisions) {
-    if (decision.type == type && decision.value >= value_min) {
+    if (decision.type == type && decision.value >= value_min &&
+        fault_behind(result, decision) == nullptr) {
       series.first = series.first == nullptr ? &decision : series.first;
       series.count += decision.component == series.first->component ? decision.count : 0;
     }

@@ -51,6 +51,7 @@ std::string content_of(const JudgedLine& line) {
   } else {
     message += fmt::format("measured {}, {}", line.measured, line.limit);
     message += line.reason.empty() ? "" : "; " + line.reason;
+    message += line.runs.empty() ? "" : "; " + line.runs;
   }
   // GitLab shows only the text of the element.
   const SourcePosition& place = line.position;

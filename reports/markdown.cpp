@@ -16,7 +16,7 @@ namespace {
 
 std::string row(const JudgedLine& line) {
   std::string text = escape_for_markdown(line.text);
-  for (const std::string& note : {line.says, line.reason}) {
+  for (const std::string& note : {line.says, line.reason, line.runs}) {
     text += note.empty() ? "" : "<br>" + escape_for_markdown(note);
   }
   const std::string word = line.verdict == Verdict::kMet ? line.word : "**" + line.word + "**";

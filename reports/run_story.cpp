@@ -16,6 +16,7 @@
 #include "reports/decision_reasons.h"
 #include "reports/episode_text.h"
 #include "reports/event_text.h"
+#include "reports/story_chapters.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
@@ -26,54 +27,6 @@ namespace napkin::reports {
 namespace {
 
 using std::chrono::nanoseconds;
-
-/// Episodes of several operations that overlap.
-struct Chapter {
-  std::vector<const Episode*> episodes{};
-  const Episode* worst = nullptr;
-  nanoseconds until{};
-  std::vector<const Episode*> repeats{};  ///< the worst episodes of later chapters of its event
-};
-
-/// Merges the outages of a timeline entry that has caused three or more. The first chapter stays,
-/// and gets the later ones as its `repeats`.
-void join_repeats(const RunResult& result, std::vector<Chapter>& chapters) {
-  for (std::size_t index = 0; index < chapters.size(); ++index) {
-    const std::optional<std::size_t> event = chapters[index].worst->began_with;
-    const auto is_repeat = [&](const Chapter& one) {
-      const Episode& episode = *one.worst;
-      return episode.began_with && event && episode.state == EpisodeState::kEnded &&
-             result.timeline.at(*episode.began_with).entry == result.timeline.at(*event).entry;
-    };
-    const auto later = chapters.begin() + static_cast<std::ptrdiff_t>(index) + 1;
-    if (event && std::count_if(later, chapters.end(), is_repeat) >= 2) {
-      for (auto one = later; one != chapters.end(); ++one) {
-        if (is_repeat(*one)) {
-          chapters[index].repeats.push_back(one->worst);
-        }
-      }
-      chapters.erase(std::remove_if(later, chapters.end(), is_repeat), chapters.end());
-    }
-  }
-}
-
-std::vector<Chapter> chapters_of(const RunResult& result) {
-  std::vector<Chapter> chapters;
-  for (const Episode& episode : result.episodes) {
-    auto chapter = std::ranges::find_if(chapters, [&episode](const Chapter& one) {
-      return episode.since <= one.until && episode.began_with == one.worst->began_with &&
-             episode.operation != one.worst->operation;
-    });
-    if (chapter == chapters.end()) {
-      chapter = chapters.insert(chapter, {.worst = &episode});
-    }
-    chapter->episodes.push_back(&episode);
-    chapter->until = std::max(chapter->until, episode.until);
-    chapter->worst = episode.harmed() > chapter->worst->harmed() ? &episode : chapter->worst;
-  }
-  join_repeats(result, chapters);
-  return chapters;
-}
 
 /// Names of the scenario keep their case.
 std::string as_sentence(std::string clause) {
@@ -104,16 +57,20 @@ class StoryTeller {
       worst.insert(one->second);
     }
     for (const Chapter* const chapter : worst) {
-      tell_chapter(*chapter);
+      tell_chapter(*chapter, worst.size() > 1);
     }
-    const std::string harmless = tell_other_events();
+    const std::string harmless = tell_other_events(worst.size() > 1);
     tell_scaling();
-    tell_decisions();
+    if (worst.size() <= 1) {
+      tell_decisions();
+    }
     std::vector<StoryLine> story =
         collected(lines_, [](const auto& line) { return StoryLine{line.first, line.second}; });
     const std::size_t left_out = chapters.size() - worst.size();
     for (const std::string& text :
          {left_out == 0 ? "" : fmt::format("Smaller outages: {}, in result.json.", left_out),
+          untold_faults_ == 0 ? ""
+                              : fmt::format("Further faults: {}, in result.json.", untold_faults_),
           harmless,
           result_.replications > 1 && !story.empty()
               ? fmt::format("This is the first of {} runs.", result_.replications)
@@ -178,23 +135,37 @@ class StoryTeller {
     text += (text.empty() ? "" : " ") + sentence;
   }
 
-  void tell_chapter(const Chapter& chapter) {
+  /// One of several chapters is brief: it has a single line, and no line for its end.
+  void tell_chapter(const Chapter& chapter, bool is_brief) {
     const Episode& episode = *chapter.worst;
     const TimelineEvent* const event =
         episode.began_with ? &result_.timeline.at(*episode.began_with) : nullptr;
     const bool is_new = event != nullptr && told_events_.insert(event).second;
+    const std::optional<nanoseconds> end = event == nullptr ? std::nullopt : end_time(*event);
     if (is_new) {
-      add(event->since, as_sentence(clause_of(*event)));
+      add(event->since,
+          as_sentence(clause_of(*event) + (is_brief && end ? ", until " + length_text(*end) : "")));
     }
     // The first harmed request comes a moment after its event.
     const bool is_at_once = is_new && episode.since - event->since <=
                                           std::max<nanoseconds>(kSameMoment, episode.length() / 4);
-    add(is_at_once ? event->since : episode.since, harm_text(result_, episode, chapter.episodes));
+    const nanoseconds start = is_at_once ? event->since : episode.since;
+    add(start, harm_text(result_, episode, chapter.episodes));
     if (!chapter.repeats.empty()) {
       repeated_entries_.insert(event->entry);
       add(chapter.repeats.front()->since, repeats_text(chapter.repeats));
     }
-    const std::optional<nanoseconds> end = event == nullptr ? std::nullopt : end_time(*event);
+    if (is_brief) {
+      if (episode.ended_after) {
+        const ComponentDecision& decision = result_.decisions.at(*episode.ended_after);
+        if (told_decisions_.emplace(decision.type, decision.component).second) {
+          add(start,
+              as_sentence(with_role(result_, decision_text(decision), decision.instance) + " at " +
+                          length_text(decision.time)));
+        }
+      }
+      return;
+    }
     const bool has_ended = episode.state == EpisodeState::kEnded;
     const bool ends_with_event = has_ended && end && *end > episode.since &&
                                  std::chrono::abs(episode.until - *end) <= kSameMoment;
@@ -230,8 +201,8 @@ class StoryTeller {
   }
 
   /// Planned changes get lines of their own, and so do faults that may have had a part in an
-  /// outage. Returns the sentence about the harmless faults.
-  std::string tell_other_events() {
+  /// outage, unless the story is brief. Returns the sentence about the harmless faults.
+  std::string tell_other_events(bool is_brief) {
     constexpr std::size_t kOwnLinesMax = 3;
     constexpr std::size_t kNamedMax = 3;
     std::vector<const TimelineEvent*> harmless;
@@ -244,17 +215,21 @@ class StoryTeller {
       }
       const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since;
       const bool is_calm = is_judged && !meets_episode(event);
-      const std::string missing = is_calm ? missing_messages_text(result_, event) : "";
-      const bool is_harmless = is_calm && missing.empty();
-      if (is_harmless && event.is_fault()) {
+      if (is_calm && event.is_fault()) {
         harmless.push_back(&event);
+      } else if (is_brief && event.is_fault()) {
+        ++untold_faults_;
       } else if (event.since.count() > 0 && entries.size() < kOwnLinesMax &&
                  entries.insert(event.entry).second) {
-        add(event.since, as_sentence(clause_of(event)));
+        const std::optional<nanoseconds> end =
+            event.verb.is_planned ? end_time(event) : std::nullopt;
+        add(event.since,
+            as_sentence(clause_of(event) +
+                        (end && is_brief ? ", until " + length_text(*end) : "")));
         if (is_calm) {
-          add(event.since, is_harmless ? "It caused no outage." : missing);
+          add(event.since, "It caused no outage.");
         }
-        if (const std::optional<nanoseconds> end = end_time(event); end && event.verb.is_planned) {
+        if (end && !is_brief) {
           add(*end, as_sentence(end_clause(event)));
         }
       }
@@ -355,6 +330,7 @@ class StoryTeller {
 
   const RunResult& result_;
   std::map<nanoseconds, std::string> lines_;
+  std::size_t untold_faults_ = 0;
   std::set<const TimelineEvent*> told_events_;
   std::set<std::size_t> repeated_entries_;  // one line stands for all their events
   std::set<std::pair<DecisionType, std::string>> told_decisions_;

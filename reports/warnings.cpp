@@ -7,6 +7,7 @@
 
 #include "reports/bottleneck_text.h"
 #include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/measure/result_queries.h"
 
@@ -76,6 +77,38 @@ std::vector<Warning> verdict_warnings(const RunResult& result) {
     add_lasting_draws(result, warnings);
   }
   return warnings;
+}
+
+std::vector<std::string> first_warnings(const RunResult& result, const std::string& details) {
+  std::vector<std::string> own;
+  std::vector<const ProductCaveat*> caveats;
+  for (const std::string& warning : result.warnings) {
+    if (const auto* const caveat = find_in(result.caveats, warning, &ProductCaveat::text)) {
+      caveats.push_back(caveat);
+    } else {
+      own.push_back(warning + ".");
+    }
+  }
+  if (caveats.size() <= 1) {
+    return caveats.empty() ? own : napkin::joined(std::move(own), {caveats.front()->text + "."});
+  }
+  std::vector<std::string> with_gaps;
+  std::vector<std::string> unchecked;
+  for (const ProductCaveat* const caveat : caveats) {
+    add_once(caveat->is_gap ? with_gaps : unchecked, caveat->product);
+  }
+  const auto gaps = std::ranges::count(caveats, true, &ProductCaveat::is_gap);
+  std::string text = gaps == 0 ? ""
+                               : fmt::format("The run has reached {} in the model of {}; see {}.",
+                                             gaps == 1 ? "a gap" : fmt::format("{} gaps", gaps),
+                                             fmt::join(with_gaps, ", "),
+                                             details);
+  if (!unchecked.empty()) {
+    text += fmt::format("{}No measurement checks the model of {}.",
+                        gaps == 0 ? "" : " ",
+                        fmt::join(unchecked, " or "));
+  }
+  return napkin::joined(std::move(own), {text});
 }
 
 std::vector<Warning> component_warnings(const RunResult& result) {

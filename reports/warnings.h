@@ -20,6 +20,11 @@ struct Warning {
 /// The warnings of `component_warnings` and `length_warnings` that could change a verdict.
 [[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result);
 
+/// The warnings of the components, as sentences. Several caveats about products share one sentence,
+/// which names `details` as the place that has them.
+[[nodiscard]] std::vector<std::string> first_warnings(const RunResult& result,
+                                                      const std::string& details);
+
 /// Warns about overloaded components, and adds the warnings of the components themselves.
 [[nodiscard]] std::vector<Warning> component_warnings(const RunResult& result);
 

@@ -165,7 +165,7 @@ Checked check_row(const CheckArguments& arguments,
 
 SimulateArguments how_to_check(const CheckArguments& arguments) {
   SimulateArguments how = arguments.how;
-  how.fault_runs = arguments.is_thorough ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
+  how.steering.fault_runs = arguments.is_thorough ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
   return how;
 }
 

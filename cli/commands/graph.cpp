@@ -137,7 +137,9 @@ Table trials_table(const std::vector<ComponentTrial>& trials) {
     const std::string untried =
         trial.untried == 0 ? "" : fmt::format("; {} not tried", trial.untried);
     table.add_row({{printable(killed + untried)},
-                   {printable(trial.is_single_point() ? loss : peers),
+                   {printable(trial.is_single_point()
+                                  ? loss
+                                  : peers + (trial.fails_if_silent ? ", unless it is silent" : "")),
                     trial.is_single_point() ? Colour::kRed : Colour::kNone}});
   }
   return table;
@@ -192,6 +194,7 @@ reports::Json graph_json(const ScenarioPlan& plan,
   const auto trial = [&name](const ComponentTrial& one) -> Json {
     const bool is_known = one.is_single_point() || (one.worst.is_known && one.untried == 0);
     return Json::Object{{"component", name(one.part)},
+                        {"fails_if_silent", one.fails_if_silent},
                         {"killed", one.addresses},
                         {"single_point", is_known ? Json(one.is_single_point()) : Json()},
                         {"unanswered", one.worst.unanswered}};

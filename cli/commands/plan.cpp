@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "cli/command.h"
+#include "cli/commands/plan_output.h"
 #include "cli/open_inputs.h"
 #include "cli/output_paths.h"
 #include "cli/price_arguments.h"
@@ -53,10 +54,7 @@ struct PlanArguments {
   std::string prices;             ///< a file
   bool fix = false;
   bool availability = false;
-  bool json = false;
-  std::string page;      ///< file for the answer as HTML; empty: none
-  std::string markdown;  ///< the same for Markdown
-  std::string colour = "auto";
+  PlanOutput output;
   std::optional<double> failed_load;  ///< of the real system, by the evidence
 };
 
@@ -67,6 +65,7 @@ OpenWaits open_waits_of(const planning::Trials& trials) {
 /// Prints the answer, writes its page if one is wanted, and returns the exit status.
 template <class Report>
 int print_answer(const PlanArguments& arguments,
+                 const planning::Trials& trials,
                  const OpenWaits& open,
                  const std::string& question,
                  const Report& report,
@@ -78,25 +77,22 @@ int print_answer(const PlanArguments& arguments,
                               ? Verdict::kInconclusive
                               : report.verdict();
   const int status = is_stopped ? int{kStopped} : status_of(verdict);
-  reports::Json document = arguments.json ? reports::json_of(report) : reports::Json::Object();
+  reports::Json document =
+      arguments.output.json ? reports::json_of(report) : reports::Json::Object();
   if (!open.names.empty()) {
     answer.say_first(open.text());
     document.set("upper_bound", true);
     document.set("unknown_waits", open.names);
     document.set("verdict", to_string(verdict));
   }
-  if (is_stopped && arguments.json) {
+  if (!trials.notes().empty()) {
+    reports::add_warnings(trials.notes(), answer);
+    document.set("warnings", trials.notes());
+  }
+  if (is_stopped && arguments.output.json) {
     std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
   }
-  const std::string text =
-      arguments.json ? document.pretty() + "\n" : answer.text(summary_options(arguments.colour));
-  std::fputs(text.c_str(), text_stream({arguments.page, arguments.markdown}));
-  if (!arguments.page.empty()) {
-    write_output(arguments.page, answer.page(name, question, status != kMet));
-  }
-  if (!arguments.markdown.empty()) {
-    write_output(arguments.markdown, answer.markdown(name, question));
-  }
+  print_plan(arguments.output, answer, document, {name, question, status != kMet});
   return status;
 }
 
@@ -119,6 +115,7 @@ planning::Trials plan_trials(const PlanArguments& arguments, const PriceBook& pr
   // An instance is a larger share of a slice, so failures need the whole system.
   const bool may_reduce = !arguments.max.empty() && arguments.survive.empty();
   planning::Runner runner = runner_of(arguments.scenario, arguments.how);
+  show_verdicts(runner, arguments.how.quiet);
   if (!arguments.how.quiet) {
     runner.announce = [currency = prices.currency()](const planning::Guess& guess) {
       std::fputs((wrap(printable(reports::guess_text(guess, currency)), 80) + "\n").c_str(),
@@ -149,6 +146,7 @@ int plan_capacity(const PlanArguments& arguments) {
                        requests * report.wanted);
   const reports::Findings answer = reports::findings_of(report, request_of(arguments.scenario));
   return print_answer(arguments,
+                      trials,
                       open,
                       "largest " + arguments.max,
                       report,
@@ -162,6 +160,7 @@ int plan_cost(const PlanArguments& arguments) {
   const planning::CostReport report =
       planning::find_cheapest(trials, grid, arguments.target, conditions_of(arguments), prices);
   return print_answer(arguments,
+                      trials,
                       open_waits_of(trials),
                       "lowest " + arguments.min,
                       report,
@@ -179,6 +178,7 @@ int plan_survival(const PlanArguments& arguments) {
     return kMet;
   }
   return print_answer(arguments,
+                      trials,
                       open_waits_of(trials),
                       "survives " + arguments.survive,
                       report,
@@ -191,6 +191,7 @@ int plan_fix(const PlanArguments& arguments) {
   const planning::FixReport report =
       planning::find_fixes(trials, arguments.target, prices, conditions_of(arguments));
   return print_answer(arguments,
+                      trials,
                       open_waits_of(trials),
                       "what to change",
                       report,
@@ -201,6 +202,7 @@ int plan_availability(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::AvailabilityReport report = planning::find_availability(trials, arguments.target);
   return print_answer(arguments,
+                      trials,
                       open_waits_of(trials),
                       "availability over a month",
                       report,
@@ -229,6 +231,7 @@ int plan_whole(const PlanArguments& arguments) {
   const std::chrono::year_month_day today(
       std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
   return print_answer(arguments,
+                      trials,
                       open_waits_of(trials),
                       fmt::format("capacity plan of {}-{:02}-{:02}",
                                   int{today.year()},
@@ -277,10 +280,27 @@ bool has_question(const PlanArguments& arguments) {
   return questions == 1;
 }
 
+/// The files get the reason too, so that no earlier answer stays in them.
+int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = kInconclusive) {
+  const char* const question = !arguments.max.empty()       ? "max"
+                               : !arguments.min.empty()     ? "min"
+                               : arguments.fix              ? "fix"
+                               : arguments.availability     ? "availability"
+                               : !arguments.survive.empty() ? "survive"
+                                                            : "whole";
+  none.fields["verdict"] = to_string(Verdict::kInconclusive);
+  print_plan(arguments.output,
+             none.findings,
+             reports::versioned(std::move(none.fields), question, {}),
+             {file_name_of(arguments.scenario), "no answer", true});
+  return status;
+}
+
 int plan(PlanArguments arguments) {
   const bool is_whole = !has_question(arguments);
   arguments.how.quiet = arguments.how.quiet || Crew::is_helping();
-  check_outputs({arguments.page, arguments.markdown}, {arguments.scenario.file, arguments.prices});
+  check_outputs({arguments.output.page, arguments.output.markdown},
+                {arguments.scenario.file, arguments.prices});
   add_varied_places(arguments.scenario, arguments.vary);
   Diagnostics diagnostics;
   const LoadedScenario scenario = load(arguments.scenario, diagnostics);
@@ -292,8 +312,8 @@ int plan(PlanArguments arguments) {
     refuse_plan("plan expects one question, or a section planning in the scenario",
                 "write --max load, --min cost, --fix, or --survive \"any 1 of web, rows\"");
   }
-  if (print_unknown_facts(scenario.plan, arguments.json)) {
-    return kInconclusive;
+  if (std::optional<NoAnswer> none = for_unknown_facts(scenario.plan)) {
+    return give_no_answer(arguments, std::move(*none));
   }
   try {
     const EvidenceCheck evidence =
@@ -301,17 +321,13 @@ int plan(PlanArguments arguments) {
                                request_of(arguments.scenario),
                                runner_of(arguments.scenario, arguments.how));
     if (!evidence.missed.empty()) {
-      print_missed_evidence(evidence.missed, arguments.json);
-      return kInconclusive;
+      return give_no_answer(arguments, for_missed_evidence(evidence.missed));
     }
     arguments.failed_load = evidence.failed_load;
   } catch (const traced::CalibrationStopped& stopped) {
-    fmt::print(stderr,
-               "{}\n",
-               wrap("napkin: no answer, because the check of the evidence was " +
-                        printable(stopped.reason) + ".",
-                    80));
-    return kStopped;
+    NoAnswer none{{}, {{"complete", false}, {"incomplete_reason", stopped.reason}}};
+    none.findings.say("No answer, because the check of the evidence was " + stopped.reason + ".");
+    return give_no_answer(arguments, std::move(none), kStopped);
   }
   return is_whole                 ? plan_whole(arguments)
          : !arguments.max.empty() ? plan_capacity(arguments)
@@ -360,14 +376,16 @@ Command plan_command() {
               &arguments->how.effort,
               "Further events for an inconclusive variant (3M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
-  command.add("--json", &arguments->json, "Print JSON instead of text");
+  command.add("--json", &arguments->output.json, "Print JSON instead of text");
   command.add("--page",
-              &arguments->page,
+              &arguments->output.page,
               "Also write the answer as a page for a browser",
               {.type = "FILE"});
-  command.add(
-      "--markdown", &arguments->markdown, "Also write the answer as Markdown", {.type = "FILE"});
-  add_colour_option(command, arguments->colour);
+  command.add("--markdown",
+              &arguments->output.markdown,
+              "Also write the answer as Markdown",
+              {.type = "FILE"});
+  add_colour_option(command, arguments->output.colour);
   return command;
 }
 

@@ -22,6 +22,7 @@
 #include "cli/warnings.h"
 #include "reports/planning/estimate_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/shell_word.h"
 #include "sim/run/audit_aside.h"
 #include "sim/run/run_twice.h"
 #include "sim/run/simulation.h"
@@ -89,6 +90,10 @@ void print_run(const FinishedRun& run, const RunArguments& arguments, const std:
   reports::SummaryOptions options = summary_options(arguments.colour);
   options.details = arguments.verbose;
   options.folder = folder;
+  const ScenarioArguments& scenario = arguments.scenario;
+  options.scenario = command_line("", scenario.file, scenario.settings).substr(1) +
+                     (scenario.seed.empty() ? "" : " --seed " + scenario.seed) +
+                     (scenario.slice.empty() ? "" : " --slice " + scenario.slice);
   const std::string summary = reports::terminal_summary(run.result, options, run.performance);
   std::fputs(summary.c_str(), text_stream({arguments.history}));
 }

@@ -17,7 +17,7 @@ namespace {
 /// Arguments of `napkin why`.
 struct WhyArguments {
   ScenarioArguments scenario;
-  SimulateArguments how{.fault_runs = FaultRuns::kSeveral};
+  SimulateArguments how{.steering = {.fault_runs = FaultRuns::kSeveral}};
   bool json = false;
 };
 

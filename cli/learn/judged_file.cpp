@@ -144,9 +144,10 @@ JudgedFile judge_file(const JudgeOptions& options) {
       runner_of(options.answer, {.threads = 1, .quiet = true}, !options.folder.empty());
   runner.go_on = command_goes_on;
   RoundProgress progress(options, *question);
-  runner.run = [&progress, run = runner.run](const CompiledScenario& round, std::uint64_t effort) {
+  runner.run = [&progress, run = runner.run](
+                   const CompiledScenario& round, std::uint64_t effort, const Steering& steering) {
     progress.begin_run(round.plan.keys.name);
-    return run(round, effort);
+    return run(round, effort, steering);
   };
   planning::DesignVerdict verdict =
       planning::judge_design({.answer = request_of(options.answer),

@@ -14,6 +14,7 @@ namespace {
 // Global, because signal handlers belong to the program and not to an object.
 std::atomic<int> received = 0;
 std::atomic<int> at_once = 0;  // the number of AtOnce objects
+std::atomic<bool> has_results = false;
 
 /// After a signal, the time in which a command must have saved its results.
 constexpr unsigned kSavingSecondsMax = 35;
@@ -23,7 +24,7 @@ void end_now(int /*signal*/) {
 }
 
 void on_signal(int signal) {
-  if (received.exchange(signal) != 0 || at_once.load() > 0) {
+  if (received.exchange(signal) != 0 || (at_once.load() > 0 && !has_results.load())) {
     end_now(signal);
   }
   std::signal(SIGALRM, end_now);
@@ -46,6 +47,14 @@ Interrupt::AtOnce::AtOnce() {
 
 Interrupt::AtOnce::~AtOnce() {
   --at_once;
+}
+
+void Interrupt::keep_results() {
+  has_results = true;
+}
+
+bool Interrupt::keeps_results() {
+  return has_results.load();
 }
 
 int Interrupt::signal() {

@@ -19,6 +19,10 @@ class Interrupt {
     AtOnce& operator=(const AtOnce&) = delete;
   };
 
+  /// From now on the command has results to save, also while it reads or builds a further system.
+  static void keep_results();
+  [[nodiscard]] static bool keeps_results();
+
   /// The signal that requested the end; 0 if there was none.
   [[nodiscard]] static int signal();
 

@@ -108,7 +108,10 @@ MachineUse Machine::use() const {
 }
 
 std::int64_t Machine::memory_bytes_max() {
-  return std::min({installed_bytes(), container_limit(), process_limit()}) / 10 * 9;
+  // A search loads thousands of variants, and each of them asks.
+  static const std::int64_t kLimit =
+      std::min({installed_bytes(), container_limit(), process_limit()});
+  return kLimit / 10 * 9;
 }
 
 }  // namespace napkin::cli

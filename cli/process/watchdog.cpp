@@ -56,7 +56,8 @@ void Watchdog::watch(const std::stop_token& stop) {
     if (!alarmed_at) {
       alarmed_at = use.wall;
     }
-    const Duration grace = is_noticed_.load() ? kSavingMax : options_.grace;
+    const Duration grace =
+        is_noticed_.load() || Interrupt::keeps_results() ? kSavingMax : options_.grace;
     if ((reason && reason->is_urgent) || use.wall - *alarmed_at >= grace) {
       end_program(reason.value_or(Reason{"napkin: interrupted.", Interrupt::exit_status()}));
     }

@@ -34,8 +34,8 @@ auto fields_of(planning::SearchEffort& one) {
 }
 
 auto fields_of(planning::Outage& one) {
-  auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o] = one;
-  return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
+  auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r] = one;
+  return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r);
 }
 
 /// These faults never end.
@@ -46,8 +46,8 @@ auto fields_of(Fault& one) {
 
 /// A failure that the system survives has no shortfall.
 auto fields_of(planning::Survival& one) {
-  auto& [a, b, c, d, shortfall, experiment, e, f] = one;
-  return std::tie(a, b, c, d, experiment.faults, e, f);
+  auto& [a, b, c, d, shortfall, experiment, e, f, g, h] = one;
+  return std::tie(a, b, c, d, experiment.faults, e, f, g, h);
 }
 
 auto fields_of(planning::JudgedCase& one) {
@@ -62,7 +62,8 @@ void transfer(Value& value, nlohmann::json& json, bool is_reading) {
     std::size_t index = 0;
     std::apply([&](auto&... fields) { (transfer(fields, json[index++], is_reading), ...); },
                fields_of(value));
-  } else if constexpr (std::is_same_v<Value, std::vector<Fault>>) {
+  } else if constexpr (std::is_same_v<Value, std::vector<Fault>> ||
+                       std::is_same_v<Value, std::vector<planning::Survival>>) {
     value.resize(is_reading ? json.size() : value.size());
     for (std::size_t index = 0; index < value.size(); ++index) {
       transfer(value[index], json[index], is_reading);
@@ -119,8 +120,10 @@ void judge_on_crew(Crew& crew,
   };
   crew.run({cases.size()}, run, save, [&](std::size_t) { return !is_stopped; });
   for (std::size_t index = 0; index < cases.size() && cases[index].stop_reason.empty(); ++index) {
-    const planning::Survival& found = cases[index].survival;
-    if (found.verdict != Verdict::kMet && !found.shortfall.run) {
+    const auto lacks_run = [](const planning::Survival& found) {
+      return found.verdict != Verdict::kMet && !found.shortfall.run;
+    };
+    if (std::ranges::any_of(cases[index].survivals, lacks_run)) {
       cases[index] = judge(index);
     }
   }

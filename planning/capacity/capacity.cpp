@@ -11,7 +11,6 @@
 #include "planning/changing_load.h"
 #include "planning/faults/recovery.h"
 #include "sim/base/ranges.h"
-#include "sim/measure/measure_table.h"
 #include "sim/model/forecast.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
@@ -21,28 +20,34 @@ namespace napkin::planning {
 namespace {
 
 /// A load test accepts a part that is nearly full; a plan does not.
-enum class Standard : std::uint8_t { kSustained, kLoadTest };
+enum class Standard : std::uint8_t {
+  kSustained,
+  kShortRuns,  ///< the same, in runs that may be too short for a slow backlog or a cache
+  kLoadTest,
+};
 
 CapacityTrial run_trial(Trials& trials,
                         CompiledScenario& scenario,
                         double load,
                         Standard standard) {
   constexpr double kIdle = 0.4;
+  const bool is_short = standard == Standard::kShortRuns && shorten_to_requests(scenario.plan);
   const RunResult result = trials.run(scenario);
   CapacityTrial trial{
-      standard == Standard::kSustained ? judge_trial(result) : judge_load_test(result),
+      standard != Standard::kLoadTest ? judge_trial(result) : judge_load_test(result),
       shortfall_of(result),
       part_limits(result, scenario.plan, load),
       result.bottleneck,
       size_of(result),
-      load_point(load, result)};
+      load_point(load, result),
+      is_short};
   for (const PartLimit& limit : trial.limits) {
     const double full_at = load / std::max(limit.busy, limit.forecast);
     double& lowest = trial.judged.full_at;
     lowest = lowest == 0 ? full_at : std::min(lowest, full_at);
   }
   const double level = result.bottleneck ? result.bottleneck->level : 0;
-  trial.judged.is_idle = standard == Standard::kSustained && result.overloads.empty() &&
+  trial.judged.is_idle = standard != Standard::kLoadTest && result.overloads.empty() &&
                          level < kIdle &&
                          (trial.judged.full_at == 0 || load < kIdle * trial.judged.full_at);
   return trial;
@@ -86,11 +91,12 @@ void search_capacity(Trials& trials,
     if (!survive.empty()) {
       add_failures_to(trial, survival, joined(settings, parameter.settings(load)));
     }
+    trials.tell("at " + answer.text(load), trial.judged.verdict);
     return answer.trials.emplace(load, std::move(trial)).first->second.judged;
   };
   LoadSearch::Options options{.start = start,
                               .round = [&](double load) { return parameter.round(load); }};
-  if (standard == Standard::kSustained) {
+  if (standard != Standard::kLoadTest) {
     options.precision_above = 0.06;
     options.aim = kBusyMost - 0.015;
   }
@@ -203,6 +209,22 @@ void confirm(Trials& trials, CapacityReport& report) {
     report.confirmed = passes(load) && is_unbroken ? load : report.confirmed;
     load = answer.parameter.round(1.07 * load);
   }
+}
+
+/// False if the answer rests on a short run that a run of the full length does not bear out. The
+/// lower end gets its full run in any case, see `confirm`.
+bool bears_out_upper_end(Trials& trials, const CapacityAnswer& answer) {
+  const Capacity& found = answer.capacity;
+  if (!found.lowest || !found.highest) {
+    return std::ranges::none_of(answer.trials, [](const auto& one) {
+      return one.second.is_short && one.second.judged.verdict != Verdict::kMet;
+    });
+  }
+  const CapacityTrial& missed = answer.trials.at(*found.highest);
+  return !missed.is_short || !missed.shortfall.failure.empty() ||
+         overload_at(trials, answer.parameter, *found.highest) >= 1 ||
+         judge_trial(trials.run(trials.load(answer.parameter.settings(*found.highest)))).verdict ==
+             Verdict::kMissed;
 }
 
 /// The burst has the same size at every load: twice the load that holds.
@@ -323,7 +345,16 @@ CapacityReport find_capacity(Trials& trials,
       .has_own_objectives = trials.has_own_objectives()};
   trials.until_stopped([&] {
     const double first = first_load(trials, load, report.wanted);
-    search_capacity(trials, report.answer, first, {}, conditions.survive);
+    search_capacity(trials,
+                    report.answer,
+                    first,
+                    {},
+                    conditions.survive,
+                    report.reduction ? Standard::kSustained : Standard::kShortRuns);
+    if (!bears_out_upper_end(trials, report.answer)) {
+      report.answer.trials.clear();
+      search_capacity(trials, report.answer, first, {}, conditions.survive);
+    }
     if (report.answer.capacity.lowest) {
       confirm(trials, report);
     }
@@ -348,33 +379,6 @@ Capacity load_test_capacity(Trials& trials, const std::string& parameter) {
     search_capacity(trials, answer, answer.parameter.value(), {}, "", Standard::kLoadTest);
   });
   return answer.capacity;
-}
-
-ClaimResult capacity_claim(const std::string& name,
-                           const ExpectedCapacity& expected,
-                           const Capacity& found) {
-  ClaimResult claim{.says = name,
-                    .measure = "capacity(" + expected.parameter + ")",
-                    .claimed = expected.value.value,
-                    .tolerance = expected.within,
-                    .unit = unit_of(expected.value.kind)};
-  if (!found.load || !found.highest) {
-    claim.reason = "no limit was found";
-    return claim;
-  }
-  claim.value = found.load;
-  if (found.lowest) {
-    claim.lowest = found.lowest;
-    claim.highest = found.highest;
-  }
-  const double error = *claim.value / claim.claimed - 1;
-  const bool is_near = std::abs(error) <= expected.within;
-  claim.verdict = is_near ? ClaimVerdict::kConfirmed : ClaimVerdict::kRefuted;
-  claim.reason = is_near ? ""
-                         : fmt::format("{:.3g}% {} the claimed value",
-                                       100 * std::abs(error),
-                                       error < 0 ? "below" : "above");
-  return claim;
 }
 
 }  // namespace napkin::planning

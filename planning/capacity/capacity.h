@@ -36,6 +36,7 @@ struct CapacityTrial {
   std::optional<Bottleneck> bottleneck{};
   RunSize size{};
   LoadPoint point{};
+  bool is_short = false;  ///< shorter than the run of the scenario
 };
 
 /// The largest load of a system, and its bottlenecks.

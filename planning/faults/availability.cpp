@@ -73,13 +73,34 @@ class FaultSum {
     return lost;
   }
 
+  /// As with `--survive`, the worse failure mode counts. Chance alone does not make one worse.
   void add_single(const FaultKind& kind) {
-    const Damage& damage = singles_.emplace_back(
-        damages_.measure({{.target = kind.addresses.front(), .length = kind.keys.mttr}}));
-    add(kind.name,
-        kind.count * kind.faults_per_second(),
-        weighted(damage.lasting(kind.keys.mttr), kind.weight),
-        damage.recovers);
+    constexpr double kChance = 1.1;
+    const auto measure = [&](HostFault manner) {
+      return damages_.measure(
+          {{.target = kind.addresses.front(), .manner = manner, .length = kind.keys.mttr}});
+    };
+    const auto failed_in = [&](const Damage& damage) {
+      const LostSeconds lost = damage.lasting(kind.keys.mttr);
+      double failed = 0;
+      for (std::size_t index = 0; index < report_.operations.size(); ++index) {
+        failed += lost[index] * report_.operations[index].requests;
+      }
+      return failed;
+    };
+    const Damage refusing = measure(HostFault::kCrash);
+    const Damage silent = measure(HostFault::kPowerFailure);
+    const bool is_silent = silent.recovers == refusing.recovers
+                               ? failed_in(silent) > kChance * failed_in(refusing)
+                               : refusing.recovers;
+    const Damage& damage = singles_.emplace_back(is_silent ? silent : refusing);
+    manners_.push_back(is_silent ? HostFault::kPowerFailure : HostFault::kCrash);
+    FaultCost& cost = add(kind.name,
+                          kind.count * kind.faults_per_second(),
+                          weighted(damage.lasting(kind.keys.mttr), kind.weight),
+                          damage.recovers);
+    cost.is_silent = is_silent;
+    cost.check = damage.check;
   }
 
   /// Even if all requests fail in them, the pairs that are left out change the sum by less than 3%,
@@ -141,9 +162,13 @@ class FaultSum {
     const Duration before = std::min(one.keys.mttr - overlap, singles_[pair.one].held);
     const Duration after = std::min(other.keys.mttr - overlap, singles_[pair.other].held);
     const std::string& second = pair.one == pair.other ? one.addresses.back() : other.addresses[0];
-    const Damage damage =
-        damages_.measure({{.target = one.addresses.front(), .length = before + overlap},
-                          {.target = second, .at = before, .length = overlap + after}});
+    const Damage damage = damages_.measure({{.target = one.addresses.front(),
+                                             .manner = manners_[pair.one],
+                                             .length = before + overlap},
+                                            {.target = second,
+                                             .manner = manners_[pair.other],
+                                             .at = before,
+                                             .length = overlap + after}});
     LostSeconds lost = damage.lasting(overlap);
     const LostSeconds first_alone = singles_[pair.one].lasting(before + overlap);
     const LostSeconds second_alone = singles_[pair.other].lasting(overlap + after);
@@ -171,10 +196,17 @@ class FaultSum {
     for (const FaultCost& fault : report_.faults) {
       if (fault.unavailable[index] > judged.worst_share * failed && failed > 0) {
         judged.worst_fault = fault.name;
+        judged.check = fault.check;
         judged.worst_share = fault.unavailable[index] / failed;
       }
     }
     judged.worst_share = std::min(judged.worst_share, 1.0);
+    if (judged.budget_used > 1 && !judged.check.empty()) {
+      trials_.add_note(
+          fmt::format("Callers keep calling a dead server although other instances could "
+                      "answer. Remedy: --set '{}'.",
+                      judged.check));
+    }
     const bool is_certain =
         !report_.has_closed_loop && std::ranges::all_of(report_.faults, &FaultCost::recovers);
     if (failed * (1 - kSumAccuracy) > allowed && !report_.has_closed_loop) {
@@ -188,7 +220,8 @@ class FaultSum {
   Trials& trials_;
   DamageTrials damages_;
   std::vector<Expectation> objectives_;
-  std::vector<Damage> singles_;  // by kind
+  std::vector<Damage> singles_;     // by kind
+  std::vector<HostFault> manners_;  // likewise
   AvailabilityReport report_;
 };
 

@@ -23,6 +23,8 @@ struct FaultCost {
   double failed_requests = 0;
   double outage_minutes = 0;  ///< most requests of an operation fail or wait
   bool recovers = true;       ///< else the numbers are lower bounds
+  bool is_silent = false;     ///< a single fault does more harm if it refuses no connections
+  std::string check{};        ///< see Damage
 };
 
 struct MonthlyOperation {

@@ -8,6 +8,7 @@
 #include "planning/faults/failure_cases.h"
 #include "planning/faults/fault_trials.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
 #include "sim/model/system_model.h"
 
 namespace napkin::planning {
@@ -35,6 +36,19 @@ std::int64_t most_killed(const ScenarioPlan& plan,
 
 }  // namespace
 
+bool Sustained::admits(const Sustained& test) {
+  const Shortfall& why = test.shortfall;
+  const auto has_room = [this](const ExpectationResult& one) {
+    return one.verdict == Verdict::kMet || used_of_limit(one).value_or(0) <= doubt_allowed;
+  };
+  if (test.verdict == Verdict::kInconclusive && doubt_allowed > 0 && why.unmet && !why.broken &&
+      !why.full && std::ranges::all_of(why.run->expectations, has_room)) {
+    doubt = doubt.value_or(why);
+    return true;
+  }
+  return test.verdict == Verdict::kMet;
+}
+
 Sustained sustained_in(const RunResult& result) {
   return {judge_trial(result).verdict,
           shortfall_of(result),
@@ -59,7 +73,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
       healthy.verdict != Verdict::kMet) {
     return healthy;
   }
-  FaultTrials faults(trials_, settings, FaultTrials::Depth::kObjectives);
+  FaultTrials faults(trials_, settings, FaultTrials::Depth::kVerdictOnly);
   faults.run_healthy();
   Diagnostics diagnostics;
   std::vector<FailureCase> cases =
@@ -76,23 +90,23 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
           (passed != nullptr && passed->contains(name))) {
         continue;
       }
-      std::string kind = name;
-      std::erase_if(kind, [](char letter) { return letter >= '0' && letter <= '9'; });
-      faults.expect_outage(outages_[kind]);
       const FaultTrial trial =
           faults.kill(failure, silent ? HostFault::kPowerFailure : HostFault::kCrash);
-      if (trial.sustained != Verdict::kMissed && !trial.outage.has_no_end) {
-        outages_[kind] = trial.outage.reach;
-      }
-      Sustained after = sustained_in(trial.result);
+      Sustained after{trial.sustained,
+                      trial.shortfall,
+                      trial.result.bottleneck ? trial.result.bottleneck->level : 0};
       if (trial.sustained != Verdict::kMet) {
-        last_fatal_ = failure.group;
-        suspects_.emplace(failure.group, silent);
-        after.verdict = trial.sustained;
         after.shortfall.failure = failure.text();
         after.shortfall.is_silent = is_silent(trial.experiment);
-        after.shortfall.stays_out = trial.outage.is_lasting;
+        after.shortfall.stays_out = trial.outage.is_lasting && !trial.outage.lacks_effort;
+      }
+      if (!healthy.admits(after)) {
+        last_fatal_ = failure.group;
+        suspects_.emplace(failure.group, silent);
         return after;
+      }
+      for (const std::string& note : trial.notes) {
+        trials_.add_note(note);
       }
       if (passed != nullptr) {
         passed->insert(name);

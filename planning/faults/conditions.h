@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,6 +25,12 @@ struct Sustained {
   Verdict verdict = Verdict::kMet;
   Shortfall shortfall{};
   double level = 0;  ///< of the busiest resource in any of the runs
+  /// An undecided objective passes if its value uses at most this share of its limit.
+  double doubt_allowed = 0;
+  std::optional<Shortfall> doubt{};  ///< of the first test that has passed only so
+
+  /// True if a further test passes.
+  [[nodiscard]] bool admits(const Sustained& test);
 };
 
 [[nodiscard]] Sustained sustained_in(const RunResult& result);
@@ -54,8 +59,6 @@ class SurvivalTest {
   Trials& trials_;
   std::string question_;
   std::set<std::pair<std::string, bool>> suspects_;  // groups, and whether they were silent
-  std::map<std::string, Duration> outages_;          // the last one of each kind of case that ended
-
   std::string last_fatal_;  // the group that is tried first, because it will probably fail again
 };
 

@@ -145,11 +145,19 @@ Damage DamageTrials::observe(const Schedule& schedule) {
   CompiledScenario scenario =
       trials_.load_for(settings_, experiment, first_fault_, last + schedule.afterwards);
   scenario.plan.expectations.clear();
-  scenario.plan.keys.run.trace = false;
+  // Only the lasting harm of a single fault gets a cause.
+  scenario.plan.keys.run.trace =
+      schedule.faults.size() == 1 && schedule.held > kFirstHold && schedule.repetition == 0;
   scenario.plan.keys.run.seed += schedule.repetition;
   const RunResult result = trials_.run(scenario);
+  for (const ProductCaveat& caveat : result.caveats) {
+    trials_.add_note(caveat.text);
+  }
 
   Damage damage{.held = schedule.held};
+  if (const Cause* const cause = find_in(result.causes, CauseKind::kStaleView, &Cause::kind)) {
+    damage.check = cause->advice;
+  }
   Duration down{0};
   for (const OperationResult& before : operations()) {
     const OperationResult* const operation =

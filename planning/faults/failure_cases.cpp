@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -187,6 +189,53 @@ void combine(std::span<const Candidate> candidates,
   }
 }
 
+/// An instance that has peers.
+struct Peer {
+  std::string place;  ///< equal for the same component, role and zone
+  const InstanceResult* result = nullptr;
+  bool holds_data = false;
+};
+
+/// By their addresses in cases. Instances take the zones in turn. The nodes of a ring and the
+/// brokers of a queue have roles that no address shows, so they are left out. So is a shard without
+/// a copy: the harm depends on its keys.
+std::map<std::string, Peer> peers_of(const ScenarioPlan& plan, const RunResult& healthy) {
+  std::map<std::string, Peer> peers;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const Profile& profile = part.plan.profile;
+    const auto* const component = find_in(healthy.components, part.name, &ComponentResult::name);
+    const bool has_shards = profile.instance_steps.size() > 1;
+    if (component == nullptr || !part.spread.empty() ||
+        !(has_shards ? profile.instance_steps.back().count > 1
+                     : profile.are_instances_interchangeable)) {
+      continue;
+    }
+    std::vector<Instance> instances;
+    add_instances(part.name, profile.instance_steps, instances);
+    const auto period =
+        static_cast<std::size_t>(plan.regions[part.region].keys.zones *
+                                 (has_shards ? profile.instance_steps.back().count : 1));
+    for (std::size_t index = 0; index < instances.size(); ++index) {
+      if (const auto* const result =
+              find_in(component->instances, instances[index].address, &InstanceResult::address)) {
+        peers[instances[index].with_role] = {
+            fmt::format("{} {}", part.name, index % period), result, has_shards};
+      }
+    }
+  }
+  return peers;
+}
+
+/// True if `other` gets each operation of `one`, as often as chance and a twentieth allow.
+bool has_load_of(const InstanceResult& one, const InstanceResult& other) {
+  return std::ranges::all_of(one.operations, [&other](const InstanceOperation& own) {
+    const auto* const same = find_in(other.operations, own.name, &InstanceOperation::name);
+    const auto here = static_cast<double>(own.tally.arrived);
+    const auto there = static_cast<double>(same == nullptr ? 0 : same->tally.arrived);
+    return (here > 0) == (there > 0) && here - there <= here / 20 + 3 * std::sqrt(here + there);
+  });
+}
+
 }  // namespace
 
 std::string FailureCase::text() const {
@@ -207,6 +256,31 @@ std::vector<std::string> busiest_addresses(const RunResult& result, const std::s
     add_once(addresses, busiest->instance->address);
   }
   return addresses;
+}
+
+std::vector<std::vector<std::size_t>> equal_cases(const ScenarioPlan& plan,
+                                                  const RunResult& healthy,
+                                                  const std::vector<FailureCase>& cases) {
+  const std::map<std::string, Peer> peers = peers_of(plan, healthy);
+  std::vector<std::vector<std::size_t>> groups;
+  for (std::size_t index = 0; index < cases.size(); ++index) {
+    const std::vector<std::string>& killed = cases[index].addresses;
+    // Of two copies that die together, it matters whether they have the same data.
+    const auto are_equal = [&](const std::string& left, const std::string& right) {
+      const auto one = peers.find(left);
+      const auto two = peers.find(right);
+      return left == right ||
+             (one != peers.end() && two != peers.end() && one->second.place == two->second.place &&
+              (killed.size() == 1 || !one->second.holds_data) &&
+              has_load_of(*one->second.result, *two->second.result) &&
+              has_load_of(*two->second.result, *one->second.result));
+    };
+    const auto group = std::ranges::find_if(groups, [&](const std::vector<std::size_t>& one) {
+      return std::ranges::equal(cases[one.front()].addresses, killed, are_equal);
+    });
+    (group == groups.end() ? groups.emplace_back() : *group).push_back(index);
+  }
+  return groups;
 }
 
 FailureCases read_failure_cases(const ScenarioPlan& plan,

@@ -48,6 +48,11 @@ enum class Sampling : std::uint8_t {
                                               Diagnostics& diagnostics,
                                               Sampling sampling = Sampling::kWide);
 
+/// The indices of the cases in groups. Those of a group kill instances with the same roles and
+/// zones, and with the same loads in the `healthy` run.
+[[nodiscard]] std::vector<std::vector<std::size_t>> equal_cases(
+    const ScenarioPlan& plan, const RunResult& healthy, const std::vector<FailureCase>& cases);
+
 /// The addresses of the instances with the highest utilisation and with the most requests.
 [[nodiscard]] std::vector<std::string> busiest_addresses(const RunResult& result,
                                                          const std::string& component);

@@ -17,55 +17,45 @@
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
+#include "sim/stats/usual_service.h"
 
 namespace napkin::planning {
 
 namespace {
 
-/// About two seconds of real time.
+/// The limits of the short runs without objectives: about two seconds of real time without a fault.
 constexpr std::int64_t kHealthyEventsMax = 2'000'000;
-/// An instance that dies can cause many more events: its users connect to others.
 constexpr std::int64_t kFaultyEventsMax = 5 * kHealthyEventsMax;
-constexpr Duration kProbePeriodMax = 5min;
-constexpr Duration kSettlingFirst = 4s;
-constexpr Duration kTimeToReturn = 180s;
+constexpr std::int64_t kAnyEvents = std::numeric_limits<std::int64_t>::max();
 constexpr Duration kFirstLook = 10s;
 /// If others take over, some requests still fail while callers find out which instance is dead.
 constexpr double kStrayShare = 0.02;
 /// With a greater loss, the other instances do not take over.
 constexpr double kTakeOverShare = 0.25;
-constexpr double kLeastShare = 1e-6;
 
 bool belongs_to(const std::string& address, const std::string& name) {
   return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
 }
 
-/// A shard without a copy never returns, also if so few requests need it that they look like
-/// chance. Requires: nothing can replace the instance.
-bool loses_shard(const FailureCase& failure, const Outage& outage) {
-  return outage.failed > 0 && outage.reach > 1s &&
-         std::ranges::any_of(failure.addresses, [](const std::string& one) {
-           return one.find(".shard[") != std::string::npos;
-         });
-}
-
-/// The wider windows of a longer run blur an outage with the stray requests after it. A shorter run
-/// that has seen all of it knows it better. Probes that become rarer also look like a long outage;
-/// they repeat its harm at most once in each `period`.
-void keep_sharper_outage(const Outage& shorter, Outage& longer, Duration period) {
-  const auto ends = [](const Outage& one) { return !one.is_lasting && !one.has_no_end; };
-  const bool is_repeated =
-      period > 2 * shorter.reach &&
-      longer.failed + longer.slow <=
-          (shorter.failed + shorter.slow) * (1 + to_seconds(longer.reach) / to_seconds(period));
-  if (ends(shorter) && ends(longer) && shorter.reach > 0s && shorter.reach < longer.reach &&
-      (longer.reach < shorter.observed || is_repeated) && longer.still_harmed > 0) {
-    longer.length = shorter.length;
-    longer.reach = shorter.reach;
-    longer.down = shorter.down;
-    longer.failed = shorter.failed;
-    longer.slow = shorter.slow;
+std::vector<std::string> notes_on(const FaultTrial& trial, const TrialCourse& course) {
+  const Outage& outage = trial.outage;
+  std::vector<std::string> notes;
+  if (trial.sustained == Verdict::kMet && outage.failed + outage.slow > 0 &&
+      course.timers().late_probes > outage.observed) {
+    notes.push_back(
+        fmt::format("Not judged: callers may try the dead part again after {}, when the trial has "
+                    "ended. If they probe it with requests, its outage repeats each time",
+                    reports::exact_duration(course.timers().late_probes.count())));
   }
+  if (trial.sustained == Verdict::kMet && outage.drains_in > 0s) {
+    notes.emplace_back(
+        "Not judged: the lag after a backlog has drained. It was still shrinking when the trial "
+        "ended, so its end is extrapolated; more --effort follows it further");
+  }
+  for (const ProductCaveat& caveat : course.caveats()) {
+    add_once(notes, caveat.text);
+  }
+  return notes;
 }
 
 /// A zone or a region without servers can be lost without harm. Removes the missed objective that a
@@ -100,42 +90,54 @@ Time time_of_failure(const ScenarioPlan& plan) {
   return in_whole_seconds(last) + 2s;
 }
 
-Duration time_to_return(const ScenarioPlan& plan, const FailureCase& failure) {
-  const SystemModel model(plan);
-  Duration longest = kTimeToReturn;
-  for (const ComponentModel& component : model.components()) {
-    const auto is_own = [&component](const std::string& one) {
-      return belongs_to(one, component.name());
-    };
-    if (std::ranges::any_of(failure.addresses, is_own)) {
-      for (const Fact<Duration>& delay : component.delays) {
-        longest = std::max(longest, 2 * std::min<Duration>(delay.value, 15min));
-      }
-    }
-  }
-  return longest;
-}
-
 FaultTrials::FaultTrials(Trials& trials, std::vector<std::string> settings, Depth depth)
     : trials_(&trials),
       settings_(std::move(settings)),
       depth_(depth),
       shared_plan_(std::make_shared<ScenarioPlan>(trials.load(settings_).plan)),
       plan_(*shared_plan_),
+      without_spikes_(settings_of(SystemModel(plan_).without_spikes())),
       topology_(topology_of(Traffic(plan_))),
-      warm_up_(in_whole_seconds(plan_.keys.run.warm_up.length)),
+      warm_up_(depth == Depth::kServiceOnly ? 0s : in_whole_seconds(plan_.keys.run.warm_up.length)),
       failure_time_(time_of_failure(plan_)) {}
+
+CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
+                                   const Experiment& experiment,
+                                   Time since,
+                                   Time until) const {
+  CompiledScenario scenario =
+      trials_->load_for(joined(settings_, settings), experiment, since, until);
+  select_objectives(scenario.plan);
+  if (depth_ == Depth::kServiceOnly || experiment.faults.empty()) {
+    scenario.plan.expectations.clear();
+    scenario.plan.keys.run.trace = false;
+  }
+  return scenario;
+}
+
+/// It goes on until it has seen the rare operations too.
+RunResult FaultTrials::run_without_faults(bool traces) {
+  constexpr double kEventsForRareRequests = 500'000;
+  const Time first = failure_time_ + kFirstLook;
+  const bool is_brief = depth_ == Depth::kServiceOnly;
+  const auto next = [&](Time now, const Pacing::Look& look) -> std::optional<Time> {
+    if (now > first || is_brief) {
+      return std::nullopt;
+    }
+    const RunResult run = look();
+    measured_ = std::min(time_for_rare_requests(run), time_for_events(run, kEventsForRareRequests));
+    return measured_ > 2 * kFirstLook ? std::optional(now + measured_) : std::nullopt;
+  };
+  const Pacing pacing{.first_pause = first, .next_pause = next};
+  CompiledScenario scenario = load(without_spikes_, {}, warm_up_, first);
+  scenario.plan.keys.run.trace = traces;
+  return trials_->run_once(scenario, is_brief ? kHealthyEventsMax : kAnyEvents, &pacing);
+}
 
 void FaultTrials::run_healthy() {
   const Time until = failure_time_ + kFirstLook;
-  const bool is_brief = depth_ == Depth::kServiceOnly;
   try {
-    healthy_ = run_briefly({},
-                           {},
-                           is_brief ? Time{0} : warm_up_,
-                           until,
-                           is_brief ? kHealthyEventsMax : std::numeric_limits<std::int64_t>::max(),
-                           true);
+    healthy_ = run_without_faults(true);
   } catch (const SearchStopped& stopped) {
     healthy_ = stopped.partial();
     throw;
@@ -143,12 +145,9 @@ void FaultTrials::run_healthy() {
   compared_ = healthy_;
   if (healthy_.duration < until && healthy_.duration.count() > 0) {
     reduce_load(to_seconds(healthy_.duration) / to_seconds(until));
-    compared_ = run_briefly({}, {}, Time{0}, until, kHealthyEventsMax);
+    compared_ = run_without_faults(false);
   }
-  measured_ = measured_time(compared_);
-  if (!is_brief) {
-    measured_ = std::max(measured_, std::min(time_for_rare_requests(compared_), affordable() / 20));
-  }
+  measured_ = std::max(measured_, measured_time(compared_));
   failure_time_ =
       compared_.duration < until ? std::min(failure_time_, compared_.duration / 3) : failure_time_;
 }
@@ -162,13 +161,6 @@ void FaultTrials::reduce_load(double share) {
     settings_ =
         joined(std::move(settings_), load->settings(load->round(load->value() * load_share_)));
   }
-}
-
-/// The longest run that a trial may take.
-Duration FaultTrials::affordable() const {
-  const double seconds =
-      static_cast<double>(kFaultyEventsMax) / std::max(size_of(compared_).events_per_second, 1.0);
-  return in_whole_seconds(Law::to_duration(1e9 * seconds));
 }
 
 FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
@@ -188,188 +180,124 @@ FaultTrial FaultTrials::kill_both_ways(const FailureCase& failure,
 FaultTrial FaultTrials::kill(const FailureCase& failure,
                              HostFault manner,
                              const std::vector<std::string>& further) {
-  constexpr int kLooksMax = 4;
-  const Experiment experiment{collected(failure.addresses, [&](const std::string& address) {
+  constexpr Duration kUsualLength = 4min;  // for the display of the progress
+  FaultTrial trial;
+  trial.experiment = {collected(failure.addresses, [&](const std::string& address) {
     return Fault{address, manner, failure_time_};
   })};
-  const double allowed = allowed_share(failure);
-  const Duration patience = time_to_return(plan_, failure);
-  const Duration longest = std::min(patience, affordable() - failure_time_ - measured_);
-  // A replication would repeat the whole time to settle, so such a run measures longer instead.
-  const auto measured_after = [this](Duration settling) {
-    return depth_ == Depth::kServiceOnly
-               ? measured_
-               : std::max(
-                     measured_,
-                     std::min({time_for_proof(plan_, compared_), 2 * settling, affordable() / 4}));
-  };
-  Duration settling =
-      std::max(kSettlingFirst, std::min(expected_outage_ * 9 / 8 + kSettlingFirst, longest));
-  FaultTrial trial = observe(further, experiment, settling, measured_after(settling), allowed);
-  const auto look_again = [&](Duration measured) {
-    const Outage shorter = trial.outage;
-    trial = observe(further, experiment, settling, measured, allowed);
-    keep_sharper_outage(
-        shorter, trial.outage, time_between_probes(plan_, trial.result, kProbePeriodMax));
-  };
-  if (allowed == 0 && loses_shard(failure, trial.outage)) {
-    trial.outage.is_lasting = true;
-    trial.outage.unanswered = std::max(trial.outage.unanswered, kLeastShare);
-    trial.sustained = Verdict::kMissed;
-  }
-  for (int look = 2; look <= kLooksMax && settling < longest; ++look) {
-    const Outage& outage = trial.outage;
-    const bool has_settled = outage.reach < settling && !outage.is_lasting &&
-                             (outage.still_harmed == 0 || depth_ == Depth::kServiceOnly);
-    const bool is_final = allowed == 0 && outage.is_lasting;  // nothing can replace the instance
-    // More time does not decide what noise hides, but it lets a backlog drain or a cache fill.
-    const bool is_well = trial.sustained != Verdict::kMissed;
-    if ((has_settled && is_well) || is_final) {
-      break;
-    }
-    const bool has_ended =
-        !has_settled && outage.still_harmed == 0 && outage.reach + kSettlingFirst < outage.observed;
-    const Duration next = has_ended && look == 2 ? outage.reach + kSettlingFirst : 7 * settling;
-    settling = look == kLooksMax ? longest : std::min(next, longest);
-    look_again(std::max(measured_after(settling), time_for_probes(trial)));
-  }
-  // The first longer run may show stray requests, whose share needs a second one.
-  for (int look = 0; look < 2 && time_to_confirm(trial) > 0s; ++look) {
-    look_again(time_to_confirm(trial));
-  }
-  if (Outage& outage = trial.outage; !outage.is_forgiven && !outage.is_lasting) {
-    outage.is_lasting = true;
-    outage.operation = outage.harmed_operation;
-    outage.unanswered = outage.still_harmed;
-    trial.sustained = Verdict::kMissed;
-  }
-  if (trial.outage.is_lasting && allowed > 0 && settling < patience &&
-      trial.result.overloads.empty()) {
-    trial.outage.is_known = false;  // a longer run would cost too much
-    trial.sustained = Verdict::kInconclusive;
-  }
-  judge_totals(further, trial);
-  name_unseen_probes(trial);
-  return trial;
-}
-
-/// Callers may try the dead part again, and repeat the harm of the outage each time. Two of these
-/// periods show whether they do, and many give the share of the harmed requests.
-Duration FaultTrials::time_for_probes(const FaultTrial& trial) const {
-  constexpr std::int64_t kFew = 2;
-  constexpr std::int64_t kMany = 16;
-  const Outage& outage = trial.outage;
-  if (depth_ != Depth::kObjectives || outage.is_lasting || outage.failed + outage.slow == 0) {
-    return 0s;
-  }
-  const Duration period = time_between_probes(plan_, trial.result, kProbePeriodMax);
-  return std::clamp(
-      affordable() / 4, kFew * period, (outage.still_harmed > 0 ? kMany : kFew) * period);
-}
-
-void FaultTrials::name_unseen_probes(FaultTrial& trial) const {
-  if (depth_ != Depth::kObjectives || trial.sustained != Verdict::kMet ||
-      trial.outage.failed + trial.outage.slow == 0) {
-    return;
-  }
-  const Duration period = time_between_probes(plan_, trial.result, Duration::max());
-  if (period > trial.outage.observed) {
-    std::vector<std::string>& warnings = trial.result.warnings;
-    warnings.insert(
-        warnings.begin(),
-        fmt::format("Not judged: callers may try the dead part again after {}, when the trial has "
-                    "ended. If they probe it with requests, its outage repeats each time",
-                    reports::exact_duration(period.count())));
-  }
-}
-
-/// The time to measure again if the trial may have met its objectives too early; otherwise 0.
-Duration FaultTrials::time_to_confirm(const FaultTrial& trial) const {
-  constexpr double kBusy = 0.8;
-  if (trial.sustained != Verdict::kMet) {
-    return 0s;
-  }
-  // The queue of a busy resource needs time to build up.
-  const Duration to_fill = std::min(8 * measured_, affordable() / 8);
-  const std::optional<Bottleneck>& busiest = trial.result.bottleneck;
-  const bool may_fill = busiest && busiest->level > kBusy && to_fill > 2 * trial.measured;
-  const Duration longer = std::max(may_fill ? to_fill : 0s, time_for_probes(trial));
-  return longer > trial.measured ? longer : 0s;
-}
-
-FaultTrial FaultTrials::observe(const std::vector<std::string>& settings,
-                                const Experiment& experiment,
-                                Duration settling,
-                                Duration measured,
-                                double allowed) {
-  const Time since = failure_time_ + settling;
-  FaultTrial trial;
-  trial.experiment = experiment;
-  trial.measured = measured;
-  if (depth_ == Depth::kObjectives) {
-    CompiledScenario scenario =
-        trials_->load_for(joined(settings_, settings), experiment, since, since + measured);
-    select_objectives(scenario.plan, false);
-    trial.result = trials_->run(scenario);
-  } else {
-    trial.result = run_briefly(settings, experiment, since, since + measured, 2 * kFaultyEventsMax);
-  }
-  trial.outage = outage_in(trial.result, compared_, allowed);
-  // The first run without faults is too short to know rare requests and rare failures.
-  const auto is_unseen = [](const OperationResult& one) { return one.tally.completed == 0; };
-  if (depth_ == Depth::kObjectives && !trial.outage.is_lasting &&
-      (!is_for_search_ || trial.outage.still_harmed > 0) &&
-      (trial.outage.reach > kSettlingFirst ||
-       std::ranges::any_of(compared_.operations, is_unseen))) {
-    trial.outage = outage_in(trial.result, calm_run(settings, since, since + measured), allowed);
-  }
-  trial.outage.hits_nothing = excuse_empty_places(plan_, trial.result);
-  trial.sustained = trial.outage.is_lasting ? Verdict::kMissed : judge_trial(trial.result).verdict;
-  if (trial.sustained == Verdict::kMet && !trial.outage.is_known &&
-      !trial.result.operations.empty()) {
-    trial.sustained = Verdict::kInconclusive;
-  }
-  return trial;
-}
-
-/// Adds the objectives that include the outage. They need a run that measures it.
-void FaultTrials::judge_totals(const std::vector<std::string>& settings, FaultTrial& trial) {
-  if (depth_ != Depth::kObjectives || trial.sustained == Verdict::kMissed ||
-      std::ranges::none_of(plan_.expectations, covers_outage)) {
-    return;
-  }
-  CompiledScenario scenario = trials_->load_for(joined(settings_, settings),
-                                                trial.experiment,
-                                                warm_up_,
-                                                trial.result.warm_up + kSettlingFirst);
-  select_objectives(scenario.plan, true);
-  RunResult whole = trials_->run(scenario);
-  excuse_empty_places(plan_, whole);
-  trial.result.expectations = joined(std::move(trial.result.expectations), whole.expectations);
-  for (const ExpectationResult& objective : whole.expectations) {
-    if (objective.verdict != Verdict::kMet && trial.sustained != Verdict::kMissed) {
-      trial.sustained = objective.verdict;
-    }
-  }
-}
-
-RunResult FaultTrials::run_briefly(const std::vector<std::string>& settings,
-                                   const Experiment& experiment,
-                                   Time since,
-                                   Time until,
-                                   std::int64_t events_max,
-                                   bool traces) {
+  const std::vector<std::string> settings = joined(further, without_spikes_);
   CompiledScenario scenario =
-      trials_->load_for(joined(settings_, settings), experiment, since, until);
-  scenario.plan.expectations.clear();
-  scenario.plan.keys.run.trace = traces;
-  return trials_->run_once(std::move(scenario), events_max);
+      load(settings, trial.experiment, warm_up_, failure_time_ + kUsualLength);
+  const auto is_shard = [](const std::string& one) {
+    return one.find(".shard[") != std::string::npos;
+  };
+  TrialCourse course(scenario.plan,
+                     compared_,
+                     {.depth = depth_,
+                      .fault = failure_time_,
+                      .allowed = allowed_share(failure),
+                      .kills_shard = std::ranges::any_of(failure.addresses, is_shard),
+                      .measured = measured_,
+                      .effort = trials_->further_events()});
+  const Pacing pacing = course.pacing();
+  trial.result = depth_ == Depth::kServiceOnly
+                     ? trials_->run_once(scenario, kFaultyEventsMax, &pacing)
+                     : trials_->follow(scenario, pacing, [&course] { return course.is_decided(); });
+  Outage& outage = trial.outage = course.outage(trial.result, compared_);
+  // The first run without faults is too short to know rare failures, and has other settings.
+  if (depth_ == Depth::kObjectives && outage.still_harmed > 0 &&
+      (outage.still_harmed < 2 * kStrayShare || !further.empty())) {
+    outage = course.outage(trial.result, calm_run(settings, trial.result.measured()));
+  }
+  outage.hits_nothing = excuse_empty_places(plan_, trial.result);
+  trial.sustained = outage.is_lasting ? Verdict::kMissed : course.verdict(trial.result);
+  if (outage.lacks_effort ||
+      (trial.sustained == Verdict::kMet && !outage.is_known && !trial.result.operations.empty())) {
+    trial.sustained = Verdict::kInconclusive;
+  }
+  judge_spikes(further, course.patience(outage), trial);
+  if (trial.sustained != Verdict::kMet) {
+    trial.shortfall = shortfall_of(trial.result);
+    if (course.first_loss() && !outage.is_lasting && !trial.shortfall.overload) {
+      trial.shortfall.run = summary_of(*course.first_loss());
+    }
+    find_cause_of_delay(settings, trial);
+  }
+  trial.notes = notes_on(trial, course);
+  for (const std::string& warning : std::exchange(trial.result.warnings, trial.notes)) {
+    add_once(trial.result.warnings, warning);
+  }
+  return trial;
+}
+
+const RunResult& FaultTrials::calm_run(const std::vector<std::string>& settings, Duration length) {
+  CalmRun& run = [&]() -> CalmRun& {
+    const std::lock_guard lock(shared_->mutex);
+    return shared_->by_settings_and_length[{settings, length}];
+  }();
+  const std::lock_guard of_run(run.mutex);
+  if (!run.result) {
+    run.result =
+        trials_->run_once(load(settings, {}, warm_up_, compared_.duration + length), kAnyEvents);
+  }
+  return *run.result;
+}
+
+/// The times of spikes are fixed before a run. So a second run has them after the outage, whose end
+/// is known by then. If it misses, a controller gets its time in a third one.
+void FaultTrials::judge_spikes(const std::vector<std::string>& settings,
+                               Duration patience,
+                               FaultTrial& trial) {
+  if (without_spikes_.empty() || trial.sustained == Verdict::kMissed || !trial.result.complete ||
+      trial.outage.drains_in > 0s || trial.outage.lacks_effort) {
+    return;
+  }
+  const auto run_from = [&](Time since) {
+    CompiledScenario scenario = load(settings, trial.experiment, since, since + measured_);
+    std::erase_if(scenario.plan.expectations,
+                  [](const Expectation& one) { return covers_outage(one.measure); });
+    RunResult result = depth_ == Depth::kServiceOnly
+                           ? trials_->run_once(std::move(scenario), kFaultyEventsMax)
+                           : trials_->run(scenario);
+    excuse_empty_places(plan_, result);
+    return result;
+  };
+  RunResult peak = run_from(trial.result.warm_up);
+  if (judge_trial(peak).verdict == Verdict::kMissed && !plan_.controls.empty() &&
+      peak.warm_up < failure_time_ + patience) {
+    peak = run_from(failure_time_ + patience);
+  }
+  const Verdict verdict = judge_trial(peak).verdict;
+  if (verdict != Verdict::kMet || trial.sustained == Verdict::kMet) {
+    trial.sustained = verdict;
+    trial.result = std::move(peak);
+  }
+}
+
+/// A run traces the requests that fail or miss an objective. Requests that are only slower than
+/// before need a run with such an objective.
+void FaultTrials::find_cause_of_delay(const std::vector<std::string>& settings, FaultTrial& trial) {
+  const auto* const calm =
+      find_in(compared_.operations, trial.outage.harmed_operation, &OperationResult::name);
+  if (depth_ != Depth::kObjectives || trial.sustained != Verdict::kMissed || calm == nullptr ||
+      trial.outage.is_forgiven || trial.shortfall.unmet || trial.shortfall.overload ||
+      trial.outage.failed >= trial.outage.slow) {
+    return;
+  }
+  const std::string objective =
+      fmt::format("expect=[max({}) < {}ns]",
+                  calm->name,
+                  usual_service(*calm, warm_up_, compared_.duration).slow_after_ns.value_or(1));
+  const RunResult& result = trial.result;
+  trial.shortfall.run = summary_of(trials_->run_once(
+      load(joined(settings, {objective}), trial.experiment, result.warm_up, result.duration),
+      kAnyEvents));
 }
 
 /// The share of requests that may stay without an answer: none if nothing can replace a killed
 /// instance, and less than half of the share of one instance otherwise.
 double FaultTrials::allowed_share(const FailureCase& failure) const {
-  double allowed = depth_ == Depth::kObjectives ? kStrayShare : kTakeOverShare;
+  double allowed = depth_ == Depth::kServiceOnly ? kTakeOverShare : kStrayShare;
   for (const Expectation& objective : plan_.expectations) {
     if (objective.measure.function == "error_rate" && !describes_phase(objective)) {
       allowed = std::max(allowed, std::min(objective.limit.value, kTakeOverShare));

@@ -41,6 +41,11 @@ ComponentTrial try_component(const std::string& name,
       trial.worst = outage;
     }
   }
+  if (!trial.is_single_point()) {
+    const std::string& address = trial.addresses.front();
+    const Outage silent = faults.kill({address, {address}}, HostFault::kPowerFailure).outage;
+    trial.fails_if_silent = silent.is_known && silent.is_lasting;
+  }
   return trial;
 }
 

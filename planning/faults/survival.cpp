@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <atomic>
 #include <limits>
+#include <map>
+#include <utility>
 
 #include "planning/load_parameter.h"
 #include "planning/range_effects.h"
 #include "sim/base/parallel.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::planning {
 
@@ -24,9 +27,10 @@ Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
           .verdict = trial.sustained,
           .failed = failed / std::max(failed + completed, 1.0),
           .outage = trial.outage,
-          .shortfall = shortfall_of(result),
+          .shortfall = trial.shortfall,
           .experiment = trial.experiment,
-          .warnings = result.warnings};
+          .warnings = result.warnings,
+          .runs = result.replications};
 }
 
 /// Simulates a failure. An uncertain input makes the verdict inconclusive if one of its ends
@@ -47,6 +51,35 @@ Survival judge(FaultTrials& faults,
     }
   }
   return survival;
+}
+
+Survival as_for(const FailureCase& failure, Survival equal) {
+  equal.same_as = std::exchange(equal.failure, failure).text();
+  equal.runs = 0;
+  for (std::size_t index = 0; index < failure.addresses.size(); ++index) {
+    equal.experiment.faults[index].target = failure.addresses[index];
+  }
+  return equal;
+}
+
+/// The first failure stands for the others, unless its verdict is close.
+JudgedCase judge_equals(const Trials& trials,
+                        const FaultTrials& faults,
+                        const std::vector<FailureCase>& failures) {
+  Trials own = trials.branch();
+  FaultTrials own_faults = faults.branch(own);
+  std::vector<Survival> all;
+  own.until_stopped([&] {
+    for (const FailureCase& failure : failures) {
+      if (!all.empty() && all.front().runs == 1) {
+        all.push_back(as_for(failure, all.front()));
+      } else {
+        all.push_back(judge(own_faults, own.ranges(), failure));
+        own.tell("without " + failure.text(), all.back().verdict);
+      }
+    }
+  });
+  return {std::move(all), own.effort(), own.highest_load(), own.stop_reason()};
 }
 
 }  // namespace
@@ -95,20 +128,27 @@ SurvivalReport find_survival(Trials& trials,
         read_failure_cases(scenario.plan, faults.healthy(), question, diagnostics);
     diagnostics.throw_if_any();
     report.samples = failures.samples;
-    std::vector<JudgedCase> cases(failures.cases.size());
-    judge_cases(cases, [&](std::size_t index) {
-      Trials own = trials.branch();
-      FaultTrials own_faults = faults.branch(own);
-      Survival survival;
-      own.until_stopped([&] { survival = judge(own_faults, own.ranges(), failures.cases[index]); });
-      return JudgedCase{std::move(survival), own.effort(), own.highest_load(), own.stop_reason()};
+    const auto groups = equal_cases(scenario.plan, faults.healthy(), failures.cases);
+    std::vector<JudgedCase> judged(groups.size());
+    judge_cases(judged, [&](std::size_t group) {
+      return judge_equals(trials, faults, collected(groups[group], [&](std::size_t index) {
+                            return failures.cases[index];
+                          }));
     });
-    for (JudgedCase& one : cases) {
+    std::map<std::size_t, Survival> by_index;
+    std::string stop_reason;
+    for (std::size_t group = 0; group < groups.size(); ++group) {
+      JudgedCase& one = judged[group];
       trials.add_runs(one.effort, one.highest_load);
-      if (!one.stop_reason.empty()) {
-        throw SearchStopped({.complete = false, .incomplete_reason = one.stop_reason});
+      stop_reason = stop_reason.empty() ? one.stop_reason : stop_reason;
+      for (std::size_t place = 0; place < one.survivals.size(); ++place) {
+        by_index[groups[group][place]] = std::move(one.survivals[place]);
       }
-      report.cases.push_back(std::move(one.survival));
+    }
+    report.cases = collected(by_index, [](const auto& one) { return one.second; });
+    report.unjudged = failures.cases.size() - report.cases.size();
+    if (!stop_reason.empty()) {
+      throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});
     }
   });
   report.stop_reason = trials.stop_reason();

@@ -22,6 +22,8 @@ struct Survival {
   Experiment experiment{};  ///< the worse one of the two manners
   std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
   std::vector<std::string> warnings{};  ///< of its run, such as the gaps of a product
+  std::uint32_t runs = 0;               ///< of that manner; more than one if its verdict was close
+  std::string same_as{};  ///< the equal case whose trials stand for this one; else empty
 };
 
 /// The answer to "what may fail?".
@@ -33,14 +35,15 @@ struct SurvivalReport {
   std::vector<InstanceSample> samples{};
   std::string slice{};        ///< empty: the cases ran on the whole system
   std::string stop_reason{};  ///< empty if all cases were judged
+  std::size_t unjudged = 0;   ///< the cases that a stop has left out
 
   /// The least favourable verdict of all cases.
   [[nodiscard]] Verdict verdict() const;
 };
 
-/// The trials of one failure, which depend on no other failure.
+/// The trials of some equal failures, which depend on no other failure.
 struct JudgedCase {
-  Survival survival{};
+  std::vector<Survival> survivals{};
   SearchEffort effort{};
   double highest_load = 0;
   std::string stop_reason = "interrupted";  ///< empty if it was judged

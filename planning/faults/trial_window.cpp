@@ -5,7 +5,9 @@
 #include <set>
 #include <string>
 
+#include "planning/trials.h"
 #include "sim/base/ranges.h"
+#include "sim/model/forecast.h"
 #include "sim/model/system_model.h"
 #include "sim/run/causes/resource_chain.h"
 
@@ -13,6 +15,11 @@ namespace napkin::planning {
 
 Duration in_whole_seconds(Duration time) {
   return std::chrono::ceil<std::chrono::seconds>(time);
+}
+
+Duration time_for_events(const RunResult& run, double events) {
+  return in_whole_seconds(
+      Law::to_duration(1e9 * events / std::max(size_of(run).events_per_second, 1.0)));
 }
 
 Duration measured_time(const RunResult& healthy) {
@@ -50,23 +57,22 @@ bool describes_phase(const Expectation& objective) {
   return !measure.window.is_whole() && !is_quality;
 }
 
-bool covers_outage(const Expectation& objective) {
-  const MeasureInfo& measure = objective.measure.info;
-  return measure.source != MeasureSource::kRequests && measure.source != MeasureSource::kResource &&
-         measure.kind == QuantityKind::kCount && measure.direction == Direction::kLowerIsBetter;
+bool covers_outage(const Measure& measure) {
+  const MeasureInfo& info = measure.info;
+  return info.source != MeasureSource::kRequests && info.source != MeasureSource::kResource &&
+         info.kind == QuantityKind::kCount && info.direction == Direction::kLowerIsBetter;
 }
 
-void select_objectives(ScenarioPlan& plan, bool of_outage) {
-  std::erase_if(plan.expectations, [of_outage](const Expectation& objective) {
-    return describes_phase(objective) || covers_outage(objective) != of_outage;
-  });
+void select_objectives(ScenarioPlan& plan) {
+  std::erase_if(plan.expectations, describes_phase);
   for (Expectation& objective : plan.expectations) {
     objective.measure.window = {};
   }
 }
 
 Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy) {
-  constexpr double kAllowedFailures = 4.5;
+  // If none of so many allowed requests occurs, one run decides with 99.7%.
+  constexpr double kAllowedFailures = 7.5;
   constexpr double kAllowedSlow = 20;
   double seconds = 0;
   for (const Expectation& objective : plan.expectations) {
@@ -84,22 +90,58 @@ Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy) {
   return in_whole_seconds(Law::to_duration(1e9 * std::min(seconds, 3600.0)));
 }
 
-Duration time_between_probes(const ScenarioPlan& plan, const RunResult& trial, Duration limit) {
+SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
+  // A longer time of a caller, such as the age of a connection, is no answer to a fault.
+  constexpr Duration kOfCallerMax = 5min;
+  constexpr Duration kOfStoreMax = 2h;
   const auto is_hit = [&trial](const std::string& name) {
     return std::ranges::any_of(trial.timeline, [&name](const TimelineEvent& event) {
       return event.is_fault() && event.components.contains(name);
     });
   };
   const SystemModel model(plan);
-  Duration longest{0};
+  SystemTimers timers;
   for (const ComponentModel& component : model.components()) {
+    const bool fails_over =
+        is_hit(component.name()) && !component.profile().are_instances_interchangeable;
+    Duration longest = std::min(component.detection, kOfStoreMax);
+    for (const Fact<Duration>& delay : component.delays) {
+      longest = delay.value <= (fails_over && !component.load ? kOfStoreMax : kOfCallerMax)
+                    ? std::max(longest, delay.value)
+                    : longest;
+    }
     std::set<std::string> reached{component.name()};
     add_callees(trial, component.name(), reached);
-    if (component.avoidance <= limit && std::ranges::any_of(reached, is_hit)) {
-      longest = std::max(longest, component.avoidance);
+    if (find_in(plan.controls, component.name(), &Control::name) != nullptr) {
+      timers.scaling = std::max(timers.scaling, longest);
+    } else if (std::ranges::any_of(reached, is_hit)) {
+      timers.reaction = std::max(timers.reaction, longest);
+      Duration& probes = component.avoidance <= kOfCallerMax ? timers.probes : timers.late_probes;
+      probes = std::max(probes, in_whole_seconds(component.avoidance));
     }
   }
-  return in_whole_seconds(longest);
+  return timers;
+}
+
+bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch) {
+  if (!plan.controls.empty() || stretch.overloads.empty()) {
+    return false;
+  }
+  const Traffic traffic(plan);
+  return std::ranges::any_of(forecast_loads(traffic), [&stretch](const ForecastLoad& cores) {
+    const std::string& name = cores.part->name;
+    const auto* const overload = find_in(stretch.overloads, name, &Overload::component);
+    const auto* const component = find_in(stretch.components, name, &ComponentResult::name);
+    if (overload == nullptr || overload->resource != "cores" || component == nullptr ||
+        !cores.part->plan.profile.are_instances_interchangeable) {
+      return false;
+    }
+    const auto working = std::ranges::count_if(component->instances, [](const InstanceResult& one) {
+      return one.busiest_resource() != nullptr && one.busiest_resource()->utilisation > 0;
+    });
+    return cores.load * static_cast<double>(cores.servers->instances) >
+           static_cast<double>(working);
+  });
 }
 
 }  // namespace napkin::planning

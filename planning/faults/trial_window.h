@@ -9,6 +9,9 @@ namespace napkin::planning {
 
 [[nodiscard]] Duration in_whole_seconds(Duration time);
 
+/// The time in which a run like this one has so many events.
+[[nodiscard]] Duration time_for_events(const RunResult& run, double events);
+
 /// Long enough for the percentiles of a system with this load.
 [[nodiscard]] Duration measured_time(const RunResult& healthy);
 
@@ -20,18 +23,26 @@ namespace napkin::planning {
 [[nodiscard]] bool describes_phase(const Expectation& objective);
 
 /// True for a count that a component keeps, such as lost writes. It includes the outage.
-[[nodiscard]] bool covers_outage(const Expectation& objective);
+[[nodiscard]] bool covers_outage(const Measure& measure);
 
-/// Keeps the objectives about the outage, or those about the time after it, without their windows.
-void select_objectives(ScenarioPlan& plan, bool of_outage);
+/// Keeps the objectives on the quality of the service, without their windows.
+void select_objectives(ScenarioPlan& plan);
 
 /// Long enough to prove each objective on failed or slow requests, if it holds with ease.
 [[nodiscard]] Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy);
 
-/// The longest time after which callers try a dead part of this trial again. Times above `limit` do
-/// not count.
-[[nodiscard]] Duration time_between_probes(const ScenarioPlan& plan,
-                                           const RunResult& trial,
-                                           Duration limit);
+/// The times after which a system acts on the faults of a trial.
+struct SystemTimers {
+  Duration reaction{0};     ///< the longest timeout, health check or failover that they can start
+  Duration scaling{0};      ///< the longest time of a controller
+  Duration probes{0};       ///< until callers send requests to a dead part again
+  Duration late_probes{0};  ///< the same, if no trial waits that long
+};
+
+[[nodiscard]] SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial);
+
+/// True if the cores of a component are overloaded, by arithmetic its remaining instances have too
+/// few, and nothing adds any.
+[[nodiscard]] bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch);
 
 }  // namespace napkin::planning

@@ -65,6 +65,37 @@ std::vector<Resharding> reshardings_between(const ScenarioPlan& before,
   return moves;
 }
 
+std::vector<HardwareChange> hardware_between(const ScenarioPlan& before,
+                                             const ScenarioPlan& after) {
+  const SystemModel old(before);
+  const SystemModel model(after);
+  const auto cores_of = [](const ComponentModel& one) {
+    return one.profile().servers.empty() ? 0 : one.profile().servers.front().each;
+  };
+  const auto most_of = [](const ScenarioPlan& plan, const std::string& name) {
+    const Control* const scaler = autoscaler_of(plan, name);
+    return scaler == nullptr ? 0 : static_cast<std::int64_t>(scaler->to);
+  };
+  std::vector<HardwareChange> changes;
+  for (const ComponentModel& now : model.components()) {
+    const ComponentModel* const was = old.find(now.name());
+    if (was == nullptr || !is_in_system(*now.part)) {
+      continue;
+    }
+    const std::string& name = now.name();
+    const char* const things = now.key.starts_with("machines.") ? "machines" : "servers";
+    for (const HardwareChange& change :
+         {HardwareChange{name, things, was->instances, now.instances},
+          HardwareChange{name, "servers at most", most_of(before, name), most_of(after, name)},
+          HardwareChange{name, "cores each", cores_of(*was), cores_of(now)}}) {
+      if (change.from != change.to) {
+        changes.push_back(change);
+      }
+    }
+  }
+  return changes;
+}
+
 /// The reason of the most expensive configuration, or of one that may be enough.
 DeadEnd dead_end_of(const Grid& grid, const std::vector<Configuration>& all, std::int64_t month) {
   using State = Configuration::State;
@@ -150,11 +181,19 @@ class StepSearch {
     return plan_.parameter.settings(demand(month).needed);
   }
 
+  /// Doubt buys nothing. If the load grows further, a value that is close to its limit only tells
+  /// the month of a purchase that is due anyway.
   [[nodiscard]] Duty duty_in(std::int64_t month) const {
+    constexpr double kClose = 0.8;
+    const bool grows = std::any_of(
+        plan_.demand.begin() + month, plan_.demand.end(), [&](const MonthDemand& later) {
+          return later.needed > demand(month).needed;
+        });
     return {load_of(month),
             plan_.parameter.settings(plan_.parameter.at_least(demand(month).load)),
             demand(month).needed,
-            demand(month).needed != plan_.demand.back().needed};
+            demand(month).needed != plan_.demand.back().needed,
+            grows ? kClose : 1};
   }
 
   [[nodiscard]] bool falls_in(std::int64_t month) const {
@@ -186,6 +225,7 @@ class StepSearch {
         examiner_.examine(step.settings, duty_in(step.last_month), Rigour::kConfirmed);
     step.confirmed_load = demand(step.last_month).needed;
     step.run = last.run;
+    step.doubt = last.outcome.doubt;
     step.availability = last.availability;
     if (step.changes.empty()) {
       step.reason.reset();
@@ -264,7 +304,11 @@ class StepSearch {
       return same;
     }
     tell_(fmt::format("searching for the fleet of {}", plan_.keys.date_of(first)));
-    for (std::int64_t months = months_of_purchase(first);;) {
+    // More servers rarely mend what the load has not caused, and one test may show that.
+    const bool is_hopeless = limit && limit->shortfall.stays_out &&
+                             has_other_cause_than_load(*limit) &&
+                             !fleets_for(first, before.settings, falls_in(first)).has_hope();
+    for (std::int64_t months = is_hopeless ? 1 : months_of_purchase(first);;) {
       FleetSearch search = fleets_for(first + months - 1, before.settings, falls_in(first));
       search.run(1, Rigour::kScreen);
       if (const Configuration* const found = search.cheapest()) {
@@ -307,6 +351,7 @@ class StepSearch {
     const BilledMonth month{.data = demand(first).data};
     step.extra_dollars = monthly_bill(now, prices_, month).fixed_dollars() -
                          monthly_bill(old, prices_, month).fixed_dollars();
+    step.hardware = hardware_between(old.plan, now.plan);
     step.reshardings = reshardings_between(old.plan, now.plan, month.data);
     return step;
   }

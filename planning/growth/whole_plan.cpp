@@ -150,10 +150,16 @@ class PlanDetails {
   void add_curve(const PlanStep& step) {
     for (const double share : {0.25, 0.5, 0.8, 1.0, 1.1, 1.25}) {
       const double load = plan_.parameter.at_least(share * step.confirmed_load);
-      if (find_in(plan_.curve, load, &LoadPoint::load) == nullptr) {
-        plan_.curve.push_back(
-            load_point(load, trials_.measure(trials_.load_at_peak(at_load(step, load)))));
+      if (find_in(plan_.curve, load, &LoadPoint::load) != nullptr) {
+        continue;
       }
+      // The loads that the plan relies on get the effort of its other runs.
+      CompiledScenario scenario = trials_.load_at_peak(at_load(step, load));
+      const bool is_known = share == 1 && !has_daily_load(trials_.whole_plan());
+      plan_.curve.push_back(load_point(load,
+                                       is_known     ? *step.run
+                                       : share <= 1 ? trials_.run(scenario)
+                                                    : trials_.measure(scenario)));
     }
   }
 
@@ -269,6 +275,9 @@ Verdict WholePlan::verdict() const {
   std::vector<Verdict> verdicts = collected(availability, &AvailabilityReport::verdict);
   verdicts.push_back(dead_end ? dead_end->limit.verdict : Verdict::kMet);
   verdicts.push_back(unavailable ? unavailable->limit.verdict : Verdict::kMet);
+  for (const PlanStep& step : steps) {
+    verdicts.push_back(step.doubt ? Verdict::kInconclusive : Verdict::kMet);
+  }
   const bool is_open = !stop_reason.empty() || find_in(verdicts, Verdict::kInconclusive) != nullptr;
   return find_in(verdicts, Verdict::kMissed) != nullptr ? Verdict::kMissed
          : is_open                                      ? Verdict::kInconclusive

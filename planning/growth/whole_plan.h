@@ -36,6 +36,14 @@ struct StepChange {
   std::string to;
 };
 
+/// A change of the hardware of a component, whichever keys make it.
+struct HardwareChange {
+  std::string component;
+  std::string things;  ///< "servers", "machines", "cores each"
+  std::int64_t from = 0;
+  std::int64_t to = 0;
+};
+
 /// Data that moves to other shards. Arithmetic gives the numbers; no run confirms them.
 struct Resharding {
   std::string component;
@@ -57,6 +65,9 @@ struct PlanStep {
   double confirmed_load = 0;            ///< runs have met all conditions at this load
   std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
   std::vector<StepChange> changes{};
+  std::vector<HardwareChange> hardware{};
+  /// An objective whose value holds at the confirmed load, although its runs do not prove it.
+  std::optional<Shortfall> doubt{};
   std::optional<Limit> reason{};  ///< why the fleet before it is not enough in the first month
   std::vector<Resharding> reshardings{};
   double extra_dollars = 0;                ///< a month, for machines and storage

@@ -79,7 +79,7 @@ ExpectationResult failures_of(const RunResult& result, const std::string& name, 
 
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   const CompiledScenario written = runner.load(scenario);
-  WhyReport report{.result = runner.run(written, kVariantEffort)};
+  WhyReport report{.result = runner.run(written, kVariantEffort, {})};
   const RunResult& result = report.result;
   report.stop_reason = result.incomplete_reason;
   std::map<std::pair<std::size_t, std::string>, std::optional<RunResult>> runs;
@@ -98,7 +98,7 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
       std::optional<RunResult>& other = run->second;
       if (is_new && report.stop_reason.empty() && runner.go_on()) {
         try {
-          other = runner.run(runner.load(request_for(scenario, trial)), kVariantEffort);
+          other = runner.run(runner.load(request_for(scenario, trial)), kVariantEffort, {});
           report.stop_reason = other->incomplete_reason;
         } catch (const ScenarioError&) {
           continue;  // a later entry needs this one, or the value is beyond the bounds of its key

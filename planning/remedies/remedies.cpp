@@ -230,7 +230,11 @@ std::vector<Remedy> remedies_for(const ScenarioPlan& plan,
   const RunResult& result = shortfall.run ? *shortfall.run : calm;
   const SystemModel model(plan);
   std::vector<Remedy> all;
-  for (const Cause& cause : result.causes) {
+  std::vector<Cause> causes = result.causes;
+  if (shortfall.availability) {
+    causes.push_back({.kind = CauseKind::kStaleView, .advice = shortfall.availability->check});
+  }
+  for (const Cause& cause : causes) {
     // Capacities get a range of values below.
     const bool is_capacity = cause.limit && cause.advice == cause.limit->advice;
     if (const std::size_t sign = cause.advice.find('=');

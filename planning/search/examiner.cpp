@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planning/changing_load.h"
 #include "planning/faults/recovery.h"
@@ -11,6 +12,16 @@
 #include "sim/base/ranges.h"
 
 namespace napkin::planning {
+
+namespace {
+
+void add_test(Sustained test, Examination& one) {
+  if (!one.outcome.admits(test)) {
+    one.outcome = std::move(test);
+  }
+}
+
+}  // namespace
 
 Duty duty_of(const Trials& trials, const std::string& target, const Conditions& conditions) {
   const ScenarioPlan plan = trials.whole_plan();
@@ -50,6 +61,7 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
     return one;
   }
   one.settings = joined(duty.settings, fleet);
+  one.outcome.doubt_allowed = duty.doubt_allowed;
   const bool is_screen = rigour == Rigour::kScreen;
   const auto test = [&](const std::string& name, bool is_wanted, const auto& run) {
     if (is_wanted && one.outcome.verdict == Verdict::kMet && one.passed.insert(name).second) {
@@ -62,7 +74,7 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
   test("objectives", true, [&] { test_objectives(one, rigour); });
   test("longer run", rigour == Rigour::kConfirmed, [&] {
     const std::optional<RunResult> longer = trials_.confirm(one.settings, size_of(*one.run));
-    one.outcome = longer ? judged(*longer, one.settings) : Sustained{Verdict::kInconclusive};
+    add_test(longer ? judged(*longer, one.settings) : Sustained{Verdict::kInconclusive}, one);
   });
   one.outcome = survival_.after_failures(one.outcome, one.settings, &one.passed, is_screen);
   failed_tests_.insert("loss of " + one.outcome.shortfall.failure);
@@ -76,6 +88,11 @@ const Examination& Examiner::examine(const Settings& fleet, const Duty& duty, Ri
   test("availability",
        conditions_.availability && (!is_spared || failed_tests_.contains("availability")),
        [&] { test_availability(one, joined(duty.usual, fleet)); });
+  trials_.tell(fmt::format("{}{}{}",
+                           is_screen ? "in the first tests " : "",
+                           one.settings.empty() ? "as written" : "with ",
+                           fmt::join(one.settings, ", ")),
+               one.outcome.verdict);
   one.rigour = rigour;
   one.suspicions = failed_tests_.size();
   return one;
@@ -106,7 +123,7 @@ void Examiner::test_objectives(Examination& one, Rigour rigour) {
   if (!result) {
     result = trials_.run(scenario);
   }
-  one.outcome = judged(*result, one.settings);
+  add_test(judged(*result, one.settings), one);
   if (one.outcome.verdict != Verdict::kMissed) {
     one.misfit = lack_of_processor(scenario.plan, *result);
     one.outcome.verdict = one.misfit ? Verdict::kMissed : one.outcome.verdict;

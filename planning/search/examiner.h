@@ -22,6 +22,7 @@ struct Duty {
   Settings usual{};                    ///< without it, for the availability
   double size = 0;                     ///< a fleet that misses a duty also misses a larger one
   bool may_skip_availability = false;  ///< if the last fleet used under half of each error budget
+  double doubt_allowed = 0;            ///< see Sustained
 };
 
 /// `target` is such as "load=5k/s"; empty: the load of the scenario. Throws ScenarioError.

@@ -156,6 +156,14 @@ void FleetSearch::run(std::size_t wanted, Rigour rigour) {
   }
 }
 
+bool FleetSearch::has_hope() {
+  const auto largest = std::find_if(configurations_.rbegin(), configurations_.rend(), is_untried);
+  if (largest != configurations_.rend()) {
+    examine(*largest, Rigour::kScreen);
+  }
+  return cheapest() != nullptr || std::ranges::any_of(configurations_, is_untried);
+}
+
 /// Returns false if the configuration of this rank is known, or if there is none.
 bool FleetSearch::take_step(std::size_t rank, Rigour rigour) {
   std::vector<Configuration*> open;  // cheaper than the best one

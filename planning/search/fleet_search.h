@@ -84,6 +84,9 @@ class FleetSearch {
   /// with `rigour`. Throws SearchStopped.
   void run(std::size_t wanted, Rigour rigour);
 
+  /// Tests only the costliest configuration. False if its miss rules out all others.
+  [[nodiscard]] bool has_hope();
+
   /// The cheapest one that has passed its tests; null if there is none.
   [[nodiscard]] const Configuration* cheapest() const;
 

@@ -220,6 +220,7 @@ Json episode(const Episode& episode) {
                       {"down_ns", episode.down.count()},
                       {"ended_after", index(episode.ended_after)},
                       {"failed", episode.failed},
+                      {"kind", to_string(episode.kind)},
                       {"operation", episode.operation},
                       {"since_ns", episode.since.count()},
                       {"slow", episode.slow},

@@ -46,7 +46,7 @@ Table fault_costs_table(const AvailabilityReport& report) {
   for (const FaultCost& fault : report.faults) {
     const std::string least = fault.recovers ? "" : ">";
     table.add_row(
-        {{printable(fault.name)},
+        {{printable(fault.name) + (fault.is_silent ? ", silent" : "")},
          {fault.per_month > 0 ? significant(fault.per_month) : "-"},
          {least + signed_count(fault.failed_requests)},
          {all > 0 && fault.failed_requests >= 0
@@ -111,8 +111,8 @@ void add_availability(const AvailabilityReport& report, Findings& findings) {
   findings.note(fmt::format(
       "Runs measured the damage of each fault; the sum weighs it with the rate of the fault, and "
       "may be off by {}. A row with two faults has only their damage beyond that of each alone. "
-      "Other overlaps take {} a month, and are not in the sum. Dead parts refuse connections in "
-      "these runs. Silent ones can do more harm; --survive tries them.",
+      "Other overlaps take {} a month, and are not in the sum. Each part dies once with refused "
+      "connections, and once in silence, as after a power failure. The worse one counts.",
       whole_percent(planning::kSumAccuracy),
       duration(two_digits(report.unmeasured * 30 * 86'400e9))));
 }
@@ -157,6 +157,7 @@ Json::Object availability_fields(const AvailabilityReport& report) {
                         {"outage_minutes", one.outage_minutes},
                         {"per_month", one.per_month},
                         {"recovers", one.recovers},
+                        {"silent", one.is_silent},
                         {"unavailable", std::move(unavailable)}};
   };
   const auto operation = [](const planning::MonthlyOperation& one) -> Json {

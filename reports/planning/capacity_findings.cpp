@@ -249,6 +249,9 @@ std::string search_text(const CapacityReport& report) {
     text = fmt::format("Each run of the search was {}, without faults. ", report.reduction->text());
   } else if (!report.slice.empty()) {
     text = fmt::format("Each run of the search was {} of the system. ", report.slice);
+  } else if (std::ranges::any_of(report.answer.trials,
+                                 [](const auto& one) { return one.second.is_short; })) {
+    text = "The search used short runs. ";
   }
   const planning::Confirmation* const full = report.confirmation();
   if (full == nullptr) {

@@ -139,6 +139,7 @@ Json step_json(const planning::WholePlan& plan, const planning::PlanStep& step) 
   };
   return Json::Object{{"changes", collected(step.changes, change)},
                       {"confirmed_load", step.confirmed_load},
+                      {"doubt", step.doubt ? Json(trouble_text(*step.doubt)) : Json()},
                       {"extra_cost", step.extra_dollars * plan.currency.per_dollar},
                       {"first_month", step.first_month},
                       {"last_month", step.last_month},

@@ -105,6 +105,14 @@ Json guess_json(const std::optional<planning::Guess>& guess) {
                                     {"settings", guess->settings}});
 }
 
+void add_warnings(const std::vector<std::string>& warnings, Findings& answer) {
+  constexpr std::size_t kWarningsMax = 6;
+  for (std::size_t index = 0; index < std::min(warnings.size(), kWarningsMax); ++index) {
+    answer.note(printable(warnings[index]) + ".");
+  }
+  answer.note(warnings.size() > kWarningsMax ? "--json has further warnings of these runs." : "");
+}
+
 std::string stopped_text(const std::string& reason) {
   return fmt::format("No answer: the search was {}.", reason);
 }

@@ -10,6 +10,7 @@
 #include "planning/runner.h"
 #include "planning/search/cost_search.h"
 #include "reports/files/json.h"
+#include "reports/planning/findings.h"
 #include "reports/text/table.h"
 
 namespace napkin::reports {
@@ -78,5 +79,8 @@ using AnswerText = std::function<std::string(double answer)>;
                                   const AnswerText& text);
 
 [[nodiscard]] Json json_of(const planning::UncertainAnswer& uncertain);
+
+/// Adds the first few warnings of the trials with faults as notes.
+void add_warnings(const std::vector<std::string>& warnings, Findings& answer);
 
 }  // namespace napkin::reports

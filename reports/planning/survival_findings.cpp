@@ -25,16 +25,57 @@ Table::Cell verdict_cell(Verdict verdict) {
                                        : Table::Cell{"inconclusive", Colour::kYellow};
 }
 
+bool stays_slow(const planning::Outage& outage) {
+  return outage.slow > outage.failed && outage.unanswered == outage.still_harmed;
+}
+
+/// The rule behind a "no" that no objective explains, or the way to decide an open case.
+std::string rule_text(const Survival& one) {
+  const planning::Outage& outage = one.outage;
+  const std::string when =
+      fmt::format("{} after {} {}",
+                  length_text(outage.observed),
+                  one.failure.text(),
+                  planning::is_silent(one.experiment) ? "fell silent" : "died");
+  if (outage.lacks_effort) {
+    return fmt::format("{}, the backlog of {} neither grows nor shrinks for certain.",
+                       when,
+                       outage.harmed_operation);
+  }
+  if (one.verdict != Verdict::kMissed || !outage.is_lasting) {
+    return "";
+  }
+  const std::optional<ExpectationResult>& objective = one.shortfall.broken;
+  return fmt::format(
+      "{}, {} of {} requests still {}. {}",
+      when,
+      percent(two_digits(outage.unanswered)),
+      outage.operation,
+      stays_slow(outage) ? "take far longer than before" : "get no answer",
+      objective ? "That misses " + objective->text + "."
+      : outage.allowed == 0
+          ? "Nothing can replace it."
+          : fmt::format("No objective covers that, so napkin's own limit of {} applies.",
+                        percent(two_digits(outage.allowed))));
+}
+
 /// The cause of the first "no" or endless outage of each group.
 void add_causes(const std::vector<Survival>& cases, Findings& answer) {
   std::set<std::string> groups;
   for (const Survival& one : cases) {
-    const bool needs_cause = one.verdict == Verdict::kMissed || one.outage.is_lasting;
-    const std::string why = needs_cause ? why_not_text(one.shortfall) : "";
-    if (!why.empty() && groups.insert(one.failure.group).second) {
-      answer.say(why);
+    if ((one.verdict == Verdict::kMissed || one.outage.is_lasting || one.outage.lacks_effort) &&
+        groups.insert(one.failure.group).second) {
+      answer.say(rule_text(one));
+      answer.say(one.outage.lacks_effort ? "" : why_not_text(one.shortfall));
     }
   }
+  const auto needs_runs = [](const Survival& one) {
+    return one.verdict == Verdict::kInconclusive && one.decisive.empty() &&
+           (one.outage.lacks_effort || one.shortfall.unmet);
+  };
+  answer.say(std::ranges::any_of(cases, needs_runs)
+                 ? "A larger --effort would decide the inconclusive cases."
+                 : "");
   answer.say(find_in(cases, Verdict::kMissed, &Survival::verdict) == nullptr
                  ? ""
                  : "With --fix, plan searches for changes and tests them.");
@@ -47,15 +88,19 @@ std::string reason_of(const Survival& one) {
   const planning::Outage& outage = one.outage;
   const std::string manner =
       one.verdict != Verdict::kMet && planning::is_silent(one.experiment) ? "if silent: " : "";
+  if (outage.lacks_effort) {
+    return manner + "a backlog remains";
+  }
+  if (one.verdict == Verdict::kMet && outage.drains_in > 0s) {
+    return "its backlog shrinks";
+  }
   if (outage.is_lasting && !one.shortfall.overload) {
     // With the manner, the name of the operation would not fit into 80 columns.
     return fmt::format("{}{}{} {}",
                        manner,
                        whole_percent(outage.unanswered),
                        manner.empty() ? " of " + outage.operation : "",
-                       outage.slow > outage.failed && outage.unanswered == outage.still_harmed
-                           ? "stay slow"
-                           : "unanswered");
+                       stays_slow(outage) ? "stay slow" : "unanswered");
   }
   if (one.verdict == Verdict::kMet && outage.hits_nothing) {
     return "it has no server";
@@ -92,7 +137,9 @@ Table table_of(const std::vector<Survival>& survivals) {
     const planning::Outage& outage = one.outage;
     table.add_row({{printable(one.failure.text())},
                    verdict_cell(one.verdict),
-                   {has_end(outage) ? length_text(outage.length) : "no end"},
+                   {has_end(outage)       ? length_text(outage.length)
+                    : outage.lacks_effort ? "unknown"
+                                          : "no end"},
                    {has_end(outage) ? requests_text(outage.failed + outage.slow) : "-"},
                    {printable(reason_of(one))}});
   }
@@ -105,7 +152,15 @@ std::string survival_headline(const planning::SurvivalReport& report) {
     return std::ranges::count(report.cases, verdict, &Survival::verdict);
   };
   if (!report.stop_reason.empty()) {
-    return stopped_text(report.stop_reason);
+    const std::string so_far = fmt::format(
+        "{} of {} cases were judged", report.cases.size(), report.cases.size() + report.unjudged);
+    return count(Verdict::kMissed) > 0 && report.slice.empty()
+               ? fmt::format("Does not survive {}. Only {}, because the search was {}.",
+                             report.question,
+                             so_far,
+                             report.stop_reason)
+               : stopped_text(report.stop_reason) +
+                     (report.cases.empty() ? "" : " " + so_far + ".");
   }
   const std::int64_t met = count(Verdict::kMet);
   const std::int64_t open = count(Verdict::kInconclusive);
@@ -118,10 +173,11 @@ std::string survival_headline(const planning::SurvivalReport& report) {
                              : met == all        ? "Survives"
                              : met + open == all ? "May or may not survive"
                                                  : "Does not survive";
-  return fmt::format("{} {}: {} meet the objectives afterwards{}.",
+  return fmt::format("{} {}: {} {}{}.",
                      answer,
                      report.question,
                      counts,
+                     met == all ? "meet the objectives afterwards" : "recover",
                      open > 0 ? fmt::format(", {} are inconclusive", open) : "");
 }
 
@@ -170,6 +226,24 @@ std::vector<std::string> warnings_of(const std::vector<Survival>& cases) {
   return warnings;
 }
 
+/// How many runs the verdicts rest on.
+std::string runs_text(const std::vector<Survival>& cases) {
+  std::uint32_t most = 0;
+  std::vector<const Survival*> copies;
+  for (const Survival& one : cases) {
+    most = std::max(most, one.runs);
+    if (!one.same_as.empty()) {
+      copies.push_back(&one);
+    }
+  }
+  return (most > 1 ? fmt::format("A trial is one run, and a close one up to {}.", most)
+                   : "A trial is one run.") +
+         (copies.empty() ? ""
+                         : fmt::format(" An instance stands for its equals, such as {} for {}.",
+                                       copies.front()->same_as,
+                                       copies.front()->failure.text()));
+}
+
 }  // namespace
 
 Findings findings_of(const planning::SurvivalReport& report) {
@@ -183,14 +257,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
         "Harmed requests fail or are slow: they take over five times the p99 without the fault, "
         "plus 200ms.");
   }
-  constexpr std::size_t kWarningsMax = 6;
-  const std::vector<std::string> warnings = warnings_of(report.cases);
-  for (std::size_t index = 0; index < std::min(warnings.size(), kWarningsMax); ++index) {
-    answer.note(printable(warnings[index]) + ".");
-  }
-  if (warnings.size() > kWarningsMax) {
-    answer.note("--json has further warnings of these runs.");
-  }
+  add_warnings(warnings_of(report.cases), answer);
   for (const InstanceSample& sample : report.samples) {
     answer.note(fmt::format(
         "A sample of {} stands for the {} instances of {}. It has the busiest one and every role.",
@@ -200,8 +267,9 @@ Findings findings_of(const planning::SurvivalReport& report) {
   }
   answer.note(
       fmt::format("Each part dies at {} and stays dead: once it refuses connections, and once it "
-                  "is silent, as after a power failure. The worse trial counts. {}.",
+                  "is silent, as after a power failure. The worse trial counts. {} {}.",
                   exact_duration(report.failure_time.count()),
+                  runs_text(report.cases),
                   effort_text(report.effort)));
   return answer;
 }
@@ -216,6 +284,9 @@ Json json_of(const planning::SurvivalReport& report) {
         {"failed_requests", outage.is_lasting ? Json() : Json(outage.failed)},
         {"outage_seconds", !has_end(outage) ? Json() : Json(to_seconds(outage.length))},
         {"slow_requests", has_end(outage) ? Json(outage.slow) : Json()},
+        {"extrapolated_seconds", to_seconds(outage.drains_in)},
+        {"runs", std::uint64_t{one.runs}},
+        {"same_as", one.same_as},
         {"still_harmed", outage.still_harmed},
         {"failed", one.failed},
         {"warnings", one.warnings},
@@ -237,6 +308,7 @@ Json json_of(const planning::SurvivalReport& report) {
                     {"verdict", to_string(report.verdict())}},
                    "survive",
                    {{"down_seconds", "s"},
+                    {"extrapolated_seconds", "s"},
                     {"failed", "ratio"},
                     {"failed_requests", "requests"},
                     {"outage_seconds", "s"},

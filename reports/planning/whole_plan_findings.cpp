@@ -46,6 +46,25 @@ std::string changes_text(const PlanStep& step) {
   return fmt::format("{}", fmt::join(collected(step.changes, text), " and "));
 }
 
+/// "web from 6 to 9 servers and db from 2 to 4 cores each".
+std::string hardware_text(const std::vector<planning::HardwareChange>& changes) {
+  const auto text = [](const planning::HardwareChange& one) {
+    return fmt::format("{} from {} to {} {}", one.component, one.from, one.to, one.things);
+  };
+  return fmt::format("{}", fmt::join(collected(changes, text), " and "));
+}
+
+/// "Grow web from 6 to 9 servers now, for $120 more a month". The table of purchases has the keys.
+std::string purchase_clause(const WholePlan& plan, const PlanStep& step) {
+  return fmt::format(
+      "{} {}, {}",
+      step.hardware.empty() ? "Change the settings below" : "Grow " + hardware_text(step.hardware),
+      when_needed(plan, step),
+      step.extra_dollars < 0.5
+          ? "at no further cost"
+          : "for " + money(step.extra_dollars, plan.currency) + " more a month");
+}
+
 std::vector<const PlanStep*> purchases_of(const WholePlan& plan) {
   std::vector<const PlanStep*> purchases;
   for (const PlanStep& step : plan.steps) {
@@ -66,9 +85,8 @@ std::string purchase_sentence(const WholePlan& plan) {
     return fmt::format("Buy nothing: today's fleet is enough through {}.", until);
   }
   const std::size_t more = purchases.size() - 1;
-  return fmt::format("Change {} {}; {} through {}.",
-                     changes_text(*purchases[0]),
-                     when_needed(plan, *purchases[0]),
+  return fmt::format("{}; {} through {}.",
+                     purchase_clause(plan, *purchases[0]),
                      more == 0   ? "that is enough"
                      : more == 1 ? "one more purchase carries the load"
                                  : fmt::format("{} more purchases carry the load", more),
@@ -82,7 +100,7 @@ std::string dead_end_sentence(const WholePlan& plan) {
       end.limit.verdict == Verdict::kMissed ? "No allowed change carries"
                                             : "Cannot tell whether an allowed change carries",
       end.month == 0 ? "of today" : fmt::format("from {} on", plan.keys.date_of(end.month)),
-      end.settings.empty() ? "" : fmt::format("with {}, ", fmt::join(end.settings, " and ")),
+      end.settings.empty() ? "" : "with the best fleet, ",
       limit_text(end.limit));
 }
 
@@ -111,7 +129,10 @@ std::string promise_sentence(const WholePlan& plan) {
   });
 
   return fmt::format(
-      "Runs confirm that each fleet carries its peak{}{}; over a month, {}.",
+      "Runs {} that each fleet carries its peak{}{}; over a month, {}.",
+      std::ranges::any_of(plan.steps, [](const PlanStep& one) { return one.doubt.has_value(); })
+          ? "suggest"
+          : "confirm",
       plan.keys.reserve > 0 ? " with a reserve of " + whole_or_exact(plan.keys.reserve) : "",
       plan.keys.survive ? " and survives the loss of " + *plan.keys.survive : "",
 
@@ -123,6 +144,8 @@ void add_failures(const WholePlan& plan, Findings& answer) {
   if (plan.dead_end) {
     answer.say(dead_end_sentence(plan));
     answer.say(why_not_text(plan.dead_end->limit.shortfall));
+    const std::vector<std::string>& fleet = plan.dead_end->settings;
+    answer.say(fleet.empty() ? "" : fmt::format("That fleet has {}.", fmt::join(fleet, " and ")));
   }
   if (const auto& end = plan.unavailable) {
     answer.say(fmt::format("No allowed change {}meets the availability from {} on: {}.",
@@ -153,9 +176,10 @@ void add_further_news(const WholePlan& plan, Findings& answer) {
   }
   for (const PlanStep& step : plan.steps) {
     if (!step.reason && !step.changes.empty()) {
-      answer.say(fmt::format("After the peak, change {} in {}.",
-                             changes_text(step),
-                             plan.keys.date_of(step.first_month)));
+      answer.say(
+          fmt::format("After the peak, change {} in {}.",
+                      step.hardware.empty() ? changes_text(step) : hardware_text(step.hardware),
+                      plan.keys.date_of(step.first_month)));
     }
   }
 }
@@ -176,6 +200,15 @@ void add_decision(const WholePlan& plan, Findings& answer) {
     answer.say(cost_sentence(plan));
   }
   answer.say(promise_sentence(plan));
+  for (const PlanStep& step : plan.steps) {
+    if (step.doubt) {
+      answer.say(
+          fmt::format("Unproven for {}: {}. The plan buys nothing for this doubt; a larger "
+                      "--effort would decide it.",
+                      plan.keys.date_of(step.last_month),
+                      trouble_text(*step.doubt)));
+    }
+  }
   add_further_news(plan, answer);
 }
 
@@ -365,7 +398,13 @@ Findings findings_of(const WholePlan& plan, const std::string& command) {
     answer.add(
         latency_charts(plan.curve, plan.parameter, {{"confirmed", last.confirmed_load, true}}));
     answer.add(latency_table(plan.curve, plan.parameter));
-
+    const auto is_thin = [&last](const planning::LoadPoint& one) {
+      return one.load < last.confirmed_load && one.row.verdict == to_string(Verdict::kInconclusive);
+    };
+    answer.note(!last.doubt && std::ranges::any_of(plan.curve, is_thin)
+                    ? "A low load may have too few requests for a verdict. The plan rests on the "
+                      "confirmed load."
+                    : "");
     add_faults(plan, answer);
   }
   add_assumptions(plan, answer);

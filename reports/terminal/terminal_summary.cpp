@@ -228,8 +228,8 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
     append(lines, story_lines(answer.events, options));
     lines.resize(lines.size() + (result.warnings.empty() ? 0 : 1));
   }
-  for (const std::string& warning : result.warnings) {
-    append(lines, wrapped(warning + ".", options, Colour::kYellow));
+  for (const std::string& warning : first_warnings(result, options.details ? "below" : "-v")) {
+    append(lines, wrapped(warning, options, Colour::kYellow));
   }
   return lines;
 }
@@ -279,6 +279,14 @@ Block source(const RunResult& result,
   Block lines;
   if (!options.folder.empty()) {
     lines.push_back("  Results  " + shorten_middle(printable(options.folder), options.width - 11));
+  }
+  if (const std::string command = next_command(result);
+      !command.empty() && !options.scenario.empty()) {
+    const std::string line =
+        fmt::format("  Next     napkin {} {}", command, printable(options.scenario));
+    lines.push_back(columns_of(line) <= options.width
+                        ? line
+                        : fmt::format("  Next     napkin {}, with the same arguments", command));
   }
   const std::string runs =
       result.replications > 1 ? fmt::format("{} replications, ", result.replications) : "";

@@ -16,6 +16,7 @@ struct SummaryOptions {
   bool details = false;       // add the details
   std::string folder{};       // folder with the results; empty: not shown
   std::size_t lines_max = 0;  // limit for each table and list; 0: use all available lines
+  std::string scenario{};     // its arguments on the command line; empty: no next command
 };
 
 /// Maximum number of lines of a summary, for any scenario.

@@ -312,6 +312,7 @@ OperationResult OperationRecorder::result() const {
   result.latencies = latencies_;
   result.failed_spans = failed_spans_;
   result.delayed_spans = delayed_spans_;
+  result.repeated = repeated_;
   answers_.add_to(result.latency, result.batches, result.completions, result.latencies);
   result.batches.align();
   // Thousands of replications may be kept.

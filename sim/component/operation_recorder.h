@@ -45,6 +45,9 @@ class OperationRecorder {
   /// Counts a message that arrives at `arrival`: a request that begins and ends at once.
   void deliver(Time intended, Time arrival);
 
+  /// A consumer has got a message again at this time.
+  void count_repeated(Time time) { repeated_.add(time); }
+
   /// Marks a closed loop: users wait for each reply before their next request.
   void set_closed_loop() { closed_loop_ = true; }
 
@@ -132,6 +135,7 @@ class OperationRecorder {
   HistogramSeries latencies_;
   SpanSeries failed_spans_;
   SpanSeries delayed_spans_;
+  Mishaps repeated_;
   TraceKeeper::Options traces_kept_;
   TraceKeeper traces_;
   RequestSample sample_;

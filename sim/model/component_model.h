@@ -42,8 +42,10 @@ struct ComponentModel {
   /// All resources besides the cores, also those of single calls.
   std::vector<Fact<const Profile::Limit*>> limits{};
   std::vector<Fact<Duration>> delays{};  ///< the written times, except the lifetimes of data
-  /// The longest time for which it avoids a failed server, or its callers avoid one of its own.
+  /// The longest time after which it sends requests to a failed server again, or its callers do so
+  /// to one of its own.
   Duration avoidance{0};
+  Duration detection{0};  ///< the longest time that its health checks need to take a server out
 
   std::int64_t instances = 1;
   /// The numbers that spread its load, such as replicas, shards or partitions. The first one adds

@@ -75,6 +75,7 @@ class FactReader {
     const bool is_top = path == model_.key;
     const std::size_t place = model_.calls.size();
     CallModel call;
+    std::multimap<KeyRole, KeyInMap> by_role;
     for (const KeyInfo& info : declaration.keys) {
       if (info.role == KeyRole::kNone && !is_top && info.find_in(map) == nullptr) {
         continue;
@@ -84,11 +85,13 @@ class FactReader {
       if (info.role != KeyRole::kNone && why_inert(info, declaration, map).empty()) {
         add_to_call(key, call);
         add_fact(key);
+        by_role.emplace(info.role, key);
       }
       if (key.written && info.role != KeyRole::kLifetime) {
         add_all(call.callees, read_value(key.written, info.value, key.path));
       }
     }
+    add_timers(by_role);
     if (call.timeout || !call.retries.key.empty()) {
       model_.calls.insert(model_.calls.begin() + static_cast<std::ptrdiff_t>(place), call);
     }
@@ -199,6 +202,24 @@ class FactReader {
     }
   }
 
+  /// The times that follow from several keys of one map.
+  void add_timers(const std::multimap<KeyRole, KeyInMap>& keys) {
+    const auto largest = [&keys](KeyRole role) {
+      double most = 0;
+      for (auto [key, end] = keys.equal_range(role); key != end; ++key) {
+        most = std::max(most, key->second.quantity().value_or(Quantity{}).value);
+      }
+      return most;
+    };
+    const auto probing = keys.find(KeyRole::kProbing);
+    if (probing == keys.end() || probing->second.text == "requests") {
+      model_.avoidance = std::max(model_.avoidance, Law::to_duration(largest(KeyRole::kAvoidance)));
+    }
+    const double check = largest(KeyRole::kCheckPeriod) + largest(KeyRole::kTimeout);
+    model_.detection =
+        std::max(model_.detection, Law::to_duration(check * largest(KeyRole::kChecksToFail)));
+  }
+
   void add_fact(const KeyInMap& key) {
     const std::optional<Fact<double>> number = key.number();
     switch (key.info->role) {
@@ -221,10 +242,6 @@ class FactReader {
         break;
       case KeyRole::kRowBytes:
         model_.row_bytes = number;
-        break;
-      case KeyRole::kAvoidance:
-        model_.avoidance =
-            std::max(model_.avoidance, Duration{key.quantity().value_or(Quantity{}).whole});
         break;
       case KeyRole::kTransferPrice:
         model_.transfer_price = number;

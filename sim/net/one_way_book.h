@@ -3,9 +3,12 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <utility>
 #include <vector>
 
 #include "sim/net/request.h"
+#include "sim/stats/series.h"
 
 namespace napkin {
 
@@ -34,6 +37,11 @@ class OneWayBook {
     ++of(receiver).ended[static_cast<std::size_t>(status)];
   }
 
+  /// The messages that have not reached their receiver, since the start of the run.
+  [[nodiscard]] Mishaps& undelivered(std::uint32_t receiver, OperationId operation) {
+    return undelivered_[{receiver, operation}];
+  }
+
   /// Forgets the messages that have ended. Those that wait count as sent now.
   void restart_statistics() {
     for (Counts& counts : counts_) {
@@ -46,6 +54,7 @@ class OneWayBook {
 
  private:
   std::vector<Counts> counts_;
+  std::map<std::pair<std::uint32_t, OperationId>, Mishaps> undelivered_;
 };
 
 }  // namespace napkin

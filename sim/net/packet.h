@@ -206,6 +206,9 @@ class Packet final : public Event, public TaskObserver<Reply> {
   void settle(Region& here, std::size_t how) {
     if (counted_for_ != 0) {
       ++here.one_way().of(counted_for_).ended[how];
+      if (how == OneWayBook::kUnreachable) [[unlikely]] {
+        here.one_way().undelivered(counted_for_, request_.operation).add(here.kernel().now());
+      }
       counted_for_ = 0;
     }
   }

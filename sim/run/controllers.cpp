@@ -15,100 +15,13 @@
 #include "sim/run/counters.h"
 #include "sim/run/damping.h"
 #include "sim/run/instances.h"
+#include "sim/run/watch/interval_reader.h"
 
 namespace napkin {
 
 namespace {
 
 constexpr std::size_t kEventsMax = 100;  // of one controller
-
-/// Reads a measure over the time since the last reading.
-class IntervalReader {
- public:
-  IntervalReader(const Measure& measure, World& world, const Controllers::Components& components)
-      : measure_(measure), world_(world), components_(components) {}
-
-  void restart(Time now) {
-    previous_.clear();
-    began_ = now;
-    read_at_ = now;
-  }
-
-  /// Nothing if there were no requests. The utilisation is the mean over the live instances in
-  /// use, as autoscalers measure it.
-  std::optional<double> read(Time now) {
-    const Counters counters = read_counters(measure_, world_, components_, now - began_);
-    const bool is_state =
-        counters.pooling == Pooling::kHighest || counters.pooling == Pooling::kLatest;
-    const bool is_resource = measure_.info.source == MeasureSource::kResource;
-    const std::set<std::string> absent = is_resource ? absent_instances() : std::set<std::string>();
-    std::set<std::string> live;
-    Evidence sum;
-    std::map<std::string, Fraction> by_resource;  // the busiest one counts
-    for (const Counter& counter : counters.all) {
-      Evidence change = counter.evidence;
-      if (!is_state) {
-        change.subtract(previous_[counter.name]);
-        previous_[counter.name] = counter.evidence;
-      }
-      Fraction& resource = by_resource[counter.name.substr(counter.name.rfind(' ') + 1)];
-      resource.amount += change.value.amount;
-      resource.size = resource.size == 0 ? change.value.size : resource.size;
-      sum.merge(change);
-      if (const std::string address = counter.name.substr(0, counter.name.find(' '));
-          is_resource && !absent.contains(address)) {
-        live.insert(address);
-      }
-    }
-    sum.seconds = to_seconds(now - std::exchange(read_at_, now));
-    if (is_resource) {
-      if (live.empty()) {
-        return std::nullopt;
-      }
-      double highest = 0;
-      for (const auto& [name, resource] : by_resource) {
-        highest = std::max(highest, resource.value() / static_cast<double>(live.size()));
-      }
-      return highest;
-    }
-    return value_of(sum, is_state);
-  }
-
- private:
-  /// The addresses of the instances that were removed or are not live.
-  [[nodiscard]] std::set<std::string> absent_instances() const {
-    std::set<std::string> absent;
-    for (const auto& component : components_) {
-      for (std::size_t index = 0; index < component->endpoints().size(); ++index) {
-        const Endpoint& instance = *component->endpoints()[index];
-        if (!is_member(*component, index) || !is_live(instance.host())) {
-          absent.insert(instance.address());
-        }
-      }
-    }
-    return absent;
-  }
-
-  [[nodiscard]] std::optional<double> value_of(const Evidence& sum, bool is_state) const {
-    if (measure_.quantile) {
-      return sum.finished() + sum.open.count() == 0
-                 ? std::nullopt
-                 : std::optional(latency_at(*measure_.quantile, sum));
-    }
-    const Fraction value = measure_.info.read != nullptr ? measure_.info.read(sum) : sum.value;
-    const bool is_count = is_state || measure_.info.pooling == Pooling::kTotal;
-    return is_count          ? std::optional(value.amount)
-           : value.size == 0 ? std::nullopt
-                             : std::optional(value.value());
-  }
-
-  const Measure& measure_;
-  World& world_;
-  const Controllers::Components& components_;
-  std::map<std::string, Evidence> previous_;
-  Time began_{0};
-  Time read_at_{0};
-};
 
 std::size_t members_of(const Component& component) {
   std::size_t members = 0;
@@ -157,6 +70,10 @@ class Controllers::Loop {
   }
 
   void restart(Time now) { reader_.restart(now); }
+
+  void carry_over(Time now) { reader_.carry_over(now); }
+
+  void resume(Time now) { reader_.resume(now); }
 
   [[nodiscard]] Time due() const { return due_; }
 
@@ -361,6 +278,16 @@ Controllers::~Controllers() = default;
 void Controllers::restart(Time now) {
   for (const auto& loop : loops_) {
     loop->restart(now);
+  }
+}
+
+void Controllers::carry_over(Time now, const std::function<void()>& restart_statistics) {
+  for (const auto& loop : loops_) {
+    loop->carry_over(now);
+  }
+  restart_statistics();
+  for (const auto& loop : loops_) {
+    loop->resume(now);
   }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>  // unique_ptr
 #include <vector>  // vector
 
@@ -21,6 +22,9 @@ class Controllers {
 
   /// The warm-up has ended at `now`, and all statistics start anew.
   void restart(Time now);
+
+  /// The statistics start anew at a pause. The next decisions still see their whole intervals.
+  void carry_over(Time now, const std::function<void()>& restart_statistics);
 
   /// The time of the next decision; kTimeMax when there is none.
   [[nodiscard]] Time due() const;

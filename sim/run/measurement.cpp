@@ -64,11 +64,17 @@ Duration sampling_step(const ScenarioPlan& plan, const Measure& measure, Duratio
 class Measurement::Question {
  public:
   Question(const Measure& measure, Pooling pooling, Time warm_up, Time duration)
-      : measure_(measure),
-        pooling_(pooling),
-        since_(std::max(measure.window.start.value_or(warm_up), warm_up)),
-        until_(std::min(measure.window.end.value_or(duration), duration)) {
-    const Duration width = measure.info.interval;
+      : measure_(measure), pooling_(pooling) {
+    set_window(warm_up, duration);
+  }
+
+  void set_window(Time warm_up, Time duration) {
+    since_ = std::max(measure_.window.start.value_or(warm_up), warm_up);
+    until_ = std::min(measure_.window.end.value_or(duration), duration);
+    readings_ = 0;
+    read_at_ = Duration{0};
+    previous_.clear();
+    const Duration width = measure_.info.interval;
     if (width > Duration::zero()) {
       since_ = (since_ + width - Duration{1}) / width * width;
       until_ = until_ / width * width;
@@ -81,8 +87,18 @@ class Measurement::Question {
     due_ = since_ < until_ ? since_ : kTimeMax;
   }
 
+  void forget_evidence() {
+    intervals_kept_.clear();
+    by_resource_.clear();
+    level_.reset();
+  }
+
+  [[nodiscard]] bool watches_level() const { return step_ > Duration::zero(); }
+
   /// Records the calls that the measure judges.
-  void record(World& world, const Components& components) { calls_.observe(world, components); }
+  void record_calls(World& world, const Components& components) {
+    calls_.observe(world, components);
+  }
 
   /// The time of the next reading; kTimeMax when there is none.
   [[nodiscard]] Time due() const { return due_; }
@@ -190,9 +206,8 @@ class Measurement::Question {
 
   [[nodiscard]] const Measure& measure() const { return measure_; }
 
-  [[nodiscard]] MeasureRecord take() {
-    MeasureRecord record{
-        to_text(measure_), pooling_, std::move(intervals_kept_), level_, unjudged_};
+  [[nodiscard]] MeasureRecord record() const {
+    MeasureRecord record{to_text(measure_), pooling_, intervals_kept_, level_, unjudged_};
     const auto has_checks = [](const Evidence& interval) { return interval.value.size > 0; };
     const bool has_no_target =
         measure_.info.source == MeasureSource::kRequests && previous_.empty();
@@ -201,9 +216,9 @@ class Measurement::Question {
          std::ranges::none_of(record.intervals, has_checks))) {
       record.intervals.clear();
     }
-    for (auto& [name, intervals] : by_resource_) {  // the busiest counts
+    for (const auto& [name, intervals] : by_resource_) {  // the busiest counts
       if (record.intervals.empty() || ratio_over(intervals) > ratio_over(record.intervals)) {
-        record.intervals = std::move(intervals);
+        record.intervals = intervals;
       }
     }
     return record;
@@ -256,8 +271,8 @@ class Measurement::Question {
 
   const Measure& measure_;
   Pooling pooling_;
-  Time since_;
-  Time until_;
+  Time since_{0};
+  Time until_{0};
   std::int64_t intervals_ = 0;
   std::int64_t readings_ = 0;  // the first one begins the window
   Time due_{0};
@@ -272,11 +287,9 @@ class Measurement::Question {
   HistoryRecorder calls_;  // empty unless the measure judges them
 };
 
-Measurement::Measurement(const ScenarioPlan& plan,
-                         World& world,
-                         const Components& components,
-                         Time warm_up)
-    : world_(world), components_(components), duration_(plan.keys.run.duration) {
+Measurement::Measurement(
+    const ScenarioPlan& plan, World& world, const Components& components, Time warm_up, Time end)
+    : plan_(plan), world_(world), components_(components), duration_(end) {
   for (const Measure* const measure : plan.measures()) {
     refine_latencies(*measure, components);
     const Counters first = read_counters(*measure, world, components, Duration{0});
@@ -285,7 +298,7 @@ Measurement::Measurement(const ScenarioPlan& plan,
       questions_.back()->watch_level(plan);
     }
     if (measure->function == kHistoryMeasure) {
-      questions_.back()->record(world, components);
+      questions_.back()->record_calls(world, components);
     }
   }
 }
@@ -325,6 +338,21 @@ void Measurement::finish(Time now) {
   read_at(now, true);
 }
 
+void Measurement::move_windows(Time since,
+                               Time until,
+                               const std::function<bool(const Measure&)>& keeps) {
+  duration_ = until;
+  for (const auto& question : questions_) {
+    question->set_window(since, until);
+    if (question->watches_level()) {
+      question->watch_level(plan_);
+    }
+    if (!keeps || !keeps(question->measure())) {
+      question->forget_evidence();
+    }
+  }
+}
+
 void Measurement::add_late_checks(const Component& component) {
   for (const auto& question : questions_) {
     if (question->reads_until(component, duration_)) {
@@ -334,10 +362,10 @@ void Measurement::add_late_checks(const Component& component) {
   }
 }
 
-std::vector<MeasureRecord> Measurement::take() {
+std::vector<MeasureRecord> Measurement::records() const {
   std::vector<MeasureRecord> records;
   for (const auto& question : questions_) {
-    records.push_back(question->take());
+    records.push_back(question->record());
   }
   return records;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>  // unique_ptr
 #include <vector>  // vector
 
@@ -8,6 +9,7 @@
 
 namespace napkin {
 
+struct Measure;
 struct ScenarioPlan;
 
 /// Collects the evidence for the measures that a scenario asks for, while it runs.
@@ -20,7 +22,8 @@ class Measurement {
   using Components = std::vector<std::unique_ptr<Component>>;
 
   /// `plan`, `world` and `components` must outlive it.
-  Measurement(const ScenarioPlan& plan, World& world, const Components& components, Time warm_up);
+  Measurement(
+      const ScenarioPlan& plan, World& world, const Components& components, Time warm_up, Time end);
   ~Measurement();
 
   /// The warm-up has ended at `now`, and all statistics start anew.
@@ -35,17 +38,22 @@ class Measurement {
   /// The run has ended at `now`.
   void finish(Time now);
 
+  /// The run goes on after `finish`, and `begin` follows. Only the measures that `keeps` names keep
+  /// their evidence; it may be empty.
+  void move_windows(Time since, Time until, const std::function<bool(const Measure&)>& keeps);
+
   /// Adds what a component has judged since then to the windows that ended with the run.
   void add_late_checks(const Component& component);
 
-  /// Call it once, after `finish`. A window that has not begun leaves no evidence.
-  [[nodiscard]] std::vector<MeasureRecord> take();
+  /// Call it after `finish`. A window that has not begun leaves no evidence.
+  [[nodiscard]] std::vector<MeasureRecord> records() const;
 
  private:
   class Question;
 
   void read_at(Time now, bool at_end);
 
+  const ScenarioPlan& plan_;
   World& world_;
   const Components& components_;
   Time duration_;

@@ -6,10 +6,20 @@
 #include <utility>
 
 #include "sim/component/operation_recorder.h"
+#include "sim/net/world.h"
 
 namespace napkin {
 
 namespace {
+
+Mishaps undelivered_to(const Component& users, const std::string& operation) {
+  World& world = users.region().world();
+  Mishaps all;
+  for (const auto& region : world.regions()) {
+    all.merge(region->one_way().undelivered(users.serial(), world.operations().id(operation)));
+  }
+  return all;
+}
 
 /// Recorders with the same name form one operation, even in different components. Work in the
 /// background comes last, and is left out if an operation of users has its name.
@@ -17,8 +27,11 @@ std::vector<OperationResult> operations_of(
     const std::vector<std::unique_ptr<Component>>& components) {
   std::vector<OperationResult> operations;
   std::size_t of_users = 0;  // complete in the second round
-  const auto add = [&](const OperationRecorder& recorder) {
+  const auto add = [&](const Component& owner, const OperationRecorder& recorder) {
     OperationResult result = recorder.result();
+    if (!result.in_background) {
+      result.undelivered = undelivered_to(owner, result.name);
+    }
     const auto same = std::ranges::find(operations, result.name, &OperationResult::name);
     if (same == operations.end()) {
       operations.push_back(std::move(result));
@@ -31,7 +44,7 @@ std::vector<OperationResult> operations_of(
     for (const auto& component : components) {
       for (const auto& recorder : component->recorders()) {
         if (recorder->is_background() == in_background) {
-          add(*recorder);
+          add(*component, *recorder);
         }
       }
     }

@@ -140,17 +140,21 @@ void warn_of_products(const ScenarioPlan& plan,
     if (product == nullptr) {
       continue;
     }
+    const auto warn = [&](bool is_gap, const std::string& text) {
+      add_once(result.warnings, text);
+      result.caveats.push_back({product->name, plan.parts[part].name, is_gap, text});
+    };
     if (product->checked_by.empty() && paths.depend_on(part)) {
-      add_once(result.warnings,
-               fmt::format("No measurement checks the model of {}, on which this result depends",
-                           product->name));
+      warn(false,
+           fmt::format("No measurement checks the model of {}, on which this result depends",
+                       product->name));
     }
     for (const ProductGap& gap : product->gaps) {
       if (paths.raise(gap, part)) {
         std::string text = fmt::format(
             "The run has reached a gap in the model of {}: {}", product->name, gap.what);
         text.erase(text.find_last_not_of(".\n ") + 1);
-        add_once(result.warnings, text);
+        warn(true, text);
       }
     }
   }

@@ -12,6 +12,10 @@
 namespace napkin {
 
 void Replications::run(std::uint32_t count) {
+  if (options_.pacing != nullptr && results_.empty() && count > 1) {
+    run(1);
+    count = stopped() ? 0 : count - 1;
+  }
   const std::size_t first = results_.size();
   std::vector<RunResult> added(count);
   const int threads_of_each = std::max(1, options_.threads / static_cast<int>(std::max(count, 1U)));
@@ -22,7 +26,7 @@ void Replications::run(std::uint32_t count) {
 }
 
 /// Built, run and destroyed on one thread: frames come from a pool of the thread.
-RunResult Replications::run_one(std::uint32_t number, int threads) const {
+RunResult Replications::run_one(std::uint32_t number, int threads) {
   if (const std::optional<StopCause> cause = reason_not_to_begin(number)) {
     RunResult nothing;
     nothing.scenario.name = plan_.keys.name;
@@ -37,6 +41,7 @@ RunResult Replications::run_one(std::uint32_t number, int threads) const {
   }
   const bool records = number == 0 && options_.history != nullptr;
   HistoryRecorder recorder;  // outlives the simulation
+  const Pacing pacing = pacing_of(number);
   Simulation simulation(plan_,
                         {.seed = options_.seed,
                          .replication = number,
@@ -47,7 +52,8 @@ RunResult Replications::run_one(std::uint32_t number, int threads) const {
                          .trace = number == 0,  // only its traces are kept
                          .all_traces = options_.all_traces,
                          .threads = records ? 1 : threads,
-                         .replay = options_.replay && number == 0});
+                         .replay = options_.replay && number == 0,
+                         .pacing = pacing.next_pause ? &pacing : nullptr});
   if (records) {
     recorder.observe(simulation.world(), simulation.components());
   }
@@ -59,6 +65,21 @@ RunResult Replications::run_one(std::uint32_t number, int threads) const {
     return run_one(number, 1);  // so that a partial result also ends at the same event
   }
   return result;
+}
+
+Pacing Replications::pacing_of(std::uint32_t number) {
+  if (options_.pacing == nullptr) {
+    return {};
+  }
+  Pacing own = *options_.pacing;
+  own.next_pause = [this, number](Time now, const Pacing::Look& look) {
+    if (number == 0) {
+      next_pauses_[now] = options_.pacing->next_pause(now, look);
+    }
+    const auto next = next_pauses_.find(now);
+    return next == next_pauses_.end() ? std::nullopt : next->second;
+  };
+  return own;
 }
 
 /// Checked before a replication starts, because building a large system takes a long time.

@@ -3,11 +3,13 @@
 #include <atomic>      // atomic
 #include <cstdint>     // uint64_t, uint32_t
 #include <functional>  // function
-#include <optional>    // optional
-#include <string>      // string
-#include <vector>      // vector
+#include <map>
+#include <optional>  // optional
+#include <string>    // string
+#include <vector>    // vector
 
 #include "sim/kernel/time.h"
+#include "sim/run/pacing.h"
 #include "sim/spec/budget.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
@@ -39,6 +41,8 @@ class Replications {
     std::string* history = nullptr;
     bool all_traces = false;  ///< of the first replication, instead of some
     bool replay = false;      ///< records the state of the first replication over time
+    /// Of the first replication; the others pause at the same times. May be null.
+    const Pacing* pacing = nullptr;
   };
 
   /// `plan` must outlive it, and be without mistakes.
@@ -59,12 +63,14 @@ class Replications {
   [[nodiscard]] std::vector<RunResult> usable() &&;
 
  private:
-  [[nodiscard]] RunResult run_one(std::uint32_t number, int threads) const;
+  [[nodiscard]] RunResult run_one(std::uint32_t number, int threads);
+  [[nodiscard]] Pacing pacing_of(std::uint32_t number);
   [[nodiscard]] std::optional<StopCause> reason_not_to_begin(std::uint32_t number) const;
 
   const ScenarioPlan& plan_;
   Options options_;
   std::vector<RunResult> results_;
+  std::map<Time, std::optional<Time>> next_pauses_;  // of the first replication
 };
 
 }  // namespace napkin

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
-#include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "sim/base/assert.h"
 #include "sim/component/machines.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/history/check_alarm.h"
 #include "sim/kernel/sanitizer.h"
 #include "sim/measure/expectation.h"
-#include "sim/model/managed_price.h"
 #include "sim/model/theory.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
@@ -20,6 +20,7 @@
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
 #include "sim/run/one_way_messages.h"
+#include "sim/run/parties.h"
 #include "sim/run/product_gaps.h"
 #include "sim/run/stop_reason.h"
 #include "sim/run/watch/replay_watch.h"
@@ -41,30 +42,6 @@ constexpr int kProgressSteps = 200;
 // Regions with fewer events in a window are faster on one thread. The thread sanitizer must see all
 // regions on threads.
 constexpr std::uint64_t kEventsForThreads = kUnderThreadSanitizer ? 0 : 500;
-
-/// Users have no network card of their own. Hosts that start later are servers.
-void assign_parties(const ScenarioPlan& plan,
-                    const std::vector<std::unique_ptr<Component>>& components,
-                    World& world) {
-  std::map<const Target*, std::pair<PartOwner, Party>> owners;  // never iterated
-  for (std::size_t index = 0; index < components.size(); ++index) {
-    owners[components[index].get()] = {owner_of(plan.parts[index]),
-                                       price_of(plan, plan.parts[index]).party};
-  }
-  for (const auto& region : world.regions()) {
-    for (const auto& host : region->hosts()) {
-      const Host::Options& options = host->options();
-      const auto [owner, server] = owners[host->owner()];
-      if (owner == PartOwner::kUsers || (!options.in_data_centre && options.bandwidth_bps <= 0)) {
-        host->set_party(owner == PartOwner::kTest ? Party::kNeither : Party::kUser);
-      } else if (owner == PartOwner::kTest || !options.in_data_centre) {
-        host->set_party(Party::kNeither);
-      } else if (server != Party::kServer) {
-        host->set_party(server);
-      }
-    }
-  }
-}
 
 /// The first limit of the simulator that a host has reached, in words; empty if there is none.
 std::string first_reached_limit(World& world) {
@@ -102,13 +79,14 @@ Simulation::Simulation(const ScenarioPlan& plan, Options options)
       world_(seed_of_replication(options_.seed, options_.replication)),
       directory_(world_.operations()),
       warm_up_(options_.warm_up.value_or(plan.keys.run.warm_up.length)),
+      end_(options_.pacing == nullptr ? plan.keys.run.duration : options_.pacing->first_pause),
       step_(kFirstStep),
-      load_watch_(plan, world_, components_, plan.keys.run.duration) {
+      load_watch_(plan, world_, components_) {
   build_regions();
   build_components();
   assign_parties(plan_, components_, world_);
   watch_victims(plan_, components_);
-  measurement_ = std::make_unique<Measurement>(plan_, world_, components_, warm_up_);
+  measurement_ = std::make_unique<Measurement>(plan_, world_, components_, warm_up_, end_);
   timeline_ = std::make_unique<Timeline>(plan_, world_, components_);
   controllers_ = std::make_unique<Controllers>(plan_, world_, components_);
   use_threads();
@@ -214,20 +192,50 @@ RunResult Simulation::simulate() {
                                 .machine = options_.machine,
                                 .alarm = options_.alarm});
   CheckAlarm check_alarm(guard_->alarm());
-  load_watch_.restart(Time{0});
+  load_watch_.restart(Time{0}, end_);
   bool complete = true;
   Duration warm_up = warm_up_;
   if (warm_up > Duration::zero()) {
     complete = run_until(warm_up);
     if (complete) {
-      end_warm_up();
+      controllers_->restart(warm_up);
+      measure_from(warm_up);
     } else {
       warm_up = Duration::zero();  // stopped during the warm-up, so everything counts
     }
   } else {
     measurement_->begin(Time{0});
   }
-  complete = complete && run_until(keys.duration);
+  RunResult result = measured(warm_up, complete && run_until(end_), check_alarm);
+  while (const std::optional<Time> next = next_pause(result)) {
+    NAPKIN_ASSERT(*next > end_);
+    const Time now = std::exchange(end_, *next);
+    controllers_->carry_over(now, [&] {
+      measurement_->move_windows(now, end_, options_.pacing->is_total);
+      measure_from(now);
+    });
+    result = measured(now, run_until(end_), check_alarm);
+  }
+  const bool has_cut_values = !first_reached_limit(world_).empty();
+  finish_checks(result);
+  if (!has_cut_values) {  // no verdict may rest on them
+    result.evidence = measurement_->records();
+  }
+  const Tally one_way = one_way_messages_to_all(components_, world_);
+  world_.stop();
+  audit_messages(world_, result.audit);
+  audit_one_way_messages(one_way, one_way_messages_to_all(components_, world_), result.audit);
+  if (result.complete) {
+    calculate_aside("the comparison with theory", result, [&] {
+      result.theory = compare_with_theory(plan_, result);
+    });
+  }
+  return result;
+}
+
+/// The measurements of the time since `warm_up`, without their evidence.
+RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm& check_alarm) {
+  const RunKeys& keys = plan_.keys.run;
   std::string reason;
   if (!complete) {
     reason = stop_reason(*guard_->stop(), keys.budget, world_, components_);
@@ -243,7 +251,7 @@ RunResult Simulation::simulate() {
   measurement_->finish(result.duration);
   if (complete && check_alarm.has_stopped_a_check()) {
     // The alarm is set, so the guard ends the run and finds the cause.
-    complete = guard_->may_go_on(*world_.regions().front(), keys.duration);
+    complete = guard_->may_go_on(*world_.regions().front(), end_);
     reason = in_words(guard_->stop()->cause, keys.budget) + ". A history was not checked";
   }
   const std::string limit = first_reached_limit(world_);
@@ -260,20 +268,19 @@ RunResult Simulation::simulate() {
   result.events_pending_maximum = pending_max_;
   result.overloads = load_watch_.overloads(result.timeline);
   audit_components(components_, world_, warm_up, result.audit);
-  finish_checks(result);
-  if (limit.empty()) {  // no verdict may rest on a value that was cut
-    result.evidence = measurement_->take();
-  }
-  const Tally one_way = one_way_messages_to_all(components_, world_);
-  world_.stop();
-  audit_messages(world_, result.audit);
-  audit_one_way_messages(one_way, one_way_messages_to_all(components_, world_), result.audit);
-  if (complete) {
-    calculate_aside("the comparison with theory", result, [&] {
-      result.theory = compare_with_theory(plan_, result);
-    });
-  }
   return result;
+}
+
+std::optional<Time> Simulation::next_pause(const RunResult& stretch) const {
+  if (options_.pacing == nullptr || !stretch.complete ||
+      !std::ranges::all_of(stretch.audit, &AuditLine::ok)) {
+    return std::nullopt;
+  }
+  return options_.pacing->next_pause(end_, [&] {
+    RunResult judged = stretch;
+    judged.evidence = measurement_->records();
+    return conclude(plan_, std::span(&judged, 1));
+  });
 }
 
 /// Requires: all other measurements are in `result`.
@@ -295,11 +302,10 @@ void Simulation::finish_checks(RunResult& result) {
 
 /// Runs past the end while checks are open, at most for the length of the run again.
 void Simulation::run_on(const std::vector<const Component*>& checking) {
-  const Time end = plan_.keys.run.duration;
-  const Time limit = add_saturating(end, end);
+  const Time limit = add_saturating(end_, end_);
   const auto is_open = [](const Component* one) { return one->open_checks() > 0; };
   while (world_.horizon() <= limit && std::ranges::any_of(checking, is_open)) {
-    const Duration step = std::max<Duration>((world_.horizon() - end) / 4, 10ms);
+    const Duration step = std::max<Duration>((world_.horizon() - end_) / 4, 10ms);
     const Time next = std::min({world_.horizon() + step, limit, controllers_->due() - Duration{1}});
     for (const auto& region : world_.regions()) {
       region->leave_undisturbed_until(std::min(timeline_->due(), next + Duration{1}));
@@ -329,7 +335,7 @@ bool Simulation::is_steady() const {
 }
 
 bool Simulation::run_until(Time limit) {
-  const Duration step_max = std::max(plan_.keys.run.duration / kProgressSteps, Duration{1});
+  const Duration step_max = std::max(end_ / kProgressSteps, Duration{1});
   while (world_.horizon() <= limit) {
     const std::uint64_t events_before = world_.events();
     const Time due = std::min({measurement_->due(), load_watch_.due(), controllers_->due()});
@@ -359,9 +365,9 @@ bool Simulation::run_until(Time limit) {
   return true;
 }
 
-void Simulation::end_warm_up() {
+void Simulation::measure_from(Time now) {
   for (const auto& region : world_.regions()) {
-    region->measure_from(warm_up_);
+    region->measure_from(now);
     region->failures().clear();
     region->one_way().restart_statistics();
     for (const auto& host : region->hosts()) {
@@ -371,9 +377,8 @@ void Simulation::end_warm_up() {
   for (const auto& component : components_) {
     component->restart_statistics();
   }
-  measurement_->begin(warm_up_);
-  controllers_->restart(warm_up_);
-  load_watch_.restart(world_.horizon() - Duration{1});
+  measurement_->begin(now);
+  load_watch_.restart(world_.horizon() - Duration{1}, end_);
 }
 
 }  // namespace napkin

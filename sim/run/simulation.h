@@ -9,6 +9,7 @@
 #include "sim/run/controllers.h"
 #include "sim/run/guard.h"
 #include "sim/run/measurement.h"
+#include "sim/run/pacing.h"
 #include "sim/run/watch/load_watch.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
@@ -16,6 +17,7 @@
 
 namespace napkin {
 
+class CheckAlarm;
 class ReplayWatch;
 
 /// The seed from which a replication draws its random numbers.
@@ -46,6 +48,8 @@ class Simulation {
     int threads = 1;
     /// Records the state over time, see sim/stats/replay.h.
     bool replay = false;
+    /// Null for a run without pauses. Requires: no replay.
+    const Pacing* pacing = nullptr;
   };
 
   /// `plan` must outlive the simulation, and be without mistakes.
@@ -78,7 +82,9 @@ class Simulation {
   void use_threads();
   void build_component(std::size_t index);
   bool run_until(Time limit);
-  void end_warm_up();
+  void measure_from(Time now);
+  [[nodiscard]] RunResult measured(Duration warm_up, bool complete, const CheckAlarm& check_alarm);
+  [[nodiscard]] std::optional<Time> next_pause(const RunResult& stretch) const;
   void finish_checks(RunResult& result);
   void run_on(const std::vector<const Component*>& checking);
   [[nodiscard]] bool is_steady() const;
@@ -88,6 +94,7 @@ class Simulation {
   World world_;
   Directory directory_;
   Duration warm_up_;
+  Time end_;  // of the run, or of its present stretch
   std::vector<std::unique_ptr<Component>> components_;
   std::unique_ptr<Timeline> timeline_;
   std::unique_ptr<Controllers> controllers_;

@@ -86,12 +86,19 @@ std::uint64_t events_of(const std::vector<RunResult>& results) {
 
 /// True if a longer run would decide an open objective or claim. One run may be far off by chance,
 /// so further ones must agree if a claim has an unexpected verdict.
-bool needs_more(const ScenarioPlan& plan, std::span<const RunResult> replications) {
+bool needs_more(const ScenarioPlan& plan,
+                std::span<const RunResult> replications,
+                const Steering& steering) {
   // Each look is a chance to be wrong, so only a clear verdict ends the study early. The last look
   // then keeps nearly its whole error rate (the rule of Haybittle and Peto).
   constexpr double kEarlyConfidence = 0.997;
   RunResult judged;
   judge_expectations(plan.expectations, replications, judged, kEarlyConfidence);
+  if (steering.is_decided &&
+      (std::ranges::count(judged.expectations, Verdict::kMissed, &ExpectationResult::verdict) > 0 ||
+       steering.is_decided(replications.front()))) {
+    return false;
+  }
   judge_claims(plan.claims, replications, judged);
   const auto is_open = [](const auto& one) { return one.times_longer > 0; };
   const auto is_doubtful = [&](const ClaimResult& claim) {
@@ -100,6 +107,16 @@ bool needs_more(const ScenarioPlan& plan, std::span<const RunResult> replication
   };
   return std::ranges::any_of(judged.expectations, is_open) ||
          std::ranges::any_of(judged.claims, is_doubtful);
+}
+
+/// True if an objective is so close to its limit that `times` as many runs would be far too few.
+bool is_too_close(const ScenarioPlan& plan, std::span<const RunResult> replications, double times) {
+  constexpr double kFar = 3;  // the number of the needed runs is a rough estimate
+  RunResult judged;
+  judge_expectations(plan.expectations, replications, judged);
+  return std::ranges::any_of(judged.expectations, [times](const ExpectationResult& one) {
+    return one.highest && one.times_longer > kFar * times;
+  });
 }
 
 /// The replications that a verdict on the timeline needs, if each has this many events.
@@ -118,12 +135,12 @@ std::size_t runs_for_faults(const ScenarioPlan& plan, std::uint64_t events_each)
 /// checks.
 void decide(const ScenarioPlan& plan,
             std::uint64_t effort,
-            FaultRuns fault_runs,
+            const Steering& steering,
             Replications& replications) {
   constexpr std::size_t kMost = 200;  // a short run costs more than its events
   const std::uint64_t first = events_of(replications.results());
   const std::size_t least =
-      fault_runs == FaultRuns::kSeveral
+      steering.fault_runs == FaultRuns::kSeveral
           ? runs_for_faults(plan, std::max<std::uint64_t>(first / replications.results().size(), 1))
           : 1;
   while (!replications.stopped() && replications.results().size() < kMost) {
@@ -131,10 +148,17 @@ void decide(const ScenarioPlan& plan,
     const std::uint64_t events = events_of(replications.results());
     const std::uint64_t left = effort - std::min(effort, events - first);
     const std::uint64_t affordable = left / std::max<std::uint64_t>(events / present, 1);
-    if (affordable == 0 || (present >= least && !needs_more(plan, replications.results()))) {
+    if (affordable == 0 ||
+        (present >= least && !needs_more(plan, replications.results(), steering))) {
       return;
     }
     const std::size_t enough = std::max<std::size_t>(least, kReplicationsMin);
+    if (steering.is_decided && present >= enough &&
+        is_too_close(plan,
+                     replications.results(),
+                     1 + static_cast<double>(affordable) / static_cast<double>(present))) {
+      return;
+    }
     const std::size_t wanted = present < enough ? enough - present : present;
     replications.run(
         static_cast<std::uint32_t>(std::min<std::uint64_t>({wanted, affordable, kMost - present})));
@@ -146,9 +170,10 @@ void decide(const ScenarioPlan& plan,
 RunResult run_study(const ScenarioPlan& plan,
                     const Replications::Options& options,
                     std::uint64_t effort,
-                    FaultRuns fault_runs) {
+                    const Steering& steering) {
   const RunKeys& keys = plan.keys.run;
   Replications::Options chosen = options;
+  chosen.pacing = steering.pacing;
   WarmUp warm_up;
   if (keys.warm_up.automatic) {
     RunResult pilot = run_pilot(plan, options);
@@ -162,13 +187,18 @@ RunResult run_study(const ScenarioPlan& plan,
   Replications replications(plan, chosen);
   const auto first =
       plan.until ? std::max(keys.replications, std::uint32_t{kReplicationsMin}) : keys.replications;
-  replications.run(first);
+  const std::uint32_t at_once = steering.may_run_once && !plan.until ? 1 : first;
+  replications.run(at_once);
+  if (at_once < first && !replications.stopped() &&
+      needs_more(plan, replications.results(), steering)) {
+    replications.run(first - at_once);
+  }
   bool reached = true;
   std::string stopping_rule;
   if (plan.until) {
     stopping_rule = pursue(*plan.until, keys.replications_max, replications, reached);
   }
-  decide(plan, effort, fault_runs, replications);
+  decide(plan, effort, steering, replications);
   std::vector<RunResult> usable = std::move(replications).usable();
   for (RunResult& one : usable) {
     if (keys.warm_up.automatic) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "sim/run/replications.h"
 #include "sim/spec/scenario_plan.h"
@@ -15,6 +16,18 @@ enum class FaultRuns : std::uint8_t {
   kSeveral,
 };
 
+/// How a command directs the replications of a study.
+struct Steering {
+  FaultRuns fault_runs = FaultRuns::kAsNeeded;
+  /// If set, only the verdict of all objectives together matters. A certain miss then ends the
+  /// study, as do a value that is too close for the effort, and a first replication for which this
+  /// returns true.
+  std::function<bool(const RunResult& first)> is_decided{};
+  /// The further ones of `run.replications` run only if the first one does not decide.
+  bool may_run_once = false;
+  const Pacing* pacing = nullptr;  ///< null for runs without pauses
+};
+
 /// Runs a scenario and returns one result. With `run.warm_up: auto`, a pilot run detects the
 /// warm-up. Then it runs `run.replications` replications; with `run.until` it adds more until the
 /// measure is precise enough or `run.replications_max` is reached.
@@ -26,6 +39,6 @@ enum class FaultRuns : std::uint8_t {
 [[nodiscard]] RunResult run_study(const ScenarioPlan& plan,
                                   const Replications::Options& options,
                                   std::uint64_t effort = 0,
-                                  FaultRuns fault_runs = FaultRuns::kAsNeeded);
+                                  const Steering& steering = {});
 
 }  // namespace napkin

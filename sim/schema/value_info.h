@@ -97,6 +97,9 @@ enum class KeyRole : std::uint8_t {
   kStorageEngine,  ///< a kind that has such a key is a database
   kTransferPrice,  ///< dollars for each GB that it sends to users
   kAvoidance,      ///< how long callers avoid a failed server before they try it again
+  kProbing,        ///< unless it is `requests`, the callers of its map try that server without harm
+  kCheckPeriod,    ///< the time between two health checks
+  kChecksToFail,   ///< so many of them take a server out
 };
 
 /// The retries a second that each caller may send on top of a `KeyRole::kRetryBudget`.

@@ -1,5 +1,5 @@
 // An episode is a stretch of time in which the users of an operation suffered: their requests
-// failed, or took far longer than usual.
+// failed or took far longer than usual, or their messages were lost or handled twice.
 #pragma once
 
 #include <chrono>
@@ -26,6 +26,18 @@ enum class EpisodeState : std::uint8_t {
   return kTexts[static_cast<std::size_t>(state)];
 }
 
+/// What `failed` of an episode counts.
+enum class EpisodeKind : std::uint8_t {
+  kRequests,
+  kUndelivered,  ///< messages to users that found no working connection
+  kRepeated,     ///< deliveries of a message that a consumer had before
+};
+
+[[nodiscard]] constexpr std::string_view to_string(EpisodeKind kind) {
+  constexpr std::string_view kTexts[] = {"requests", "undelivered", "repeated"};
+  return kTexts[static_cast<std::size_t>(kind)];
+}
+
 /// Times cover all replications. Counts are those of one replication.
 struct Episode {
   std::string operation{};
@@ -39,6 +51,7 @@ struct Episode {
   EpisodeState state = EpisodeState::kEnded;
   std::optional<std::size_t> began_with{};   ///< an index into the timeline of the result
   std::optional<std::size_t> ended_after{};  ///< an index into its decisions
+  EpisodeKind kind = EpisodeKind::kRequests;
 
   [[nodiscard]] std::chrono::nanoseconds length() const { return until - since; }
 

@@ -118,4 +118,17 @@ const ComponentDecision* stopping_decision(const RunResult& result, const Victim
   return latest;
 }
 
+const TimelineEvent* fault_behind(const RunResult& result, const ComponentDecision& decision) {
+  const VictimStop probe{.at = {decision.component, decision.instance},
+                         .cause = TimeCause::kTimeout,
+                         .failure = "time_out",
+                         .since = decision.time,
+                         .until = decision.time};
+  const auto found = std::ranges::find_if(result.timeline, [&](const TimelineEvent& event) {
+    return decision.type == DecisionType::kFailedReadiness && event.verb.harm == Harm::kStops &&
+           event.since <= decision.time && hits(result, event, probe);
+  });
+  return found == result.timeline.end() ? nullptr : &*found;
+}
+
 }  // namespace napkin

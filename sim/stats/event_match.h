@@ -27,4 +27,8 @@ namespace napkin {
 [[nodiscard]] const ComponentDecision* stopping_decision(const RunResult& result,
                                                          const VictimStop& stop);
 
+/// The fault that had stopped an instance when it failed its readiness probe; else null.
+[[nodiscard]] const TimelineEvent* fault_behind(const RunResult& result,
+                                                const ComponentDecision& decision);
+
 }  // namespace napkin

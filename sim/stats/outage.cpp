@@ -361,18 +361,6 @@ OperationOutage outage_of(const RunResult& result,
   outage.slow = std::max(outage.slow, 0.0) / result.replications;
   const nanoseconds middle = fault + (end - fault) / 2;
   outage.goes_on = end - harmed.back().until <= 2 * longest_calm(harmed, middle);
-  ServedWindow late;
-  for (const ServedWindow& window : windows) {
-    if (window.until > middle) {
-      late.ended += window.ended;
-      late.failed += window.failed;
-      late.slow += window.slow;
-    }
-  }
-  outage.late = {.slow_after_ns = usual.slow_after_ns,
-                 .failed_share = late.failed / std::max(late.ended, 1.0),
-                 .slow_share = late.slow / std::max(late.ended, 1.0),
-                 .requests = late.ended};
   return outage;
 }
 

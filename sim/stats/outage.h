@@ -19,7 +19,6 @@ struct OperationOutage {
   double failed = 0;
   double slow = 0;
   bool goes_on = false;  ///< the harm has returned after calms as long as the one at the end
-  UsualService late{};   ///< the service in the later half of the time after the fault
 };
 
 /// The sum of a time of the episodes, such as `length` or `down`.

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/ranges.h"
 #include "sim/stats/event_match.h"
 #include "sim/stats/outage.h"
 
@@ -104,6 +105,40 @@ std::optional<std::size_t> ending_decision(const RunResult& result, const Episod
   return std::nullopt;
 }
 
+/// Mishaps take the place of failed requests, and no request counts as slow.
+std::vector<Episode> episodes_of_mishaps(const RunResult& run,
+                                         const OperationResult& operation,
+                                         EpisodeKind kind,
+                                         nanoseconds first_event) {
+  const Mishaps& mishaps =
+      kind == EpisodeKind::kRepeated ? operation.repeated : operation.undelivered;
+  if (mishaps.empty()) {
+    return {};
+  }
+  OperationResult counted = operation;
+  counted.arrivals.merge(mishaps.counts);
+  counted.failures = mishaps.counts;
+  counted.failed_spans = mishaps.spans;
+  UsualService usual = service_of_run(run, counted).value_or(ServiceOfRun{}).usual;
+  usual.slow_after_ns.reset();
+  usual.slow_share = 0;
+  std::vector<Episode> episodes = outage_of(run, counted, first_event, usual).episodes;
+  for (Episode& episode : episodes) {
+    episode.kind = kind;
+  }
+  return episodes;
+}
+
+/// A message comes again only after a timeout, so its event is that of the delay before it.
+void name_event_of_repeats(const RunResult& result, Episode& repeats) {
+  for (const Episode& other : result.episodes) {
+    if (other.operation == repeats.operation && other.since <= repeats.since &&
+        repeats.since <= other.until && other.began_with) {
+      repeats.began_with = other.began_with;
+    }
+  }
+}
+
 }  // namespace
 
 void find_episodes(const RunResult& first_replication, RunResult& result) {
@@ -117,13 +152,20 @@ void find_episodes(const RunResult& first_replication, RunResult& result) {
   std::vector<nanoseconds> judged;
   for (const OperationResult& operation : first_replication.operations) {
     const std::optional<ServiceOfRun> service = service_of_run(first_replication, operation);
-    if (!service) {
-      continue;
+    std::vector<Episode> episodes;
+    if (service) {
+      judged.push_back(service->judged_since.value_or(nanoseconds::max()));
+      episodes = outage_of(first_replication, operation, first_event, service->usual).episodes;
     }
-    judged.push_back(service->judged_since.value_or(nanoseconds::max()));
-    for (Episode& episode :
-         outage_of(first_replication, operation, first_event, service->usual).episodes) {
+    for (const EpisodeKind kind : {EpisodeKind::kUndelivered, EpisodeKind::kRepeated}) {
+      episodes = joined(std::move(episodes),
+                        episodes_of_mishaps(first_replication, operation, kind, first_event));
+    }
+    for (Episode& episode : episodes) {
       name_first_event(result, episode);
+      if (episode.kind == EpisodeKind::kRepeated) {
+        name_event_of_repeats(result, episode);
+      }
       episode.ended_after = ending_decision(result, episode);
       result.episodes.push_back(std::move(episode));
     }
@@ -132,7 +174,7 @@ void find_episodes(const RunResult& first_replication, RunResult& result) {
     result.episodes_since = std::ranges::max(judged);
   }
   std::ranges::sort(result.episodes, {}, [](const Episode& episode) {
-    return std::tie(episode.since, episode.operation);
+    return std::tie(episode.since, episode.operation, episode.kind);
   });
 }
 

@@ -63,6 +63,8 @@ void OperationResult::merge(const OperationResult& other) {
   latencies.merge(other.latencies);
   failed_spans.merge(other.failed_spans);
   delayed_spans.merge(other.delayed_spans);
+  undelivered.merge(other.undelivered);
+  repeated.merge(other.repeated);
   batches.merge(other.batches);
 }
 

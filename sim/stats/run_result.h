@@ -18,6 +18,7 @@
 #include "sim/stats/estimate.h"
 #include "sim/stats/evidence.h"
 #include "sim/stats/histogram.h"
+#include "sim/stats/kept_trace.h"
 #include "sim/stats/measure_name.h"
 #include "sim/stats/replay.h"
 #include "sim/stats/resource_result.h"
@@ -107,6 +108,8 @@ struct OperationResult {
   HistogramSeries latencies{};  // nanoseconds, completed requests, by time of completion
   SpanSeries failed_spans{};    // from the start to the end of failed and dropped requests
   SpanSeries delayed_spans{};   // the same for answers that took longer than kNoticedDelay
+  Mishaps undelivered{};        // messages to users that found no working connection
+  Mishaps repeated{};           // deliveries of a message that a consumer had before
   BatchSeries batches{};        // the measured time in intervals, for estimates
   std::vector<NamedEstimate> estimates{};
   std::string mean_withheld{};          // why the mean never has an interval; may be empty
@@ -286,43 +289,14 @@ struct AuditLine {
   friend bool operator==(const AuditLine&, const AuditLine&) = default;
 };
 
-/// One hop of a request. Ids are unique within the run and never zero; parent 0 is the root.
-struct TraceSpan {
-  std::uint64_t span_id = 0;
-  std::uint64_t parent_id = 0;
-  std::string address{};    // "api[2]"
-  std::string component{};  // "api"
-  std::string operation{};  // "send"
-  std::chrono::nanoseconds start{};
-  std::chrono::nanoseconds end{};
-  std::chrono::nanoseconds queue_wait{};  // own time, without calls to others: in queues,
-  std::chrono::nanoseconds work{};        // working,
-  std::chrono::nanoseconds network{};     // on the network to the instance and back,
-  std::chrono::nanoseconds retry{};       // in back-off between attempts,
-  std::chrono::nanoseconds timeout{};     // and waiting for a reply until the timeout
-  std::string status{};                   // "ok", or the kind of failure
+/// A warning about the model of a product, and not about the scenario.
+struct ProductCaveat {
+  std::string product{};
+  std::string component{};
+  bool is_gap = true;  // false: no measurement checks the model
+  std::string text{};  // as in the warnings
 
-  friend bool operator==(const TraceSpan&, const TraceSpan&) = default;
-};
-
-/// Why the trace of a request was kept.
-enum class TraceReason { kSlowest, kFailed, kSampled };
-
-/// "slowest", "failed" or "sampled".
-[[nodiscard]] std::string_view to_string(TraceReason reason);
-
-/// The spans of one request, sorted by start, then by id.
-struct Trace {
-  std::uint64_t trace_id = 0;
-  std::string operation{};
-  TraceReason reason = TraceReason::kSampled;
-  std::chrono::nanoseconds start{};
-  std::chrono::nanoseconds latency{};
-  bool failed = false;
-  std::vector<TraceSpan> spans{};
-  std::int64_t spans_dropped = 0;  // spans above the limit per trace
-
-  friend bool operator==(const Trace&, const Trace&) = default;
+  friend bool operator==(const ProductCaveat&, const ProductCaveat&) = default;
 };
 
 /// The scenario of a run.
@@ -370,6 +344,7 @@ struct RunResult {
   std::vector<std::string> too_short{};      // measures that need a longer run, with advice
   std::vector<std::string> lasting_draws{};  // that no interval covers; files have an assumption
   std::vector<std::string> warnings{};       // probable mistakes in the scenario, one sentence each
+  std::vector<ProductCaveat> caveats{};      // some of the warnings; in no result file
   std::vector<std::string> assumptions{};    // simplifications of the model, one sentence each
   std::vector<std::string> defaults{};       // "api.queue = 1000"
   std::vector<OperationResult> operations{};

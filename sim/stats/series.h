@@ -135,6 +135,28 @@ class SpanSeries {
   std::vector<Span> spans_;
 };
 
+/// The numbers and the times of harm that fails no request.
+struct Mishaps {
+  CounterSeries counts;
+  SpanSeries spans;
+
+  Mishaps() = default;
+
+  [[nodiscard]] bool empty() const { return counts.size() == 0; }
+
+  void add(Windows::Time now) {
+    counts.add(now);
+    spans.add({now, now});
+  }
+
+  void merge(const Mishaps& other) {
+    counts.merge(other.counts);
+    spans.merge(other.spans);
+  }
+
+  friend bool operator==(const Mishaps&, const Mishaps&) = default;
+};
+
 /// Time average and maximum of a level in each window. Ignores levels that lasted for no time.
 class GaugeSeries {
  public:

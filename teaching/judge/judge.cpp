@@ -148,9 +148,10 @@ class DesignJudge {
         variant.cold_caches.push_back(round.caches[cold - 1].name);
       }
       // Each replication may have its hot key on another server, so their mean would hide it.
-      results.push_back(cold == 0 && round.result->replications == 1
-                            ? round.result
-                            : std::make_shared<RunResult>(request_.runner.run(load(variant), 0)));
+      results.push_back(
+          cold == 0 && round.result->replications == 1
+              ? round.result
+              : std::make_shared<RunResult>(request_.runner.run(load(variant), 0, {})));
       if (!results.back()->complete) {
         round.result = results.back();
         decide(round, RoundFlaw::kStopped);
@@ -185,7 +186,7 @@ class DesignJudge {
   }
 
   void simulate(const CompiledScenario& scenario, RoundRun& run) const {
-    RunResult result = request_.runner.run(scenario, kRoundEffort);
+    RunResult result = request_.runner.run(scenario, kRoundEffort, {});
     excuse_empty_zones(scenario.plan, result);
     run.result = std::make_shared<RunResult>(std::move(result));
   }

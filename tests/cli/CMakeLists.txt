@@ -70,6 +70,10 @@ add_test(NAME Products.AgreeWithDrillsAndManuals
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
+add_test(NAME CommandLine.PlansWaitForTheSystem
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/patient_trials.py $<TARGET_FILE:napkin>)
+add_test(NAME Kinds.NeedEventsInProportionToLoadAndFleet
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/linear_events.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
 napkin_add_test_with(python:pandas CommandLine.PlansGrowthAndBills
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
@@ -187,6 +191,7 @@ napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
 napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 8 long 40)
+napkin_add_generator(Generated.LargerSystemsSurviveToo generators/scaled_survival.py gate 2 long 24)
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
 napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 3 long 20)
 # Its budget counts seeds.

@@ -20,9 +20,10 @@ components:
 run: {duration: 15s}
 expect: [utilisation(db) < 50%]
 )"});
-  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
-    return run_study(variant.plan, {.seed = 1}, effort);
-  };
+  const auto run =
+      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      };
   return Trials(
       {.scenario = {.source = source, .settings = {"db.replicas=" + std::to_string(replicas)}},
        .runner = {.run = run}});
@@ -54,9 +55,10 @@ components:
 run: {duration: 60s}
 expect: ["error_rate(page, after 20s) < 5%"]
 )"});
-  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
-    return run_study(variant.plan, {.seed = 1}, effort);
-  };
+  const auto run =
+      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      };
   Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
   return find_survival(trials, front.empty() ? "zone" : "web");
 }
@@ -97,9 +99,10 @@ components:
 run: {duration: 25s}
 expect: [p95(page) < 100ms]
 )"});
-  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
-    return run_study(variant.plan, {.seed = 1}, effort);
-  };
+  const auto run =
+      [](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+        return run_study(variant.plan, {.seed = 1}, effort, steering);
+      };
   Trials trials({.scenario = {.source = source}, .runner = {.run = run}});
   EXPECT_EQ(find_survival(trials, "any web[0]").verdict(), Verdict::kMet);
 }

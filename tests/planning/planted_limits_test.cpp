@@ -108,8 +108,10 @@ TEST(PlantedLimit, OfAGarbageCollectorHasItsSizeInAPlan) {
 
 void expect_that_it_breaks_first(const PlantedSystem& system, Campaign& campaign) {
   SCOPED_TRACE(system.text());
-  const auto run = [&campaign](const CompiledScenario& variant, std::uint64_t) {
-    return campaign.counted(run_study(variant.plan, {.seed = variant.plan.keys.run.seed}));
+  const auto run = [&campaign](
+                       const CompiledScenario& variant, std::uint64_t, const Steering& steering) {
+    return campaign.counted(
+        run_study(variant.plan, {.seed = variant.plan.keys.run.seed}, 0, steering));
   };
   Trials trials(
       {.scenario = system.request(0.8 * system.limit, 800, {"expect=[error_rate(page) < 5%]"}),

@@ -39,10 +39,11 @@ TEST(CapacitySearch, RunsNoLoadThatIsHopelessByArithmetic) {
 
 TEST(CapacitySearch, EndsWhenTheCallerAsks) {
   int runs = 0;
-  const auto run = [&runs](const CompiledScenario& variant, std::uint64_t effort) {
-    ++runs;
-    return result_by_formula(variant, effort);
-  };
+  const auto run =
+      [&runs](const CompiledScenario& variant, std::uint64_t effort, const Steering& steering) {
+        ++runs;
+        return result_by_formula(variant, effort, steering);
+      };
   Trials trials(
       {.scenario = web_request(), .runner = {.run = run, .go_on = [&runs] { return runs < 2; }}});
   static_cast<void>(find_capacity(trials, "load"));
@@ -84,8 +85,10 @@ TEST(EstimateOfAScenario, GivesTheUtilisationWithoutARun) {
 }
 
 TEST(CapacitySearch, LowersAnAnswerThatALongerRunRefutes) {
-  const auto run = [](const CompiledScenario& variant, std::uint64_t effort) {
-    RunResult result = result_by_formula(variant, effort);
+  const auto run = [](const CompiledScenario& variant,
+                      std::uint64_t effort,
+                      const Steering& steering) {
+    RunResult result = result_by_formula(variant, effort, steering);
     if (result.duration > 30s && result.components[0].instances[0].resources[0].utilisation > 0.6) {
       result.expectations[0].verdict = Verdict::kMissed;
     }

@@ -158,8 +158,11 @@ void Client::watch_servers(Time now) {
       if (!checker_ && keys_->check) {
         checker_ = std::make_unique<HealthChecker>(host_, *keys_->check, check_call_);
       }
-      checker_->watch(server, [this, &server](bool is_up) {
-        at_entrance([this, &server, is_up] { learn_from_check(server, is_up); });
+      // A server that stays up is no news.
+      checker_->watch(server, [this, &server, was_up = std::make_shared<bool>(true)](bool is_up) {
+        if (!std::exchange(*was_up, is_up) || !is_up) {
+          at_entrance([this, &server, is_up] { learn_from_check(server, is_up); });
+        }
       });
     });
   }

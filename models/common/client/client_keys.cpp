@@ -84,6 +84,7 @@ void declare_failures(Declaration<ClientKeys>& keys) {
           "probe",
           &ClientKeys::probe,
           {{"background", Probing::kInBackground}, {"requests", Probing::kWithRequests}})
+      .role(KeyRole::kProbing)
       .help(
           "how an ejected server returns; background, the default: when it answers a probe; "
           "requests: after eject_for, even if it is dead");
@@ -105,6 +106,7 @@ void check_learning(const ClientKeys& keys, const KeyPlaces& places) {
 void declare(Declaration<CheckRules>& keys) {
   keys.about("Health checks of a client; a check needs only a live process");
   keys.duration("every", &CheckRules::every)
+      .role(KeyRole::kCheckPeriod)
       .at_least("1ms")
       .otherwise("5s")
       .help("time between two checks");
@@ -114,6 +116,7 @@ void declare(Declaration<CheckRules>& keys) {
       .role(KeyRole::kTimeout)
       .help("how long a check waits for its reply");
   keys.count("failures", &CheckRules::failures)
+      .role(KeyRole::kChecksToFail)
       .at_least(1)
       .at_most(1000)
       .otherwise("3")

@@ -19,6 +19,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .acts_unless("call")
       .help("a check only opens a connection, so a paused process passes it");
   keys.duration("every", &HealthCheckKeys::every)
+      .role(KeyRole::kCheckPeriod)
       .more_than("0s")
       .otherwise("5s")
       .help("time between two checks");
@@ -37,6 +38,7 @@ void declare(Declaration<HealthCheckKeys>& keys) {
       .otherwise("false")
       .help("a check waits for as long as every, instead of timeout");
   keys.count("failures", &HealthCheckKeys::failures)
+      .role(KeyRole::kChecksToFail)
       .at_least(1)
       .at_most(1000)
       .otherwise("3")

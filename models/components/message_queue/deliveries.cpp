@@ -235,6 +235,7 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   if (result == Outcome::kNotTaken) {
     queue_.book_.unsent(partition.number, delivery.message, consumer, is_duplicate);
   } else {
+    queue_.book_.taken(consumer, is_duplicate, host().kernel().now());
     if (result != Outcome::kDone) {
       note_path(host(), "handler_failed");
     }

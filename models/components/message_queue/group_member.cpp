@@ -233,8 +233,8 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     if (!polls() && !reads(round)) {
       break;
     }
-    queue_.book_.sent(partition, message, consumer_);
     const Time began = host().kernel().now();
+    queue_.book_.taken(consumer_, queue_.book_.sent(partition, message, consumer_), began);
     DeliveryTrace trace(queue_, consumer_, host(), message);
     request.trace = trace.ref();
     const Reply reply =

@@ -94,6 +94,16 @@ SharedRecord::Later<bool> MessageBook::sent(std::size_t partition,
   });
 }
 
+void MessageBook::taken(std::size_t consumer,
+                        const SharedRecord::Later<bool>& was_duplicate,
+                        Time time) {
+  record_.note([this, consumer, was_duplicate, time] {
+    if (was_duplicate.get()) {
+      work_[consumer]->count_repeated(time);
+    }
+  });
+}
+
 void MessageBook::unsent(std::size_t partition,
                          const Message& message,
                          std::size_t consumer,

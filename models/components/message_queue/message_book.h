@@ -49,6 +49,8 @@ class MessageBook {
                                  const Message& message,
                                  std::size_t consumer);
 
+  /// A worker has taken the message at `time`. `was_duplicate` is the result of `sent`.
+  void taken(std::size_t consumer, const SharedRecord::Later<bool>& was_duplicate, Time time);
   /// No worker has taken the message. `was_duplicate` is the result of `sent`.
   void unsent(std::size_t partition,
               const Message& message,

@@ -95,7 +95,11 @@ class PushService::PushClient final : public Client {
  private:
   Endpoint* choose(const Request& request, const Endpoint* avoid, Time now) override {
     const auto& servers = service_.servers_;
-    if (const std::optional<std::uint32_t> entry = service_.connections_.server_of(request.user)) {
+    const std::optional<std::uint32_t> entry = service_.connections_.server_of(request.user);
+    if (avoid == nullptr && request.operation != service_.disconnect_) {
+      service_.note_push(request.user, entry);
+    }
+    if (entry) {
       return servers[*entry & ~kBroken].get();
     }
     Server* second_best = nullptr;

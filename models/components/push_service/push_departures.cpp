@@ -60,6 +60,7 @@ void PushService::Server::close(std::size_t count) {
     if (service_.connections_.disconnect(rest.back(), number_)) {
       service_.announce(rest.back(), false);
       closed.push_back(rest.back());
+      service_.returning_.insert(rest.back());
     }
   }
   connections -= std::ssize(closed);
@@ -82,7 +83,22 @@ void PushService::Server::host_crashed(DiskFate) {
 void PushService::Server::host_restarted() {
   lose([](std::uint64_t) { return true; },
        service_.device_keys_->check.value_or(CheckRules{}).every);
+  service_.connections_.for_each_on(
+      number_ | kBroken, [this](std::uint64_t user) { service_.returning_.insert(user); });
   service_.connections_.disconnect_all(number_ | kBroken);
+}
+
+void PushService::note_push(std::uint64_t user, std::optional<std::uint32_t> entry) {
+  const Host* const server = entry ? &servers_[*entry & ~kBroken]->host() : nullptr;
+  const bool is_out =
+      server != nullptr && (!server->up() || (server->paused() && !server->pauses_itself()));
+  const bool is_returning = entry ? (*entry & kBroken) != 0 : returning_.contains(user);
+  if (is_out || (is_returning && other_home(user) == nullptr)) [[unlikely]] {
+    region()
+        .one_way()
+        .undelivered(deliver_.component->serial(), deliver_.operation)
+        .add(kernel().now());
+  }
 }
 
 }  // namespace napkin::components

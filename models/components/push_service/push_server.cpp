@@ -103,6 +103,7 @@ Task<Reply> PushService::Server::accept(const Request& request, const Packet& pa
     service_.forget(*before);
   }
   ++connections;
+  service_.returning_.erase(request.user);
   if (service_.announce(request.user, true)) {
     const Time since = host().kernel().now();
     co_await host().sleep(service_.news_delay_);

@@ -99,9 +99,7 @@ Profile PushService::profile(const Options& options) {
 
 PushService::PushService(const ComponentContext& context, const Options& options)
     : ReplicaSet(context,
-                 {.eject_for = 1s,
-                  .timeouts = 3,
-                  .check = options.client ? options.client->check : std::nullopt},
+                 {.eject_for = 1s, .timeouts = 3},
                  {},
                  {.replicas = options.replicas,
                   .host = options.host,

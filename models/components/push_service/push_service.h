@@ -3,7 +3,8 @@
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
-#include <vector>    // vector
+#include <unordered_set>
+#include <vector>  // vector
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/servers/host_keys.h"
@@ -107,6 +108,9 @@ class PushService final : public ReplicaSet, public ReachedByName {
   bool announce(std::uint64_t user, bool is_here);
   void learn(std::uint64_t user, std::size_t from, bool is_there);
 
+  /// Records a push that cannot reach a user who wants to be online. It decides nothing.
+  void note_push(std::uint64_t user, std::optional<std::uint32_t> entry);
+
   /// An entry has left the connection map.
   void forget(std::uint32_t entry);
 
@@ -129,6 +133,8 @@ class PushService final : public ReplicaSet, public ReachedByName {
   std::shared_ptr<const ClientKeys> device_keys_;
   std::vector<DialClient*> device_clients_;
   RandomStream waits_;
+  /// The users that have lost their entry in the map, and will connect again. Never iterated.
+  std::unordered_set<std::uint64_t> returning_;
 
   std::vector<Component*> users_;  // by place
   std::vector<Devices> devices_;   // likewise

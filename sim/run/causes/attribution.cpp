@@ -56,6 +56,12 @@ class Attributor {
       one.decision = stopping_decision(result_, stop);
     }
     if (one.decision != nullptr) {
+      // A probe that finds a dead server is not to blame.
+      if (const TimelineEvent* const death = fault_behind(result_, *one.decision)) {
+        one.event = death;
+        one.decision = nullptr;
+        return;
+      }
       one.kind = CauseKind::kDecision;
       one.event = recent_event(stop, {one.component});
       return;

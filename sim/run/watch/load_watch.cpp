@@ -41,8 +41,8 @@ std::map<const Host*, std::int64_t> refused_by_hosts(const Component& component)
 
 }  // namespace
 
-void LoadWatch::restart(Time now) {
-  width_ = window_for(std::max(duration_ - now, Duration{1}));
+void LoadWatch::restart(Time now, Time end) {
+  width_ = window_for(std::max(end - now, Duration{1}));
   due_ = now;
   moments_.clear();
   lines_.clear();

@@ -23,18 +23,17 @@ namespace napkin {
 /// until the end of the run.
 class LoadWatch {
  public:
-  /// The first three arguments must outlive the watch. The run lasts `duration`.
+  /// The arguments must outlive the watch.
   LoadWatch(const ScenarioPlan& plan,
             World& world,
-            const std::vector<std::unique_ptr<Component>>& components,
-            Duration duration)
-      : plan_(plan), world_(world), components_(components), duration_(duration) {}
+            const std::vector<std::unique_ptr<Component>>& components)
+      : plan_(plan), world_(world), components_(components) {}
 
   /// The name of the component in results that has the lines between regions as its instances.
   static constexpr std::string_view kLinks = "links";
 
-  /// The run is measured from `now` on.
-  void restart(Time now);
+  /// The run is measured from `now` to `end`.
+  void restart(Time now, Time end);
 
   /// The time of the next sample.
   [[nodiscard]] Time due() const { return due_; }
@@ -107,7 +106,6 @@ class LoadWatch {
   const ScenarioPlan& plan_;
   World& world_;
   const std::vector<std::unique_ptr<Component>>& components_;
-  Duration duration_;
   Duration width_{0};
   Time due_{0};
   std::vector<Time> moments_;

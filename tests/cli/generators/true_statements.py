@@ -132,7 +132,7 @@ def interval_mistakes(file, system, counts):
     return mistakes
 
 
-def harm_in(faulty, calm, fault):
+def harm_in(faulty, calm, fault, runs):
     """The failed requests of one run, and the seconds until the last window with harm: clear, and possible."""
     failed, clear, possible = 0, 0, 0
     for operation, usual in zip(faulty["operations"], calm["operations"], strict=True):
@@ -141,7 +141,7 @@ def harm_in(faulty, calm, fault):
             window = dict(zip(operation["windows"], values, strict=True))
             end, p99 = window["until_ns"] / 1e9 - fault, window["p99_ns"] or 0
             if end > 0:
-                failed += window["failed"] / 2
+                failed += window["failed"] / runs
                 clear = max(clear, end) if window["failed"] or p99 > 1.5 * slow else clear
                 possible = max(possible, end) if window["failed"] or p99 > slow / 1.5 else possible
     return failed, clear, possible
@@ -149,13 +149,13 @@ def harm_in(faulty, calm, fault):
 
 def outage_mistake(file, victim, settings, counts):
     case = answer("plan", file, *settings, options=["--survive", victim, "--effort", "0"])["cases"][0]
-    plain = (*settings, f"run.duration={PLAIN_SECONDS}s", "run.replications=2")  # the seeds of the plan
+    plain = (*settings, f"run.duration={PLAIN_SECONDS}s", f"run.replications={case['runs']}")  # the seeds of the plan
     calm, faulty = answer("run", file, *plain), answer("run", file, *plain, case["setting"])
     if not is_healthy(calm):
         counts["outages", "fails without a fault"] += 1
         return []
     fault = next(one["since_ns"] for one in faulty["timeline"] if victim in one["text"]) / 1e9
-    failed, clear, possible = harm_in(faulty, calm, fault)
+    failed, clear, possible = harm_in(faulty, calm, fault, case["runs"])
     length = case["outage_seconds"]
     if length is None or case["still_harmed"] > 0:
         counts["outages", "without an end"] += 1

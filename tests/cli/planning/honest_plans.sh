@@ -140,13 +140,13 @@ answers 0 '^The cheapest configuration' plan crowded.yaml --min cost --vary web.
   --set 'run={duration: 6s, warm_up: 4s, replications: 4}'
 
 # The users try the silent server again every 12 s, and each time 300 ms of its requests fail. The last of
-# them waits 300 ms more, so the outage has about 600 ms.
+# them waits 300 ms more, so the outage has about 600 ms. The share is 0.61%, give or take one of the 16 probes of a trial.
 scenario probed 'error_rate(get) < 1%' <<'YAML'
 components:
   users: {kind: clients, arrivals: {poisson: 500/s}, calls: web.get, timeout: 300ms}
   web: {kind: service, replicas: 4, client: {timeouts: 3, probe: requests, eject_for: 12s}, on: {get: [{work: 1ms}]}}
 YAML
-answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.6[0-9]*% still fail' plan probed.yaml --survive 'web[0]'
+answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.(5[6-9]|6[0-5]?)% still fail' plan probed.yaml --survive 'web[0]'
 
 # The first probe comes after a short trial has ended. A quarter of the requests fails for 0.3 s in every 30.3 s: 0.25%.
 answers 0 'yes +[56][0-9]0ms +[34][0-9] +0.2[0-9]*% still fail' plan probed.yaml --survive 'web[0]' --set web.client.eject_for=30s

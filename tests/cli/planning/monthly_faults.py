@@ -68,8 +68,11 @@ def compare(name, folder):
 
     per_second = sum(count / (mtbf + mttr) for _, count, mtbf, mttr in faults.values())
     scenario["run"]["duration"] = f"{round(FAULTS_WANTED * REDUNDANT.get(name, 1) / per_second)}s"
-    scenario["timeline"] = [{"kill": hosts, "mtbf": {"exponential": f"{mtbf}s"}, "mttr": f"{mttr}s"}
-                            for hosts, _, mtbf, mttr in faults.values()]
+    # Of each component, the fault with most damage gives the failure mode.
+    is_silent = {one["name"].split()[0]: one["silent"] for one in reversed(summed["faults"])
+                 if " with " not in one["name"]}
+    scenario["timeline"] = [{"kill": hosts, "mtbf": {"exponential": f"{mtbf}s"}, "mttr": f"{mttr}s",
+                             "power_fails": is_silent[part]} for part, (hosts, _, mtbf, mttr) in faults.items()]
     result = answer_of(scenario, folder, "run", "--force")
     happened = sum(int(more[1].replace(",", "")) if (more := re.search(r"([\d,]+) more times", event["text"])) else 1
                    for event in result["timeline"])

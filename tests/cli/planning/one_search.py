@@ -99,6 +99,11 @@ def check_availability_is_a_condition():
     lonely = WEB.replace("replicas: 2", "replicas: 1").replace("100ms", "5ms") + """
 planning: {months: 2, vary: [web.replicas=1..3], faults: {web: {mtbf: 30d, mttr: 2h}},
            expect: [availability(buy) > 99.9%]}"""
+    # A second server is of no use while a silent one keeps its share of the requests.
+    assert "web.client.check=" in " ".join(answer(1, lonely, "plan")["warnings"])
+    fix = answer(0, lonely, "plan", "--fix", "--availability")["fixes"][0]["settings"]
+    assert {setting.split("=")[0] for setting in fix} == {"web.replicas", "web.client.check"}, fix
+    lonely = lonely.replace("cores: 1", "cores: 1, client: {check: {every: 1s}}")
     assert [step["settings"] for step in answer(0, lonely, "plan")["steps"]] == [["web.replicas=2"]]
     assert answer(0, lonely, "plan", "--fix", "--availability")["fixes"][0]["settings"] == ["web.replicas=2"]
     text = napkin(1, lonely, "plan", "--set=planning.vary=[web.cores=1..2]").stdout

@@ -242,7 +242,14 @@ components:
   sockets: {kind: push_service, users: 150, connected: 150, deliver: phones.deliver}
 run: {duration: 20s}
 """
-        self.ends(call("run", scenario, timeline("{at: 10s, kill: sockets}")), 0, "400 deliver messages are missing")
+        self.ends(call("run", scenario, timeline("{at: 10s, kill: sockets}")), 0, "400 deliver messages found no")
+        for fault in ("kill: sockets", "pause: sockets", "partition: [sockets, phones]"):
+            episode, = result_of(scenario, timeline(f"{{at: 10s, {fault}}}"))["episodes"]
+            self.assertEqual((episode["kind"], episode["state"], episode["began_with"]), ("undelivered", "lasting", 0))
+            self.assertAlmostEqual(episode["failed"], 400, delta=2)
+        # Users who were never online miss nothing.
+        self.assertEqual(result_of(scenario, "--set=sockets.connected=50",
+                                   timeline("{at: 10s, slow: sockets, speed: 90%}"))["episodes"], [])
         self.ends(call("run", scenario, timeline("{at: 10s, slow: sockets, speed: 90%}")), 0, "It caused no outage")
 
     def test_repeated_jobs_are_named(self):
@@ -258,6 +265,48 @@ expect: [lag(invoices) < 2min]
         self.ends(answer, 0, "invoices delivered messages again")
         self.assertNotIn("control plane", answer[2])
         self.assertNotIn("messages again", call("run", scenario, "--set=printer.on.render=[{wait: 1s}]")[2])
+
+    def test_jobs_that_a_fault_repeats_are_an_episode(self):
+        scenario = """
+components:
+  shop: {kind: clients, arrivals: {constant: 10/s}, calls: jobs.publish}
+  jobs: {kind: queue, like: sqs, consumers: [{call: printer.render, workers: 300}]}
+  printer: {kind: service, replicas: 2, on: {render: [{wait: 4s}]}}
+run: {duration: 2min}
+timeline: [{at: 30s, kill: "printer[0]", power_fails: true}]
+expect: [duplicated(jobs) < 1000]
+"""
+        result = result_of(scenario)
+        episode, = (one for one in result["episodes"] if one["kind"] == "repeated")
+        self.assertEqual((episode["failed"], episode["began_with"]), (round(result["expectations"][0]["value"]), 0))
+        self.ends(call("run", scenario), 0, r"printer\[0\] died.* render messages were delivered again")
+
+
+class FirstScreen(Case):
+    TWO = """
+components:
+  users: {kind: clients, arrivals: {poisson: 200/s}, calls: lb.save, timeout: 2s}
+  lb: {kind: balancer, like: envoy, to: [web.save], check: {every: 2s}}
+  web: {kind: service, replicas: 4, on: {save: [{call: rows.write}]}}
+  rows: {kind: sql, like: rds_multi_az, shards: 4, fail_over_after: 3s, promotion_takes: 1s}
+run: {duration: 60s}
+timeline: [{at: 10s, kill: "web[0]", power_fails: true}, {at: 30s, kill: "rows.shard[1].primary"}]
+expect: [error_rate(save) < 50%]
+"""
+
+    def test_two_faults_are_told_once_each(self):
+        screen = call("run", self.TWO)[1].split("error_rate")[0]
+        self.assertEqual(screen.count("died"), 2, screen)
+        self.assertIn("partial outages", screen)
+        self.assertLessEqual(len([line for line in screen.splitlines()[:-1] if line]), 8, screen)
+
+    def test_gaps_share_a_sentence_and_the_details_have_them(self):
+        self.ends(call("run", self.TWO), 0, r"\d gaps in the model of envoy, rds_multi_az; see -v")
+        self.ends(call("run", self.TWO, "-v"), 0, "Large transactions")
+
+    def test_it_names_the_next_command(self):
+        self.ends(call("run", FLUSH), 0, "Next napkin check it.yaml")
+        self.ends(call("run", CLEAR, "--set=expect=[p50(get) < 1us]", "--seed=2"), 1, "Next napkin why it.yaml .* 2")
 
 
 unittest.main()

@@ -40,9 +40,9 @@ TEST(TerminalSummary, LooksLikeThis) {
                        .times_the_load = 1.22};
   EXPECT_EQ(terminal_summary(result, {.folder = "results/peak"}),
             R"(MISSED  0.14% of send_message requests fail; the limit is 0.1%. This is one run.
-The busiest part is threads.shard[1].primary, 82% busy; it would be full at
-about 120/s, 1.2 times this load. Near p99, send_message takes 99ms: 61% waiting
-for threads, 25% work of threads, 10% work of api, 4% network.
+The busiest part is threads.shard[1].primary, 82% busy. Near p99, send_message
+takes 99ms: 61% waiting for threads, 25% work of threads, 10% work of api, 4%
+network.
 
   20.0s  The primary of threads shard 1 died. For 1s, 7 send_message requests
          failed.
@@ -123,8 +123,9 @@ TEST(TerminalSummary, NamesTheComponentThatCausesTheFailures) {
                     .component = "threads",
                     .stop = {.at = {"threads"}, .caller = {"api"}, .failure = "reset"},
                     .event = result.timeline.front()}};
-  EXPECT_EQ(answer_of(result).story,
-            "Cause: threads.shard[1].primary died at 20s, so threads broke off calls from api.");
+  EXPECT_EQ(
+      answer_of(result).story,
+      "Cause: the primary of threads shard 1 died at 20s, so threads broke off calls from api.");
 }
 
 TEST(TerminalSummary, HasADetailedPart) {

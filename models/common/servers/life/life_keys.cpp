@@ -76,6 +76,7 @@ void declare(Declaration<ProbeKeys>& keys) {
   keys.text("call", &ProbeKeys::call)
       .help("operation that a probe calls, with its work and its calls; default: 100us of work");
   keys.duration("every", &ProbeKeys::every)
+      .role(KeyRole::kCheckPeriod)
       .at_least("1ms")
       .otherwise("10s")
       .help("time between two probes");
@@ -85,6 +86,7 @@ void declare(Declaration<ProbeKeys>& keys) {
       .role(KeyRole::kTimeout)
       .help("how long a probe waits for its reply");
   keys.count("failures", &ProbeKeys::failures)
+      .role(KeyRole::kChecksToFail)
       .at_least(1)
       .at_most(1000)
       .otherwise("3")

@@ -98,7 +98,8 @@ TEST(QueueWithReplicas, ARepeatedMessageIsStoredOnce) {
   // Replies are lost, so publishers send their messages again.
   const std::string lossy = "[{at: 0s, degrade: [users], loss: 20%}]";
   const Outcome twice = replicate("idempotent: false", lossy);
-  const Outcome once = replicate("idempotent: true", lossy);
+  // All retries of the last message fit into this run.
+  const Outcome once = replicate("idempotent: true", lossy, "41s");
   EXPECT_GT(twice.value("duplicated(mail)"), 500);
   EXPECT_GT(twice.value("mail[0]", "published") + twice.value("mail[1]", "published") +
                 twice.value("mail[2]", "published"),

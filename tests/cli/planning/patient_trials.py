@@ -1,0 +1,164 @@
+"""patient_trials.py NAPKIN: `plan` waits for the system, names its reasons, and keeps what it knows."""
+
+import json
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
+
+# One worker handles 25 jobs a second. The failover leaves 20 jobs for each of its seconds, and 5 a second drain.
+DRAIN = """
+components:
+  users: {kind: clients, arrivals: {constant: 20/s}, calls: jobs.publish}
+  jobs: {kind: queue, partitions: 1, consumers: [{call: worker.run, workers: 1, attempts: 1000}]}
+  worker: {kind: service, on: {run: [{call: db.write, timeout: 500ms}, {wait: 38ms}]}}
+  db: {kind: sql, replicas: 2, write: 1ms, fail_over_after: 150s}
+expect: [lag(jobs) < 5s]
+"""
+WEB = """
+params: {load: 40/s}
+components:
+  users: {kind: clients, arrivals: {poisson: "{load}"}, calls: web.get}
+  web: {kind: service, replicas: 4, cores: 1, on: {get: [{work: {exponential: 4ms}}]}}
+run: {duration: 20s}
+expect: [error_rate(get) < 5%]
+"""
+CHECKED = "--set=web.client={check: {every: 1s}}"
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def start(self, scenario, *options, command="plan", env=None):
+        (self.folder / "it.yaml").write_text("napkin: 1\nname: It\n" + scenario)
+        return subprocess.Popen([NAPKIN, command, "it.yaml", *options], cwd=self.folder, env=env, text=True,
+                                stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+
+    def plan(self, status, scenario, *options, command="plan"):
+        """The standard output in one line."""
+        process = self.start(scenario, *options, command=command)
+        output, errors = process.communicate()
+        self.assertEqual(process.returncode, status, output + errors)
+        return " ".join(output.split())
+
+    def cases(self, status, scenario, parts, *options):
+        return json.loads(self.plan(status, scenario, "--survive", parts, "--json", *options))["cases"]
+
+
+class Patience(Case):
+    def test_a_shrinking_backlog_is_survived(self):
+        followed, = self.cases(0, DRAIN, "db.shard[0].primary")
+        self.assertAlmostEqual(followed["outage_seconds"], 750, delta=75)
+        self.assertEqual(followed["extrapolated_seconds"], 0)
+        brief, = self.cases(0, DRAIN, "db.shard[0].primary", "--effort=0")
+        self.assertAlmostEqual(brief["outage_seconds"], followed["outage_seconds"], delta=30)
+        self.assertGreater(brief["extrapolated_seconds"], 100)
+        self.assertIn("extrapolated", brief["warnings"][0])
+
+    def test_a_backlog_that_hardly_moves_needs_effort(self):
+        slow = (DRAIN, "--survive=db.shard[0].primary", "--set=users.arrivals.constant=24.6/s")
+        self.assertRegex(self.plan(3, *slow, "--effort=0"), "neither grows nor shrinks.*--effort")
+        self.plan(0, *slow, "--effort=2M")
+
+    def test_a_growing_backlog_is_not_survived(self):
+        self.cases(1, DRAIN, "db.shard[0].primary", "--set=users.arrivals.constant=40/s")
+
+    def test_a_trial_outlasts_slow_health_checks(self):
+        case, = self.cases(0, WEB, "web[0]", "--set=web.client={check: {every: 2min, failures: 6}}")
+        self.assertTrue(600 <= case["outage_seconds"] <= 725, case)
+
+    def test_a_no_names_its_rule_and_its_cause(self):
+        self.assertRegex(self.plan(1, WEB, "--survive=web[0]", "--set=users.retry={retries: 2}"),
+                         r"2\d% of get requests still take far longer.*own limit of 5%.*web.client.check")
+        self.assertIn("That misses error_rate(get) < 5%", self.plan(1, WEB, "--survive=web[0]"))
+
+    def test_a_count_includes_the_outage(self):
+        case, = self.cases(1, DRAIN, "db.shard[0].primary", "--set=jobs.consumers[0].attempts=1",
+                           "--set=db.fail_over_after=10s", "--set=expect=[dead(jobs) == 0]")
+        self.assertTrue(case["service_returns"])
+        self.assertRegex(case["missed"], r"dead\(jobs\) == 0: \d\d")
+
+    def test_lost_pushes_are_harm(self):
+        scenario = """
+components:
+  phones: {kind: clients, users: 150, arrivals: {constant: 40/s}, calls: api.send}
+  api: {kind: service, on: {send: [{publish: sockets.push}]}}
+  sockets: {kind: push_service, users: 150, connected: 150, deliver: phones.deliver}
+"""
+        self.cases(1, scenario, "sockets")
+        case, = self.cases(0, scenario, "sockets[0]", "--set=sockets.replicas=2")
+        self.assertGreater(case["failed_requests"], 200)  # half of the pushes, for at least two heartbeats of 5 s
+
+
+class Equals(Case):
+    def test_an_instance_stands_for_those_of_its_zone_and_load(self):
+        def stand_ins(*options):
+            return [case["same_as"] for case in self.cases(0, WEB, "web", CHECKED, "--set=load=200/s", *options)]
+
+        self.assertEqual(stand_ins(), ["", "web[0]", "web[0]", "web[0]"])
+        self.assertEqual(stand_ins("--set=regions={eu: {zones: 2}}"), ["", "", "web[0]", "web[1]"])
+        self.assertEqual(stand_ins("--set=web={balance: random, weights: [1, 1, 1, 3]}"), ["", "web[0]", "web[0]", ""])
+
+    def test_a_close_case_is_repeated_for_each_instance(self):
+        # Three queues M/M/1 at 40% take 6.67 ms, and the network 0.5 ms.
+        process = self.start(WEB, "--survive=web", "--json", CHECKED, "--set=load=300/s", "--effort=100k",
+                             "--set=expect=[mean(get) < 7.3ms]")
+        cases = json.loads(process.communicate()[0])["cases"]
+        self.assertGreater(cases[0]["runs"], 1)
+        self.assertEqual({case["same_as"] for case in cases}, {""})
+
+
+class Agreement(Case):
+    def test_each_search_names_the_probes_that_it_has_not_seen(self):
+        late = "--set=web.client={timeouts: 1, eject_for: 8min, probe: requests}"
+        for search in ([], ["--min=cost", "--vary=web.replicas=4"], ["--fix"]):
+            self.assertIn("Not judged", self.plan(0, WEB, "--survive=web", late, *search))
+        self.assertNotIn("Not judged", self.plan(0, WEB, "--survive=web", late, "--set=web.client.probe=background"))
+
+    def test_each_command_tries_a_silent_failure(self):
+        self.assertIn("web, silent", self.plan(0, WEB, "--availability"))
+        self.assertIn("unless it is silent", self.plan(0, WEB, "--set=web.replicas=2", command="graph"))
+        self.assertNotIn("silent", self.plan(0, WEB, "--set=web.replicas=2", CHECKED, command="graph"))
+
+    def test_doubt_buys_nothing(self):
+        # 1,600 requests without a failure do not prove 0.1%.
+        growth = WEB + "planning: {months: 2, growth: {per_month: 1%}, reserve: 0%, vary: [web.replicas=4..8]}"
+        strict = "--set=expect=[error_rate(get) < 0.1%]"
+        self.assertRegex(self.plan(3, growth, strict, "--effort=0"), "^Today's fleet carries.*suggest.*Unproven")
+        self.assertRegex(self.plan(0, growth, strict), "^Buy nothing.*Runs confirm")
+
+    def test_no_answer_replaces_an_earlier_page(self):
+        (self.folder / "page.html").write_text("Survives")
+        document = json.loads(self.plan(3, WEB + "unknown: [the cores of web]", "--survive=web", "--json",
+                                        "--page=page.html"))
+        self.assertEqual((document["version"], document["question"]), (1, "survive"))
+        self.assertIn("No answer", (self.folder / "page.html").read_text())
+
+
+class Stops(Case):
+    def test_a_signal_keeps_the_verdicts_so_far(self):
+        # Reading and building each variant takes most of the time here, so most signals arrive then.
+        for delay in (0, 0.01, 0.02, 0.04):
+            with self.start(WEB, "--max=load", "--set=web.replicas=2000", "-j1",
+                            env=os.environ | {"NAPKIN_NOTICES": "1"}) as process:
+                self.assertIn("met at 40/s", next(line for line in process.stderr if "so far" in line))
+                time.sleep(delay)
+                process.send_signal(signal.SIGINT)
+                self.assertIn("so far: 40/s met", process.communicate()[0])
+                self.assertEqual(process.returncode, 130)
+
+    def test_a_budget_keeps_the_judged_cases(self):
+        self.assertRegex(self.plan(4, DRAIN, "--survive=any 1 of worker, db", "--max-events=100k", "-j1"),
+                         r"^Does not survive.*Only 1 of 3 cases were judged.*worker\[0\] NO")
+
+
+unittest.main()
