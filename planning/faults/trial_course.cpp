@@ -81,6 +81,14 @@ void TrialCourse::note(RunResult& stretch) {
   stretch.expectations = std::move(afterwards);
   state_.looks.push_back(look_at(stretch, state_.looks.empty() ? nullptr : &state_.looks.back()));
   state_.outage = outage_in(state_.looks, look_at(calm_, nullptr), rules());
+  const Duration observed = state_.outage.observed;
+  for (const OperationResult& operation : stretch.operations) {
+    const Duration oldest{std::max(operation.open.max(), operation.latency.max())};
+    if (state_.stuck_for > 0s || (observed >= kPatienceMin && oldest > observed * 9 / 10 &&
+                                  oldest < state_.timers.timeout)) {
+      state_.stuck_for = std::max(state_.stuck_for, oldest);
+    }
+  }
 }
 
 std::optional<Duration> TrialCourse::next_stretch(const RunResult& stretch) {
@@ -129,7 +137,9 @@ Duration TrialCourse::patience(const Outage& outage) const {
   const bool is_out = outage.is_lasting || outage.has_no_end;
   const Duration timer = std::max(is_out ? timers.reaction : 0s, timers.scaling);
   const Duration acted = timer + std::min<Duration>(timer, 15min);
-  return options_.allowed == 0 && outage.is_lasting ? acted : std::max(acted, kPatienceMin);
+  const Duration released = state_.stuck_for > 0s ? timers.timeout : 0s;
+  return options_.allowed == 0 && outage.is_lasting ? acted
+                                                    : std::max(acted, released + kPatienceMin);
 }
 
 /// A shard without a copy never returns, also if so few requests need it that they look like
@@ -245,7 +255,7 @@ Outage TrialCourse::outage(const RunResult& result, const RunResult& calm) const
     outage.unanswered = outage.still_harmed;
   }
   outage.drains_in = state_.drains_in;
-  outage.length += state_.drains_in;
+  outage.length = std::max(outage.length, state_.stuck_for) + state_.drains_in;
   outage.lacks_effort = state_.lacks_effort || (!result.complete && outage.is_lasting &&
                                                 options_.allowed > 0 && result.overloads.empty());
   outage.is_known = outage.is_known && !outage.lacks_effort;

@@ -69,6 +69,7 @@ class TrialCourse {
     std::optional<std::uint64_t> events_at_patience{};
     std::set<std::string> draining{};
     Duration drains_in{0};
+    Duration stuck_for{0};  ///< of a request that the fault has caught, once that takes minutes
     bool lacks_effort = false;
     std::optional<RunResult> first_loss{};
     std::vector<ProductCaveat> caveats{};

@@ -116,6 +116,11 @@ SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
       timers.scaling = std::max(timers.scaling, longest);
     } else if (std::ranges::any_of(reached, is_hit)) {
       timers.reaction = std::max(timers.reaction, longest);
+      for (const CallModel& call : component.calls) {
+        if (call.timeout && call.timeout->value <= kOfStoreMax) {
+          timers.timeout = std::max(timers.timeout, call.timeout->value);
+        }
+      }
       Duration& probes = component.avoidance <= kOfCallerMax ? timers.probes : timers.late_probes;
       probes = std::max(probes, in_whole_seconds(component.avoidance));
     }

@@ -37,6 +37,7 @@ struct SystemTimers {
   Duration scaling{0};      ///< the longest time of a controller
   Duration probes{0};       ///< until callers send requests to a dead part again
   Duration late_probes{0};  ///< the same, if no trial waits that long
+  Duration timeout{0};      ///< the longest one of a call, after which a queue delivers again
 };
 
 [[nodiscard]] SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial);

@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/system_model.h"
 #include "sim/scenario/tree_edits.h"
 #include "sim/spec/timeline_verb.h"
 #include "sim/swarm/recovery_reasons.h"
@@ -32,6 +33,18 @@ constexpr std::uint64_t kLongestEvents = 20'000'000;
 
 /// Faults that a timeline refuses, such as the partition of a host from itself, are drawn again.
 constexpr std::uint64_t kDrawsMax = 20;
+
+/// A lost call blocks its caller for so long. Runs may exceed kLongestFactor to outlast it.
+Duration longest_timeout(const ScenarioPlan& plan) {
+  Duration longest{0};
+  const SystemModel model(plan);
+  for (const ComponentModel& component : model.components()) {
+    for (const CallModel& call : component.calls) {
+      longest = call.timeout ? std::max(longest, call.timeout->value) : longest;
+    }
+  }
+  return longest;
+}
 
 constexpr double kLastingShare = 0.4;  // of the seeds, if the system is redundant
 
@@ -225,11 +238,13 @@ RecoveryTrials::Finding RecoveryTrials::run(std::uint64_t seed) const {
   std::vector<std::string> hit;
   const Trial trial = draw(seed, hit);
   std::uint64_t effort = 0;
+  const Duration timeout = longest_timeout(plan_);
   for (std::int64_t factor = 1;; factor *= kLongerBy) {
     Finding finding = compare(trial, hit, plan_.keys.run.duration * factor);
-    const bool may_be_longer = factor < kLongestFactor &&
-                               finding.outcome.effort <= kLongestEvents / kLongerBy &&
-                               plan_.keys.run.duration < Law::kDurationMax / (factor * kLongerBy);
+    const bool may_be_longer =
+        (factor < kLongestFactor || plan_.keys.run.duration * factor / 2 < timeout) &&
+        finding.outcome.effort <= kLongestEvents / kLongerBy &&
+        plan_.keys.run.duration < Law::kDurationMax / (factor * kLongerBy);
     effort += finding.outcome.effort;
     // A rare operation may only need a longer run.
     const bool is_seen =

@@ -55,6 +55,16 @@ class Case(unittest.TestCase):
 
 
 class Patience(Case):
+    def test_a_message_returns_after_its_visibility_timeout(self):
+        hidden, = self.cases(0, """
+components:
+  users: {kind: clients, arrivals: {constant: 50/s}, calls: jobs.publish}
+  jobs: {kind: queue, like: sqs, consumers: [{call: worker.run, workers: 30, timeout: 15min}]}
+  worker: {kind: service, replicas: 3, on: {run: [{wait: 300ms}]}}
+expect: [lag(jobs) < 60s]
+""", "worker[0]")
+        self.assertAlmostEqual(hidden["outage_seconds"], 900, delta=10)
+
     def test_a_shrinking_backlog_is_survived(self):
         followed, = self.cases(0, DRAIN, "db.shard[0].primary")
         self.assertAlmostEqual(followed["outage_seconds"], 750, delta=75)
