@@ -182,8 +182,12 @@ std::string resource_text(const RunResult& result,
          address == component.instances.front().address + "." + resource)) {
       owner = component.name;
     }
-    if (resource == "replicas" && address.starts_with(component.name + "[")) {
-      owner = component.name;  // all instances share it
+    const auto* const instance = find_in(component.instances, address, &InstanceResult::address);
+    const auto* const own = instance == nullptr
+                                ? nullptr
+                                : find_in(instance->resources, resource, &ResourceResult::name);
+    if (own != nullptr && own->spans_instances) {
+      owner = component.name;
     }
   }
   const bool is_plain = resource.empty() || resource == "cores" || resource == "servers" ||

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/common/client/fleet_client.h"
+#include "models/common/locks/held_resource.h"
 #include "models/common/servers/life/on_demand.h"
 #include "models/components/service_replica.h"
 #include "sim/base/numbers.h"
@@ -39,6 +40,7 @@ Profile Service::profile(const Options& options) {
     profile.settings.push_back({name, value.kind});
   }
   add_operations(options.steps(), options.holds, options.settings, replicas, profile);
+  add_limits(options.resources, profile);
   options.life.add_to(profile);
   return profile;
 }
@@ -63,6 +65,7 @@ Service::Service(const ComponentContext& context, const Options& options)
 }
 
 Endpoint& Service::make_replica(Host& host) {
+  HeldResource::add_to(host, name(), options_.resources);
   replicas_.push_back(std::make_unique<Replica>(*this, host));
   if (on_demand_) {
     on_demand_->add(*replicas_.back());

@@ -30,6 +30,7 @@ class Service final : public ReplicaSet {
     LifeKeys life;
     HoldsKeys holds;       ///< in the memory of each replica
     SettingKeys settings;  ///< that steps read
+    ResourceList resources;
     OnKeys on;
     std::vector<std::pair<std::string, NumberKey>> overhead;
 

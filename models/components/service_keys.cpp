@@ -74,6 +74,8 @@ void declare(Declaration<Service::Options>& keys) {
       .help(
           "structures in the memory of each replica; steps call them like components, without a "
           "message, and a crash empties them");
+  keys.map_of("resources", &Service::Options::resources, values::object<ResourceKeys>())
+      .help("locks, semaphores and other capacities that steps take with hold");
   keys.map_of("settings", &Service::Options::settings, setting_value())
       .help(
           "values that steps read by their names, such as canary: 5%; a timeline or a controller "
@@ -106,7 +108,7 @@ void declare(Declaration<Service::Options>& keys) {
         places.error("settings", quote(name) + " is a name of the request", "choose another name");
       }
     }
-    check_operations(options.steps(), options.holds, options.settings, places);
+    check_operations(options.steps(), options.holds, options.settings, options.resources, places);
   });
 }
 

@@ -5,6 +5,10 @@ images: [etcd]
 client: the Go client, clientv3 3.4
 checked_by: scenarios/drills/etcd_*.yaml
 values:
+  - key: locks
+    value: none
+    basis: assumed
+    note: Writes to one key go into the log one after the other, and none waits for the commit of another.
   - key: replication
     value: raft
     basis: measured

@@ -150,7 +150,8 @@ keeps:
     why: Followers fetch from the leader, and three controllers choose among the in-sync replicas.
   - keys: [requests]
     why: A broker lets requests wait, and rejects none.
-  - keys: [publisher.retry.backoff, publisher.retry.multiplier, publisher.retry.after, publisher.retry.budget]
+  - keys: [publisher.retry.backoff, publisher.retry.multiplier, publisher.retry.after, publisher.retry.budget,
+           publisher.retry.budget_floor, publisher.retry.budget_scope]
     why: The producer repeats all temporary failures, and doubles its wait each time.
   - keys: [client.next_server, client.eject_for, client.timeouts, client.probe, client.check]
     why: After a failure or a timeout, the producer asks another broker for the leaders. It sends no heartbeats.

@@ -62,6 +62,8 @@ values:
     basis: assumed
     note: Stands for the monitors, which find a new primary before a call to the old one has failed.
 keeps:
+  - keys: [locks]
+    why: Updates of one document exclude each other. The model also holds the lock while a write waits for a majority.
   - keys: [read_from, client.entry]
     why: The default read preference is primary, and no member forwards a request.
   - keys: [log_length]

@@ -44,6 +44,8 @@ values:
     basis: assumed
     note: The value of postgresql.
 keeps:
+  - keys: [locks]
+    why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [read_from]
     why: Reads go to the primary, unless the application sends them elsewhere.
   - keys: [control, promote, heartbeat_every, demote_after, promotion_takes, discovery_takes, step_down_after,
@@ -65,4 +67,4 @@ gaps:
   - what: >-
       Callers find a new source themselves. Real ones need a proxy or a DNS name; write its delay as discovery_takes.
     when: [promoted]
-  - what: Locks and isolation levels are not modelled.
+  - what: Gap locks, table locks and isolation levels are not modelled. A row lock lasts for one call.

@@ -40,6 +40,8 @@ values:
     source: CPU time of the WAL sender of PostgreSQL 15 for each commit of pgbench, at 400 commits per second
     note: At 100 commits per second, the time was 120 us.
 keeps:
+  - keys: [locks]
+    why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [read_from]
     why: Reads go to the primary, unless the application sends them elsewhere.
   - keys: [acknowledgements]
@@ -67,4 +69,4 @@ gaps:
     when: [hung, unreachable]
   - what: A standby that needs a new copy receives only the writes of the run, and needs no operator.
     when: [copied_all]
-  - what: Locks, isolation levels and vacuum are not modelled. A query on a standby never conflicts with the log.
+  - what: Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby never conflicts with the log.

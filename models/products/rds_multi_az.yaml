@@ -50,6 +50,8 @@ values:
     basis: assumed
     note: The start and the crash recovery of a database with little load.
 keeps:
+  - keys: [locks]
+    why: An update locks its row until the commit. Only the scenario knows which writes are inserts.
   - keys: [acknowledgements, promote, fencing, step_down_after, empty_primary]
     why: There is one standby, and only one of the two servers runs the database.
   - keys: [heartbeat_every]

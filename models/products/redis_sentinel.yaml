@@ -7,6 +7,10 @@ priced_as: {machines: cache., free_between_zones: replication}
 client: Sentinel of redis-py 4.3
 checked_by: scenarios/drills/redis_kill.yaml and three further drills
 values:
+  - key: locks
+    value: none
+    basis: assumed
+    note: One thread runs all commands, so it needs no locks.
   - key: cores
     value: 1
     fixed: true

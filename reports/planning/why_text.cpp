@@ -10,6 +10,7 @@
 #include "reports/planning/search_text.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
+#include "reports/warnings.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
@@ -86,6 +87,14 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
                     "{} {} There is no cause to explain.", answer.word, answer.headline)),
                 width) +
            "\n";
+  }
+  for (const std::string& warning : first_warnings(report.result, "run -v")) {
+    const auto has_told = [&](const ExplainedObjective& one) {
+      return std::ranges::count(statements_of(report.result, one), warning) > 0;
+    };
+    text += std::ranges::any_of(report.explained, has_told)
+                ? ""
+                : wrap(printable(warning), width) + "\n";
   }
   return text;
 }

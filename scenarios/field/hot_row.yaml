@@ -9,6 +9,5 @@ cases: hot_row.csv
 params: {reads: 0%}
 
 components:
-  lock: {kind: service, cores: 64, queue: 1M, on: {write: [{call: rows.write, connections: {max: 1}}]}}
   driver:
-    on: {query: [{wait: "{link}"}, {call: lock.write}, {wait: "{link}"}]}
+    on: {query: [{wait: "{link}"}, {call: rows.write, key: 1}, {wait: "{link}"}]}

@@ -57,6 +57,14 @@ class Directory {
     return all;
   }
 
+  /// Calls `visit` with the profile and the directory of each component.
+  template <class Visit>
+  void for_each(Visit visit) const {
+    for (const Entry& one : parts_->components) {
+      visit(*one.profile, seen_from({one.group, one.component->region().name()}));
+    }
+  }
+
   /// The description of a component. Requires: there is one of this name.
   [[nodiscard]] const Profile& profile(std::string_view name) const {
     const Profile* const found = entry(name).profile;

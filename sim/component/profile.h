@@ -82,6 +82,7 @@ struct Profile {
     kPause,       ///< `Limit::each`; all cores of the instance stop meanwhile
     kBytes,       ///< `Limit::each` for each byte that the instance sends
     kUnknown,     ///< only a run shows it
+    kNamedRow,    ///< `Limit::each`, if the operation locks a row with a constant key
   };
 
   /// A resource besides the cores: a pool, a quota, a lock, a network card.
@@ -117,7 +118,9 @@ struct Profile {
     /// The pool that its connection comes from, which may belong to a block around the call.
     std::optional<Limit> pool{};
     Node all_shards{};  ///< the key that sends it to each shard of the callee; absent without one
-    std::size_t lane = 0;  ///< an index of `Operation::lanes`
+    std::size_t lane = 0;    ///< an index of `Operation::lanes`
+    bool passes_key = true;  ///< it has the key of the request
+    std::optional<double> constant_key{};
   };
 
   /// The field of a request that decides which server must answer it.
@@ -136,6 +139,7 @@ struct Profile {
     std::vector<Call> calls{};
     Precision precision = Precision::kMeans;
     ShardKey shard_key = ShardKey::kNone;  ///< if there is one, a call may have several keys
+    bool locks_row = false;
     bool returns_list = false;
     bool returns_ring = false;    ///< a reply may contain the ring of the store
     bool forwards_reply = false;  ///< the reply is that of its call, with the content
@@ -165,6 +169,7 @@ struct Profile {
     std::optional<Limit> pool{};  ///< that its connections come from
     double share = 0;             ///< of the rate of `LoadShape::curve`
     double bytes = 0;             ///< the mean size of a request
+    std::optional<double> constant_key{};
   };
 
   /// The items of the price list that a provider charges.

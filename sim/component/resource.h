@@ -44,7 +44,8 @@ struct ResourceState {
   std::int64_t periods = 0;  ///< of a CPU quota: those with work
   std::int64_t throttled_periods = 0;
   std::optional<Credits::State> credits{};
-  Int128 ahead_ns = 0;  ///< the work that waits, if `served` is only an estimate
+  Int128 ahead_ns = 0;           ///< the work that waits, if `served` is only an estimate
+  bool spans_instances = false;  ///< all instances of its component wait for it
 };
 
 /// A resource that the processes of a host create, see Host::resources.

@@ -54,6 +54,7 @@ class Forecaster {
       }
     }
     add_work_limits();
+    add_row_locks();
     for (auto& [key, forecast] : sums_) {
       forecast.load = forecast.hold_ns / 1e9 / forecast.capacity;
       forecast.hold_ns /= forecast.requests_per_second;
@@ -134,6 +135,54 @@ class Forecaster {
               load.requests_per_second,
               1e9 * load.work_seconds_per_second / load.requests_per_second - paused_ns);
         }
+      }
+    }
+  }
+
+  /// Requests per second, by operation and constant key.
+  using KeyRates = std::map<std::pair<std::size_t, double>, double>;
+
+  [[nodiscard]] KeyRates first_constant_keys() const {
+    KeyRates rates;
+    for (const Traffic::Source& source : traffic_.sources()) {
+      if (source.constant_key) {
+        rates[{source.callee, *source.constant_key}] += source.per_second;
+      }
+    }
+    for (const Traffic::Operation& caller : traffic_.operations()) {
+      for (const Traffic::Callee& callee : caller.callees) {
+        if (const Profile::Call& call = caller.profile->calls[callee.call]; call.constant_key) {
+          rates[{callee.operation, *call.constant_key}] +=
+              caller.requests * call.times * callee.share;
+        }
+      }
+    }
+    return rates;
+  }
+
+  /// Follows the keys that calls pass on. The busiest row stands for its store.
+  void add_row_locks() {
+    constexpr int kCallsDeep = 32;
+    KeyRates locked;
+    KeyRates rates = traffic_.is_finite() ? first_constant_keys() : KeyRates();
+    std::map<std::string, double> busiest;
+    for (int depth = 0; depth < kCallsDeep; ++depth) {
+      for (const auto& [row, rate] : std::exchange(rates, {})) {
+        const Traffic::Operation& operation = traffic_.operations()[row.first];
+        double& most = busiest[operation.part->name];
+        most = std::max(most, locked[row] += operation.profile->locks_row ? rate : 0);
+        for (const Traffic::Callee& callee : operation.callees) {
+          if (const Profile::Call& call = operation.profile->calls[callee.call]; call.passes_key) {
+            rates[{callee.operation, row.second}] += rate * call.times * callee.share;
+          }
+        }
+      }
+    }
+    for (const auto& [name, rate] : busiest) {
+      const ScenarioPlan::Part& part = *plan_.find_part(name);
+      if (const auto* const lock =
+              find_in(part.plan.profile.limits, Use::kNamedRow, &Profile::Limit::use)) {
+        add_limit(part, *lock, "", rate, lock->each);
       }
     }
   }

@@ -196,7 +196,7 @@ Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate) : plan_(plan) {
       const std::optional<LoadShape>& load = part.plan.profile.load;
       const double per_second = rate && load ? rate(*load, source) : source.per_second;
       for (const auto& [callee, share] : callees.find(part, part.region, source.to)) {
-        sources_.push_back({&part, callee, share * per_second, source.bytes});
+        sources_.push_back({&part, callee, share * per_second, source.bytes, source.constant_key});
         operations_[callee].from_sources += share * per_second;
       }
     }

@@ -51,6 +51,7 @@ class Traffic {
     std::size_t callee = 0;  ///< index of operations()
     double per_second = 0;   ///< 0 for a closed loop
     double bytes = 0;        ///< of a request
+    std::optional<double> constant_key{};
   };
 
   /// Requests per second, for a load that changes.

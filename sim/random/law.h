@@ -35,6 +35,8 @@ class Law final {
     return to_duration(sample(random));
   }
 
+  [[nodiscard]] bool is_constant() const { return quick_.kind == QuickDraw::Kind::kConstant; }
+
   [[nodiscard]] double mean() const { return distribution_->mean(); }
 
   [[nodiscard]] double variance() const { return distribution_->variance(); }

@@ -102,7 +102,7 @@ enum class KeyRole : std::uint8_t {
   kChecksToFail,   ///< so many of them take a server out
 };
 
-/// The retries a second that each caller may send on top of a `KeyRole::kRetryBudget`.
+/// By default, the retries a second that each caller may send on top of a `KeyRole::kRetryBudget`.
 inline constexpr double kRetriesBeyondBudget = 10;
 
 /// A value of another key of the same map, on which the effect of a key depends.

@@ -4,7 +4,7 @@ namespace napkin {
 
 void Lease::release() {
   if (pool_ != nullptr) {
-    std::exchange(pool_, nullptr)->take_back();
+    std::exchange(pool_, nullptr)->take_back(amount_);
   }
 }
 
@@ -18,7 +18,7 @@ Pool::Pool(Kernel& kernel, std::string name, const Options& options)
 void Pool::CheckOut::await_suspend(std::coroutine_handle<> waiting) {
   waiting_ = waiting;
   ++pool_.counts_.asked;
-  if (pool_.in_use() < pool_.options_.maximum) {
+  if (pool_.has_room(amount_)) {
     pool_.grant(*this, /*from_line=*/false);
     return;
   }
@@ -32,6 +32,7 @@ void Pool::CheckOut::run() {
   if (in_line_) {
     ++pool_.counts_.timed_out;
     pool_.step_out(*this);
+    pool_.serve_line();
   }
   opening_ = false;
   held_ = group_ != nullptr && group_->paused();
@@ -47,6 +48,7 @@ Pool::CheckOut::~CheckOut() {
     ++pool_.counts_.withdrawn;
     pool_.kernel_.disarm(timer_);
     pool_.step_out(*this);
+    pool_.serve_line();
   }
   pool_.kernel_.cancel(*this);
   if (held_) {
@@ -55,7 +57,7 @@ Pool::CheckOut::~CheckOut() {
   if (granted_) {
     // The requester ended before it used the item. An item that was not open yet is lost.
     pool_.open_ -= opening_ ? 1 : 0;
-    pool_.take_back();
+    pool_.take_back(amount_);
   }
 }
 
@@ -67,22 +69,44 @@ void Pool::grant(CheckOut& asker, bool from_line) {
     step_out(asker);
   }
   Duration cost{0};
-  use_.set(kernel_.now(), ++in_use_);
+  hand_out(asker.amount_);
   if (in_use() > open_) {
     ++open_;
     ++counts_.opened;
     cost = options_.open_cost;
     asker.opening_ = true;
   }
-  ++counts_.granted;
   asker.granted_ = true;
   kernel_.schedule_in(cost, asker);
 }
 
-void Pool::take_back() {
-  use_.set(kernel_.now(), --in_use_);
-  if (first_ != nullptr) {
+Lease Pool::try_check_out(std::int64_t amount) {
+  ++counts_.asked;
+  if (!has_room(amount)) {
+    ++counts_.timed_out;
+    return {};
+  }
+  hand_out(amount);
+  return Lease(*this, amount);
+}
+
+void Pool::hand_out(std::int64_t amount) {
+  ++counts_.granted;
+  holders_.add(amount);
+  use_.set(kernel_.now(), in_use());
+}
+
+void Pool::serve_line() {
+  while (first_ != nullptr && holders_.admit(first_->amount_, options_.maximum)) {
     grant(*first_, /*from_line=*/true);
+  }
+}
+
+void Pool::take_back(std::int64_t amount) {
+  holders_.add(amount, -1);
+  use_.set(kernel_.now(), in_use());
+  if (first_ != nullptr) {
+    serve_line();
   } else if (open_ > options_.minimum) {
     --open_;
   }

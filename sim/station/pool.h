@@ -17,12 +17,14 @@ class Lease {
  public:
   Lease() = default;
 
-  explicit Lease(Pool& pool) : pool_(&pool) {}
+  explicit Lease(Pool& pool, std::int64_t amount = 1) : pool_(&pool), amount_(amount) {}
 
-  Lease(Lease&& other) noexcept : pool_(std::exchange(other.pool_, nullptr)) {}
+  Lease(Lease&& other) noexcept
+      : pool_(std::exchange(other.pool_, nullptr)), amount_(other.amount_) {}
 
   Lease& operator=(Lease&& other) noexcept {
     std::swap(pool_, other.pool_);
+    std::swap(amount_, other.amount_);
     return *this;
   }
 
@@ -35,6 +37,7 @@ class Lease {
 
  private:
   Pool* pool_ = nullptr;
+  std::int64_t amount_ = 1;
 };
 
 /// A limited number of items that processes check out and return: database connections, permits, a
@@ -45,8 +48,28 @@ class Lease {
 ///
 /// First come, first served. Items between `minimum` and `maximum` are opened on demand and closed
 /// when no process waits for them. The process that needs a new item waits until it is open.
+///
+/// If `minimum` equals `maximum`, a process may also take several items, or share the whole pool.
 class Pool {
  public:
+  /// The amount of a reader: any number of them hold the pool together, while no item is in use.
+  static constexpr std::int64_t kShared = 0;
+
+  /// The holders of a pool, or some of them.
+  struct Holders {
+    std::int64_t items = 0;
+    std::int64_t readers = 0;
+
+    void add(std::int64_t amount, std::int64_t times = 1) {
+      items += times * amount;
+      readers += amount == kShared ? times : 0;
+    }
+
+    [[nodiscard]] bool admit(std::int64_t amount, std::int64_t maximum) const {
+      return amount == kShared ? items == 0 : readers == 0 && items + amount <= maximum;
+    }
+  };
+
   struct Options {
     std::int64_t minimum = 0;  ///< kept open always, 0 <= minimum <= maximum
     std::int64_t maximum = 1;  ///< >= 1
@@ -64,8 +87,8 @@ class Pool {
   /// Awaitable: one check-out. Destroying it leaves the queue.
   class CheckOut final : public Event {
    public:
-    CheckOut(Pool& pool, TaskGroup* group, Duration timeout)
-        : pool_(pool), group_(group), timeout_(timeout) {}
+    CheckOut(Pool& pool, TaskGroup* group, Duration timeout, std::int64_t amount = 1)
+        : pool_(pool), group_(group), timeout_(timeout), amount_(amount) {}
 
     ~CheckOut();
 
@@ -85,12 +108,13 @@ class Pool {
 
     Lease take() {
       granted_ = false;
-      return Lease(pool_);
+      return Lease(pool_, amount_);
     }
 
     Pool& pool_;
     TaskGroup* group_;  // that of the process that waits; null: it is never paused
     Duration timeout_;
+    std::int64_t amount_;
     std::coroutine_handle<> waiting_;
     TimerId timer_;
     CheckOut* previous_ = nullptr;
@@ -114,11 +138,21 @@ class Pool {
   }
 
   /// The same for a process of `group`, which does not continue while the group is paused.
-  [[nodiscard]] CheckOut check_out(TaskGroup& group, Duration timeout = kForever) {
-    return CheckOut(*this, &group, timeout);
+  [[nodiscard]] CheckOut check_out(TaskGroup& group,
+                                   Duration timeout = kForever,
+                                   std::int64_t amount = 1) {
+    return CheckOut(*this, &group, timeout, amount);
   }
 
-  [[nodiscard]] std::int64_t in_use() const { return in_use_; }
+  /// True if a check-out would not have to wait.
+  [[nodiscard]] bool has_room(std::int64_t amount) const {
+    return first_ == nullptr && holders_.admit(amount, options_.maximum);
+  }
+
+  /// A check-out that does not wait, and needs no event. Requires: `minimum` equals `maximum`.
+  [[nodiscard]] Lease try_check_out(std::int64_t amount = 1);
+
+  [[nodiscard]] std::int64_t in_use() const { return holders_.items; }
 
   [[nodiscard]] std::int64_t waiting() const { return waiting_; }
 
@@ -137,7 +171,9 @@ class Pool {
   friend class Lease;
 
   void grant(CheckOut& asker, bool from_line);
-  void take_back();
+  void hand_out(std::int64_t amount);
+  void take_back(std::int64_t amount);
+  void serve_line();
   void line_up(CheckOut& asker);
   void step_out(CheckOut& asker);
 
@@ -147,7 +183,7 @@ class Pool {
   CheckOut* first_ = nullptr;
   CheckOut* last_ = nullptr;
   std::int64_t open_ = 0;  // items that exist, in use or idle
-  std::int64_t in_use_ = 0;
+  Holders holders_;
   std::int64_t waiting_ = 0;
   Counts counts_;
   TimeAverage use_;

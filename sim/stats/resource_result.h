@@ -78,6 +78,7 @@ struct ResourceResult {
   /// Of credits: when the balance ended. After the run: when it would end at the measured use.
   std::optional<std::chrono::nanoseconds> credits_end{};
   std::vector<ResourceWindow> windows{};  // those of `queue`; in no result file
+  bool spans_instances = false;           // the first instance has it for all of them; likewise
 
   friend bool operator==(const ResourceResult&, const ResourceResult&) = default;
 };

@@ -47,6 +47,7 @@ constexpr std::string_view kFolders[] = {
     "teaching/lessons",
     "models/algorithms",
     "models/structures",
+    "models/common/locks",
     "models/common/client",
     "models/common/servers",
     "models/common/calls",

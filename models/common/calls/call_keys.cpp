@@ -127,6 +127,19 @@ void declare(Declaration<BreakerKeys>& keys) {
   keys.about("A circuit breaker: stops calls to a target that keeps failing");
   keys.topic("breaker");
   keys.include(&BreakerKeys::options);
+  keys.duration("probe_timeout", &BreakerKeys::probe_timeout)
+      .more_than("0s")
+      .help("timeout of a test call; default: that of the call");
+  keys.choice<Scope>("scope",
+                     &BreakerKeys::scope,
+                     {{"instance", Scope::kInstance},
+                      {"server", Scope::kServer},
+                      {"component", Scope::kComponent},
+                      {"key", Scope::kKey}})
+      .otherwise("instance")
+      .help(
+          "who has a breaker: each calling instance, each instance for each server that it calls, "
+          "all instances together, or each key");
 }
 
 void declare(Declaration<ThrottleKeys>& keys) {

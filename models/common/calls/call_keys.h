@@ -19,6 +19,8 @@ namespace napkin::components {
 /// `breaker` of a call.
 struct BreakerKeys {
   algorithms::CircuitBreaker::Options options;
+  Scope scope = Scope::kInstance;
+  std::optional<Duration> probe_timeout{};
 };
 
 void declare(Declaration<BreakerKeys>& keys);

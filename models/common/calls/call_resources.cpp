@@ -126,31 +126,12 @@ ResourceState ConnectionPool::state(Time now) const {
   return state;
 }
 
-bool CallSlots::take() {
-  ++arrived_;
-  if (in_use_.level() >= limit_.calls) {
-    ++refused_;
-    return false;
-  }
-  in_use_.add(kernel_.now(), 1);
-  return true;
-}
-
-void CallSlots::give_back() {
-  in_use_.add(kernel_.now(), -1);
-}
-
 ResourceState CallSlots::state(Time now) const {
-  return {.name = "limit_" + short_name(callee_),
-          .role = ResourceRole::kHeld,
-          .capacity = limit_.calls,
-          .busy_ns = in_use_.integral(now),
-          .arrived = arrived_,
-          .served = arrived_ - refused_ - in_use_.level(),
-          .refused = refused_,
-          .key = {.value = static_cast<double>(limit_.calls)},
-          .anchor = limit_.node,
-          .waits_for = callee_};
+  ResourceState state = state_of(pool_, "limit_" + short_name(callee_), now);
+  state.key = {.value = static_cast<double>(limit_.calls)};
+  state.anchor = limit_.node;
+  state.waits_for = callee_;
+  return state;
 }
 
 SerialWork& SerialWork::of(Host& host) {

@@ -65,21 +65,19 @@ class ConnectionPool final : public HostResource {
 class CallSlots final : public HostResource {
  public:
   CallSlots(Kernel& kernel, CallLimit limit, std::string callee)
-      : kernel_(kernel), limit_(std::move(limit)), callee_(std::move(callee)) {}
+      : limit_(std::move(limit)),
+        callee_(std::move(callee)),
+        pool_(kernel, "limit", {.minimum = limit_.calls, .maximum = limit_.calls}) {}
 
-  /// False if all slots are in use.
-  [[nodiscard]] bool take();
-  void give_back();
+  /// Not held if all slots are in use.
+  [[nodiscard]] Lease take() { return pool_.try_check_out(); }
 
   [[nodiscard]] ResourceState state(Time now) const override;
 
  private:
-  Kernel& kernel_;
   CallLimit limit_;
   std::string callee_;
-  TimeAverage in_use_;
-  std::int64_t arrived_ = 0;
-  std::int64_t refused_ = 0;
+  Pool pool_;
 };
 
 /// The work with `contention` on a host, as the time for which it occupies the whole host.

@@ -7,31 +7,13 @@
 #include "models/common/calls/open_connections.h"
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
+#include "models/common/client/unused_key.h"
 #include "sim/net/gather.h"
 #include "sim/net/turns.h"
 
 namespace napkin::components {
 
 namespace {
-
-/// Counts a call against a limit while it is in progress, also if it is destroyed.
-class UnderWay {
- public:
-  /// Requires: a slot was taken, or `slots` is null.
-  explicit UnderWay(CallSlots* slots) : slots_(slots) {}
-
-  ~UnderWay() {
-    if (slots_ != nullptr) {
-      slots_->give_back();
-    }
-  }
-
-  UnderWay(const UnderWay&) = delete;
-  UnderWay& operator=(const UnderWay&) = delete;
-
- private:
-  CallSlots* slots_;
-};
 
 /// Results that a throttle counts as overload.
 bool is_refusal(Status status) {
@@ -71,13 +53,6 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
     // The second request ends the first before its timeout, so only checks find a silent server.
     callee->note_caller(true, client_.keys->check.has_value());
   }
-  if (policy_.retry && policy_.retry->budget) {
-    budget_.emplace(algorithms::RetryBudget::Options{
-        .ratio = *policy_.retry->budget, .retries_per_second_min = kRetriesBeyondBudget});
-  }
-  if (policy_.breaker) {
-    breaker_.emplace(policy_.breaker->options);
-  }
   if (policy_.throttle) {
     throttle_.emplace(policy_.throttle->options);
   }
@@ -94,8 +69,31 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.tcp && !stays_on_device_) {
     writes_.emplace(host_, *policy_.tcp);
   }
+  make_guards();
   guards_attempts_ =
       breaker_ || throttle_ || policy_.hedge_after || writes_ || connections_ != nullptr;
+}
+
+void Caller::make_guards() {
+  const std::string purpose = "calls to " + target_.component->name();
+  if (policy_.retry && policy_.retry->budget) {
+    budget_.emplace(host_, *policy_.retry, purpose);
+  }
+  if (!policy_.breaker) {
+    return;
+  }
+  breaker_.emplace(host_, *policy_.breaker, purpose);
+  if (policy_.breaker->scope != Scope::kServer) {
+    return;
+  }
+  breaks_by_server_ = !policy_.hedge_after && !writes_ && connections_ == nullptr &&
+                      &client().entrance(host_.region()) == &host_.region();
+  if (!breaks_by_server_) {
+    host_.resources().push_back(std::make_shared<UnusedKey>(
+        "The " + purpose +
+        " have one breaker for all servers: scope: server does not work with hedge_after, "
+        "tcp, connections that stay with a server, or a callee in another region"));
+  }
 }
 
 Request Caller::prepare(const Request& request) const {
@@ -142,10 +140,10 @@ Task<bool> Caller::wait_to_send(const Request& request, Lease& connection) {
 
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
-  if (slots_ != nullptr && !slots_->take()) {
+  const Lease slot = slots_ == nullptr ? Lease() : slots_->take();
+  if (slots_ != nullptr && !slot.held()) {
     co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
   }
-  const UnderWay under_way(slots_);
   Kernel& kernel = host_.kernel();
   if (policy_.deadline) {
     request.deadline = std::min(request.deadline, add_checked(kernel.now(), *policy_.deadline));
@@ -158,7 +156,7 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
     }
   }
   if (budget_) {
-    budget_->on_request(kernel.now());
+    budget_->on_request(request);
   }
   if (next_number_ != 0) {
     request.content = Content::of(RequestNumber{next_number_++});
@@ -181,17 +179,13 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
     const double uniform = random_.uniform();
     const std::optional<Duration> wait = schedule_->next(progress, uniform);
     const bool in_time = wait && request.deadline - *wait > kernel.now();
-    if (!in_time || !may_retry()) {
+    if (!in_time || (budget_ && !budget_->try_retry(request))) {
       co_return reply;
     }
     const Time since = kernel.now();
     co_await host_.sleep(*wait);
     host_.note(request.trace, TimeCause::kRetry, since);
   }
-}
-
-bool Caller::may_retry() {
-  return !budget_ || budget_->try_retry(host_.kernel().now());
 }
 
 /// True if a retry would not change the result.
@@ -212,18 +206,21 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
                                     Duration timeout,
                                     const Endpoint*& tried) {
   Kernel& kernel = host_.kernel();
-  std::optional<algorithms::CircuitBreaker::Permit> permit;
-  if (breaker_) {
-    permit = breaker_->admit(kernel.now());
-    if (!permit) {
+  std::optional<Breakers::Pass> pass;
+  if (breaker_ && !breaks_by_server_) {
+    pass = breaker_->admit(request, nullptr);
+    if (!pass) {
       co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
     }
+    timeout = pass->timeout.value_or(timeout);
   }
   if (!may_send()) {
     co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
   }
   Reply reply;
-  if (policy_.hedge_after) {
+  if (breaks_by_server_) {
+    reply = co_await attempt_by_server(request, timeout, tried);
+  } else if (policy_.hedge_after) {
     reply = co_await (is_tied_ ? attempt_tied(request, timeout, tried)
                                : attempt_hedged(request, timeout, tried));
   } else if (writes_) {
@@ -236,20 +233,37 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     reply = co_await call;
     tried = call.server();
   }
-  if (permit && is_answer(reply.status)) {
-    breaker_->on_success(*permit, kernel.now());
-  } else if (permit) {
-    using State = algorithms::CircuitBreaker::State;
-    const bool was_open = breaker_->state(kernel.now()) == State::kOpen;
-    breaker_->on_failure(*permit, kernel.now());
-    if (!was_open && breaker_->state(kernel.now()) == State::kOpen) {
-      record_decision(host_.region(), DecisionType::kBreakerOpened, host_);
-    }
+  if (pass) {
+    breaker_->report(*pass, is_answer(reply.status));
   }
   if (throttle_ && !is_refusal(reply.status)) {
     throttle_->on_accepted(kernel.now());
   }
   co_return reply;
+}
+
+/// A server with an open breaker counts as refusing, so the client may choose another one.
+Task<Reply> Caller::attempt_by_server(const Request& request,
+                                      Duration timeout,
+                                      const Endpoint*& tried) {
+  const Request sent = prepare(request);
+  Target& target = client().client_for(host_, sent);
+  Endpoint* server = target.route(sent, host_, tried);
+  const Status failure = server == nullptr ? Status::kUnavailable : Status::kRejected;
+  for (std::size_t refusals = 1; server != nullptr; ++refusals) {
+    tried = server;
+    if (const std::optional<Breakers::Pass> pass = breaker_->admit(request, server)) {
+      ++counts_.attempts;
+      Call call(host_, target, *server, sent, end_after(pass->timeout.value_or(timeout)));
+      const Reply reply = co_await call;
+      tried = call.server();
+      breaker_->report(*pass, is_answer(reply.status) && tried == server);
+      co_return reply;
+    }
+    target.on_outcome(host_, *server, Reply::failed(Status::kRejected), Duration{0});
+    server = target.route_again(sent, host_, *server, refusals);
+  }
+  co_return host_.failure_of(*target_.component, failure, request.trace);
 }
 
 /// Sends a request whose last part waits until the server has acknowledged the first one.

@@ -3,6 +3,7 @@
 #include <cstdint>   // int64_t, uint64_t
 #include <optional>  // optional
 
+#include "models/common/calls/call_guards.h"
 #include "models/common/calls/call_keys.h"
 #include "models/common/calls/call_resources.h"
 #include "models/common/client/callee.h"
@@ -15,8 +16,8 @@ namespace napkin::components {
 
 /// One call in a scenario: applies its retries and other policies.
 ///
-/// Breaker, budget, limit and connections belong to this call and this host. The Client of the host
-/// chooses the server of each attempt, if possible not the one that failed last.
+/// By default, breaker, budget, limit and connections belong to this call and this host. The Client
+/// of the host chooses the server of each attempt, if possible not the one that failed last.
 class alignas(64) Caller {
  public:
   /// `host` and the target's component must outlive it.
@@ -94,7 +95,11 @@ class alignas(64) Caller {
                                              Duration timeout,
                                              const Endpoint*& tried);
 
-  [[nodiscard]] bool may_retry();
+  [[gnu::noinline]] Task<Reply> attempt_by_server(const Request& request,
+                                                  Duration timeout,
+                                                  const Endpoint*& tried);
+
+  void make_guards();
   [[nodiscard]] bool may_send();
   [[nodiscard]] bool is_final(Status status) const;
 
@@ -111,8 +116,9 @@ class alignas(64) Caller {
   Time batch_leaves_{0};  // with client.linger
   RandomStream random_;
   std::optional<algorithms::RetrySchedule> schedule_;
-  std::optional<algorithms::RetryBudget> budget_;
-  std::optional<algorithms::CircuitBreaker> breaker_;
+  std::optional<RetryBudgets> budget_;
+  std::optional<Breakers> breaker_;
+  bool breaks_by_server_ = false;
   std::optional<algorithms::AdaptiveThrottle> throttle_;
   ConnectionPool* pool_ = nullptr;  // owned by the host, as are the next two
   OpenConnections* connections_ = nullptr;

@@ -5,30 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "models/common/client/unused_key.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::components {
-
-namespace {
-
-/// Carries the warning about a key of a call into the result. It limits nothing.
-class UnusedKey final : public HostResource {
- public:
-  explicit UnusedKey(std::string warning) : warning_(std::move(warning)) {}
-
-  [[nodiscard]] ResourceState state(Time) const override { return {}; }
-
-  [[nodiscard]] bool is_limit() const override { return false; }
-
-  void report_warnings(std::vector<std::string>& warnings) const override {
-    add_once(warnings, warning_);
-  }
-
- private:
-  std::string warning_;
-};
-
-}  // namespace
 
 Callee::Callee(Component& self, ClientKeys keys, ClientChoices choices)
     : self_(self),

@@ -72,7 +72,15 @@ void declare(Declaration<RetryKeys>& keys) {
   keys.ratio("budget", &RetryKeys::budget)
       .at_most("1000%")
       .role(KeyRole::kRetryBudget)
-      .help("maximum retries, as a share of first attempts, plus 10 a second; default: no limit");
+      .help("maximum retries, as a share of first attempts, plus the floor; default: no limit");
+  keys.rate("budget_floor", &RetryKeys::budget_floor)
+      .otherwise("10/s")
+      .acts_with("budget")
+      .help("retries that each budget allows on top of its share");
+  keys.key("budget_scope", &RetryKeys::budget_scope, scope_value())
+      .otherwise("instance")
+      .acts_with("budget")
+      .help("who has a budget: each calling instance, all of them together, or each key");
 }
 
 }  // namespace napkin::components

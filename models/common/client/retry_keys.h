@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "models/algorithms/resilience/retry_schedule.h"
+#include "models/common/locks/scope.h"
 #include "sim/net/request.h"
 #include "sim/schema/declaration.h"
 
@@ -15,6 +16,8 @@ struct RetryKeys {
   std::optional<double> budget;  ///< retries per first attempt
   bool conflicts = false;        ///< also retry after a conflict
   std::vector<Status> after{};   ///< empty: all failures
+  double budget_floor = kRetriesBeyondBudget;
+  Scope budget_scope = Scope::kInstance;
 };
 
 void declare(Declaration<RetryKeys>& keys);

@@ -4,6 +4,7 @@
 
 #include "models/algorithms/base/time.h"
 #include "models/common/calls/connection_table.h"
+#include "models/structures/movable.h"
 #include "sim/net/packet.h"
 #include "sim/net/region.h"
 
@@ -71,7 +72,14 @@ Task<Reply> StoreMember::execute(const Request& request, Packet& packet) {
   if (storage_) {
     return execute_on_disk(request, packet);
   }
-  return rules_.of(request.operation).changes ? write(request, packet) : read(request);
+  return rules_.of(request.operation).changes ? guarded_write(request, packet) : read(request);
+}
+
+Task<Reply> StoreMember::guarded_write(const Request& request, Packet& packet) {
+  const bool is_of_client =
+      guard_ != nullptr && rules_.of(request.operation).number != structures::kSetData;
+  return is_of_client && leads() ? guard_->guarded(request, write(request, packet))
+                                 : write(request, packet);
 }
 
 /// A read returns the state at its beginning, because another member may be the primary when the
@@ -86,7 +94,7 @@ Task<Reply> StoreMember::execute_on_disk(const Request& request, Packet& packet)
     const Time since = host().kernel().now();
     co_await storage_->change(std::move(command));
     host().note(request.trace, TimeCause::kWaiting, since);
-    co_return co_await write(request, packet);
+    co_return co_await guarded_write(request, packet);
   }
   Reply reply = co_await read(request);
   const Time since = host().kernel().now();

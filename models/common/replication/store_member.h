@@ -33,6 +33,16 @@ struct Periods {
   }
 };
 
+/// Decides when a primary may begin a write.
+class WriteGuard {
+ public:
+  /// `write` has not begun, and ends with its commit.
+  [[nodiscard]] virtual Task<Reply> guarded(const Request& request, Task<Reply> write) = 0;
+
+ protected:
+  ~WriteGuard() = default;
+};
+
 /// A server of a store, one of the members of a shard. Classes derived from it know how the members
 /// agree on the changes.
 class StoreMember : public KeyedServer {
@@ -47,6 +57,9 @@ class StoreMember : public KeyedServer {
 
   /// From now on, each request of a client needs a connection. `table` must outlive the member.
   void count_connections(ConnectionTable& table) { connections_ = &table; }
+
+  /// `guard` must outlive the member.
+  void guard_writes(WriteGuard& guard) { guard_ = &guard; }
 
   /// Null if all data is in memory.
   [[nodiscard]] MemberStorage* storage() const { return storage_.get(); }
@@ -169,7 +182,9 @@ class StoreMember : public KeyedServer {
   [[nodiscard]] Task<Reply> serve_when_open(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> execute_together(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> execute_on_disk(const Request& request, Packet& packet);
+  [[nodiscard]] Task<Reply> guarded_write(const Request& request, Packet& packet);
 
+  WriteGuard* guard_ = nullptr;
   RandomStream random_;
   std::int64_t scattered_ = 0;
   std::unique_ptr<MemberStorage> storage_;

@@ -80,6 +80,21 @@ void declare_targets(Declaration<Step>& keys) {
       .help("with call: each shard of a database gets the call at once; it fails if one fails");
 }
 
+void declare_hold(Declaration<Step>& keys) {
+  keys.key("hold", &Step::hold, values::part_reference())
+      .optional()
+      .help(
+          "hold one of the resources of the service while the steps run; timeout limits the wait "
+          "for it, and key chooses among those with scope: key");
+  keys.key("mode", &Step::is_shared, values::choice<bool>({{"exclusive", false}, {"shared", true}}))
+      .help(
+          "with hold: any number of shared holders go together, but not with an exclusive one; "
+          "default: exclusive");
+  keys.key("amount", &Step::amount, values::number_key())
+      .at_least(1)
+      .help("with hold: units of the capacity that it takes; default: 1");
+}
+
 void declare_actions(Declaration<Step>& keys) {
   keys.key("work", &Step::work, values::number_key(QuantityKind::kDuration))
       .at_least("0s")
@@ -167,6 +182,7 @@ void declare(Declaration<Step>& keys) {
   keys.about("One step of an operation");
   keys.topic("steps");
   declare_actions(keys);
+  declare_hold(keys);
   keys.key("key", &Step::key, values::number_key())
       .at_least(0)
       .otherwise("key")
@@ -224,8 +240,10 @@ void declare(Declaration<Step>& keys) {
       .help("with call and blocks: steps after a failure; to do nothing, write ignore_failure");
   keys.map_of("on", &Step::on, steps_value())
       .help("with call and blocks: steps after a certain result, such as on: {time_out: [...]}");
-  keys.go_with({"key", "user", "value", "bytes"}, {"call", "publish"});
-  keys.go_with({"timeout", "ignore_failure"}, {"call"});
+  keys.go_with({"key"}, {"call", "publish", "hold"});
+  keys.go_with({"user", "value", "bytes"}, {"call", "publish"});
+  keys.go_with({"timeout"}, {"call", "hold"});
+  keys.go_with({"ignore_failure"}, {"call"});
   keys.check(check_step);
 }
 

@@ -52,10 +52,11 @@ struct Step {
   std::optional<NumberKey> for_each;   ///< once for each number below this one
   std::vector<NumberKey> for_each_of;  ///< numbers, and names of lists
   std::vector<std::pair<std::string, NumberKey>> set;
-  std::optional<Status> respond;  ///< replies now and continues
-  std::optional<Status> fail;     ///< fails with this result; a block around it may handle it
-  std::optional<Status> finish;   ///< `return`: ends the request with this reply
-  Steps steps;                    ///< in sequence: the body of a loop, or a block
+  std::optional<Status> respond;      ///< replies now and continues
+  std::optional<Status> fail;         ///< fails with this result; a block around it may handle it
+  std::optional<Status> finish;       ///< `return`: ends the request with this reply
+  Steps steps;                        ///< in sequence: the body of a loop, or a block
+  std::optional<PartReference> hold;  ///< a resource that the block holds
 
   // Arguments of the actions above.
   std::optional<NumberKey> key;
@@ -68,6 +69,8 @@ struct Step {
   std::optional<std::size_t> first;
   std::optional<std::string> as;  ///< name of the reply, or of the number
   std::optional<std::int64_t> at_once;
+  std::optional<bool> is_shared;  ///< of `hold`, as the next one
+  std::optional<NumberKey> amount;
   std::optional<NumberKey> timeout;  ///< of one attempt
   PolicyKeys policy;
   bool ignore_failure = false;

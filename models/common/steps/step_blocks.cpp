@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "models/common/calls/open_connections.h"
+#include "models/common/locks/held_resource.h"
 #include "models/common/steps/bounded.h"
 #include "models/common/steps/step_runner.h"
 
@@ -48,9 +49,11 @@ void StepRunner::make_retries(const std::string& operation, const Directory& dir
       retry =
           targets_[static_cast<std::size_t>(sender - program_.messages.begin())].client.keys->retry;
     }
-    retries_.push_back(retry ? std::make_unique<StepRetries>(*retry, random) : nullptr);
+    retries_.push_back(retry ? std::make_unique<StepRetries>(host_, *retry, operation, random)
+                             : nullptr);
     const bool holds_connection = !step->call && step->policy.connections;
     block_pools_.push_back(holds_connection ? pool_for(*step, directory) : BlockPool{});
+    resources_.push_back(step->hold ? &HeldResource::of(host_, step->hold->name) : nullptr);
   }
 }
 
@@ -238,12 +241,11 @@ Task<Status> StepRunner::try_pooled_block(const StepAction& action,
 /// Runs the steps of a block, with its retries.
 Task<Status> StepRunner::try_block(const StepAction& action, StepFrame& frame, Time deadline) {
   StepRetries* const retries = retries_[action.number].get();
-  if (retries != nullptr && retries->budget) {
-    retries->budget->on_request(host_.kernel().now());
-  }
-  algorithms::RetryProgress progress;
+  algorithms::RetryProgress progress = first_attempt(action, frame);
   while (true) {
-    const Status status = co_await run_actions(action.children, frame, deadline);
+    const Status status =
+        co_await (action.step->hold ? run_holding(action, frame, deadline)
+                                    : run_actions(action.children, frame, deadline));
     if (status == Status::kOk || status == Status::kNotFound) {
       co_return status;
     }
@@ -251,6 +253,41 @@ Task<Status> StepRunner::try_block(const StepAction& action, StepFrame& frame, T
       co_return status;
     }
   }
+}
+
+/// One attempt of a block that holds a resource. Its variable has the number of its claim.
+Task<Status> StepRunner::run_holding(const StepAction& action, StepFrame& frame, Time deadline) {
+  constexpr std::uint64_t kAmountMax = std::numeric_limits<std::int64_t>::max();
+  const Step& step = *action.step;
+  const Time since = host_.kernel().now();
+  const std::uint64_t amount = step.amount ? action.times.whole(frame, since, random_) : 1;
+  HeldResource::Claim claim(
+      *resources_[action.number],
+      {.key = action.key.whole(frame, since, random_),
+       .amount = step.is_shared.value_or(false)
+                     ? Pool::kShared
+                     : static_cast<std::int64_t>(std::clamp<std::uint64_t>(amount, 1, kAmountMax)),
+       .outer = action.outer_hold ? frame.variables[*action.outer_hold].whole : 0});
+  const Duration timeout = action.time.duration(frame, since, random_);
+  const Status status =
+      co_await claim.take(host_, std::min(std::max(deadline - since, Duration{0}), timeout));
+  host_.note(frame.request.trace, TimeCause::kWaiting, since);
+  if (status != Status::kOk) {
+    frame.inherits_failure = false;
+    co_return status;
+  }
+  frame.variables[action.variable] = StepValue::of(claim.number());
+  co_return co_await run_actions(action.children, frame, deadline);
+}
+
+/// Counts the attempt for the retry budget of a block or of a call without a Caller.
+algorithms::RetryProgress StepRunner::first_attempt(const StepAction& action,
+                                                    const StepFrame& frame) {
+  if (StepRetries* const retries = retries_[action.number].get();
+      retries != nullptr && retries->budget) {
+    retries->budget->on_request(frame.request);
+  }
+  return {};
 }
 
 /// Waits before the next attempt. Returns false if there is none.
@@ -265,7 +302,7 @@ Task<bool> StepRunner::wait_for_retry(StepRetries* retries,
   const double uniform = retries->random.uniform();
   const std::optional<Duration> wait = retries->schedule.next(progress, uniform);
   const bool in_time = wait && deadline - *wait > kernel.now();
-  if (!in_time || (retries->budget && !retries->budget->try_retry(kernel.now()))) {
+  if (!in_time || (retries->budget && !retries->budget->try_retry(frame.request))) {
     co_return false;
   }
   const Time since = kernel.now();

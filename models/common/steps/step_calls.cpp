@@ -47,7 +47,7 @@ struct StepRunner::KeysRound {
 Task<Status> StepRunner::run_held_call(const StepAction& action, StepFrame& frame, Time deadline) {
   const Step& step = *action.step;
   const Request request = request_for(action, frame, deadline);
-  algorithms::RetryProgress progress;
+  algorithms::RetryProgress progress = first_attempt(action, frame);
   Reply reply = held_->apply(action.held, request);
   while (!is_final(step, reply.status)) {
     if (!co_await wait_for_retry(retries_[action.number].get(), progress, frame, deadline)) {
@@ -92,7 +92,7 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
                                       List keys) {
   const MessageTarget& target = targets_[action.target];
   KeysRound round{.step = *action.step, .request = std::move(request), .keys = std::move(keys)};
-  algorithms::RetryProgress progress;
+  algorithms::RetryProgress progress = first_attempt(action, frame);
   do {
     const Duration timeout = timeout_for(action, *target.client.keys, frame);
     round.end = std::min(round.request.deadline, add_checked(host_.kernel().now(), timeout));

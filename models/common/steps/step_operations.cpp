@@ -3,6 +3,9 @@
 #include <algorithm>
 
 #include "sim/base/assert.h"
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::components {
 
@@ -22,33 +25,56 @@ bool is_held(const HoldsKeys& holds, Profile::Call& call) {
   return structure && !may_miss;
 }
 
-/// Adds the steps that have a pool, including inner steps.
-void add_pooled_steps(const Steps& steps, std::vector<const Step*>& pooled) {
+/// Adds the steps, including inner ones.
+void add_steps(const Steps& steps, std::vector<const Step*>& all) {
   for (const Step& step : steps) {
-    if (step.policy.connections) {
-      pooled.push_back(&step);
-    }
+    all.push_back(&step);
     for (const Steps* const inner : {&step.steps, &step.not_found, &step.otherwise}) {
-      add_pooled_steps(*inner, pooled);
+      add_steps(*inner, all);
     }
     if (step.parallel) {
-      add_pooled_steps(*step.parallel, pooled);
+      add_steps(*step.parallel, all);
     }
     for (const Way& way : step.branch) {
-      add_pooled_steps(way.steps, pooled);
+      add_steps(way.steps, all);
     }
     for (const auto& [result, inner] : step.on) {
-      add_pooled_steps(inner, pooled);
+      add_steps(inner, all);
     }
   }
 }
 
-std::vector<const Step*> pooled_steps(const OnKeys& on) {
-  std::vector<const Step*> pooled;
+std::vector<const Step*> all_steps(const OnKeys& on) {
+  std::vector<const Step*> all;
   for (const auto& [name, steps] : on) {
-    add_pooled_steps(steps, pooled);
+    add_steps(steps, all);
   }
+  return all;
+}
+
+std::vector<const Step*> pooled_steps(const OnKeys& on) {
+  std::vector<const Step*> pooled = all_steps(on);
+  std::erase_if(pooled, [](const Step* step) { return !step->policy.connections; });
   return pooled;
+}
+
+void check_hold(const Step& step, const ResourceList& resources, const KeyPlaces& places) {
+  const auto* const resource =
+      find_in(resources, step.hold->name, &ResourceList::value_type::first);
+  if (resource == nullptr) {
+    places.error_at(
+        step.hold->node,
+        "there is no resource " + quote(step.hold->name),
+        resources.empty()
+            ? "a service declares it with resources: {" + step.hold->name + ": {capacity: 1}}"
+            : suggestion(step.hold->name, collected(resources, &ResourceList::value_type::first)));
+    return;
+  }
+  if (resource->second.scope != Scope::kKey && step.key && step.key->node &&
+      step.key->node.text() != "key") {
+    places.error_at(
+        step.key->node, "all keys share this resource", "give it scope: key, or remove key");
+  }
 }
 
 /// The first step with the name of a pool sets its size. Later ones give only the name.
@@ -65,9 +91,9 @@ void check_pools(const OnKeys& on, const KeyPlaces& places) {
     }
     names.push_back(*keys.name);
     std::vector<const Step*> inner;
-    add_pooled_steps(step->steps, inner);
+    add_steps(step->steps, inner);
     for (const Step* const other : inner) {
-      if (other->policy.connections->name == keys.name) {
+      if (other->policy.connections && other->policy.connections->name == keys.name) {
         places.error_at(other->policy.connections->node,
                         "the block around this step already holds a connection of this pool",
                         "remove connections here");
@@ -81,6 +107,7 @@ void check_pools(const OnKeys& on, const KeyPlaces& places) {
 void check_operations(const OnKeys& on,
                       const HoldsKeys& holds,
                       const SettingKeys& settings,
+                      const ResourceList& resources,
                       const KeyPlaces& places) {
   const auto report = [&places](const Node& node, std::string message, std::string hint) {
     places.error_at(node, std::move(message), std::move(hint));
@@ -89,6 +116,14 @@ void check_operations(const OnKeys& on,
     static_cast<void>(compile_steps(steps, holds, settings, report));
   }
   check_pools(on, places);
+  std::vector<std::string> held;
+  for (const Step* const step : all_steps(on)) {
+    if (step->hold) {
+      check_hold(*step, resources, places);
+      held.push_back(step->hold->name);
+    }
+  }
+  check_resources(resources, held, places);
 }
 
 void add_operations(const OnKeys& on,

@@ -7,6 +7,7 @@
 
 #include "models/common/calls/caller.h"
 #include "models/common/embedded/holds.h"
+#include "models/common/locks/resource_keys.h"
 #include "models/common/steps/step.h"
 #include "models/common/steps/step_program.h"
 #include "models/common/steps/step_runner.h"
@@ -25,6 +26,7 @@ using StepPrograms = std::vector<std::pair<std::string, StepProgram>>;
 void check_operations(const OnKeys& on,
                       const HoldsKeys& holds,
                       const SettingKeys& settings,
+                      const ResourceList& resources,
                       const KeyPlaces& places);
 
 /// Adds the operations, and the resources that `hosts` hosts need to run them.

@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "models/common/steps/step.h"
+#include "sim/component/constant_keys.h"
 
 namespace napkin::components {
 
@@ -79,7 +80,7 @@ Precision precision_of(const Step& step) {
       step.branch, [](const Way& way) { return way.when.has_value() || !way.share; });
   if (is_formula || has_condition || step.while_true || step.for_each ||
       !step.for_each_of.empty() || !step.keys.empty() || step.all_shards || !step.on.empty() ||
-      !step.not_found.empty() || !step.otherwise.empty() || step.fail || step.finish ||
+      !step.not_found.empty() || !step.otherwise.empty() || step.fail || step.finish || step.hold ||
       !step.policy.is_single_try()) {
     return Precision::kLowerBound;
   }
@@ -144,6 +145,22 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
                            pool_of(step.policy, call->component),
                            step.all_shards,
                            sent.lane});
+      if (step.key && step.key->node && step.key->node.text() != "key") {
+        sum.calls.back().passes_key = false;
+        sum.calls.back().constant_key = constant_of(step.key->law);
+      }
+      if (!step.changes.empty()) {  // their keys count instead; a new value may be an insert
+        const auto named = std::ranges::find_if(step.changes, [](const ChangeKeys& change) {
+          return constant_of(change.key.law) && (change.add || !change.table);
+        });
+        const auto is_passed = [](const ChangeKeys& change) {
+          return change.key.node.text() == "key";
+        };
+        sum.calls.back().constant_key =
+            named == step.changes.end() ? std::nullopt : constant_of(named->key.law);
+        sum.calls.back().passes_key =
+            named == step.changes.end() && std::ranges::any_of(step.changes, is_passed);
+      }
       for (const ChangeKeys& change : step.changes) {
         if (change.table) {  // a part of this call, but the table must exist
           sum.calls.push_back(

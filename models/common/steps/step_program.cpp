@@ -100,7 +100,13 @@ class StepCompiler {
       default:
         break;
     }
+    action.outer_hold = hold_;
+    if (step.hold) {  // no formula can name this variable
+      hold_ = scope_.add_variable("hold " + std::to_string(action.number), QuantityKind::kNumber);
+      action.variable = hold_.value_or(0);
+    }
     action.children = prepare(step.parallel ? *step.parallel : step.steps);
+    hold_ = action.outer_hold;
     if (step.call && step.as) {
       name_reply(*step.as, *step.call, action);
     }
@@ -195,7 +201,7 @@ class StepCompiler {
                                 .table = change.table ? change.table->name : std::string()});
     }
     action.has_arguments = !step.changes.empty() || !step.keys.empty() || step.first;
-    action.times = number(step.for_each ? step.for_each : step.repeat);
+    action.times = number(step.for_each ? step.for_each : step.hold ? step.amount : step.repeat);
     for (const NumberKey& item : step.keys.empty() ? step.for_each_of : step.keys) {
       const StepNumber& one =
           action.items.emplace_back(item, scope_, report_, StepNumber::Accepts::kList);
@@ -295,6 +301,7 @@ class StepCompiler {
   const HoldsKeys& holds_;
   const StepReporter& report_;
   StepScope scope_;
+  std::optional<std::uint32_t> hold_;  // see StepAction::outer_hold
   std::vector<NamedReply> named_replies_;
   StepProgram program_;
 };

@@ -57,13 +57,14 @@ struct StepAction {
   StepNumber value;
   StepNumber bytes;
   std::vector<Change> changes;
-  StepNumber times;                    ///< for repeat and for_each
-  std::vector<StepNumber> items;       ///< for for_each_of and keys
-  bool has_lists = false;              ///< some items may be lists
-  StepCondition condition;             ///< for while
-  std::uint32_t variable = 0;          ///< of the item
-  std::optional<std::uint32_t> reply;  ///< index of its named reply in the frame
-  bool has_arguments = false;          ///< its requests have content, see structures::Arguments
+  StepNumber times;                         ///< for repeat and for_each; the amount of hold
+  std::vector<StepNumber> items;            ///< for for_each_of and keys
+  bool has_lists = false;                   ///< some items may be lists
+  StepCondition condition;                  ///< for while
+  std::uint32_t variable = 0;               ///< of the item, or of the claim of a hold
+  std::optional<std::uint32_t> outer_hold;  ///< the variable of the hold around a hold
+  std::optional<std::uint32_t> reply;       ///< index of its named reply in the frame
+  bool has_arguments = false;  ///< its requests have content, see structures::Arguments
   std::vector<std::pair<std::uint32_t, StepNumber>> assignments;
 
   StepActions children;                   ///< for parallel, loops and blocks

@@ -56,7 +56,10 @@ void check_companions(const Step& step, const KeyPlaces& places) {
   const bool answers = step.respond || step.finish;
   const bool guarded = step.call || is_block(step);
   refuse(step.work.has_value(), {"contention", "coherency"}, "work", places);
-  refuse(sends, {"key", "user", "changes", "client"}, "call and publish", places);
+  refuse(step.hold.has_value(), {"mode", "amount"}, "hold", places);
+  refuse(!step.is_shared.value_or(false), {"amount"}, "mode: exclusive", places);
+  refuse(sends || step.hold, {"key"}, "call and publish, or with hold", places);
+  refuse(sends, {"user", "changes", "client"}, "call and publish", places);
   refuse(sends || answers, {"bytes", "value"}, "call, publish, respond and return", places);
   refuse(
       step.call || step.for_each || !step.for_each_of.empty(), {"as"}, "call and for_each", places);
@@ -65,10 +68,10 @@ void check_companions(const Step& step, const KeyPlaces& places) {
          {"not_found", "otherwise", "on", "ignore_failure", "retry", "deadline"},
          "call and blocks of steps",
          places);
-  if (is_block(step) && places.given("timeout")) {
+  if (is_block(step) && !step.hold && places.given("timeout")) {
     places.error("timeout", "a block has a deadline instead of a timeout", "write deadline");
   } else {
-    refuse(step.call.has_value(), {"timeout"}, "call", places);
+    refuse(step.call || step.hold, {"timeout"}, "call", places);
   }
   refuse(step.call.has_value(),
          {"hedge_after", "tied", "breaker", "limit", "tcp", "shards"},
@@ -156,6 +159,11 @@ void check_results(const Step& step, const KeyPlaces& places) {
 }  // namespace
 
 void check_step(const Step& step, const KeyPlaces& places) {
+  if (step.hold && !is_block(step)) {
+    places.error(
+        "hold", "expected the steps that hold the resource", "write {hold: NAME, steps: [...]}");
+    return;
+  }
   if (actions_of(step) != 1) {
     places.error("call",
                  "expected exactly one action in a step",

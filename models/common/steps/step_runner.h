@@ -13,6 +13,8 @@
 
 namespace napkin::components {
 
+class HeldResource;
+
 /// Runs the steps of an operation on one host: one process per request.
 class StepRunner {
  public:
@@ -85,7 +87,10 @@ class StepRunner {
   [[nodiscard]] Task<Status> start_block(const StepAction& action, StepFrame& frame, Time deadline);
   Task<Status> try_pooled_block(const StepAction& action, StepFrame& frame, Time deadline);
   Task<Status> try_block(const StepAction& action, StepFrame& frame, Time deadline);
+  Task<Status> run_holding(const StepAction& action, StepFrame& frame, Time deadline);
 
+  [[nodiscard]] algorithms::RetryProgress first_attempt(const StepAction& action,
+                                                        const StepFrame& frame);
   Task<bool> wait_for_retry(StepRetries* retries,
                             algorithms::RetryProgress& progress,
                             const StepFrame& frame,
@@ -150,6 +155,7 @@ class StepRunner {
   std::vector<bool> may_have_ring_;                    // likewise: see ring_note.h
   std::vector<std::unique_ptr<StepRetries>> retries_;  // by StepProgram::blocks; may be null
   std::vector<BlockPool> block_pools_;                 // likewise
+  std::vector<HeldResource*> resources_;               // likewise
   SerialWork* serial_ = nullptr;                       // null until a step with contention has run
   std::vector<MessageTarget> targets_;                 // by StepProgram::messages
 };

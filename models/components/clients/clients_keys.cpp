@@ -137,7 +137,7 @@ void declare(Declaration<Clients::Options>& keys) {
   keys.include(&Options::policy);
   keys.included("limit").scales_as(Scaling::kAmount);  // all users share it
   keys.check([](const Options& options, const KeyPlaces& places) {
-    check_operations(options.on, options.holds, {}, places);
+    check_operations(options.on, options.holds, {}, {}, places);
     options.policy.refuse_cancelling(places);
     const bool is_only_called = !options.on.empty() && !options.calls && options.requests.empty();
     if (is_only_called && !options.arrivals && !options.population) {

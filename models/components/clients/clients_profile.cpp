@@ -7,6 +7,7 @@
 #include "models/components/clients/clients.h"
 #include "models/components/clients/devices.h"
 #include "models/components/clients/request_kind.h"
+#include "sim/component/constant_keys.h"
 
 namespace napkin::components {
 
@@ -51,12 +52,20 @@ Profile Clients::profile(const Options& options) {
   const double rate = options.arrivals ? mean_rate(options) : 0;
   const bool is_poisson = options.arrivals && options.arrivals->poisson &&
                           options.arrivals->spikes.empty() && options.policy.is_single_try();
+  const bool is_silent =
+      options.arrivals && (options.arrivals->poisson || options.arrivals->constant) && rate == 0;
   const auto add = [&](const CallReference& to,
                        const std::string& name,
                        double share,
-                       const Law& bytes) {
-    profile.sources.push_back(
-        {to, rate * share, is_poisson, pool_of(options.policy, to.component), share, bytes.mean()});
+                       const Law& bytes,
+                       const std::optional<Law>& key) {
+    profile.sources.push_back({to,
+                               rate * share,
+                               is_poisson,
+                               pool_of(options.policy, to.component),
+                               share,
+                               bytes.mean(),
+                               is_silent || share == 0 ? std::nullopt : constant_of(key)});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;
@@ -64,10 +73,14 @@ Profile Clients::profile(const Options& options) {
     }
   };
   if (options.calls) {
-    add(*options.calls, options.calls->operation, 1, options.bytes);
+    add(*options.calls, options.calls->operation, 1, options.bytes, options.key);
   }
   for (const RequestKeys& request : options.requests) {
-    add(request.call, request.name(), request.share, request.bytes);
+    add(request.call,
+        request.name(),
+        request.share,
+        request.bytes,
+        request.key ? request.key : options.key);
   }
   for (const Profile::Operation& operation : profile.operations) {
     profile.measured.push_back(operation.name);

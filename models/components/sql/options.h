@@ -24,12 +24,14 @@ void declare(Declaration<BackupKeys>& keys);
 /// The keys of a relational database.
 struct SqlOptions {
   enum class ReadFrom : std::uint8_t { kPrimary, kReplicas };
+  enum class Locks : std::uint8_t { kNamed, kAll, kNone };
 
   std::int64_t shards = 1;
   std::string shard_by;
   std::int64_t virtual_nodes = 0;
   ReplicationKeys replication;
   ReadFrom read_from = ReadFrom::kPrimary;
+  Locks locks = Locks::kNamed;
   Law read;
   Law write;
   Law apply;
@@ -47,6 +49,8 @@ struct SqlOptions {
 
 /// Declares the keys about disks and backups.
 void declare_storage(Declaration<SqlOptions>& keys);
+
+void declare_locks(Declaration<SqlOptions>& keys);
 
 /// Declares the limit of connections.
 void declare_connections(Declaration<SqlOptions>& keys);

@@ -8,6 +8,7 @@
 #include "models/common/control/control_group.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/resharding/key_moves.h"
+#include "models/components/sql/row_locks.h"
 #include "models/components/sql/stored_tables.h"
 
 namespace napkin::components {
@@ -162,6 +163,7 @@ void declare(Declaration<Sql::Options>& keys) {
       .otherwise("{exponential: 1ms}")
       .acts_unless("replicas", {"1"})
       .help("CPU time to apply a write on a replica");
+  declare_locks(keys);
   keys.map_of("tables", &Options::tables, values::object<TableKeys>())
       .help(
           "tables with rows that have values and versions; the operations of the second and "
@@ -186,18 +188,29 @@ Profile Sql::profile(const Options& options) {
                               .use = Profile::Use::kRequest,
                               .key = "max_connections"});
   }
+  if (options.locks != Options::Locks::kNone) {
+    profile.limits.push_back(
+        {.name = std::string(RowLocks::kName),
+         .is_of_instance = false,
+         .use = options.locks == Options::Locks::kAll ? Profile::Use::kUnknown
+                                                      : Profile::Use::kNamedRow,
+         .each = options.write.mean() + options.disk.flush.value_or(Law()).mean()});
+  }
   options.disk.add_to(profile);
   if (std::vector<std::string>& roles = profile.instance_steps.front().roles; !roles.empty()) {
     roles = ControlGroup::roles(static_cast<std::size_t>(options.regions.control_hosts()));
   }
   const std::vector<Profile::Work> read{{options.read, 1, from_replicas ? kReplicas : 0}};
+  const TableList tables = tables_of(options);
   for (const SqlOperation& operation : operations_of(options)) {
+    const bool inserts =
+        !tables.empty() && tables[Tables::table_of(operation.number)].second.sorted;
     profile.operations.push_back({.name = operation.name,
                                   .works = operation.changes ? write : read,
                                   .shard_key = Profile::ShardKey::kKey,
+                                  .locks_row = operation.changes && !inserts,
                                   .returns_list = operation.returns_list});
   }
-  const TableList tables = tables_of(options);
   if (!tables.empty()) {
     profile.rows = static_cast<std::uint64_t>(tables.front().second.rows);
   }
@@ -209,7 +222,8 @@ Sql::Sql(const ComponentContext& context, const Options& options)
       options_(options),
       tables_(tables_of(options)) {}
 
-void Sql::connect(const Directory&) {
+void Sql::connect(const Directory& directory) {
+  named_rows_ = constant_keys_at(*this, directory);
   if (options_.backup) {
     keep_backups(options_.backup->every, start_size().bytes);
   }
@@ -221,6 +235,14 @@ void Sql::connect(const Directory&) {
 }
 
 void Sql::equip(StoreMember& member) {
+  if (options_.locks != Options::Locks::kNone) {
+    const auto locks = std::make_shared<RowLocks>(
+        member.host(),
+        RowLocks::Store{
+            name(), rules(), tables_, named_rows_, options_.locks == Options::Locks::kAll});
+    member.host().resources().push_back(locks);
+    member.guard_writes(*locks);
+  }
   if (!tables_.empty()) {
     member.hold([this] { return std::make_unique<Tables>(tables_); });
   }

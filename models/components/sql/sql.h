@@ -6,6 +6,7 @@
 #include "models/common/sharded_store/sharded_store.h"
 #include "models/components/sql/options.h"
 #include "sim/component/component_kind.h"
+#include "sim/component/constant_keys.h"
 
 namespace napkin::components {
 
@@ -75,6 +76,7 @@ class Sql final : public ShardedStore {
 
   Options options_;
   TableList tables_;
+  OperationKeys named_rows_;
   bool lacks_rows_ = false;  // a resharding was ordered, but there are no rows
   bool has_refused_restore_ = false;
 

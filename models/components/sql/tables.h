@@ -59,6 +59,8 @@ class Tables final : public structures::Structure,
     return table * kOperations + static_cast<std::size_t>(operation);
   }
 
+  [[nodiscard]] static std::size_t table_of(std::size_t number) { return number / kOperations; }
+
   /// Whether the operation with this number deletes a row.
   [[nodiscard]] static bool deletes(std::size_t number) {
     return static_cast<TableOperation>(number % kOperations) == TableOperation::kDelete;

@@ -41,6 +41,25 @@ std::optional<KeyChange> retry_limit(const ComponentModel& caller,
   return std::nullopt;
 }
 
+/// True if the holders of `full` need a lock that cannot take `load` times as many of them.
+bool ends_at_lock(const ScenarioPlan& plan,
+                  const RunResult& result,
+                  const LoadedResource& full,
+                  double load) {
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& other : instance.resources) {
+        if (other.role == ResourceRole::kHeld && other.key.path.empty() &&
+            other.utilisation * load >= 1 &&
+            waits_for(plan, result, full, {&component, &instance, &other})) {
+          return true;
+        }
+      }
+    }
+  }
+  return false;
+}
+
 /// The share of a caller's attempts that go towards the full component; 1 without a sample.
 double share_towards(const RunResult& result, const std::string& caller, const std::string& full) {
   double all = 0;
@@ -227,7 +246,7 @@ void add_advice(const ScenarioPlan& plan,
                        : key.path + "=" + format_quantity(Law::to_duration(time));
     return;
   }
-  if (first_load < kLoadMax) {
+  if (first_load < kLoadMax && !ends_at_lock(plan, result, full, first_load)) {
     const double load = key.value > 0 ? std::max(first_load, key.needed / key.value) : first_load;
     found.advice = setting_for(model, full, load / kAdvisedUse);
   }

@@ -29,7 +29,7 @@ std::vector<LoadedResource> resources_at(const RunResult& result, const CallEnd&
       find_in(component->instances, place.address, &InstanceResult::address);
   for (const InstanceResult& instance : component->instances) {
     for (const ResourceResult& resource : instance.resources) {
-      if (own == nullptr || own == &instance || resource.waits_for == component->name) {
+      if (own == nullptr || own == &instance || resource.spans_instances) {
         found.push_back({component, &instance, &resource});
       }
     }

@@ -6,6 +6,30 @@
 
 namespace napkin {
 
+namespace {
+
+/// True if the queue of `inner` can consist of the holders of `outer`, and has many of them.
+bool is_inside(const LoadedResource& inner, const LoadedResource& outer) {
+  const auto sum_of = [](const LoadedResource& one, auto part) {
+    double sum = 0;
+    for (const InstanceResult& instance : one.component->instances) {
+      const auto* const same =
+          find_in(instance.resources, one.resource->name, &ResourceResult::name);
+      sum += same == nullptr ? 0 : part(*same);
+    }
+    return sum;
+  };
+  const double waiting = sum_of(inner, [](const ResourceResult& one) { return one.queue_mean; });
+  const double holders = sum_of(outer, [](const ResourceResult& one) {
+    return one.utilisation * static_cast<double>(one.capacity);
+  });
+  // A queue may be known only from samples.
+  return inner.resource->role == ResourceRole::kHeld && waiting < 1.2 * holders &&
+         4 * waiting > holders;
+}
+
+}  // namespace
+
 void add_callees(const RunResult& result, const std::string& name, std::set<std::string>& reached) {
   const ComponentResult* const component = find_in(result.components, name, &ComponentResult::name);
   if (component == nullptr) {
@@ -54,9 +78,12 @@ bool waits_for(const ScenarioPlan& plan,
             (is_below && (name == "vcpus" || (name == "credits" && has_ended))));
   }
   if (held.component == other.component) {
-    const bool holds_all_steps = resource.waits_for.empty() && is_own;
-    return holds_all_steps &&
-           (other.resource->role == ResourceRole::kHardware || !other.resource->waits_for.empty());
+    const bool is_near = is_own || resource.spans_instances;
+    const bool is_of_a_step =
+        other.resource->role == ResourceRole::kHardware || !other.resource->waits_for.empty();
+    return resource.waits_for.empty() &&
+           (is_of_a_step ? is_near
+                         : (is_near || other.resource->spans_instances) && is_inside(other, held));
   }
   const std::set<std::string> reached = components_behind(result, held);
   const bool is_link = plan.find_part(other.component->name) == nullptr;

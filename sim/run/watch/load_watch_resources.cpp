@@ -66,7 +66,7 @@ void spread_evenly(ComponentResult& component) {
   std::map<std::string, std::vector<ResourceResult*>> by_name;
   for (InstanceResult& instance : component.instances) {
     for (ResourceResult& resource : instance.resources) {
-      if (resource.waits_for != component.name) {
+      if (!resource.spans_instances) {
         by_name[resource.name].push_back(&resource);
       }
     }
@@ -203,6 +203,7 @@ ResourceResult LoadWatch::result_of(const Line& line) const {
                             static_cast<double>(last.periods - first.periods)}
                        .value()};
   result.windows = std::move(levels.windows);
+  result.spans_instances = state.spans_instances;
   if (state.credits) {
     result.credits_end = end_of(*state.credits, busy, moments_.back());
   }

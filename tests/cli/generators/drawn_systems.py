@@ -155,6 +155,9 @@ class Draw:
             keys["like"] = product or self.one(products)
         if kind == "service" and "on" not in keys:
             keys["on"] = {"get": [{"work": self.one(VALUES["law_of_duration"])}]}
+        for resource in keys.get("resources", {}):
+            keys["on"] = {operation: [{"hold": resource, "mode": self.one(["shared", "exclusive"]), "steps": steps[:1]},
+                                      *steps[1:]] for operation, steps in keys["on"].items()}
         if kind == "sql" and "tables" not in keys:
             keys["rows"] = 100
         self.parts[name] = keys

@@ -97,6 +97,9 @@ LIKELY_FAULTS = {
 # Settings that make a key valid, or that create circumstances which the example lacks. If they have a timeline, the
 # test tries no other one.
 CIRCUMSTANCES = {
+    # budgets and breakers
+    r"retry\.budget_(floor|scope)": ["PARENT={budget: 0%, budget_floor: 0.1/s}"],
+    r"breaker\.probe_timeout": ["PARENT={open_for: 100ms, failures: 1}"],
     # servers
     r"^push_service\.(overflow|cores_max)": [*FEW_DEVICES, ".queue=1", ".cores=1", OVERLOAD],
     r"\.(overflow|cores_max)": [".queue=1", ".cores=1", OVERLOAD],
@@ -116,6 +119,8 @@ CIRCUMSTANCES = {
     r"^service\.client\.(timeouts|silent_for)": [*SERVERS_FAIL, ".client.timeouts=2"],
     r"^service\.liveness\.delay": ["PARENT.every=1s", ONE_DIES],
     r"^service\.settings": [".settings.pause=1", ".on.order=[{wait: pause * 1ms}]"],
+    r"^service\.resources": [".replicas=2", ".on.order=[{hold: first, steps: [{wait: 50ms}]}]"],
+    r"^sql\.locks": ["components.USERS.users=1"],
     r"^service\.holds": [".holds.near={kind: cache, behind: {call: rows.read}}", ".on.order=[{call: near.get}]",
                          "components.users.users=10"],
     # stores

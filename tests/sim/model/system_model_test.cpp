@@ -191,6 +191,7 @@ TEST(SystemModel, HasOneListOfLimitsWithTheirKeys) {
   EXPECT_THAT(keys_of("links"),
               ElementsAre("network components.links.bandwidth",
                           "connections components.links.max_connections",
+                          "row_lock ",
                           "disk components.links.disk"));
   EXPECT_THAT(keys_of("jobs"), Contains("workers jobs.consumers[0].workers"));
   EXPECT_THAT(keys_of("cell[0].api"),

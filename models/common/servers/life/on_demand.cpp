@@ -172,7 +172,8 @@ ResourceState OnDemand::state(Time now) const {
           .served = admitted_ - requests_.level(),
           .refused = refused_,
           .key = {.path = "replicas", .value = static_cast<double>(in_use)},
-          .waits_for = component_};  // so that the cores of one instance are never the cause
+          .waits_for = component_,  // so that the cores of one instance are never the cause
+          .spans_instances = true};
 }
 
 }  // namespace napkin::components
