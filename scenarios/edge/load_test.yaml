@@ -57,7 +57,7 @@ components:
   bank: {kind: service, on: {pay: [{wait: 20ms}]}}
   mock: {kind: service, belongs_to: test, on: {pay: [{wait: 20ms}]}}
   rows: {kind: sql, write: 4.4ms}
-  shadow_rows: {kind: sql, write: 4.4ms}
+  shadow_rows: {kind: sql, write: 4.4ms, locks: none}   # each order is a new row
 
 run: {seed: 1, duration: 70s}
 

@@ -16,7 +16,7 @@ components:
         - {call: stock.take, on: {conflict: [{return: conflict}]}}   # sold out
         - {call: orders.write}
   stock: {kind: counters, start: 1k, shards: 4}
-  orders: {kind: sql, cores: 16}
+  orders: {kind: sql, cores: 16, locks: none}   # each order is a new row
 run: {seed: 1, duration: 10s}
 expect:
   - taken(stock) == 10k
