@@ -27,7 +27,7 @@ struct FaultTrial {
   Experiment experiment{};
   Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
   Shortfall shortfall{};
-  /// What the trial has not judged, and the caveats of its products. The warnings have them too.
+  /// Caveats about the trial and its products. They are also among the warnings.
   std::vector<std::string> notes{};
 };
 

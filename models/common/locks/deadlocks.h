@@ -36,7 +36,7 @@ class Deadlocks final : public SharedState {
   void report_warnings(std::vector<std::string>& warnings) const override;
 
  private:
-  /// The claims that wait for ever, unless one of them gives up.
+  /// Returns the deadlocked claims.
   [[nodiscard]] std::vector<const Claim*> stuck() const;
   /// Empty if there is no deadlock now.
   [[nodiscard]] std::string describe() const;
