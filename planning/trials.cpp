@@ -246,8 +246,15 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
   } else if (!fit_whole_run(plan)) {
     return std::nullopt;
   }
-  return saves_events_ ? run(scenario)
-                       : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
+  RunResult result = saves_events_
+                         ? run(scenario)
+                         : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
+  for (const ModelCaveat& caveat : result.caveats) {
+    if (caveat.hides_limit) {
+      add_note(caveat.text);
+    }
+  }
+  return result;
 }
 
 ScenarioPlan Trials::whole_plan(const std::vector<std::string>& settings) const {

@@ -115,7 +115,7 @@ class Trials {
     options_.runner.tell(subject, verdict);
   }
 
-  /// Keeps a caveat of a trial with a fault, which the answer must repeat.
+  /// Keeps a caveat of a trial, which the answer must repeat.
   void add_note(const std::string& note);
 
   [[nodiscard]] const std::vector<std::string>& notes() const { return notes_; }

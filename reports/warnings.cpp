@@ -81,9 +81,10 @@ std::vector<Warning> verdict_warnings(const RunResult& result) {
 
 std::vector<std::string> first_warnings(const RunResult& result, const std::string& details) {
   std::vector<std::string> own;
-  std::vector<const ProductCaveat*> caveats;
+  std::vector<const ModelCaveat*> caveats;
   for (const std::string& warning : result.warnings) {
-    if (const auto* const caveat = find_in(result.caveats, warning, &ProductCaveat::text)) {
+    const auto* const caveat = find_in(result.caveats, warning, &ModelCaveat::text);
+    if (caveat != nullptr && !caveat->hides_limit) {
       caveats.push_back(caveat);
     } else {
       own.push_back(warning + ".");
@@ -94,10 +95,10 @@ std::vector<std::string> first_warnings(const RunResult& result, const std::stri
   }
   std::vector<std::string> with_gaps;
   std::vector<std::string> unchecked;
-  for (const ProductCaveat* const caveat : caveats) {
-    add_once(caveat->is_gap ? with_gaps : unchecked, caveat->product);
+  for (const ModelCaveat* const caveat : caveats) {
+    add_once(caveat->is_gap ? with_gaps : unchecked, caveat->subject);
   }
-  const auto gaps = std::ranges::count(caveats, true, &ProductCaveat::is_gap);
+  const auto gaps = std::ranges::count(caveats, true, &ModelCaveat::is_gap);
   std::string text = gaps == 0 ? ""
                                : fmt::format("The run has reached {} in the model of {}; see {}.",
                                              gaps == 1 ? "a gap" : fmt::format("{} gaps", gaps),

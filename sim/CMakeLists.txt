@@ -18,16 +18,18 @@ if(sources)
   napkin_embed_text(models/vocabulary.txt sim/schema/vocabulary.h napkin::kVocabulary)
   napkin_embed_text(models/decisions.txt sim/schema/design_decisions.h napkin::kDesignDecisions)
 
-  set(folder "${PROJECT_SOURCE_DIR}/models/products")
-  file(GLOB products CONFIGURE_DEPENDS "${folder}/*.yaml")
-  set(product_files "${CMAKE_CURRENT_BINARY_DIR}/product_files.cpp")
-  set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_products.cmake")
-  add_custom_command(OUTPUT "${product_files}"
-    COMMAND ${CMAKE_COMMAND} -D "products=${folder}" -D "output=${product_files}" -P "${embed}"
-    DEPENDS ${products} "${embed}" VERBATIM)
-
-  add_library(napkin_sim OBJECT ${sources} "${product_files}")
-  napkin_compile_alone("${product_files}")
+  add_library(napkin_sim OBJECT ${sources})
+  foreach(subject product gap)
+    set(folder "${PROJECT_SOURCE_DIR}/models/${subject}s")
+    file(GLOB files CONFIGURE_DEPENDS "${folder}/*.yaml")
+    set(output "${CMAKE_CURRENT_BINARY_DIR}/${subject}_files.cpp")
+    set(embed "${PROJECT_SOURCE_DIR}/scripts/cmake/embed_folder.cmake")
+    add_custom_command(OUTPUT "${output}"
+      COMMAND ${CMAKE_COMMAND} -D "folder=${folder}" -D "subject=${subject}" -D "output=${output}" -P "${embed}"
+      DEPENDS ${files} "${embed}" VERBATIM)
+    target_sources(napkin_sim PRIVATE "${output}")
+    napkin_compile_alone("${output}")
+  endforeach()
   napkin_precompile(napkin_sim commands)
   napkin_compile_together(napkin_sim WHOLE_FOLDERS)
   set_target_properties(napkin_sim PROPERTIES CXX_EXTENSIONS OFF)

@@ -24,8 +24,8 @@ std::string product_value_text(const ProductValue& value) {
   std::string details = value.setting.empty() ? "" : "Its setting: " + value.setting + ". ";
   details += value.note.empty() ? "" : std::string(trimmed(value.note)) + " ";
   details += "Basis: " + value.basis + (value.source.empty() ? "." : " (" + value.source + ").");
-  return "  " + wrap(key + ": " + text, kProductWidth, 4, 2) + "\n" +
-         name_row("", details, kDetailColumn);
+  return "  " + wrap(key + (value.is_most ? ": at most " : ": ") + text, kProductWidth, 4, 2) +
+         "\n" + name_row("", details, kDetailColumn);
 }
 
 std::string labelled_paragraph(std::string_view label, std::string text) {
@@ -33,13 +33,13 @@ std::string labelled_paragraph(std::string_view label, std::string text) {
   return wrap(fmt::format("{}: {}.", label, text), kProductWidth) + "\n\n";
 }
 
-std::string gap_text(const ProductGap& gap) {
-  std::vector<std::string> paths = gap.when;
-  if (gap.above) {
-    paths.push_back("more than " + format_quantity(QuantityKind::kRate, *gap.above));
-  }
-  return std::string(trimmed(gap.what)) +
-         (paths.empty() ? "" : fmt::format(" A run warns of it at: {}.", fmt::join(paths, ", ")));
+std::string gap_text(const Gap& gap) {
+  const std::vector<std::string> conditions = collected(gap.when, &GapCondition::text);
+  return fmt::format("{} {}",
+                     trimmed(gap.what),
+                     conditions.empty()
+                         ? gap.harmless
+                         : fmt::format("A run warns of it at: {}.", fmt::join(conditions, ", ")));
 }
 
 std::string product_text(const Product& product) {
@@ -63,7 +63,7 @@ std::string product_text(const Product& product) {
         "-", fmt::format("{}: {}", fmt::join(kept.keys, ", "), trimmed(kept.why)), kDetailColumn);
   }
   text += product.gaps.empty() ? "" : "\nNot modelled:\n\n";
-  for (const ProductGap& gap : product.gaps) {
+  for (const Gap& gap : product.gaps) {
     text += name_row("-", gap_text(gap), kDetailColumn);
   }
   return text;

@@ -82,3 +82,4 @@ gaps:
   - what: The balancer does not add nodes of its own when the load grows.
     when: [busy_cores]
   - what: Slow start, which is off by default, is not modelled.
+    harmless: It would only spare a new target.

@@ -137,3 +137,4 @@ gaps:
   - what: A digest costs as much as a full read.
     when: [busy_cores]
   - what: There are no lightweight transactions and no scans.
+    harmless: A scenario cannot ask for them.

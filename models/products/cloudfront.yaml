@@ -25,6 +25,10 @@ values:
     basis: documented
     source: CloudFront Developer Guide, HTTP 4xx and 5xx status codes from the origin
     note: If the origin fails, an edge serves an expired object until it is evicted.
+  - key: streams
+    value: true
+    basis: assumed
+    note: OriginReadTimeout limits the pause between two packets, and not the whole transfer.
 gaps:
   - what: >-
       An edge asks a silent origin once. CloudFront tries three times, so a hung origin costs 90 s (ConnectionAttempts).
@@ -37,3 +41,4 @@ gaps:
   - what: The users of a dead edge reach no other one. CloudFront sends them to the next edge.
     when: [refused, hung, unreachable]
   - what: Origin groups, cache headers and functions at the edge are not modelled.
+    harmless: They are off by default.

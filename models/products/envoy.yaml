@@ -134,3 +134,4 @@ gaps:
   - what: A retry begins at once. Envoy first waits for a random time, up to 25 ms before the first retry.
     when: [retried]
   - what: Retry budgets, priorities and localities are not modelled.
+    harmless: They are off by default.

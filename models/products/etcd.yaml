@@ -48,7 +48,7 @@ keeps:
   - keys: [read_from]
     why: A linearizable read needs the leader.
   - keys: [log_length]
-    why: A member that lacks too much of the log gets a full copy.
+    why: The database is small, so a snapshot costs about as much as the missed log.
   - keys: [requests, max_connections]
     why: etcd sets no limit of connections.
   - keys: [client.timeout, client.deadline]
@@ -66,4 +66,10 @@ gaps:
     when: [refused]
   - what: The leader does the work of all reads. In etcd, the member that gets a read does most of it.
     when: [busy_cores]
-  - what: Watches, leases, compaction and the limit of the size of the database are not modelled.
+  - what: Watches, leases and compaction are not modelled.
+    harmless: A scenario cannot ask for them.
+  - what: >-
+      A request and the database have no limit on their size. etcd refuses a request above 1.5 MiB, and has a quota of a
+      few gigabytes.
+    when: [size > 1.5MiB, data > 2GiB]
+    hides_limit: true

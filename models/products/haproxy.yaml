@@ -108,3 +108,4 @@ gaps:
     when: [busy_requests]
   - what: >-
       maxconn of a server with its queue, slowstart, fastinter, downinter, observe and backup servers are not modelled.
+    harmless: They are off by default.

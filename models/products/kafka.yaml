@@ -145,6 +145,11 @@ values:
     setting: group.instance.id
     basis: assumed
     note: A restarted process is a new member. With this setting, write true.
+  - key: bytes_max
+    value: 1MiB
+    setting: max.request.size
+    basis: documented
+    source: Kafka, ProducerConfig.java
 keeps:
   - keys: [replication, control]
     why: Followers fetch from the leader, and three controllers choose among the in-sync replicas.
@@ -159,6 +164,8 @@ keeps:
     why: A consumer reads each partition in order. Its batches are those of group.
   - keys: ["consumers[].retry_delay"]
     why: The application decides about a failed message.
+  - keys: ["consumers[].pending_max", "consumers[].silent_for"]
+    why: The members of a group read for themselves, and have a session timeout.
 gaps:
   - what: Without group, a silent consumer keeps its messages until timeout. Kafka moves its partitions after 45 s.
     when: [callee_hung, callee_unreachable]
@@ -177,3 +184,4 @@ gaps:
   - what: The buffer of a producer has no limit. A real producer blocks when 32 MiB wait (buffer.memory).
     when: [hung, unreachable, refused]
   - what: A replica that is not in sync never becomes the leader (unclean.leader.election.enable).
+    harmless: That is the default.

@@ -84,3 +84,4 @@ gaps:
     when: [busy_cores]
     behind: true
   - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).
+    harmless: These are the defaults.

@@ -67,3 +67,6 @@ gaps:
     when: [evicted]
   - what: Idle connections do not count against the limit of connections.
     when: [busy_requests]
+  - what: An object has no limit on its size. By default, memcached refuses one above 1 MiB.
+    when: [size > 1MiB]
+    hides_limit: true

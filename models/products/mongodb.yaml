@@ -61,13 +61,18 @@ values:
     value: {every: 2s, timeout: 5s, failures: 1}
     basis: assumed
     note: Stands for the monitors, which find a new primary before a call to the old one has failed.
+  - key: client.connections
+    value: 100
+    setting: maxPoolSize
+    basis: documented
+    source: PyMongo, common.py
 keeps:
   - keys: [locks]
     why: Updates of one document exclude each other. The model also holds the lock while a write waits for a majority.
   - keys: [read_from, client.entry]
     why: The default read preference is primary, and no member forwards a request.
   - keys: [log_length]
-    why: A member that lacks too much of the log gets a full copy.
+    why: The length depends on the disk space for the log.
   - keys: [requests, max_connections]
     why: The limit of connections follows from that of open files.
   - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
@@ -98,3 +103,7 @@ gaps:
   - what: There is no mongos, and all rows move in one step. The balancer of MongoDB moves one range after another.
     when: [phase_begun]
   - what: Arbiters, priorities, indexes and write conflicts are not modelled.
+    harmless: The time of a write is an input, and row locks stand for the conflicts.
+  - what: A document has no limit on its size. MongoDB refuses one above 16 MiB.
+    when: [size > 16MiB]
+    hides_limit: true

@@ -68,3 +68,4 @@ gaps:
       Callers find a new source themselves. Real ones need a proxy or a DNS name; write its delay as discovery_takes.
     when: [promoted]
   - what: Gap locks, table locks and isolation levels are not modelled. A row lock lasts for one call.
+    harmless: The time of a call is an input, and the step hold takes other locks.

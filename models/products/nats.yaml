@@ -77,6 +77,16 @@ values:
     value: timeout
     basis: assumed
     note: A message without an acknowledgement returns after AckWait. For a consumer that sends Nak, write 0s.
+  - key: bytes_max
+    value: 1MiB
+    setting: max_payload
+    basis: documented
+    source: NATS, server/const.go
+  - key: consumers[].pending_max
+    value: 1000
+    setting: MaxAckPending
+    basis: documented
+    source: NATS, server/consumer.go
 keeps:
   - keys: [acknowledge]
     why: The reply comes when most replicas have the message.
@@ -93,6 +103,8 @@ keeps:
     why: The server of the publisher finds the leader, over routes that stay open.
   - keys: ["consumers[].group", "consumers[].batch"]
     why: Workers share the messages, and take one at a time unless the application asks for more.
+  - keys: ["consumers[].silent_for"]
+    why: Only AckWait returns a message.
 gaps:
   - what: >-
       Clients are connected to a server that answers. If their own server is silent, nats.go notices that after 4 to 6
@@ -104,4 +116,5 @@ gaps:
       Deliveries follow the leader of the stream. A real consumer has a leader of its own, so the death of any server
       can stop it for an election.
     when: [refused, peer_refused]
-  - what: Subjects, core NATS without streams, and the limit of 1,000 open deliveries (MaxAckPending) are not modelled.
+  - what: Subjects and core NATS without streams are not modelled.
+    harmless: A scenario cannot ask for them.

@@ -109,3 +109,4 @@ gaps:
     when: [ejected]
     behind: true
   - what: Backup servers and max_conns are not modelled.
+    harmless: They are off by default.

@@ -67,6 +67,7 @@ gaps:
   - what: >-
       After a timeout, a caller tries the other servers. Without connect_timeout, libpq keeps waiting for a silent one.
     when: [hung, unreachable]
-  - what: A standby that needs a new copy receives only the writes of the run, and needs no operator.
+  - what: A standby gets a new copy by itself. In reality, an operator or a tool starts pg_basebackup.
     when: [copied_all]
   - what: Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby never conflicts with the log.
+    harmless: The time of a call is an input, and the step hold takes other locks.

@@ -84,6 +84,16 @@ values:
     value: 0s
     basis: assumed
     note: A rejected message returns at once.
+  - key: bytes_max
+    value: 128MiB
+    setting: max_message_size
+    basis: documented
+    source: rabbit.app of RabbitMQ 3
+  - key: consumers[].silent_for
+    value: 60s
+    setting: heartbeat
+    basis: assumed
+    note: The broker closes a connection after about one heartbeat timeout, and its messages return.
 keeps:
   - keys: [acknowledge]
     why: A confirm means that most members have the message on disk.
@@ -96,6 +106,8 @@ keeps:
     why: The node of the publisher finds the leader, over connections that stay open.
   - keys: ["consumers[].group", "consumers[].batch"]
     why: Workers share the messages, and take one at a time unless the application asks for more.
+  - keys: ["consumers[].pending_max"]
+    why: Without a prefetch count there is no limit.
 gaps:
   - what: >-
       A new leader delivers the messages in progress again. A real consumer on a surviving node gets no duplicates.
@@ -109,12 +121,15 @@ gaps:
       does not connect again. If it hangs, pika notices that after 65 to 130 s.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
   - what: >-
-      A silent consumer keeps one message for each worker until timeout, and so does a lost call to one that does not
-      pull. RabbitMQ takes all its prefetched messages back when its heartbeats are missing, after about 60 s.
-    when: [callee_hung, callee_unreachable]
+      A silent consumer that the broker calls with a policy keeps its messages until timeout. RabbitMQ takes them back
+      when its heartbeats are missing.
+    when: [calls_consumer and callee_hung, calls_consumer and callee_unreachable]
   - what: >-
       All cores serve a queue, and a full broker rejects messages. A real queue has one process, and blocks its
       publishers.
-    when: [busy_cores]
-    above: 20k/s
-  - what: Exchanges, classic queues, streams, prefetch and the alarms for memory and disk are not modelled.
+    when: [busy_cores, rate > 20k/s]
+    hides_limit: true
+  - what: Exchanges, classic queues, streams and prefetch are not modelled.
+    harmless: A scenario cannot ask for them.
+  - what: A large backlog raises no alarm for memory or disk. A real broker then blocks its publishers.
+    when: [queued > 8GB]

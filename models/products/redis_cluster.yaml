@@ -4,6 +4,7 @@ about: Redis with 16,384 slots on several primaries, most of which must agree on
 priced_as: {machines: cache., free_between_zones: replication}
 client: RedisCluster of redis-py 4.3
 checked_by: scenarios/drills/redis_cluster_*.yaml
+in_memory: true
 values:
   - key: locks
     value: none
@@ -115,6 +116,6 @@ gaps:
       Real slots move one after another, with no second copy and no steps of the reads. redis-cli stops if a node fails.
     when: [phase_begun]
   - what: >-
-      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured in
-      bytes.
-    when: [copied_all]
+      A replica catches up from the log, and a full copy begins at once. Redis copies all data after a longer absence or
+      lost writes, and first waits for repl-diskless-sync-delay.
+    when: [copied_all, came_back and data > 1GB, rewound and data > 1GB]

@@ -6,6 +6,7 @@ about: >-
 priced_as: {machines: cache., free_between_zones: replication}
 client: Sentinel of redis-py 4.3
 checked_by: scenarios/drills/redis_kill.yaml and three further drills
+in_memory: true
 values:
   - key: locks
     value: none
@@ -105,7 +106,8 @@ gaps:
       failover-timeout.
     when: [promoted]
   - what: >-
-      A full copy for a replica begins at once. Redis waits for repl-diskless-sync-delay, and its backlog is measured in
-      bytes.
-    when: [copied_all]
+      A replica catches up from the log, and a full copy begins at once. Redis copies all data after a longer absence or
+      lost writes, and first waits for repl-diskless-sync-delay.
+    when: [copied_all, came_back and data > 1GB, rewound and data > 1GB]
   - what: The quorum is always two of three Sentinels.
+    harmless: That is the usual setup.

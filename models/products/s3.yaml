@@ -27,6 +27,10 @@ values:
     value: true
     basis: assumed
     note: Connections stay open.
+  - key: streams
+    value: true
+    basis: assumed
+    note: read_timeout limits the pause between two packets, and not the whole transfer.
 keeps:
   - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
     why: These stand for S3 itself, which hides the loss of a zone.
@@ -38,7 +42,8 @@ gaps:
   - what: >-
       Requests have no limit. S3 allows 3,500 writes or 5,500 reads per second for each prefix, and answers 503 while it
       scales.
-    above: 3500/s
+    when: [rate > 3500/s]
+    hides_limit: true
   - what: >-
       Puts and deletes are copied in all directions. A rule of S3 has one direction, and by default copies no deletes.
     when: [copied]
@@ -47,3 +52,4 @@ gaps:
       its bucket.
     when: [refused, hung, unreachable]
   - what: Listings, versions, multipart uploads and storage classes are not modelled.
+    harmless: A scenario cannot ask for them.

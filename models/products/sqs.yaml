@@ -28,6 +28,10 @@ values:
     fixed: true
     basis: assumed
     note: A standard queue has practically no limit of throughput.
+  - key: bandwidth
+    value: 1000Gbps
+    fixed: true
+    basis: assumed
   - key: publish
     value: {p50: 10ms, p99: 50ms}
     basis: assumed
@@ -85,6 +89,18 @@ values:
     basis: documented
     source: Amazon SQS API Reference, CreateQueue
     note: Without a RedrivePolicy there is no limit.
+  - key: bytes_max
+    value: 1MiB
+    setting: MaximumMessageSize
+    basis: documented
+    source: Amazon SQS API Reference, SendMessage
+    fixed: true
+  - key: consumers[].batch
+    value: 10
+    setting: MaxNumberOfMessages
+    basis: documented
+    source: Amazon SQS API Reference, ReceiveMessage
+    most: true
 keeps:
   - keys: [replication, acknowledge, flush_every, page_cache]
     why: An accepted message is durable in several zones.
@@ -97,13 +113,16 @@ keeps:
     why: The backlog and the requests have no limit.
   - keys: [publisher.deadline, client.linger]
     why: boto3 sends at once, and limits only each attempt.
-  - keys: ["consumers[].group", "consumers[].batch"]
+  - keys: ["consumers[].group"]
     why: Workers share the messages, and take one at a time unless the application asks for more.
+  - keys: ["consumers[].pending_max", "consumers[].silent_for"]
+    why: Only the visibility timeout returns a message, and a gap names the limit of messages in flight.
 gaps:
   - what: The brokers only stand for the service. Amazon does not publish what callers see when its servers fail.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
   - what: A late acknowledgement always counts. SQS may ignore a delete with an old receipt handle.
     when: [duplicated]
   - what: The messages in flight have no limit. SQS allows about 120,000, which is 4,000 per second for 30 s.
-    above: 4k/s
+    when: [rate > 4k/s]
   - what: FIFO queues, delays, empty polls and the rare duplicates of a healthy queue are not modelled.
+    harmless: A standard queue promises no single delivery, and the others change no latency of it.

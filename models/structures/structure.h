@@ -18,7 +18,7 @@ struct Command {
   std::uint64_t key = 0;
   std::uint64_t user = 0;
   std::uint64_t value = 0;
-  std::uint32_t bytes = 0;   ///< of the request
+  std::uint32_t bytes = 0;   ///< of the request; in a store, of its record in the log
   Content content{};         ///< `Arguments`, or empty
   Time now{0};               ///< on the clock of the server, right or wrong
   std::uint64_t random = 0;  ///< 64 fair bits

@@ -1,15 +1,13 @@
 #include "planning/cost/fleet_bill.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "planning/cost/fleet_cost.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/managed_price.h"
-#include "sim/model/system_model.h"
-#include "sim/model/traffic.h"
+#include "sim/model/space_needs.h"
 
 namespace napkin {
 
@@ -66,25 +64,9 @@ FleetBill fleet_bill(const ScenarioPlan& plan,
 }
 
 std::optional<MachineMisfit> lack_of_memory(const ScenarioPlan& plan) {
-  const SystemModel model(plan);
-  std::vector<double> needed(plan.parts.size());  // by the first machine of each entry
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    for (const std::size_t index : part.machines) {
-      const ScenarioPlan::Part& machines = plan.parts[index];
-      const double hosts = hosts_of(part) * share_in(part, machines.region);
-      const MachineKeys& keys = keys_of_machines(plan, machines);
-      needed[index] +=
-          std::ceil(hosts / static_cast<double>(keys.count) - 1e-9) * model.of(part).memory_bytes();
-    }
-  }
-  for (std::size_t index = 0; index < needed.size(); ++index) {
-    const double available =
-        needed[index] > 0 ? keys_of_machines(plan, plan.parts[index]).hardware().memory_bytes : 0;
-    if (available > 0 && needed[index] > available) {
-      return MachineMisfit{plan.parts[index].name, true, needed[index], available};
-    }
-  }
-  return std::nullopt;
+  const std::optional<MemoryLack> lack = find_memory_lack(plan);
+  return lack ? std::optional(MachineMisfit{lack->machine, true, lack->needed, lack->available})
+              : std::nullopt;
 }
 
 std::optional<MachineMisfit> lack_of_processor(const ScenarioPlan& plan, const RunResult& result) {

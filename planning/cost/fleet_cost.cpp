@@ -6,6 +6,7 @@
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 #include "sim/model/managed_price.h"
+#include "sim/model/space_needs.h"
 #include "sim/spec/part_owner.h"
 
 namespace napkin {
@@ -55,10 +56,10 @@ void add_machines(const ScenarioPlan& plan,
 }
 
 void add_component(const ScenarioPlan& plan,
-                   const ComponentModel& component,
+                   const ScenarioPlan::Part& part,
+                   double memory_bytes,
                    const PriceBook& prices,
                    FleetCost& cost) {
-  const ScenarioPlan::Part& part = *component.part;
   const ProductPrice managed = price_of(plan, part);
   if (!managed.requests.empty()) {
     return;
@@ -75,7 +76,7 @@ void add_component(const ScenarioPlan& plan,
     cores = profile.starts_on_demand ? 0 : std::max(cores, servers.each);  // 0: no price
   }
   const PriceItem* const type =
-      cores > 0 ? machine_with(cores, component.memory_bytes(), managed.machines, prices) : nullptr;
+      cores > 0 ? machine_with(cores, memory_bytes, managed.machines, prices) : nullptr;
   if (type != nullptr) {
     cost.machines.push_back({part.name, count, type->item, prices.dollars(type->item), type->date});
   } else if (profile.sources.empty()) {
@@ -94,13 +95,14 @@ double FleetCost::dollars_per_month() const {
 }
 
 FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices) {
-  const SystemModel model(plan);
+  const std::vector<SpaceNeed> needs = space_needs(plan, SystemModel(plan));
   FleetCost cost;
-  for (const ScenarioPlan::Part& part : plan.parts) {
+  for (std::size_t index = 0; index < needs.size(); ++index) {
+    const ScenarioPlan::Part& part = plan.parts[index];
     if (part.kind == Machines::kKind) {
       add_machines(plan, part, prices, cost);
     } else if (part.machines.empty() && is_in_system(part)) {
-      add_component(plan, model.of(part), prices, cost);
+      add_component(plan, part, needs[index].memory(), prices, cost);
     }
   }
   return cost;

@@ -4,9 +4,35 @@
 
 #include "planning/estimate_lines.h"
 #include "sim/model/managed_price.h"
+#include "sim/model/space_needs.h"
 #include "sim/spec/part_owner.h"
 
 namespace napkin::planning {
+
+namespace {
+
+/// The rows of the stores that no other entry pays for. The rows of a workload that belong to no
+/// store may be those of each one.
+void add_rows(const ScenarioPlan& plan, const SystemModel& model, std::vector<PaidStorage>& all) {
+  const std::vector<SpaceNeed> needs = space_needs(plan, model);
+  for (std::size_t index = 0; index < needs.size(); ++index) {
+    const ScenarioPlan::Part& part = plan.parts[index];
+    const auto pays = [&part](const PaidStorage& one) {
+      return one.holder == part.name || (one.holder.empty() && !one.is_workload_file);
+    };
+    const double bytes = part.plan.profile.data_bytes;
+    if (needs[index].data > 0 && !needs[index].is_in_memory && is_in_system(part) &&
+        std::ranges::none_of(all, pays)) {
+      all.push_back({part.name,
+                     bytes,
+                     model.of(part).copies.value,
+                     std::string(price_of(plan, part).storage),
+                     part.name});
+    }
+  }
+}
+
+}  // namespace
 
 bool is_own_database(const ComponentModel& component) {
   return component.is_database && is_in_system(*component.part);
@@ -58,6 +84,7 @@ std::vector<PaidStorage> paid_storage(const ScenarioPlan& plan,
            has_one_store ? store->name() : ""});
     }
   }
+  add_rows(plan, model, all);
   const double of_users = static_cast<double>(workload.registered_users()) *
                           static_cast<double>(workload.bytes_per_user()) * month.workload;
   if (of_users > 0) {

@@ -86,7 +86,7 @@ void add_call_transfers(const SystemModel& model,
       rate.to_users += calls * bytes;
     }
   };
-  add(*caller.part, *called.part, call.bytes);
+  add(*caller.part, *called.part, call.passes_bytes ? request_size(traffic, caller) : call.bytes);
   add(*called.part, *caller.part, reply_size(traffic, called));
 }
 
@@ -160,27 +160,6 @@ std::vector<std::string> unknown_transfers(const Traffic& traffic) {
     }
   }
   return unknown;
-}
-
-double request_size(const Traffic& traffic, const Traffic::Operation& operation) {
-  const auto index = static_cast<std::size_t>(&operation - traffic.operations().data());
-  constexpr double kRare = 1e-9;  // the weight of calls whose number only a run shows
-  double bytes = 0;
-  double requests = 0;
-  const auto add = [&](std::size_t callee, double rate, double size) {
-    bytes += callee == index ? std::max(rate, kRare) * size : 0;
-    requests += callee == index ? std::max(rate, kRare) : 0;
-  };
-  for (const Traffic::Source& source : traffic.sources()) {
-    add(source.callee, source.per_second, source.bytes);
-  }
-  for (const Traffic::Operation& caller : traffic.operations()) {
-    for (const Traffic::Callee& callee : caller.callees) {
-      const Profile::Call& call = caller.profile->calls[callee.call];
-      add(callee.operation, caller.requests * call.times * callee.share, call.bytes);
-    }
-  }
-  return requests > 0 ? bytes / requests : 0;
 }
 
 std::string billed_name(const ComponentModel& component) {

@@ -31,9 +31,6 @@ using TransferRates = std::map<std::string, TransferRate>;
 /// The data with a price that this forecast lacks: "the replication of db".
 [[nodiscard]] std::vector<std::string> unknown_transfers(const Traffic& traffic);
 
-/// The mean written size of the requests for an operation; 0 if only a run shows it.
-[[nodiscard]] double request_size(const Traffic& traffic, const Traffic::Operation& operation);
-
 /// The name that the copies of a component in all regions share.
 [[nodiscard]] std::string billed_name(const ComponentModel& component);
 

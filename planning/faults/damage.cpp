@@ -150,7 +150,7 @@ Damage DamageTrials::observe(const Schedule& schedule) {
       schedule.faults.size() == 1 && schedule.held > kFirstHold && schedule.repetition == 0;
   scenario.plan.keys.run.seed += schedule.repetition;
   const RunResult result = trials_.run(scenario);
-  for (const ProductCaveat& caveat : result.caveats) {
+  for (const ModelCaveat& caveat : result.caveats) {
     trials_.add_note(caveat.text);
   }
 

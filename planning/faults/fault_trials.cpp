@@ -52,7 +52,7 @@ std::vector<std::string> notes_on(const FaultTrial& trial, const TrialCourse& co
         "Not judged: the lag after a backlog has drained. It was still shrinking when the trial "
         "ended, so its end is extrapolated; more --effort follows it further");
   }
-  for (const ProductCaveat& caveat : course.caveats()) {
+  for (const ModelCaveat& caveat : course.caveats()) {
     add_once(notes, caveat.text);
   }
   return notes;

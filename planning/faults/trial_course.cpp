@@ -61,7 +61,7 @@ void TrialCourse::note(RunResult& stretch) {
   if (state_.looks.empty()) {
     state_.timers = timers_of(plan_, stretch);
   }
-  for (const ProductCaveat& caveat : stretch.caveats) {
+  for (const ModelCaveat& caveat : stretch.caveats) {
     add_once(state_.caveats, caveat);
   }
   state_.draining.clear();

@@ -52,7 +52,7 @@ class TrialCourse {
   [[nodiscard]] const std::optional<RunResult>& first_loss() const { return state_.first_loss; }
 
   /// Of all stretches.
-  [[nodiscard]] const std::vector<ProductCaveat>& caveats() const { return state_.caveats; }
+  [[nodiscard]] const std::vector<ModelCaveat>& caveats() const { return state_.caveats; }
 
   [[nodiscard]] const SystemTimers& timers() const { return state_.timers; }
 
@@ -72,7 +72,7 @@ class TrialCourse {
     Duration stuck_for{0};  ///< of a request that the fault has caught, once that takes minutes
     bool lacks_effort = false;
     std::optional<RunResult> first_loss{};
-    std::vector<ProductCaveat> caveats{};
+    std::vector<ModelCaveat> caveats{};
   };
 
   void note(RunResult& stretch);

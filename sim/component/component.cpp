@@ -136,6 +136,11 @@ Host& Component::add_host(Region& region, Host::Options options) {
   host.set_owner(*this);
   if (region.kernel().now() > Time{0}) {
     note_path(host, "added");
+    if (std::ranges::any_of(hosts(), [&host](const Host* old) {
+          return &old->region() == &host.region() && old->blocks_from != 0;
+        })) {
+      note_path(host, "added_in_partition");
+    }
   }
   host.set_latency_digits(hosts_.front()->latency_digits());
   if (host.options().cpu_limit > 0) {

@@ -121,6 +121,7 @@ struct Profile {
     std::size_t lane = 0;    ///< an index of `Operation::lanes`
     bool passes_key = true;  ///< it has the key of the request
     std::optional<double> constant_key{};
+    bool passes_bytes = false;  ///< it has the size of the request
   };
 
   /// The field of a request that decides which server must answer it.
@@ -149,6 +150,8 @@ struct Profile {
     /// Its duration is not the sum of its work, delay and calls.
     bool overlaps = false;
     std::vector<Lane> lanes{Lane{}};
+    double copies_sent = 0;  ///< how often the component passes the bytes of a request on
+    double copy_bytes = 0;   ///< the least size of these copies
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);
@@ -195,6 +198,8 @@ struct Profile {
   /// Callers choose any instance, so a smaller fleet has an idle instance less often.
   bool are_instances_interchangeable = false;
   std::int64_t shards = 0;  ///< that a call to all shards reaches; 0: it takes no such call
+  /// Each user stays with one of the components that it calls.
+  bool spreads_users = false;
   /// Requests fill the instances one after the other, and an idle instance ends.
   bool starts_on_demand = false;
   /// All resources besides the cores and those of single calls. Forecasts, objectives and the model
@@ -204,6 +209,12 @@ struct Profile {
   std::optional<Charges> charges{};  ///< of a service that is paid by use, and not by its machines
   /// The keys below this number exist from the start.
   std::uint64_t rows = 0;
+  /// One copy of the data that it has from the start. It counts if the scenario has one of the
+  /// keys.
+  double data_bytes = 0;
+  std::vector<std::string> data_keys{};
+  /// The memory that its open connections take on all instances together.
+  double connection_bytes = 0;
   /// Components whose rows its data refers to from the start.
   std::vector<PartReference> rows_of{};
 

@@ -21,9 +21,9 @@ constexpr double kBitsPerByte = 8;
 
 using Use = Profile::Use;
 
-double instances_of(const ScenarioPlan::Part& part) {
+double instances_of(const ScenarioPlan::Part& part, std::size_t group = 0) {
   const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
-  return servers.empty() ? 1 : static_cast<double>(servers.front().instances);
+  return servers.empty() ? 1 : static_cast<double>(servers[group].instances);
 }
 
 class Forecaster {
@@ -43,8 +43,7 @@ class Forecaster {
     }
     for (const Traffic::Source& source : traffic_.sources()) {
       const Traffic::Operation& called = traffic_.operations()[source.callee];
-      add_line(
-          called.part->region, source.part->region, source.per_second, called.profile->reply_bytes);
+      add_reply(called, source.part->region, source.per_second);
     }
     for (const ScenarioPlan::Part& part : plan_.parts) {
       for (const Profile::Limit& limit : part.plan.profile.limits) {
@@ -105,9 +104,21 @@ class Forecaster {
     add(part.name + "." + limit.name, key, capacity, rate, hold_ns);
   }
 
-  void add_card(const ScenarioPlan::Part& part, double rate, double bytes) {
+  /// `group` is an index of `Profile::servers`.
+  void add_card(const ScenarioPlan::Part& part, double rate, double bytes, std::size_t group = 0) {
     for (const Profile::Limit& limit : part.plan.profile.limits) {
-      add_limit(part, limit, "", rate, limit.use == Use::kBytes ? limit.each * bytes : 0);
+      add(part.name + "." + limit.name,
+          group == 0 ? "" : " " + part.plan.profile.servers[group].role,
+          instances_of(part, group),
+          rate,
+          limit.use == Use::kBytes ? limit.each * bytes : 0);
+    }
+  }
+
+  /// Only a run shows which copy of a store in several regions answers.
+  void add_reply(const Traffic::Operation& called, std::size_t to, double rate) {
+    if (called.part->spread.empty() || called.part->plan.profile.data_keys.empty()) {
+      add_line(called.part->region, to, rate, called.profile->reply_bytes);
     }
   }
 
@@ -212,7 +223,27 @@ class Forecaster {
     for (const Profile::Limit& limit : operation.part->plan.profile.limits) {
       add_limit(*operation.part, limit, "", operation.requests, hold_of(limit, index));
     }
-    add_card(*operation.part, operation.requests, operation.profile->reply_bytes);
+    const std::vector<Profile::Work>& works = operation.profile->works;
+    add_card(*operation.part,
+             operation.requests,
+             operation.profile->reply_bytes,
+             works.empty() ? 0 : works.front().servers);
+    if (operation.profile->copies_sent > 0) {
+      add_copies(operation);
+    }
+  }
+
+  /// Primaries send the copies from their region to that of each replica. The other stores spread
+  /// this work over all instances, and only a run shows their lines.
+  void add_copies(const Traffic::Operation& operation) {
+    const ScenarioPlan::Part& part = *operation.part;
+    const double copies = operation.profile->copies_sent;
+    const double bytes = std::max(request_size(traffic_, operation), operation.profile->copy_bytes);
+    add_card(part, operation.requests * copies, bytes);
+    for (std::size_t to = 0; part.plan.profile.servers.size() > 1 && to < plan_.regions.size();
+         ++to) {
+      add_line(part.region, to, operation.requests * (copies + 1) * share_in(part, to), bytes);
+    }
   }
 
   void add_call(const Traffic::Operation& caller, const Traffic::Callee& callee) {
@@ -225,12 +256,10 @@ class Forecaster {
       add_limit(
           *caller.part, limit, key, rate, call.times > 0 ? round_trip_of(callee) : std::nullopt);
     }
-    add_card(*caller.part, rate, call.bytes);
-    add_line(callee.region, called.part->region, rate, call.bytes);
-    add_line(called.part->region,
-             callee.region,
-             call.is_awaited ? rate : 0,
-             called.profile->reply_bytes);
+    const double bytes = call.passes_bytes ? request_size(traffic_, caller) : call.bytes;
+    add_card(*caller.part, rate, bytes);
+    add_line(callee.region, called.part->region, rate, bytes);
+    add_reply(called, callee.region, call.is_awaited ? rate : 0);
   }
 
   const Traffic& traffic_;

@@ -83,4 +83,7 @@ class Traffic {
   bool is_finite_ = true;
 };
 
+/// The mean written size of the requests for an operation; 0 if only a run shows it.
+[[nodiscard]] double request_size(const Traffic& traffic, const Traffic::Operation& operation);
+
 }  // namespace napkin

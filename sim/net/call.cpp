@@ -55,6 +55,19 @@ Call::~Call() {
   withdraw(Reply::failed(Status::kRejected));  // given up: no information about the server
 }
 
+void Call::stream() {
+  packet_->make_streamed();
+  deadline_ = packet_->request().deadline;
+}
+
+void Call::on_transfer(Duration time) {
+  if (end_ < deadline_ && !held_) {
+    end_ = std::min(add_saturating(end_, time), deadline_);
+    caller_.kernel().disarm_armed(timer_);
+    timer_ = caller_.kernel().arm(end_, *this);
+  }
+}
+
 void Call::run() {
   timer_ = TimerId{};
   if (caller_.paused()) {

@@ -53,6 +53,12 @@ class Call final : public Event, public PendingCall {
   /// A failure of this call does not count against the called component, as for a health check.
   void blame_no_one() { blames_ = false; }
 
+  /// `end` limits only the silence: it moves by the time in which bytes flow. Call it before the
+  /// wait.
+  void stream();
+
+  void on_transfer(Duration time) override;
+
   /// The wait has ended.
   void run() override;
 
@@ -83,6 +89,7 @@ class Call final : public Event, public PendingCall {
   CallId id_;
   TimerId timer_;
   Time end_;
+  Time deadline_ = kTimeMax;  // of a request that is streamed
   bool blames_ = true;
   bool held_ = false;  // the timeout was due while the host was paused
   Reply reply_;

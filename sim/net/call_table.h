@@ -17,6 +17,9 @@ class PendingCall {
  public:
   virtual void on_reply(const Reply& reply) = 0;
 
+  /// Bytes of its request or reply flow for this time, see Packet::note_transfer.
+  virtual void on_transfer(Duration) {}
+
   /// Null if its request cannot go on to another server.
   [[nodiscard]] virtual Attempt* attempt() { return nullptr; }
 

@@ -19,7 +19,8 @@ namespace napkin {
 /// by_status + killed + in_flight.
 struct alignas(64) OperationCounts {
   OperationId operation{};
-  std::int64_t in_flight = 0;  ///< counted separately, so that the sum above is a real check
+  std::uint32_t bytes_max = 0;  ///< of a request
+  std::int64_t in_flight = 0;   ///< counted separately, so that the sum above is a real check
   std::int64_t arrived = 0;
   std::array<std::int64_t, kStatusCount> by_status{};  ///< replies, by Status
   std::int64_t killed = 0;                             ///< handlers that died with their host

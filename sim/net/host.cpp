@@ -162,6 +162,12 @@ void Host::share_machine(double speed) {
   use_speed();
 }
 
+double Host::card_bps() const {
+  const double shared = machine_ == nullptr ? 0 : machine_->options().bandwidth_bps;
+  return shared > 0 && bandwidth_bps_ > 0 ? std::min(shared, bandwidth_bps_)
+                                          : std::max(shared, bandwidth_bps_);
+}
+
 Time Host::depart(std::uint32_t bytes, const Host* to) {
   const Time departure = transmitter_.depart(kernel().now(), bytes, bandwidth_bps_);
   if (machine_ == nullptr || (to != nullptr && to->machine_ == machine_)) {

@@ -205,6 +205,14 @@ class alignas(64) Host {
   /// machine. Messages between hosts of one machine do not use its network card.
   [[nodiscard]] Time depart(std::uint32_t bytes, const Host* to);
 
+  /// The lower one of its own bandwidth and that of its machine; 0: unlimited.
+  [[nodiscard]] double card_bps() const;
+
+  void count_received(std::uint32_t bytes) { received_ += bytes; }
+
+  /// Bytes since the start of the run.
+  [[nodiscard]] std::uint64_t received() const { return received_; }
+
   /// The bytes that it has sent since the warm-up, for the bill.
   [[nodiscard]] Transfers& transfers() { return transfers_; }
 
@@ -277,6 +285,7 @@ class alignas(64) Host {
   Party party_ = Party::kServer;
   // The second line is for the sender of a message, and the third for its processes.
   Transmitter transmitter_;
+  std::uint64_t received_ = 0;
   double bandwidth_bps_;
   Transfers transfers_;
   TaskGroup tasks_;

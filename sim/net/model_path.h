@@ -1,7 +1,7 @@
-// Rare paths of a model, at which a real product may behave differently.
+// Rare paths of a model, at which a real system may behave differently.
 //
-// The gaps of a product name such paths, and a run that takes one warns. Each decision is a path,
-// too. docs/reference/product_files.md lists them. Noting a path changes no result.
+// The gaps of kinds and products name such paths, and a run that takes one warns. Each decision is
+// a path, too. docs/reference/product_files.md lists them. Noting a path changes no result.
 #pragma once
 
 #include <string_view>

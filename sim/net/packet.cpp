@@ -1,5 +1,6 @@
 #include "sim/net/packet.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -63,6 +64,7 @@ Packet* Packet::copy() const {
   other->call_ = call_;
   other->waiting_ = waiting_;
   other->is_joint_ = is_joint_;
+  other->is_streamed_ = is_streamed_;
   other->refusals_ = refusals_;
   other->receipt_ = receipt_;
   return other;
@@ -244,6 +246,8 @@ void Packet::serve() {
   kernel.mix((static_cast<std::uint64_t>(request_.operation) << 56U) ^ request_.key);
   const bool admitted = server.admits();
   OperationCounts& counts = server.count_arrival(request_.operation);
+  counts.bytes_max = std::max(counts.bytes_max, request_.bytes);
+  server.host().count_received(&caller_ == &server.host() ? 0 : request_.bytes);
   if (counts.arrived % kKeySampling == 0) [[unlikely]] {
     counts.keys.add(request_.key);
     server.host()
@@ -353,6 +357,7 @@ void Packet::arrive_at_caller() {
   }
   Region& region = caller_.region();
   ++region.messages().arrived;
+  caller_.count_received(reply_.bytes);
   PendingCall* const waiting = region.calls().find(call_);
   if (waiting == nullptr) [[unlikely]] {
     if (call_.expects_reply()) {

@@ -73,6 +73,13 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// The caller waits in a JointCall. Call it before `send`.
   void make_joint() { is_joint_ = true; }
 
+  /// The timeout of the caller limits only the silence. Call it before `send`.
+  void make_streamed() { is_streamed_ = true; }
+
+  /// Bytes of the request or the reply flow for `time` from now on, which is no silence. `here` is
+  /// the region that the packet is in.
+  void note_transfer(Region& here, Duration time);
+
   /// Sends the request; the reply goes to the caller that waits under `call`.
   void send(Destination to, CallId call, Waiting waiting);
 
@@ -225,6 +232,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
   Stage stage_ = Stage::kRequest;
   bool routed_on_arrival_ = false;
   bool is_joint_ : 1 = false;
+  bool is_streamed_ : 1 = false;
   bool needs_receipt_ : 1 = false;  // of a one-way message that succeeds
   bool was_silent_ : 1 = false;     // its client gets news of that
   std::uint8_t refusals_ = 0;

@@ -1,8 +1,10 @@
 // The way of a packet through the network: faults, latency and bandwidth.
 
+#include <algorithm>
 #include <optional>
 
 #include "sim/net/late_replies.h"
+#include "sim/net/model_path.h"
 #include "sim/net/packet.h"
 #include "sim/net/user_links.h"
 #include "sim/net/world.h"
@@ -69,7 +71,39 @@ void count_transfer(Host& from, const Host* to, bool is_same_region, std::uint32
   }
 }
 
+/// When a message that reaches the link of a user at `reached` is on the device. The queues of
+/// another region are not visible here.
+Time arrival_at_device(
+    Host& from, Host& to, std::uint64_t user, Time reached, std::uint32_t bytes) {
+  constexpr Duration kLongQueue = 1s;
+  UserLinks& links = *to.user_links();
+  const Time alone = add_saturating(reached, links.duration_of(bytes));
+  if (&from.region() != &to.region()) {
+    return alone;
+  }
+  const Time arrival = links.receive(user, from.kernel().now(), reached, bytes);
+  if (arrival - alone > kLongQueue) [[unlikely]] {
+    note_path(from, "slow_device");
+  }
+  return arrival;
+}
+
 }  // namespace
+
+/// A short transfer decides no timeout, and is not worth an event.
+void Packet::note_transfer(Region& here, Duration time) {
+  constexpr Duration kShort = 10ms;
+  if (!is_streamed_ || time < kShort) {
+    return;
+  }
+  waiting_.until = std::min(add_saturating(waiting_.until, time), request_.deadline);
+  Region& there = caller_.region();
+  here.notify(there, Duration::zero(), [&there, id = call_, time] {
+    if (PendingCall* const call = there.calls().find(id)) {
+      call->on_transfer(time);
+    }
+  });
+}
 
 void Packet::transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t bytes) {
   Kernel& kernel = from.kernel();
@@ -106,6 +140,7 @@ inline bool Packet::needs_no_event(Region& region, Time arrival) {
   } else if (!static_cast<JointCall*>(waiting)->note(reply_, arrival)) {
     return false;
   }
+  caller_.count_received(reply_.bytes);
   region.kernel().mix(static_cast<std::uint64_t>(arrival.count()));
   return true;
 }
@@ -131,7 +166,7 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
   if (&here == &region && from.has_plain_card() && to->has_plain_card() &&
       (from.blocks_from & to->blocks_to) == 0) {
     const LinkOptions& plain = line_within(here, from, *to);
-    if (plain.is_faultless() && !connects_first()) {
+    if (plain.is_faultless() && !connects_first() && !is_streamed_) {
       transmit_plainly(from, plain, bytes);
       return;
     }
@@ -176,11 +211,10 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
     latency = add_saturating(latency, link.reorder_delay);
   }
   Time arrival = add_saturating(departure, latency);
-  if (UserLinks* const users = to == nullptr ? nullptr : to->user_links()) {
-    // The queues of another region are not visible here.
-    arrival = line == nullptr ? users->receive(request_.user, now, arrival, bytes)
-                              : add_saturating(arrival, users->duration_of(bytes));
+  if (to != nullptr && to->user_links() != nullptr) {
+    arrival = arrival_at_device(from, *to, request_.user, arrival, bytes);
   }
+  note_transfer(here, arrival - latency - now);
   if (link.duplicate > 0 && stage_ == Stage::kRequest && random.chance(link.duplicate)) {
     duplicate(here, region, add_saturating(arrival, link.latency.sample_duration(random)));
   }

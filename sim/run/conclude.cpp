@@ -16,6 +16,7 @@
 #include "sim/measure/verdicts.h"
 #include "sim/measure/whole_window.h"
 #include "sim/model/assumptions.h"
+#include "sim/model/space_needs.h"
 #include "sim/run/bottleneck.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/lasting_draws.h"
@@ -209,7 +210,17 @@ std::string shortage_of(const OperationResult& operation) {
                                      std::max(2.0, times + 0.5));
 }
 
-/// Withholds a headroom that rests on placeholders, and qualifies one from a low utilisation.
+void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
+  for (const SpaceWarning& warning : space_warnings(plan)) {
+    add_once(result.warnings, warning.text);
+    if (warning.is_exceeded) {
+      result.caveats.push_back({warning.component, warning.component, true, warning.text, true});
+    }
+  }
+}
+
+/// Withholds a headroom that rests on placeholders or that a gap could undo, and qualifies one from
+/// a low utilisation.
 void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
   auto [unknown, cpus] = doubts_of(plan);
   const EvidenceKeys evidence = evidence_keys(plan);
@@ -236,7 +247,7 @@ void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
     return;
   }
   const LowLoadCpu* const low = find_in(cpus, result.bottleneck->component, &LowLoadCpu::component);
-  if (!unknown.empty()) {
+  if (!unknown.empty() || std::ranges::any_of(result.caveats, &ModelCaveat::hides_limit)) {
     result.bottleneck->full_at.reset();
     result.bottleneck->times_the_load = 0;
   } else if (low != nullptr && result.bottleneck->resource == "cores") {
@@ -300,6 +311,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     result.overloads.push_back(*hidden);
     result.bottleneck = find_bottleneck(plan, result);
   }
+  warn_of_space(plan, result);
   limit_headroom(plan, result);
   result.causes = find_causes(plan, result);
   find_episodes(replications.front(), result);

@@ -21,7 +21,7 @@
 #include "sim/run/conclude.h"
 #include "sim/run/one_way_messages.h"
 #include "sim/run/parties.h"
-#include "sim/run/product_gaps.h"
+#include "sim/run/reached_gaps.h"
 #include "sim/run/stop_reason.h"
 #include "sim/run/watch/replay_watch.h"
 #include "sim/spec/lines.h"
@@ -247,7 +247,7 @@ RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm
   result.replication = options_.replication;
   result.warm_up = warm_up;
   result.warm_up_rule = "as written";
-  warn_of_products(plan_, components_, result);
+  warn_of_gaps(plan_, components_, result);
   measurement_->finish(result.duration);
   if (complete && check_alarm.has_stopped_a_check()) {
     // The alarm is set, so the guard ends the run and finds the cause.

@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/scenario/places.h"
@@ -42,14 +41,16 @@ void require_keys(const Node& map,
 }
 
 ProductValue read_product_value(const Node& item, std::string_view name) {
-  require_keys(item, name, {"key", "value", "basis"}, {"setting", "source", "note", "fixed"});
+  require_keys(
+      item, name, {"key", "value", "basis"}, {"setting", "source", "note", "fixed", "most"});
   ProductValue value{.key = item.at("key").text(),
                      .value = {},
                      .setting = item.at("setting").text(),
                      .basis = item.at("basis").text(),
                      .source = item.at("source").text(),
                      .note = item.at("note").text(),
-                     .is_fixed = item.at("fixed").text() == "true"};
+                     .is_fixed = item.at("fixed").text() == "true",
+                     .is_most = item.at("most").text() == "true"};
   const bool needs_source = value.basis == "documented" || value.basis == "measured";
   require_of_product(needs_source ? !value.source.empty() : value.basis == "assumed",
                      name,
@@ -78,27 +79,12 @@ ProductPrice read_product_price(const Node& map, std::string_view name) {
                                    : Party::kManagedStore};
 }
 
-ProductGap read_product_gap(const Node& item, std::string_view name) {
-  require_keys(item, name, {"what"}, {"when", "behind", "above"});
-  ProductGap gap{item.at("what").text(),
-                 collected(item.at("when").items(), &Node::text),
-                 item.at("behind").text() == "true"};
-  if (const Node above = item.at("above")) {
-    const auto rate = parse_quantity(above.text(), QuantityKind::kRate);
-    if (!rate) {
-      refuse_product(name, "above must be a rate");
-    }
-    gap.above = rate->value;
-  }
-  return gap;
-}
-
 /// Adds the file `name` to a product, after the files that it extends.
-void add_product_file(const std::vector<ProductFile>& files,
+void add_product_file(const std::vector<EmbeddedFile>& files,
                       std::string_view name,
                       std::size_t depth,
                       Product& product) {
-  const ProductFile* const file = find_in(files, name, &ProductFile::name);
+  const EmbeddedFile* const file = find_in(files, name, &EmbeddedFile::name);
   if (file == nullptr || depth >= files.size()) {
     refuse_product(product.name, "extends itself or a missing product");
   }
@@ -117,6 +103,7 @@ void add_product_file(const std::vector<ProductFile>& files,
                 "structures",
                 "client",
                 "keeps",
+                "in_memory",
                 "checked_by"});
   if (const Node base = root.at("extends")) {
     add_product_file(files, base.text(), depth + 1, product);
@@ -125,6 +112,7 @@ void add_product_file(const std::vector<ProductFile>& files,
   product.kind = root.at("kind").text();
   product.about = root.at("about").text();
   product.client = root.at("client") ? root.at("client").text() : product.client;
+  product.is_in_memory = product.is_in_memory || root.at("in_memory").text() == "true";
   product.checked_by = root.at("checked_by").text();
   product.images = collected(root.at("images").items(), &Node::text);
   product.synonyms = collected(root.at("synonyms").items(), &Node::text);
@@ -136,7 +124,7 @@ void add_product_file(const std::vector<ProductFile>& files,
     product.values.push_back(std::move(value));
   }
   for (const Node& item : root.at("gaps").items()) {
-    product.gaps.push_back(read_product_gap(item, name));
+    product.gaps.push_back(read_gap(item));
   }
   for (const Node& item : root.at("keeps").items()) {
     require_keys(item, name, {"keys", "why"}, {});
@@ -147,9 +135,9 @@ void add_product_file(const std::vector<ProductFile>& files,
 
 }  // namespace
 
-std::vector<Product> read_products(const std::vector<ProductFile>& files) {
+std::vector<Product> read_products(const std::vector<EmbeddedFile>& files) {
   std::vector<Product> all;
-  for (const ProductFile& file : files) {
+  for (const EmbeddedFile& file : files) {
     all.emplace_back().name = file.name;
     add_product_file(files, file.name, 0, all.back());
   }

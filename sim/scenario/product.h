@@ -1,10 +1,10 @@
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/gap.h"
 #include "sim/stats/transfers.h"
 #include "sim/yaml/node.h"
 
@@ -21,14 +21,7 @@ struct ProductValue {
   std::string source;
   std::string note;
   bool is_fixed = false;  ///< the product has no other value, so napkin proposes none
-};
-
-/// A behaviour of a product that is not modelled.
-struct ProductGap {
-  std::string what;
-  std::vector<std::string> when;  ///< the paths of the model that raise it, see model_path.h
-  bool is_behind = false;         ///< they are those of the components that it calls or changes
-  std::optional<double> above{};  ///< more requests per second raise it, too
+  bool is_most = false;   ///< it is no default, but replaces a larger count of the scenario
 };
 
 /// Defaults of the kind that are right for a product.
@@ -54,9 +47,10 @@ struct Product {
   std::string kind;
   std::string about;
   std::vector<ProductValue> values;
-  std::vector<ProductGap> gaps;
+  std::vector<Gap> gaps;
   std::string client{};  ///< its usual client library
   std::vector<KeptDefaults> keeps{};
+  bool is_in_memory = false;  ///< a store that has all its data in memory
   // A product inherits none of these from the one that it extends.
   std::vector<std::string> images{};    ///< the beginnings of the names of its container images
   std::vector<std::string> synonyms{};  ///< other names, for help and hints
@@ -65,17 +59,11 @@ struct Product {
   std::vector<std::string> structures{};  ///< further kinds, which get only its fixed values
 };
 
-/// The text of a file in models/products.
-struct ProductFile {
-  std::string_view name;
-  std::string_view text;
-};
-
-/// The build generates this function.
-[[nodiscard]] std::vector<ProductFile> product_files();
+/// The files in models/products. The build generates this function.
+[[nodiscard]] std::vector<EmbeddedFile> product_files();
 
 /// Throws std::logic_error if a file has a mistake.
-[[nodiscard]] std::vector<Product> read_products(const std::vector<ProductFile>& files);
+[[nodiscard]] std::vector<Product> read_products(const std::vector<EmbeddedFile>& files);
 
 /// The shipped products, in alphabetical order.
 [[nodiscard]] const std::vector<Product>& products();

@@ -10,6 +10,7 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 
@@ -74,7 +75,38 @@ Node pruned(const Node& node, const Rule& is_removed) {
 }
 
 bool applies_to(const Node& component, const Product& product, const ProductValue& value) {
-  return value.is_fixed || find_in(product.structures, component.at("kind").text()) == nullptr;
+  return !value.is_most &&
+         (value.is_fixed || find_in(product.structures, component.at("kind").text()) == nullptr);
+}
+
+/// The node with `most` in the place of each larger count at `path`.
+Node capped(const Node& node,
+            std::string_view path,
+            const Product& product,
+            const ProductValue& most,
+            Diagnostics& diagnostics) {
+  const auto below = [&](const Node& one) { return capped(one, path, product, most, diagnostics); };
+  if (node.is_list()) {
+    return Node::list(collected(node.items(), below), node.mark());
+  }
+  if (!path.empty()) {
+    const std::string_view step = take_until(path, ".");
+    return with_changed_entries(node, [&](const NodeEntry& entry) {
+      return entry.key == step.substr(0, step.find('[')) ? below(entry.value) : entry.value;
+    });
+  }
+  const auto count = [](const Node& one) {
+    return parse_quantity(one.text(), QuantityKind::kCount).value_or(Quantity{}).value;
+  };
+  if (count(node) <= count(most.value)) {
+    return node;
+  }
+  diagnostics.warn({most.key, node.mark(), node},
+                   fmt::format("{} allows at most {} ({}), so the run uses that",
+                               product.name,
+                               most.value.text(),
+                               most.setting));
+  return Node::scalar(most.value.text(), node.mark());
 }
 
 Node component_like(const Node& component, Diagnostics& diagnostics) {
@@ -106,7 +138,11 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
     }
     return component;
   }
-  return with_product(component, *product);
+  Node result = with_product(component, *product);
+  for (const ProductValue& value : product->values) {
+    result = value.is_most ? capped(result, value.key, *product, value, diagnostics) : result;
+  }
+  return result;
 }
 
 /// `owner` is the scenario, or the group with the name `group`. `change` gets this name and the

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/schema/value_reader.h"
 
 namespace napkin {
@@ -95,7 +96,11 @@ std::string why_inert(const KeyInfo& key, const DeclarationInfo& declaration, co
     const KeyInfo* const other = declaration.find(condition.key);
     const NodeEntry* const given = other == nullptr ? map.find(condition.key) : other->find_in(map);
     if (condition.values.empty()) {
-      if ((given != nullptr) != condition.is_needed) {
+      const bool is_given =
+          given != nullptr || std::ranges::any_of(map.entries(), [&](const NodeEntry& one) {
+            return is_among(one.key, condition.key);
+          });
+      if (is_given != condition.is_needed) {
         return (condition.is_needed ? "without " : "with ") + condition.key;
       }
       continue;

@@ -162,6 +162,10 @@ RunResult pool_results(std::span<const RunResult> replications) {
     merge_named(pooled.values, other.values, &NamedValue::name, merge_value);
     merge_named(pooled.theory, other.theory, &TheoryResult::what, merge_theory);
     merge_audit(pooled, other);
+    for (const ModelCaveat& caveat : other.caveats) {
+      add_once(pooled.caveats, caveat);
+      add_once(pooled.warnings, caveat.text);
+    }
   }
   if (replications.size() > 1) {
     divide_averages(pooled);

@@ -289,14 +289,15 @@ struct AuditLine {
   friend bool operator==(const AuditLine&, const AuditLine&) = default;
 };
 
-/// A warning about the model of a product, and not about the scenario.
-struct ProductCaveat {
-  std::string product{};
+/// A warning about the model of a kind or a product, and not about the scenario.
+struct ModelCaveat {
+  std::string subject{};  // the product; for a gap of a kind, the component
   std::string component{};
-  bool is_gap = true;  // false: no measurement checks the model
-  std::string text{};  // as in the warnings
+  bool is_gap = true;        // false: no measurement checks the model
+  std::string text{};        // as in the warnings
+  bool hides_limit = false;  // the real system may be full at a lower load
 
-  friend bool operator==(const ProductCaveat&, const ProductCaveat&) = default;
+  friend bool operator==(const ModelCaveat&, const ModelCaveat&) = default;
 };
 
 /// The scenario of a run.
@@ -344,7 +345,7 @@ struct RunResult {
   std::vector<std::string> too_short{};      // measures that need a longer run, with advice
   std::vector<std::string> lasting_draws{};  // that no interval covers; files have an assumption
   std::vector<std::string> warnings{};       // probable mistakes in the scenario, one sentence each
-  std::vector<ProductCaveat> caveats{};      // some of the warnings; in no result file
+  std::vector<ModelCaveat> caveats{};        // some of the warnings; in no result file
   std::vector<std::string> assumptions{};    // simplifications of the model, one sentence each
   std::vector<std::string> defaults{};       // "api.queue = 1000"
   std::vector<OperationResult> operations{};

@@ -66,6 +66,10 @@ add_test(NAME Trust.FirstPredictionsStay
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
+add_test(NAME Kinds.WarnOfTheirGaps
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
+add_test(NAME Products.HaveTheirLimits
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/limits.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.AgreeWithDrillsAndManuals
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)

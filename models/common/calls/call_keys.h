@@ -73,6 +73,7 @@ struct PolicyKeys {
   std::optional<ConnectionKeys> connections;
   std::optional<TcpKeys> tcp;
   std::optional<ClientKeys> client;  ///< overrides that of the callee
+  bool streams = false;              ///< set by a kind: the timeout limits only the silence
 
   /// True if a call is exactly one request: no retries, and no policy that could reject it.
   [[nodiscard]] bool is_single_try() const {

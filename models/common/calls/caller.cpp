@@ -1,14 +1,15 @@
 #include "models/common/calls/caller.h"
 
 #include <algorithm>
-#include <array>
+#include <utility>
 
-#include "models/common/calls/choice.h"
+#include <fmt/format.h>
+
 #include "models/common/calls/open_connections.h"
 #include "models/common/calls/request_number.h"
 #include "models/common/calls/tied_server.h"
-#include "models/common/client/unused_key.h"
-#include "sim/net/gather.h"
+#include "models/common/client/call_warning.h"
+#include "sim/net/model_path.h"
 #include "sim/net/turns.h"
 
 namespace napkin::components {
@@ -25,6 +26,27 @@ PolicyKeys with_defaults(PolicyKeys policy, const ClientKeys& client) {
   policy.deadline = policy.deadline ? policy.deadline : client.deadline;
   policy.retry = policy.retry ? policy.retry : client.retry;
   return policy;
+}
+
+/// A breaker or a retry budget has stopped a call.
+void note_guard(const Host& host, Scope scope) {
+  if (scope == Scope::kInstance && !host.options().in_data_centre) {
+    note_path(host, "shared_guard");
+  }
+}
+
+/// The pool of a client. All calls of a host to the callee share it.
+ConnectionKeys pool_of_client(const ClientKeys& client,
+                              std::int64_t size,
+                              const Component& callee) {
+  ConnectionKeys keys;
+  keys.maximum = size;
+  keys.timeout = Law::kDurationMax;
+  keys.idle_timeout =
+      OpenConnections::are_needed(keys, callee) ? std::optional(Law::kDurationMax) : std::nullopt;
+  keys.name = "client_" + callee.name();
+  keys.node = client.node.at("connections");
+  return keys;
 }
 
 }  // namespace
@@ -56,6 +78,13 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.throttle) {
     throttle_.emplace(policy_.throttle->options);
   }
+  // Each user has a driver of their own, so the pool of a product does not limit them together.
+  const Node pool = client_.keys->node.at("connections");
+  const bool is_of_product = !pool || pool.mark().origin() == Origin::kProduct;
+  if (const std::optional<std::int64_t> size = client_.keys->connections;
+      size && !policy_.connections && (host.options().in_data_centre || !is_of_product)) {
+    policy_.connections = pool_of_client(*client_.keys, *size, *target.component);
+  }
   if (const std::optional<ConnectionKeys>& keys = policy_.connections) {
     pool_ = &ConnectionPool::of(host_, *keys, target.component->name(), target);
     connections_ = pool_->connections_for(target, client());
@@ -70,8 +99,9 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
     writes_.emplace(host_, *policy_.tcp);
   }
   make_guards();
-  guards_attempts_ =
-      breaker_ || throttle_ || policy_.hedge_after || writes_ || connections_ != nullptr;
+  guards_attempts_ = breaker_ || throttle_ || policy_.hedge_after || writes_ ||
+                     connections_ != nullptr || policy_.streams ||
+                     client_.keys->streams.value_or(false);
 }
 
 void Caller::make_guards() {
@@ -89,7 +119,7 @@ void Caller::make_guards() {
   breaks_by_server_ = !policy_.hedge_after && !writes_ && connections_ == nullptr &&
                       &client().entrance(host_.region()) == &host_.region();
   if (!breaks_by_server_) {
-    host_.resources().push_back(std::make_shared<UnusedKey>(
+    host_.resources().push_back(std::make_shared<CallWarning>(
         "The " + purpose +
         " have one breaker for all servers: scope: server does not work with hedge_after, "
         "tcp, connections that stay with a server, or a callee in another region"));
@@ -140,6 +170,9 @@ Task<bool> Caller::wait_to_send(const Request& request, Lease& connection) {
 
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
+  if (request.bytes > client_.keys->bytes_max.value_or(request.bytes)) [[unlikely]] {
+    co_return reject_for_size(request);
+  }
   const Lease slot = slots_ == nullptr ? Lease() : slots_->take();
   if (slots_ != nullptr && !slot.held()) {
     co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
@@ -179,13 +212,28 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
     const double uniform = random_.uniform();
     const std::optional<Duration> wait = schedule_->next(progress, uniform);
     const bool in_time = wait && request.deadline - *wait > kernel.now();
-    if (!in_time || (budget_ && !budget_->try_retry(request))) {
+    if (!in_time) {
+      co_return reply;
+    }
+    if (budget_ && !budget_->try_retry(request)) {
+      note_guard(host_, policy_.retry->budget_scope);
       co_return reply;
     }
     const Time since = kernel.now();
     co_await host_.sleep(*wait);
     host_.note(request.trace, TimeCause::kRetry, since);
   }
+}
+
+Reply Caller::reject_for_size(const Request& request) {
+  if (!std::exchange(has_met_size_limit_, true)) {
+    const auto most = static_cast<double>(client_.keys->bytes_max.value_or(0));
+    host_.resources().push_back(std::make_shared<CallWarning>(
+        fmt::format("Messages to {0} were rejected for their size: {0}.bytes_max is {1}",
+                    target_.component->name(),
+                    format_quantity(QuantityKind::kBytes, most))));
+  }
+  return host_.failure_of(*target_.component, Status::kRejected, request.trace);
 }
 
 /// True if a retry would not change the result.
@@ -210,6 +258,7 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
   if (breaker_ && !breaks_by_server_) {
     pass = breaker_->admit(request, nullptr);
     if (!pass) {
+      note_guard(host_, policy_.breaker->scope);
       co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
     }
     timeout = pass->timeout.value_or(timeout);
@@ -230,6 +279,10 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     reply = co_await connections_->call(prepare(request), end_of_attempt(request, timeout), tried);
   } else {
     Call call = attempt_directly(request, timeout, tried);
+    if (policy_.streams ||
+        (client_.keys->streams.value_or(false) && client_.keys->timeout == timeout)) {
+      call.stream();
+    }
     reply = co_await call;
     tried = call.server();
   }
@@ -240,129 +293,6 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     throttle_->on_accepted(kernel.now());
   }
   co_return reply;
-}
-
-/// A server with an open breaker counts as refusing, so the client may choose another one.
-Task<Reply> Caller::attempt_by_server(const Request& request,
-                                      Duration timeout,
-                                      const Endpoint*& tried) {
-  const Request sent = prepare(request);
-  Target& target = client().client_for(host_, sent);
-  Endpoint* server = target.route(sent, host_, tried);
-  const Status failure = server == nullptr ? Status::kUnavailable : Status::kRejected;
-  for (std::size_t refusals = 1; server != nullptr; ++refusals) {
-    tried = server;
-    if (const std::optional<Breakers::Pass> pass = breaker_->admit(request, server)) {
-      ++counts_.attempts;
-      Call call(host_, target, *server, sent, end_after(pass->timeout.value_or(timeout)));
-      const Reply reply = co_await call;
-      tried = call.server();
-      breaker_->report(*pass, is_answer(reply.status) && tried == server);
-      co_return reply;
-    }
-    target.on_outcome(host_, *server, Reply::failed(Status::kRejected), Duration{0});
-    server = target.route_again(sent, host_, *server, refusals);
-  }
-  co_return host_.failure_of(*target_.component, failure, request.trace);
-}
-
-/// Sends a request whose last part waits until the server has acknowledged the first one.
-Task<Reply> Caller::attempt_in_parts(const Request& request,
-                                     Duration timeout,
-                                     const Endpoint*& tried) {
-  ++counts_.attempts;
-  Request sent = prepare(request);
-  Target& target = client().client_for(host_, sent);
-  const Region& entrance = target.entrance(host_.region());
-  const Time end = end_of_attempt(request, timeout);
-  if (&entrance != &host_.region()) {
-    co_await writes_->begin(sent, entrance, end);
-    co_return co_await Call(host_, target, sent, end, tried);
-  }
-  Choice choice(target, host_, sent, tried);
-  Reply reply = Reply::failed(Status::kUnavailable);
-  while (Endpoint* const server = choice.server()) {
-    tried = server;
-    Request rest = sent;
-    reply = co_await writes_->begin(rest, *server, end);
-    if (reply.ok()) {
-      Call call(host_, *server, rest, end);
-      call.blame_no_one();
-      reply = co_await call;
-    }
-    choice.end(reply);
-  }
-  co_return choice.blamed(reply);
-}
-
-/// Sends a second request to another instance if the first has no reply in time. The first good
-/// reply counts, and the other request is given up.
-Task<Reply> Caller::attempt_hedged(const Request& request,
-                                   Duration timeout,
-                                   const Endpoint*& tried) {
-  const Time now = host_.kernel().now();
-  const Time end = end_of_attempt(request, timeout);
-  const Request sent = prepare(request);
-  ++counts_.attempts;
-  Gather calls(host_, 2);
-  calls.leave_at(end);
-  calls.send(client(), sent, tried);
-  co_await calls.until(1, std::min(end, add_checked(now, *policy_.hedge_after)));
-  if (calls.under_way() > 0 && host_.kernel().now() < end) {
-    ++counts_.attempts;
-    calls.send(client(), sent, calls.server(0));
-    co_await calls.until(1, end);
-  }
-  tried = calls.server(0);
-  for (std::size_t index = 0; index < calls.size(); ++index) {
-    if (calls.ended(index) && is_answer(calls.reply(index).status)) {
-      co_return calls.reply(index);
-    }
-  }
-  calls.blame_unanswered();
-  co_return calls.reply(0);
-}
-
-/// The same, but the server that begins first cancels the request at the other one.
-Task<Reply> Caller::attempt_tied(const Request& request, Duration timeout, const Endpoint*& tried) {
-  const Request sent = prepare(request);
-  Target& target = client().client_for(host_, sent);
-  const Time now = host_.kernel().now();
-  const Time end = end_of_attempt(request, timeout);
-  std::array<Endpoint*, 2> servers{target.route(sent, host_, tried)};
-  if (servers[0] == nullptr) {
-    co_return host_.failure_of(target.callee(), Status::kUnavailable, request.trace);
-  }
-  servers[1] = target.route(sent, host_, servers[0]);
-  tried = servers[0];
-  const std::uint64_t number = random_.next();
-  Gather calls(host_, servers.size());
-  Time until = std::min(end, add_checked(now, *policy_.hedge_after));
-  for (std::size_t index = 0; index < servers.size() && servers[index] != nullptr; ++index) {
-    Endpoint* const other = servers[1 - index] == nullptr ? servers[0] : servers[1 - index];
-    Request copy = sent;
-    copy.content = Content::of(TiedRequest{sent, number, &TiedServer::port_of(*other)});
-    copy.deadline = end;  // of the tie; the request inside keeps its own deadline
-    ++counts_.attempts;
-    calls.send(TiedServer::port_of(*servers[index]), copy);
-    co_await calls.until(1, until);
-    if (calls.successes() > 0 || host_.kernel().now() >= end) {
-      break;
-    }
-    until = end;
-  }
-  Reply best = calls.reply(0);
-  for (std::size_t index = 0; index < servers.size() && servers[index] != nullptr; ++index) {
-    const bool has_ended = index < calls.size() && calls.ended(index);
-    const bool has_timed_out = index < calls.size() && host_.kernel().now() >= end;
-    Reply reply = has_ended ? calls.reply(index)
-                            : Reply::failed(has_timed_out ? Status::kTimeout : Status::kRejected);
-    reply.inherited = reply.inherited && reply.status != Status::kRefused &&
-                      reply.status != Status::kReset;  // the gather has marked all failures
-    target.on_outcome(host_, *servers[index], reply, host_.kernel().now() - now);
-    best = is_answer(reply.status) ? reply : best;
-  }
-  co_return best;
 }
 
 }  // namespace napkin::components

@@ -99,6 +99,8 @@ class alignas(64) Caller {
                                                   Duration timeout,
                                                   const Endpoint*& tried);
 
+  [[gnu::noinline]] Reply reject_for_size(const Request& request);
+
   void make_guards();
   [[nodiscard]] bool may_send();
   [[nodiscard]] bool is_final(Status status) const;
@@ -119,6 +121,7 @@ class alignas(64) Caller {
   std::optional<RetryBudgets> budget_;
   std::optional<Breakers> breaker_;
   bool breaks_by_server_ = false;
+  bool has_met_size_limit_ = false;
   std::optional<algorithms::AdaptiveThrottle> throttle_;
   ConnectionPool* pool_ = nullptr;  // owned by the host, as are the next two
   OpenConnections* connections_ = nullptr;

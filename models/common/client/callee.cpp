@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "models/common/client/unused_key.h"
+#include "models/common/client/call_warning.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::components {
@@ -79,7 +79,7 @@ CallClient::CallClient(Host& caller, Component& callee, const std::optional<Clie
     target = &known->add_client(caller, keys);
   }
   for (const std::string& name : own->unused_with(choices)) {
-    caller.resources().push_back(std::make_shared<UnusedKey>(fmt::format(
+    caller.resources().push_back(std::make_shared<CallWarning>(fmt::format(
         "client.{} has no effect in a call to {}; see napkin help client", name, callee.name())));
   }
 }

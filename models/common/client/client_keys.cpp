@@ -21,6 +21,12 @@ void declare_calls(Declaration<ClientKeys>& keys) {
       .help("a step ends its call when its own caller gives up; default: false");
   keys.duration("linger", &ClientKeys::linger)
       .help("how long a call waits for further ones, which then leave with it; default: 0s");
+  keys.count("connections", &ClientKeys::connections)
+      .at_least(1)
+      .at_most(1'000'000)
+      .help(
+          "pool of each calling server, for its calls without a pool of their own; further calls "
+          "wait until their deadline; default: no limit");
 }
 
 void declare_choice(Declaration<ClientKeys>& keys) {
@@ -181,7 +187,8 @@ ClientKeys ClientKeys::over(const ClientKeys& base) const {
   fill(&ClientKeys::next_server, &ClientKeys::connect_timeout, &ClientKeys::eject_for);
   fill(&ClientKeys::timeouts, &ClientKeys::probe, &ClientKeys::check, &ClientKeys::views);
   fill(&ClientKeys::unreachable_after, &ClientKeys::linger, &ClientKeys::keep_alive);
-  fill(&ClientKeys::silent_for);
+  fill(&ClientKeys::silent_for, &ClientKeys::connections, &ClientKeys::bytes_max);
+  fill(&ClientKeys::streams);
   return keys;
 }
 

@@ -48,6 +48,7 @@ struct ClientKeys {
   std::optional<RetryKeys> retry{};
   std::optional<bool> cancels{};
   std::optional<Duration> linger{};
+  std::optional<std::int64_t> connections{};
   std::optional<Learns> learns{};
   std::optional<Duration> learns_after{};
   std::optional<std::string> balance{};
@@ -63,15 +64,18 @@ struct ClientKeys {
   std::optional<std::int64_t> views{};
   /// Set by a kind, for open connections: an unreachable host counts as refusing after this time.
   std::optional<Duration> unreachable_after{};
-  bool counts_connecting = true;  ///< set by a balancer
-  Node node{};                    ///< in the scenario
+  std::optional<std::int64_t> bytes_max{};  ///< set by a kind: a larger request is not sent
+  std::optional<bool> streams{};            ///< set by a kind: `timeout` limits only the silence
+  bool counts_connecting = true;            ///< set by a balancer
+  Node node{};                              ///< in the scenario
 
   /// These keys, and those of `base` where they are missing.
   [[nodiscard]] ClientKeys over(const ClientKeys& base) const;
 
   /// True if a call needs more than one attempt with the timeout of its caller.
   [[nodiscard]] bool guards_calls() const {
-    return timeout || deadline || retry || linger || cancels.value_or(false);
+    return timeout || deadline || retry || linger || connections || bytes_max ||
+           cancels.value_or(false);
   }
 
   /// 0: timeouts do not count.

@@ -71,6 +71,7 @@ struct MemberReport {
   bool leads = false;
   bool is_ready = true;   ///< false during its restart or its promotion
   bool has_votes = true;  ///< see PrimaryVotes
+  bool has_data = true;   ///< false until a new copy has replaced a lost disk
 };
 
 /// The timing of failure detection. A primary is replaced when `fail_over_after` has passed since

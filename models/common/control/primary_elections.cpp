@@ -1,6 +1,7 @@
 #include "models/common/control/primary_elections.h"
 
 #include <algorithm>
+#include <bit>
 #include <optional>
 #include <utility>
 
@@ -104,6 +105,8 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
   }
   steps_without_votes_ = 0;
   shard.silence[report.member] = 0;
+  shard.empty =
+      report.has_data ? shard.empty & ~(1U << report.member) : shard.empty | 1U << report.member;
   if (!co_await control().confirm()) {
     co_return Reply::failed(Status::kUnavailable);
   }
@@ -191,10 +194,17 @@ bool PrimaryElections::needs_election(const Shard& shard) const {
          has_candidate(shard);
 }
 
+/// A member without its data is none, unless all members have lost theirs.
+std::uint32_t PrimaryElections::candidates_of(const Shard& shard) const {
+  const bool starts_empty = std::popcount(shard.empty) == std::ssize(shard.silence) ||
+                            (shard.has_lost_log && !rules_.replaces_empty);
+  return starts_empty ? rules_.candidates : rules_.candidates & ~shard.empty;
+}
+
 bool PrimaryElections::has_candidate(const Shard& shard) const {
   const std::uint32_t steps_max = times_.steps_of_reporting();
   for (std::size_t member = 0; member < shard.silence.size(); ++member) {
-    if (((rules_.candidates >> member) & 1U) != 0 && shard.silence[member] <= steps_max) {
+    if (((candidates_of(shard) >> member) & 1U) != 0 && shard.silence[member] <= steps_max) {
       return true;
     }
   }
@@ -239,9 +249,10 @@ Task<void> PrimaryElections::elect(std::size_t number) {
       std::vector<MemberReport> reports = co_await ask_members(number, next);
       for (const MemberReport& report : reports) {
         next.members |= 1U << report.member;
+        shard.empty |= report.has_data ? 0 : 1U << report.member;
       }
-      std::erase_if(reports, [this](const MemberReport& report) {
-        return ((rules_.candidates >> report.member) & 1U) == 0;
+      std::erase_if(reports, [candidates = candidates_of(shard)](const MemberReport& report) {
+        return ((candidates >> report.member) & 1U) == 0;
       });
       if (rules_.choice == Choice::kFirst && !reports.empty()) {
         reports.resize(1);

@@ -64,6 +64,7 @@ class PrimaryElections final : public ControlTopic {
   struct Shard {
     Leadership decision;
     std::vector<std::uint32_t> silence;  // by member: steps since its last heartbeat
+    std::uint32_t empty = 0;             // bit n: member n has reported the loss of its data
     bool has_lost_log = false;           // the primary has restarted with an empty disk
     bool elects = false;
     std::uint32_t last_primary = 0;
@@ -82,6 +83,7 @@ class PrimaryElections final : public ControlTopic {
   [[nodiscard]] static bool is_silent(const Shard& shard);
   [[nodiscard]] bool needs_election(const Shard& shard) const;
   [[nodiscard]] std::size_t count_reporting(const Shard& shard) const;
+  [[nodiscard]] std::uint32_t candidates_of(const Shard& shard) const;
   [[nodiscard]] bool has_candidate(const Shard& shard) const;
   [[nodiscard]] std::vector<std::uint32_t> voters() const;
   [[nodiscard]] bool lacks_votes();

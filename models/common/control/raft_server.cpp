@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "models/common/control/server_log.h"
 #include "sim/component/component.h"
-#include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"
 
@@ -22,13 +22,6 @@ using algorithms::NodeId;
 using algorithms::RaftIndex;
 using algorithms::RaftMemberChange;
 using algorithms::RaftRead;
-
-namespace {
-
-constexpr std::uint32_t kMessageBytes = 100;
-constexpr std::uint32_t kEntryBytes = 300;
-
-}  // namespace
 
 RaftServer::RaftServer(Host& host,
                        const std::vector<Endpoint*>& servers,
@@ -62,6 +55,7 @@ void RaftServer::begin(Time start) {
       NodeId{number_ + count_ * disk_number_}, first, options_, seeds_.next(), start, saved_);
   saved_version_ = raft_->state_version();
   outbox_.clear();
+  peers_.assign(count_, {});
   reads_.clear();
   is_saving_ = false;
   applied_ = 0;
@@ -88,7 +82,7 @@ void RaftServer::hasten_election(Duration delay) {
 std::uint64_t RaftServer::bytes_of(std::span<const Raft::Entry> entries) const {
   std::uint64_t bytes = kMessageBytes;
   for (const Raft::Entry& entry : entries) {
-    bytes += kEntryBytes + (entry.is_no_op ? 0 : machine_.bytes_of(entry.command));
+    bytes += kLeastRecordBytes + (entry.is_no_op ? 0 : machine_.bytes_of(entry.command));
   }
   return bytes;
 }
@@ -103,8 +97,7 @@ void RaftServer::take_first_votes() {
 
 std::optional<Reply> RaftServer::receive(const Request& request) {
   if (request.operation == message_) {
-    proceed(raft_->receive(request.content.as<Raft::Message>(), now()));
-    return Reply{};
+    return receive_message(request);
   }
   if (request.operation == admit_) {
     admit(NodeId{static_cast<std::uint32_t>(request.value)});
@@ -146,9 +139,9 @@ Task<void> RaftServer::seek_admission() {
   }
 }
 
-/// The leader removes the member with the lost disk, adds the new one as a learner, and gives it a
-/// vote once it has the log. Changes that the group cannot make now are refused; the candidate asks
-/// again.
+/// The leader removes the member with the lost disk, sends the first state to the new one, adds it
+/// as a learner, and gives it a vote once it has the log. Changes that the group cannot make now
+/// are refused; the candidate asks again.
 void RaftServer::admit(NodeId candidate) {
   if (!leads()) {
     return;
@@ -164,6 +157,14 @@ void RaftServer::admit(NodeId candidate) {
     change.node = member.node;
     change.kind = member.node == candidate ? RaftMemberChange::Kind::kPromote
                                            : RaftMemberChange::Kind::kRemove;
+  }
+  if (Peer& peer = peers_[place_of(candidate)];
+      change.kind == RaftMemberChange::Kind::kAddLearner && machine_.first_bytes() > 0 &&
+      peer.prepared != candidate) {
+    if (!std::exchange(peer.gets_state, true)) {
+      host_.tasks().spawn(send_first_state(candidate));
+    }
+    return;
   }
   Raft::Messages messages;
   raft_->change_members(change, now(), &messages);
@@ -252,7 +253,7 @@ Task<void> RaftServer::save() {
   if (state.snapshot.index != saved_.snapshot.index) {
     Raft::State all = state;
     raft_->take_changed_index();
-    co_await host_.write_durably(kEntryBytes * all.log.last_index());
+    co_await host_.write_durably(kLeastRecordBytes * all.log.last_index());
     saved_ = std::move(all);
     co_return;
   }
@@ -267,19 +268,6 @@ Task<void> RaftServer::save() {
   saved_.log.truncate_from(first);
   for (Raft::Entry& entry : entries) {
     saved_.log.append(std::move(entry));
-  }
-}
-
-void RaftServer::send(const Raft::Messages& messages) {
-  for (const Raft::Message& message : messages) {
-    const auto* const append =
-        std::get_if<algorithms::BasicRaftAppendRequest<Content>>(&message.body);
-    post(host_,
-         *servers_[algorithms::number_of(message.to) % count_],
-         {.operation = message_,
-          .bytes =
-              append == nullptr ? kMessageBytes : message_bytes(host_, bytes_of(append->entries)),
-          .content = Content::of(message)});
   }
 }
 
@@ -320,6 +308,7 @@ void RaftServer::apply() {
 
 void RaftServer::host_crashed(DiskFate disk) {
   has_first_votes_ = false;
+  receipt_.on_crash();
   if (disk == DiskFate::kLost) {
     saved_ = {};
     ++disk_number_;

@@ -1,6 +1,7 @@
 #pragma once
 
-#include <cstdint>   // uint32_t, uint64_t
+#include <cstdint>  // uint32_t, uint64_t
+#include <list>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <span>
@@ -8,6 +9,7 @@
 #include <vector>  // vector
 
 #include "models/algorithms/consensus/raft.h"
+#include "models/common/client/bulk_stream.h"
 #include "sim/net/endpoint.h"
 #include "sim/station/progress_signal.h"
 #include "sim/station/signal.h"
@@ -58,6 +60,15 @@ class RaftServer final : private HostListener {
     /// The size of the data in an entry, for the network and the disk.
     [[nodiscard]] virtual std::uint64_t bytes_of(const Content& /*entry*/) const { return 0; }
 
+    /// The bytes that bring a server with this number of entries to the state of an image.
+    [[nodiscard]] virtual std::uint64_t bytes_to_restore(const Content& /*image*/,
+                                                         std::uint64_t /*entries*/) const {
+      return 0;
+    }
+
+    /// The size of the state before the first entry, which a server with a new disk needs.
+    [[nodiscard]] virtual std::uint64_t first_bytes() const { return 0; }
+
    protected:
     ~StateMachine() = default;
   };
@@ -99,6 +110,9 @@ class RaftServer final : private HostListener {
   /// Read only by reports.
   [[nodiscard]] const algorithms::BasicRaft<Content, Content>& algorithm() const { return *raft_; }
 
+  /// Likewise.
+  [[nodiscard]] const BulkReceipt& receipt() const { return receipt_; }
+
   /// The index that the next entry will have.
   [[nodiscard]] std::uint64_t next_index() const { return raft_->state().log.last_index() + 1; }
 
@@ -117,6 +131,16 @@ class RaftServer final : private HostListener {
  private:
   using Raft = algorithms::BasicRaft<Content, Content>;
 
+  static constexpr std::uint32_t kMessageBytes = 100;
+
+  /// What this server knows of the way to another one.
+  struct Peer {
+    std::uint64_t entries = 0;                   // that it has, by its last answer
+    std::list<Raft::Message> in_turn;            // wait for the bytes of earlier ones
+    bool gets_state = false;                     // an image or the first state is on its way
+    std::optional<algorithms::NodeId> prepared;  // a candidate that has got the first state
+  };
+
   void begin(Time start);
   void take_first_votes();
   [[nodiscard]] Task<void> keep_time();
@@ -125,8 +149,21 @@ class RaftServer final : private HostListener {
   void proceed(Raft::Messages messages);
   [[nodiscard]] Task<void> send_saved();
   [[nodiscard]] Task<void> save();
-  void send(const Raft::Messages& messages);
   void apply();
+
+  // The way of the messages, see raft_transport.cpp.
+  void send(const Raft::Messages& messages);
+  void post_message(const Raft::Message& message, std::uint64_t bytes);
+  [[nodiscard]] std::uint64_t bytes_of(const Raft::Message& message) const;
+  [[nodiscard]] BulkStream stream_to(algorithms::NodeId node, bool reads_disk);
+  [[nodiscard]] Task<void> send_in_turn(algorithms::NodeId node);
+  [[nodiscard]] Task<void> send_image(Raft::Message message);
+  [[nodiscard]] Task<void> send_first_state(algorithms::NodeId candidate);
+  [[nodiscard]] Reply receive_message(const Request& request);
+
+  [[nodiscard]] std::uint32_t place_of(algorithms::NodeId node) const {
+    return algorithms::number_of(node) % count_;
+  }
 
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
@@ -153,7 +190,9 @@ class RaftServer final : private HostListener {
 
   // In memory.
   std::unique_ptr<Raft> raft_;
-  Raft::Messages outbox_;  // wait until the state is on disk
+  Raft::Messages outbox_;    // wait until the state is on disk
+  std::vector<Peer> peers_;  // by place
+  BulkReceipt receipt_;
   bool is_saving_ = false;
   std::uint64_t applied_ = 0;                // entries
   std::vector<algorithms::RaftRead> reads_;  // decided, and not yet noticed by confirm()

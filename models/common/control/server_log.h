@@ -10,6 +10,9 @@
 
 namespace napkin::components {
 
+/// The size of a record of a small change, with its header.
+inline constexpr std::uint32_t kLeastRecordBytes = 300;
+
 /// The write-ahead log of a server. The server appends each change, waits until its disk has the
 /// record, and only then replies to the client. A crash removes the other records.
 ///

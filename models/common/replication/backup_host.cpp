@@ -57,7 +57,7 @@ Task<void> BackupHost::request_backups() {
     co_await host().sleep(options_.every);
     for (const ShardAddresses& shard : shards_) {
       for (Endpoint* const member : shard.members) {
-        post(host(), *member, {.operation = send_backup_, .value = options_.shard_bytes});
+        post(host(), *member, {.operation = send_backup_});
       }
     }
   }

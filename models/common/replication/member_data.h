@@ -5,11 +5,12 @@
 #include <deque>       // deque
 #include <functional>  // function
 #include <memory>      // unique_ptr
-#include <vector>      // vector
+#include <utility>
+#include <vector>  // vector
 
-#include "models/algorithms/queue/leader_epochs.h"
 #include "models/algorithms/replication/write_ahead_log.h"
 #include "models/common/replication/key_gate.h"
+#include "models/common/replication/member_log.h"
 #include "models/structures/structure.h"
 
 namespace napkin::components {
@@ -28,7 +29,7 @@ struct CommandBatch {
 /// still need. MemberLog knows which of them are durable and applied.
 ///
 /// Only durable records are applied, so a crash leaves the structure as it is. If a new primary
-/// does not have a record that is applied here, the data is useless: the member needs a copy.
+/// does not have a record that is applied here, the member gets the state of that primary.
 class MemberData {
  public:
   using Position = algorithms::LogPosition;
@@ -91,18 +92,18 @@ class MemberData {
 /// The data of a primary on its way to a member that cannot use the log.
 struct DataCopy {
   std::uint64_t term = 0;
-  algorithms::LogPosition position;  ///< of the last record that is part of it
-  algorithms::LeaderEpochs terms;    ///< of the log
+  MemberLog log;              ///< the copy has its applied records
+  std::uint64_t replays = 0;  ///< records that it stands for, whose work the member still has to do
   std::unique_ptr<structures::Structure> structure;
 
   DataCopy(std::uint64_t term,
-           algorithms::LogPosition position,
-           const algorithms::LeaderEpochs& terms,
+           MemberLog log,
+           std::uint64_t replays,
            const structures::Structure& structure)
-      : term(term), position(position), terms(terms), structure(structure.copy()) {}
+      : term(term), log(std::move(log)), replays(replays), structure(structure.copy()) {}
 
   DataCopy(const DataCopy& other)
-      : DataCopy(other.term, other.position, other.terms, *other.structure) {}
+      : DataCopy(other.term, other.log, other.replays, *other.structure) {}
 
   DataCopy(DataCopy&&) = default;
   DataCopy& operator=(const DataCopy&) = delete;

@@ -6,6 +6,7 @@
 
 #include "models/algorithms/queue/leader_epochs.h"
 #include "models/common/control/server_log.h"
+#include "models/common/replication/log_extent.h"
 #include "sim/net/request.h"
 
 namespace napkin::components {
@@ -15,11 +16,18 @@ namespace napkin::components {
 struct MemberLog : ServerLog {
   Position applied;                ///< up to here visible to readers
   algorithms::LeaderEpochs terms;  ///< those of the primary's log, which may be longer
+  LogExtent extent;
 
   /// Removes the records after `position`. The terms stay: the primary sends the records again.
   void cut(Position position) {
     ServerLog::cut(position);
     applied = std::min(applied, end);
+    extent.cut(end.records);
+  }
+
+  /// The size of the records after `from`, up to `to`.
+  [[nodiscard]] std::uint64_t bytes_between(Position from, Position to) const {
+    return from < to ? extent.bytes_at(to.records) - extent.bytes_at(from.records) : 0;
   }
 
   /// The records from here on are written in `term`.
@@ -40,13 +48,15 @@ struct MemberLog : ServerLog {
     terms = its_terms;
   }
 
-  /// Continues after `position` of the log of a primary, without the records before.
-  void restart(const algorithms::LeaderEpochs& its_terms, Position position) {
+  /// Continues after the applied records of the log of a primary, without these records.
+  void restart(const MemberLog& other) {
     cut({});
-    end = position;
-    durable = position;
-    applied = position;
-    terms = its_terms;
+    end = other.applied;
+    durable = end;
+    applied = end;
+    terms = other.terms;
+    extent = other.extent;
+    extent.cut(end.records);
   }
 
   /// The number of records after `begin`, up to `last`, that were written in `term`.
@@ -70,24 +80,26 @@ struct MemberLog : ServerLog {
 /// A part of the log on its way to a replica. Its numbers are in the fields of the request, because
 /// nearly each write sends one. The content of the request has the commands, if there are any.
 struct LogPiece {
-  static constexpr std::uint32_t kRecordBytes = 300;
-
   std::uint64_t term = 0;        ///< of the primary that sends it
   algorithms::LogPosition from;  ///< the replica must have everything up to here
   algorithms::LogPosition to;
+  std::uint64_t log_bytes = 0;  ///< of all records up to `to`
 
-  /// `records` is the number of records that were not sent before.
-  [[nodiscard]] Request request(OperationId operation, std::uint64_t records) const {
-    constexpr std::uint64_t kMost = 0xffffffff / kRecordBytes;
+  /// `bytes` are those that were not sent before.
+  [[nodiscard]] Request request(OperationId operation, std::uint32_t bytes) const {
     return {.operation = operation,
-            .bytes = kRecordBytes * static_cast<std::uint32_t>(std::min(records, kMost)),
+            .bytes = bytes,
             .key = from.records,
             .user = term,
-            .value = to.records};
+            .value = to.records,
+            .intended = Time{static_cast<std::int64_t>(log_bytes)}};
   }
 
   [[nodiscard]] static LogPiece of(const Request& request) {
-    return {.term = request.user, .from = {request.key}, .to = {request.value}};
+    return {.term = request.user,
+            .from = {request.key},
+            .to = {request.value},
+            .log_bytes = static_cast<std::uint64_t>(request.intended.count())};
   }
 };
 

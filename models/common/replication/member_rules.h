@@ -2,10 +2,13 @@
 
 #include <algorithm>  // max
 #include <cstddef>    // size_t
-#include <optional>   // optional
-#include <vector>     // vector
+#include <cstdint>
+#include <functional>
+#include <optional>  // optional
+#include <vector>    // vector
 
 #include "models/common/replication/replication_keys.h"
+#include "models/structures/structure.h"
 #include "sim/net/request.h"
 #include "sim/random/law.h"
 
@@ -16,6 +19,7 @@ struct StoreOperation {
   Law work;                ///< CPU time on the server that answers
   bool changes = true;     ///< the log gets a record of it; otherwise it only reads
   std::size_t number = 0;  ///< its index among the operations of the structure, if there is one
+  std::uint32_t row_bytes = 0;  ///< of the row that it replaces; its record has at least this size
 };
 
 /// The settings that all members of a store share.
@@ -29,7 +33,10 @@ struct MemberRules {
   /// transaction must be in one shard. Otherwise the structure executes any request as a whole.
   bool separates_keys = false;
   std::optional<StoreFlaw> flaw{};
-  bool forwards = false;  ///< with Raft: followers pass requests on to the leader
+  bool forwards = false;   ///< with Raft: followers pass requests on to the leader
+  double start_bytes = 0;  ///< of the data of all shards that exists from the start
+  /// The bytes by which the data of a member has grown. Empty: those of its log.
+  std::function<std::uint64_t(const structures::Structure&)> added_bytes{};
 
   [[nodiscard]] const StoreOperation& of(OperationId operation) const {
     return operations[static_cast<std::size_t>(operation)];

@@ -82,9 +82,11 @@ void RaftMember::hold(MemberData::Factory make) {
 
 std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Packet& packet) {
   if (std::optional<Reply> reply = raft_.receive(request)) {
+    lacks_data_ = lacks_data_ && raft_.next_index() == 1;  // entries follow the first state
     return reply;
   }
-  const bool may_answer = rules_.replicas_answer && !rules_.of(request.operation).changes;
+  const bool may_answer =
+      rules_.replicas_answer && !rules_.of(request.operation).changes && !lacks_data_;
   const bool may_forward = rules_.forwards && packet.caller().owner() != host().owner();
   return may_answer || raft_.leads() || may_forward ? std::nullopt : std::optional(redirection());
 }
@@ -139,8 +141,9 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   }
   Reply result{.value = raft_.next_index()};
   waiting_.push_back({result.value, &result});  // a leader without other voters applies it at once
-  const std::optional<RaftServer::Place> place =
-      raft_.propose(structure_ ? Content::of(command_of(request)) : Content());
+  const std::optional<RaftServer::Place> place = raft_.propose(
+      structure_ || record_bytes(request) > kLeastRecordBytes ? Content::of(command_of(request))
+                                                              : Content());
   if (!place) {
     waiting_.pop_back();
     co_return redirection();
@@ -166,6 +169,9 @@ void RaftMember::apply(RaftServer::Place place, const Content& entry) {
   log_.end = {place.index};
   log_.durable = log_.end;
   log_.applied = log_.end;
+  log_.extent.extend(place.index,
+                     log_.extent.bytes() + kLeastRecordBytes + bytes_of(entry),
+                     host().kernel().now());
   if (!applied_at_.empty() && applied_at_.back().index / kTimesKept != place.index / kTimesKept) {
     thin_out(applied_at_, host().kernel().now());
   }
@@ -213,15 +219,30 @@ void RaftMember::reset() {
 }
 
 Content RaftMember::image(std::uint64_t entries) const {
-  if (entries < static_cast<std::uint64_t>(rules_.replication.log_length)) {
+  if (entries < rules_.replication.kept_records()) {
     return {};
   }
   return Content::of(Image(log_, structure_.get()));
 }
 
+/// An entry without content is that of a small change.
+std::uint64_t RaftMember::bytes_of(const Content& entry) const {
+  return entry.empty() ? 0 : entry.as<structures::Command>().bytes - kLeastRecordBytes;
+}
+
+/// Without `log_length`, the image stands for the entries that the server lacks. A server without
+/// any has the first state already.
+std::uint64_t RaftMember::bytes_to_restore(const Content& image, std::uint64_t entries) const {
+  const auto& state = image.as<Image>();
+  if (entries > 0 && !rules_.replication.log_length) {
+    return state.log.bytes_between({entries}, state.log.end);
+  }
+  note_path(host(), "copied_all");
+  return (entries > 0 ? start_bytes() : 0) + added_bytes(state.structure.get(), state.log);
+}
+
 void RaftMember::restore(const Content& image) {
   const auto& state = image.as<Image>();
-  note_path(host(), "copied_all");
   log_ = state.log;
   structure_ = state.structure ? state.structure->copy() : nullptr;
 }
@@ -234,8 +255,10 @@ void RaftMember::lead() {
 void RaftMember::host_crashed(DiskFate disk) {
   unworked_.clear();
   applying_time_.set(host().kernel().now(), 0);
-  if (structure_ && disk == DiskFate::kLost) {
-    structure_ = make_();
+  if (disk == DiskFate::kLost) {
+    structure_ = structure_ ? make_() : nullptr;
+    lacks_data_ = start_bytes() > 0;
+    note_path(host(), "lost_disk");
   }
   if (raft_.leader() == number_) {
     observer_.lost_primary(shard(), host().kernel().now());

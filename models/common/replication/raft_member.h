@@ -59,6 +59,10 @@ class RaftMember final : public StoreMember,
 
   [[nodiscard]] Duration age_of_last(std::uint64_t count) const override;
 
+  [[nodiscard]] bool lacks_data() const override { return lacks_data_; }
+
+  [[nodiscard]] const BulkReceipt& new_copy() const override { return raft_.receipt(); }
+
   /// Read only by reports.
   [[nodiscard]] const RaftServer& raft() const { return raft_; }
 
@@ -98,6 +102,11 @@ class RaftMember final : public StoreMember,
   [[nodiscard]] Content image(std::uint64_t entries) const override;
   void restore(const Content& image) override;
   void lead() override;
+  [[nodiscard]] std::uint64_t bytes_of(const Content& entry) const override;
+  [[nodiscard]] std::uint64_t bytes_to_restore(const Content& image,
+                                               std::uint64_t entries) const override;
+
+  [[nodiscard]] std::uint64_t first_bytes() const override { return start_bytes(); }
 
   void host_crashed(DiskFate disk) override;
 
@@ -110,6 +119,7 @@ class RaftMember final : public StoreMember,
   std::deque<Content>
       unworked_;  // entries for the apply thread; each is empty if all data is in memory
   std::int64_t relayed_ = 0;
+  bool lacks_data_ = false;
   RaftServer raft_;
   ForwardPort port_;
 };

@@ -197,11 +197,10 @@ void declare(Declaration<ReplicationKeys>& keys) {
   keys.count("log_length", &Keys::log_length)
       .at_least(1)
       .at_most(1'000'000'000)
-      .otherwise("65536")
       .acts_unless("replicas", {"1"})
       .help(
           "changes that each server keeps for replicas that were away; a replica that lacks more "
-          "gets a copy of all data");
+          "gets a copy of all data; default: no limit");
   keys.boolean("fencing", &Keys::fencing)
       .otherwise("true")
       .acts_unless("replicas", {"1"})

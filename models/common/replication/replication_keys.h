@@ -20,10 +20,10 @@ struct ReplicationKeys {
   std::optional<algorithms::ReplicationMode> replication =
       algorithms::ReplicationMode::kAsynchronous;
   std::int64_t acknowledgements = 1;
-  Duration acknowledge_timeout{0};  ///< kNever: a write waits forever
-  Duration fail_over_after{0};      ///< kNever: no replica is promoted
-  std::int64_t log_length = 0;      ///< applied records that a member keeps for the others
-  bool fencing = true;              ///< a primary stops when the control group may have replaced it
+  Duration acknowledge_timeout{0};           ///< kNever: a write waits forever
+  Duration fail_over_after{0};               ///< kNever: no replica is promoted
+  std::optional<std::int64_t> log_length{};  ///< applied records that a member keeps for the others
+  bool fencing = true;  ///< a primary stops when the control group may have replaced it
   std::optional<Duration> heartbeat_every{};  ///< empty: a share of `fail_over_after`
   std::optional<Duration> demote_after{};     ///< empty: the lease lasts `fail_over_after`
   Duration step_down_after{0};
@@ -45,6 +45,12 @@ struct ReplicationKeys {
   /// With Raft, the members elect their primary themselves.
   [[nodiscard]] bool needs_control() const {
     return (replicas > 1 || needs_all_shards) && replication;
+  }
+
+  /// The records whose content a run keeps in memory. Without `log_length`, a member that lacks
+  /// older ones gets a state in their place, at the cost of these records.
+  [[nodiscard]] std::uint64_t kept_records() const {
+    return static_cast<std::uint64_t>(log_length.value_or(65'536));
   }
 
   [[nodiscard]] bool fails_over() const { return fail_over_after != kNever; }

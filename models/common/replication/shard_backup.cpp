@@ -1,17 +1,19 @@
 // A member of a shard and its backups.
-#include <algorithm>
-
 #include "models/common/replication/backup_host.h"
 #include "models/common/replication/shard_member.h"
 
 namespace napkin::components {
 
-/// The primary sends all rows, of which `value` bytes exist from the start.
-Task<Reply> ShardMember::send_backup(const Request& request) {
+/// The primary reads and sends all rows.
+Task<Reply> ShardMember::send_backup() {
   if (!leads()) {
     co_return redirection();
   }
-  co_return co_await copy_data_to(*addresses_.backup, std::max(request.value, log_bytes()));
+  BulkStream stream = stream_to(*addresses_.backup, true);
+  if (!co_await stream.send(start_bytes() + added_bytes(&data_->structure(), log_))) {
+    co_return Reply::failed(Status::kTimeout);
+  }
+  co_return co_await hand_over_state(*addresses_.backup, 0);
 }
 
 Task<Reply> ShardMember::load_backup(const Request& request) {
@@ -48,10 +50,12 @@ void ShardMember::adopt_backup(const Content& backup) {
     data_->clear();
   } else {
     const auto& copy = backup.as<DataCopy>();
-    log_.restart(copy.terms, copy.position);
-    data_->replace(copy.structure->copy(), copy.position);
+    log_.restart(copy.log);
+    data_->replace(copy.structure->copy(), log_.end);
   }
   needs_term_ = rules_.replication.replicas > 1;
+  lacks_data_ = false;
+  replays_ = 0;
   joined_ = 0;
   applied_.notify();
 }

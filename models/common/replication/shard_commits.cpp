@@ -34,7 +34,7 @@ bool ShardMember::waits_for_replicas() const {
 
 /// Sends the last record, and waits for as many replicas as the mode requires, or until the
 /// timeout. The timeout of an earlier write ends the wait too, if the primary then continues alone.
-Task<void> ShardMember::replicate(Position position) {
+Task<void> ShardMember::replicate(Position position, std::uint32_t bytes) {
   const ReplicationKeys& keys = rules_.replication;
   const std::uint64_t term = term_;
   const Time now = host().kernel().now();
@@ -43,7 +43,7 @@ Task<void> ShardMember::replicate(Position position) {
   Signal released;
   commits_.push_back({.position = position, .deadline = deadline, .released = &released});
   auto copies = std::make_unique<Gather>(host(), addresses_.members.size());
-  Request record = last_record();
+  Request record = last_record(bytes);
   record.deadline = std::min(deadline, now + kLateAnswersFor);
   for (Member member = 0; member < addresses_.members.size(); ++member) {
     if (is_connected(member)) {

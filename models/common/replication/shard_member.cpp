@@ -55,7 +55,7 @@ ShardMember::ShardMember(Host& host,
 
 void ShardMember::hold(MemberData::Factory make) {
   const ReplicationKeys& keys = rules_.replication;
-  data_.emplace(std::move(make), keys.replicas > 1 ? static_cast<std::size_t>(keys.log_length) : 0);
+  data_.emplace(std::move(make), keys.replicas > 1 ? keys.kept_records() : 0);
 }
 
 std::optional<Reply> ShardMember::handle_at_once(const Request& request, const Packet&) {
@@ -67,6 +67,10 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
         rules_.replication.replication == algorithms::ReplicationMode::kSynchronous ||
         host().disk() != nullptr;
     return waits ? std::nullopt : std::optional(receive(request));
+  }
+  if (request.operation == join_ && request.content.empty()) {
+    disconnect(static_cast<Member>(request.value));
+    return Reply{};
   }
   if (request.operation == join_) {
     return join(request.content.as<LogHistory>());
@@ -90,7 +94,7 @@ Task<Reply> ShardMember::handle(const Request& request, Packet& packet) {
     return obey_later(request);
   }
   if (request.operation == send_backup_) [[unlikely]] {
-    return send_backup(request);
+    return send_backup();
   }
   if (request.operation == load_backup_) [[unlikely]] {
     return load_backup(request);
@@ -110,14 +114,14 @@ const structures::Movable& ShardMember::movable() {
 
 bool ShardMember::leads() const {
   const Time now = host().kernel().now();
-  return is_primary_ && log_.applied >= led_from_ && now >= opens_at_ &&
+  return is_primary_ && is_up_to_date() && now >= opens_at_ &&
          (now <= confirmed_until_ || !rules_.replication.has_lease());
 }
 
 bool ShardMember::may_serve(OperationId operation) const {
-  return !lacks_shard_ &&
-         ((rules_.replicas_answer && !rules_.of(operation).changes && takes_part()) ||
-          (leads() && host().kernel().now() >= reachable_at_));
+  return !lacks_shard_ && ((rules_.replicas_answer && !rules_.of(operation).changes &&
+                            takes_part() && !lacks_data_) ||
+                           (leads() && host().kernel().now() >= reachable_at_));
 }
 
 Reply ShardMember::redirection() const {
@@ -139,7 +143,11 @@ Reply ShardMember::receive(const Request& request) {
     data_->receive(request.content.as<CommandBatch>());
   }
   relayed_ += static_cast<std::int64_t>(piece.to - log_.end);
-  log_.end = std::max(log_.end, piece.to);
+  if (piece.to > log_.end) {
+    log_.end = piece.to;
+    log_.extent.extend(
+        piece.to.records, std::max(piece.log_bytes, log_.extent.bytes()), host().kernel().now());
+  }
   if (host().disk() == nullptr) {
     log_.flush(log_.end);
     start_applying();
@@ -155,7 +163,7 @@ Task<Reply> ShardMember::store(const Request& request) {
     co_return reply;
   }
   if (host().disk() != nullptr) {
-    co_await log_.save(host(), LogPiece::kRecordBytes);
+    co_await log_.save(host(), request.bytes);
     if (term_ == piece.term) {
       start_applying();
     }
@@ -169,15 +177,20 @@ Task<Reply> ShardMember::store(const Request& request) {
 }
 
 /// Removes the records that the new primary does not have. Within one term, the log only grows. If
-/// the data already contains some of them, the reply is "not found": the member needs a copy.
+/// the data already contains some of them, the reply is "not found", with the last common record:
+/// the member must rewind. Without its data, the reply is "unavailable".
 Reply ShardMember::join(const LogHistory& history) {
   follow({.term = history.term});
   if (history.term != term_ || !takes_part()) {
     return refusal();
   }
+  if (lacks_data_) {
+    return {.status = Status::kUnavailable};
+  }
   if (joined_ != history.term) {
-    if (data_ && log_.common_end(history.terms, history.end) < log_.applied) {
-      return {.status = Status::kNotFound};
+    if (const Position common = log_.common_end(history.terms, history.end);
+        data_ && common < log_.applied) {
+      return {.status = Status::kNotFound, .value = common.records};
     }
     if (rules_.flaw != StoreFlaw::kKeepsOldTail) {
       log_.follow(history.terms, history.end);
@@ -190,30 +203,37 @@ Reply ShardMember::join(const LogHistory& history) {
   return progress();
 }
 
-/// Writes a part of the data of the primary to the disk. The last part replaces the own data.
+/// Writes a part of a stream to the disk, or continues with the state of the primary.
 Task<Reply> ShardMember::receive_data(const Request& request) {
   if (host().disk() != nullptr) {
     co_await host().write_durably(request.bytes);
   }
-  if (!request.content.empty()) {
-    const auto& copy = request.content.as<DataCopy>();
-    follow({.term = copy.term});
-    if (copy.term != term_ || !takes_part()) {
-      co_return refusal();
-    }
-    note_path(host(), "copied_all");
-    relayed_ -= backlog();
-    log_.restart(copy.terms, copy.position);
-    data_->replace(copy.structure->copy(), copy.position);
+  if (request.content.empty()) {
+    co_return receipt_.take(request, host().kernel().now());
+  }
+  const auto& copy = request.content.as<DataCopy>();
+  follow({.term = copy.term});
+  if (copy.term != term_ || !takes_part()) {
+    co_return refusal();
+  }
+  if (joined_ != copy.term || log_.end < copy.log.applied) {  // else it is a repetition
+    const std::int64_t before = backlog();
+    replays_ = joined_ == copy.term ? static_cast<std::uint64_t>(before) : 0;
+    replays_ = std::min(replays_ + copy.replays, copy.log.applied.records);
+    log_.restart(copy.log);
+    data_->replace(copy.structure->copy(), log_.end);
+    relayed_ += backlog() - before;
     joined_ = copy.term;
+    lacks_data_ = false;
     applied_.notify();
+    start_applying();
   }
   co_return progress();
 }
 
 /// The progress of this member: `value` is on disk, `version` is applied.
 Reply ShardMember::progress() const {
-  return {.value = log_.durable.records, .version = log_.applied.records};
+  return {.value = log_.durable.records, .version = log_.applied.records - replays_};
 }
 
 /// `version` is its term. A primary with an older one has been replaced.
@@ -222,7 +242,7 @@ Reply ShardMember::refusal() const {
 }
 
 void ShardMember::start_applying() {
-  if (!applying_ && log_.applied < log_.durable) {
+  if (!applying_ && (log_.applied < log_.durable || replays_ > 0)) {
     applying_ = true;
     applying_time_.set(host().kernel().now(), 1);
     host().tasks().start(apply_log());
@@ -233,13 +253,15 @@ void ShardMember::start_applying() {
 /// the records of the previous ones.
 Task<void> ShardMember::apply_log() {
   const auto has_more = [this] { return log_.applied < (is_primary_ ? led_from_ : log_.durable); };
-  while (has_more()) {
-    if (storage() != nullptr) {
+  while (has_more() || replays_ > 0) {
+    if (storage() != nullptr && replays_ == 0) {
       co_await storage()->change(data_->command(log_.applied + 1));
     }
     const ServiceOutcome outcome = co_await host().work(rules_.apply.sample_duration(costs_));
     if (outcome != ServiceOutcome::kServed) {
       co_await host().sleep(kApplyRetry);
+    } else if (replays_ > 0) {
+      --replays_;
     } else if (has_more()) {  // else a new primary has removed the record
       apply_next();
       applied_.notify();
@@ -274,7 +296,11 @@ void ShardMember::host_crashed(DiskFate disk) {
     term_ = 0;
     joined_ = 0;
     needs_term_ = false;
+    lacks_data_ = start_bytes() > 0;
+    replays_ = 0;
+    note_path(host(), "lost_disk");
   }
+  receipt_.on_crash();
   if (data_) {
     is_lost ? data_->clear() : data_->cut(log_.end);
   }

@@ -60,8 +60,19 @@ class ShardMember final : public StoreMember, private HostListener {
   }
 
   [[nodiscard]] std::int64_t backlog() const override {
-    return static_cast<std::int64_t>((is_primary_ ? led_from_ : log_.end) - log_.applied);
+    return static_cast<std::int64_t>(((is_primary_ ? led_from_ : log_.end) - log_.applied) +
+                                     replays_);
   }
+
+  [[nodiscard]] bool lacks_data() const override { return lacks_data_; }
+
+  [[nodiscard]] const BulkReceipt& new_copy() const override { return receipt_; }
+
+  [[nodiscard]] bool streams_log_to(std::size_t replica) const override {
+    return ((behind_ >> replica) & 1U) != 0;
+  }
+
+  [[nodiscard]] std::uint64_t replays() const override { return replays_; }
 
   [[nodiscard]] Duration age_of_last(std::uint64_t count) const override;
 
@@ -100,28 +111,31 @@ class ShardMember final : public StoreMember, private HostListener {
 
   [[nodiscard]] bool leads_in(std::uint64_t term) const { return is_primary_ && term_ == term; }
 
+  /// As the primary: it has applied the records of its predecessors.
+  [[nodiscard]] bool is_up_to_date() const { return log_.applied >= led_from_ && replays_ == 0; }
+
   [[nodiscard]] bool may_serve(OperationId operation) const;
 
   // The primary.
   Task<Reply> read(const Request& request) override;
   Task<Reply> write(const Request& request, Packet& packet) override;
   [[nodiscard]] Reply give_up(const Reply& result);
-  [[nodiscard]] Position append();
+  [[nodiscard]] Position append(std::uint32_t bytes);
   Position show_committed();
   void apply_next();
-  void publish();
-  [[nodiscard]] Request last_record() const;
-  [[nodiscard]] Request piece_after(Position from, std::uint64_t records) const;
+  void publish(std::uint32_t bytes);
+  [[nodiscard]] Request last_record(std::uint32_t bytes) const;
+  [[nodiscard]] Request piece_of(Position from, Position to, std::uint64_t bytes) const;
+
+  // The replicas that lack records, see shard_supply.cpp.
   [[nodiscard]] Task<void> supply(Member replica);
   [[nodiscard]] Task<void> connect(Member replica);
-  [[nodiscard]] Task<void> repeat(Member replica, std::uint64_t records);
-
-  /// Without changes of rows, a record of the log counts as one of them.
-  [[nodiscard]] std::uint64_t log_bytes() const {
-    return log_.applied.records * LogPiece::kRecordBytes;
-  }
-
-  [[nodiscard]] Task<Reply> copy_data_to(Endpoint& receiver, std::uint64_t bytes);
+  [[nodiscard]] Task<Reply> send_state(Endpoint& replica, Reply joined);
+  [[nodiscard]] Task<Reply> catch_up(Endpoint& replica, Reply progress, std::uint64_t& sent);
+  [[nodiscard]] Task<void> repeat(Member replica, std::uint64_t bytes);
+  [[nodiscard]] Task<Reply> hand_over_state(Endpoint& receiver, std::uint64_t replays);
+  /// The stream ends with the present term of this primary.
+  [[nodiscard]] BulkStream stream_to(Endpoint& receiver, bool reads_disk);
 
   [[nodiscard]] Task<Reply> ask(Endpoint& peer, const Request& request) {
     return timeouts_[&peer].call(host(), peer, request);
@@ -136,7 +150,7 @@ class ShardMember final : public StoreMember, private HostListener {
 
   // The wait of a write for replicas, see shard_commits.cpp.
   [[nodiscard]] bool waits_for_replicas() const;
-  [[nodiscard]] Task<void> replicate(Position position);
+  [[nodiscard]] Task<void> replicate(Position position, std::uint32_t bytes);
   [[nodiscard]] Task<void> await_late_answers(std::unique_ptr<Gather> copies,
                                               std::size_t needed,
                                               Time deadline);
@@ -156,7 +170,7 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Task<void> apply_log();
 
   // Backups.
-  [[nodiscard]] Task<Reply> send_backup(const Request& request);
+  [[nodiscard]] Task<Reply> send_backup();
   [[nodiscard]] Task<Reply> load_backup(const Request& request);
   void adopt_backup(const Content& backup);
 
@@ -183,6 +197,8 @@ class ShardMember final : public StoreMember, private HostListener {
   /// Its log is that of a backup. It must not continue it in the present term, which has other
   /// records at the same positions.
   bool needs_term_ = false;
+  bool lacks_data_ = false;
+  std::uint64_t replays_ = 0;
   std::uint64_t restored_ = 0;  // number of the last restore that has ended
   std::uint64_t joined_ = 1;    // in which its log was last compared with that of the primary
   Member last_primary_ = 0;     // the last one that it has heard of
@@ -197,7 +213,9 @@ class ShardMember final : public StoreMember, private HostListener {
   Position led_from_;                 // end of its log when it became the primary
   std::optional<algorithms::LogShipping> shipping_;  // the replicas that writes wait for
   std::uint32_t connected_ = 0;                      // bit n: replica n receives each record
+  std::uint32_t behind_ = 0;     // bit n: replica n has its data, and catches up
   std::deque<Time> written_at_;  // of the last records, which some replica has not applied
+  BulkReceipt receipt_;
   bool applying_ = false;
   bool restores_ = false;     // a backup replaces its data
   bool is_demoted_ = false;   // its lease has ended, but it knows no later term

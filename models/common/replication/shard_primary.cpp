@@ -1,4 +1,4 @@
-// The work of a member while it is the primary: changes, and the replicas that follow its log.
+// The work of a member while it is the primary: reads and changes.
 #include <algorithm>
 #include <bit>
 #include <utility>
@@ -17,14 +17,8 @@ using algorithms::ReplicationMode;
 
 namespace {
 
-/// After this time without an answer, the primary sends a record again.
-constexpr Duration kRepeatAfter = 200ms;
-
 /// The newest commands that a message repeats, because the previous ones may be lost or late.
 constexpr std::uint64_t kRepeatedCommands = 32;
-
-/// A copy of the data is sent in parts of this size.
-constexpr std::uint64_t kPartBytes = 1'000'000;
 
 }  // namespace
 
@@ -36,6 +30,9 @@ void ShardMember::lead(std::uint32_t members) {
   const bool is_promoted = std::exchange(last_primary_, number_) != number_;
   if (!is_promoted && crashed_at_ >= Time{0} && log_.durable.records > 0) {
     note_path(host(), "led_after_restart");
+  }
+  if (std::exchange(lacks_data_, false)) {
+    note_path(host(), "led_empty");
   }
   led_from_ = log_.durable;
   prepare_to_serve(is_promoted, is_promoted);
@@ -123,7 +120,8 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
     co_return Reply::failed(Status::kConflict);
   }
   const std::uint64_t term = term_;
-  const Position position = append();
+  const std::uint32_t bytes = record_bytes(request);
+  const Position position = append(bytes);
   Reply result{.value = position.records};
   if (data_) {
     data_->append(command_of(request), result);
@@ -138,7 +136,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   }
   if (host().disk() != nullptr) {
     const Time since = host().kernel().now();
-    co_await log_.save(host(), LogPiece::kRecordBytes);
+    co_await log_.save(host(), bytes);
     host().note(request.trace, TimeCause::kWaiting, since);
     if (term_ != term) {
       co_return give_up(result);
@@ -147,10 +145,10 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   if (rules_.replication.replicas > 1) {
     if (waits_for_replicas()) {
       const Time since = host().kernel().now();
-      co_await replicate(position);
+      co_await replicate(position, bytes);
       host().note(request.trace, TimeCause::kWaiting, since);
     } else {
-      publish();
+      publish(bytes);
     }
     if (term_ != term || !leads() || !commit(position)) {
       co_return give_up(result);
@@ -169,8 +167,8 @@ Reply ShardMember::give_up(const Reply& result) {
   return Reply::failed(Status::kTimeout);
 }
 
-ShardMember::Position ShardMember::append() {
-  log_.append();
+ShardMember::Position ShardMember::append(std::uint32_t bytes) {
+  log_.extent.extend(log_.append().records, log_.extent.bytes() + bytes, host().kernel().now());
   if (host().disk() == nullptr) {
     log_.flush(log_.end);
   }
@@ -187,140 +185,33 @@ ShardMember::Position ShardMember::append() {
 
 /// The end of the log. It begins where the slowest replica ended, so that messages may be lost or
 /// overtake each other. A replica that misses earlier commands asks for them.
-Request ShardMember::last_record() const {
+Request ShardMember::last_record(std::uint32_t bytes) const {
   Position from = std::min(shipping_->received_by_all(), log_.durable);
   if (data_) {
     const std::uint64_t end = log_.durable.records;
     from = {
         std::max({from.records, end - std::min(end, kRepeatedCommands), data_->begin().records})};
   }
-  return piece_after(from, 1);
+  return piece_of(from, log_.durable, bytes);
 }
 
-/// `records` is the number of records that were not sent before.
-Request ShardMember::piece_after(Position from, std::uint64_t records) const {
-  if (records * LogPiece::kRecordBytes > kMessageBytesMax) {
-    report_limit(host(), "a replica gets at most 14M records at once; write a shorter log_length");
-  }
-  Request piece =
-      LogPiece{.term = term_, .from = from, .to = log_.durable}.request(replicate_, records);
-  if (data_ && from < log_.durable) {
-    piece.content = data_->batch(from, log_.durable);
+/// `bytes` are those that were not sent before.
+Request ShardMember::piece_of(Position from, Position to, std::uint64_t bytes) const {
+  Request piece = LogPiece{term_, from, to, log_.extent.bytes_at(to.records)}.request(
+      replicate_, message_bytes(host(), bytes));
+  if (data_ && from < to) {
+    piece.content = data_->batch(from, to);
   }
   return piece;
 }
 
-void ShardMember::publish() {
-  const Request record = last_record();
+void ShardMember::publish(std::uint32_t bytes) {
+  const Request record = last_record(bytes);
   for (Member member = 0; member < addresses_.members.size(); ++member) {
     if (is_connected(member)) {
       post(host(), *addresses_.members[member], record);
     }
   }
-}
-
-void ShardMember::disconnect(Member replica) {
-  if (is_connected(replica)) {
-    connected_ &= ~(1U << replica);
-    disconnected_.notify();
-  }
-}
-
-/// The dump thread of a replica: connects it, and repeats records without an answer.
-Task<void> ShardMember::supply(Member replica) {
-  const std::uint64_t term = term_;
-  while (leads_in(term)) {
-    if (is_connected(replica) && shipping_->progress(NodeId{replica}).applied < log_.durable) {
-      co_await repeat(replica, 1);
-    }
-    if (leads_in(term) && !is_connected(replica)) {
-      co_await connect(replica);
-    }
-    if (leads_in(term)) {
-      co_await disconnected_.wait(host().tasks(), add_checked(host().kernel().now(), kRepeatAfter));
-    }
-  }
-}
-
-/// Compares the logs, then sends the missing part: the end of the log, or a copy of the data.
-Task<void> ShardMember::connect(Member replica) {
-  const std::uint64_t term = term_;
-  const Request request{
-      .operation = join_,
-      .bytes = LogPiece::kRecordBytes,
-
-      .content = Content::of(LogHistory{.term = term_, .end = log_.durable, .terms = log_.terms})};
-  Reply reply = co_await ask(*addresses_.members[replica], request);
-  const bool needs_copy = reply.status == Status::kNotFound ||
-                          (reply.ok() && data_ && !data_->has_all_after({reply.value}));
-  if (leads_in(term) && needs_copy) {
-    reply = co_await copy_data_to(*addresses_.members[replica], log_bytes());
-  }
-  if (!leads_in(term)) {
-    co_return;
-  }
-  if (!reply.ok()) {
-    learn(replica, reply);
-    co_return;
-  }
-  shipping_->remove_replica(NodeId{replica});
-  shipping_->add_replica(NodeId{replica}, {reply.version});
-  connected_ |= 1U << replica;
-  awaited_ |= 1U << replica;
-  learn(replica, reply);
-  const Position received{reply.value};
-  if (received < log_.durable) {
-    co_await repeat(replica, log_.durable - received);
-  }
-}
-
-/// Sends the part of the log that the replica has not confirmed. `records` of them were not sent
-/// before. Without an answer, the connection is lost.
-Task<void> ShardMember::repeat(Member replica, std::uint64_t records) {
-  const std::uint64_t term = term_;
-  const Position from = shipping_->progress(NodeId{replica}).received;
-  if (data_ && !data_->has_all_after(from)) {
-    disconnect(replica);
-    co_return;
-  }
-  const Request request = piece_after(from, records);
-  const Reply reply = co_await ask(*addresses_.members[replica], request);
-  if (!leads_in(term)) {
-    co_return;
-  }
-  learn(replica, reply);
-  if (reply.ok()) {
-    shipping_->on_applied(NodeId{replica}, {reply.version});
-    while (written_at_.size() > log_.end - shipping_->applied_by_all()) {
-      written_at_.pop_front();
-    }
-  } else if (reply.status == Status::kTimeout &&
-             rules_.replication.replication != ReplicationMode::kSynchronous) {
-    disconnect(replica);  // a synchronous replica answers when it has applied the records
-  }
-}
-
-/// Sends a copy of the data in parts. The last one has the state at that time. For a backup, the
-/// disk reads all of it.
-Task<Reply> ShardMember::copy_data_to(Endpoint& receiver, std::uint64_t bytes) {
-  const std::uint64_t term = term_;
-  Disk* const disk = &receiver == addresses_.backup ? host().disk() : nullptr;
-  Reply reply;
-  for (std::uint64_t sent = 0; leads_in(term) && reply.ok() && sent <= bytes; sent += kPartBytes) {
-    const std::uint64_t rest = bytes - sent;
-    Request part{.operation = copy_,
-                 .bytes = static_cast<std::uint32_t>(std::min(rest, kPartBytes)),
-                 .key = addresses_.shard};
-    if (disk != nullptr) {
-      co_await disk->access(part.bytes);
-    }
-
-    if (rest < kPartBytes) {
-      part.content = Content::of(DataCopy(term_, log_.applied, log_.terms, data_->structure()));
-    }
-    reply = co_await ask(receiver, part);
-  }
-  co_return reply;
 }
 
 ShardMember::Member ShardMember::number_of(const Endpoint* member) const {
@@ -329,8 +220,13 @@ ShardMember::Member ShardMember::number_of(const Endpoint* member) const {
 }
 
 Duration ShardMember::age_of_last(std::uint64_t count) const {
-  const std::size_t known = std::min<std::size_t>(count, written_at_.size());
-  return known == 0 ? Duration{0} : host().kernel().now() - written_at_[written_at_.size() - known];
+  count = std::min(count, log_.end.records);
+  if (count == 0) {
+    return Duration{0};
+  }
+  return host().kernel().now() - (count <= written_at_.size()
+                                      ? written_at_[written_at_.size() - count]
+                                      : log_.extent.time_at(log_.end.records - count + 1));
 }
 
 }  // namespace napkin::components

@@ -117,7 +117,8 @@ MemberReport ShardMember::report() const {
           .applied = log_.applied,
           .leads = is_primary_,
           .is_ready = is_primary_ && host().kernel().now() >= opens_at_,
-          .has_votes = !votes_ || votes_->has_majority()};
+          .has_votes = !votes_ || votes_->has_majority(),
+          .has_data = !lacks_data_};
 }
 
 void ShardMember::follow(const Leadership& decision) {
@@ -134,6 +135,11 @@ void ShardMember::follow(const Leadership& decision) {
   known_primary_ = decision.primary;
   if (has_other_primary) {
     last_primary_ = decision.primary;
+    if (joined_ == 0) {  // it has lost its log, which a primary without writes would not notice
+      post(host(),
+           *addresses_.members[last_primary_],
+           {.operation = join_, .bytes = kHeartbeatBytes, .value = number_});
+    }
   } else if (decision.primary == number_ && !is_primary_ && takes_part()) {
     lead(decision.members);
   }
@@ -187,7 +193,7 @@ void ShardMember::open(bool is_promoted) {
 /// A failover ends when the new primary is open, and has applied the records of its predecessor.
 void ShardMember::report_if_serving() {
   const Time now = host().kernel().now();
-  if (is_primary_ && log_.applied >= led_from_ && now >= opens_at_) {
+  if (is_primary_ && is_up_to_date() && now >= opens_at_) {
     observer_.found_primary(shard(), now);
   }
 }
@@ -214,6 +220,7 @@ void ShardMember::resign() {
   commits_.clear();
   alone_.set(false, host().kernel().now());
   connected_ = 0;
+  behind_ = 0;
 }
 
 /// After a crash in place, the agent that sends the heartbeats notices the crash at its next one.

@@ -162,11 +162,26 @@ bool StoreMember::is_scattered(const Request& request) {
   return is_scattered;
 }
 
+std::uint64_t StoreMember::start_bytes() const {
+  constexpr double kMost = 1e18;
+  const KeyPlacement& placement = gate_ != nullptr ? gate_->placement() : *addresses_.placement;
+  const double share =
+      shard() < placement.members() ? 1 / static_cast<double>(placement.members()) : 0;
+  return static_cast<std::uint64_t>(std::min(share * rules_.start_bytes, kMost));
+}
+
+std::uint64_t StoreMember::added_bytes(const structures::Structure* structure,
+                                       const MemberLog& log) const {
+  const bool is_known = structure != nullptr && rules_.added_bytes;
+  return is_known ? rules_.added_bytes(*structure) : log.extent.bytes();
+}
+
 structures::Command StoreMember::command_of(const Request& request) {
   return {.operation = rules_.of(request.operation).number,
           .key = request.key,
           .user = request.user,
           .value = request.value,
+          .bytes = record_bytes(request),
           .content = request.content,
           .now = host().local_time(),
           .random = random_.next()};

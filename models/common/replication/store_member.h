@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>   // size_t
 #include <cstdint>   // int64_t, uint32_t, uint64_t
 #include <memory>    // unique_ptr
@@ -7,6 +8,7 @@
 #include <utility>   // move
 #include <vector>    // vector
 
+#include "models/common/client/bulk_stream.h"
 #include "models/common/control/membership.h"
 #include "models/common/replication/acknowledged_writes.h"
 #include "models/common/replication/member_data.h"
@@ -102,6 +104,21 @@ class StoreMember : public KeyedServer {
 
   // For reports; no other member reads it.
 
+  /// The share of its shard in the data that exists from the start.
+  [[nodiscard]] std::uint64_t start_bytes() const;
+
+  /// True from the loss of that data until it has a new copy.
+  [[nodiscard]] virtual bool lacks_data() const = 0;
+
+  /// What has arrived of that copy.
+  [[nodiscard]] virtual const BulkReceipt& new_copy() const = 0;
+
+  /// True while it sends a replica the log as fast as it can, because that one is behind.
+  [[nodiscard]] virtual bool streams_log_to(std::size_t /*replica*/) const { return false; }
+
+  /// Records that count as applied, but whose work is still to do.
+  [[nodiscard]] virtual std::uint64_t replays() const { return 0; }
+
   /// Transactions that it refused because a row is in another shard.
   [[nodiscard]] std::int64_t scattered() const { return scattered_; }
 
@@ -160,6 +177,15 @@ class StoreMember : public KeyedServer {
   /// The CPU time of a primary to send one record to this number of replicas.
   [[nodiscard]] Duration work_to_ship(std::size_t replicas);
   [[nodiscard]] structures::Command command_of(const Request& request);
+
+  /// The size of the record of a change.
+  [[nodiscard]] std::uint32_t record_bytes(const Request& request) const {
+    return std::max({kLeastRecordBytes, request.bytes, rules_.of(request.operation).row_bytes});
+  }
+
+  /// The bytes that a state has beyond those of the start. `structure` may be null.
+  [[nodiscard]] std::uint64_t added_bytes(const structures::Structure* structure,
+                                          const MemberLog& log) const;
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);
   /// Records that the reply in `packet` acknowledges the change at this position of its log.

@@ -128,6 +128,7 @@ Task<Reply> KeyedServer::handle_each(const Request& request,
   for (std::size_t number = 0; number < keys.size(); ++number) {
     Request one = request;
     one.content = Content();
+    one.bytes -= std::min(one.bytes, static_cast<std::uint32_t>(keys.size() * sizeof(keys[0])));
     one.*place = keys[number];
     round.parts.start(handle_one(std::move(one), number, round));
   }

@@ -206,6 +206,8 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   void add_notes(const StoreMember& member, InstanceResult& instance) const;
   [[nodiscard]] Duration split_brain(const StoreMember& member) const;
   void add_member(Host& host, const ShardAddresses& addresses, std::uint32_t number);
+  /// A warning about members without their data; may be empty.
+  [[nodiscard]] std::string lack_of_copies(std::size_t shard) const;
   /// Acknowledged changes that are no longer in the log.
   [[nodiscard]] std::uint64_t lost(std::size_t shard) const;
   /// Age of the oldest change that a live replica has not applied.

@@ -11,6 +11,7 @@
 #include "models/common/replication/store_member.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/common/sharded_store/sharded_store.h"
+#include "sim/base/numbers.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/warning_phrases.h"
@@ -23,6 +24,13 @@ std::string text_of(Duration time) {
   const std::int64_t rounded = time / 1ms * std::int64_t{1'000'000};
   return format_quantity(
       {.kind = QuantityKind::kDuration, .value = static_cast<double>(rounded), .whole = rounded});
+}
+
+std::string rough_time(double seconds) {
+  const auto [unit, name] = seconds >= 7200  ? std::pair(3600, "h")
+                            : seconds >= 120 ? std::pair(60, "min")
+                                             : std::pair(1, "s");
+  return reports::shortest(round_to_digits(seconds / unit, 2)) + name;
 }
 
 }  // namespace
@@ -47,6 +55,11 @@ void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
                            kNoMajority,
                            replicas() / 2 + 1,
                            replicas()));
+    }
+  }
+  for (std::size_t shard = 0; shard < shards(); ++shard) {
+    if (const std::string text = lack_of_copies(shard); !text.empty()) {
+      add_once(warnings, text);
     }
   }
   if (moves_ && moves_->differences() > 0) {
@@ -78,6 +91,35 @@ void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
   if (!refusal_.empty()) {
     warnings.push_back(fmt::format("{} has not moved any keys: {}", name(), refusal_));
   }
+}
+
+std::string ShardedStore::lack_of_copies(std::size_t shard) const {
+  std::size_t lacking = 0;
+  const StoreMember* rebuilt = nullptr;
+  for (std::size_t number = 0; number < replicas(); ++number) {
+    const StoreMember& one = member(shard, number);
+    lacking += one.lacks_data() ? 1 : 0;
+    rebuilt = one.lacks_data() && one.host().up() ? &one : rebuilt;
+  }
+  if (lacking < replicas() && rebuilt == nullptr) {
+    return "";
+  }
+  const auto bytes = static_cast<double>(member(shard, 0).start_bytes());
+  const std::string whose = shards() == 1 ? name() : "a shard of " + name();
+  if (lacking == replicas()) {
+    return fmt::format("All {} of {} are lost: no server has a whole copy",
+                       reports::with_prefix(bytes) + "B",
+                       whose);
+  }
+  std::string text = fmt::format("A replica of {} cannot take over before it has a new copy of {}",
+                                 whose,
+                                 reports::with_prefix(bytes) + "B");
+  if (const BulkReceipt& copy = rebuilt->new_copy(); copy.last > copy.first) {
+    const double each =
+        static_cast<double>((copy.last - copy.first).count()) / static_cast<double>(copy.bytes);
+    text += fmt::format(", which takes about {}", rough_time(bytes * each / 1e9));
+  }
+  return text;
 }
 
 std::string ShardedStore::layout() const {
@@ -134,15 +176,19 @@ Duration ShardedStore::split_brain(const StoreMember& member) const {
   return longest;
 }
 
-/// The relay log of each member: records that it has received but not applied.
+/// The relay log of each member: records that it has received but not applied. A replica that
+/// catches up also waits for those that the network has not brought yet.
 std::vector<Backlog> ShardedStore::backlogs() const {
   std::vector<Backlog> backlogs;
   if (replicas() > 1) {
     for (const auto& one : members_) {
+      const StoreMember& source = primary(one->shard());
+      const auto unsent = static_cast<std::int64_t>(
+          source.streams_log_to(one->number()) ? source.log().end - one->log().end : 0);
       backlogs.push_back({.name = one->address(),
-                          .arrived = one->relayed(),
+                          .arrived = one->relayed() + unsent,
                           .done = one->relayed() - one->backlog(),
-                          .waiting = one->backlog()});
+                          .waiting = one->backlog() + unsent});
     }
   }
   return backlogs;
@@ -234,7 +280,7 @@ Duration ShardedStore::lag(std::size_t shard) const {
   for (std::size_t number = 0; number < replicas(); ++number) {
     const StoreMember& replica = member(shard, number);
     if (&replica != &source && replica.host().up()) {
-      missing = std::max(missing, source.log().end - replica.log().applied);
+      missing = std::max(missing, (source.log().end - replica.log().applied) + replica.replays());
     }
   }
   return source.age_of_last(missing);

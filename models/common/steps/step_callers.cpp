@@ -40,7 +40,7 @@ StepRunner::StepRunner(Host& host,
   }
   for (const Step* const step : program_.messages) {
     MessageTarget& target = targets_.emplace_back(host_, *step, directory);
-    if (step->publish && target.client.keys->retry) {
+    if (step->publish && (target.client.keys->retry || target.client.keys->bytes_max)) {
       const std::string purpose = "publish in " + operation + " " + std::to_string(targets_.size());
       target.repeater =
           std::make_unique<Caller>(host_,

@@ -22,7 +22,9 @@ CacheOptions edge_of(const Cdn::Options& options) {
   edge.behind->call = options.origin;
   edge.behind->bytes = kRequestBytes;
   edge.behind->timeout = options.timeout;
-  edge.lease = options.timeout.time;  // one request for an object goes to the origin at a time
+  edge.behind->policy.streams = options.streams;
+  // One request for an object goes to the origin at a time.
+  edge.lease = options.streams ? Law::kDurationMax : options.timeout.time;
   edge.host.cores = Station::kUnbounded;
   edge.host.bandwidth = options.bandwidth.value_or(0);
   return edge;
@@ -46,6 +48,9 @@ void declare(Declaration<Cdn::Options>& keys) {
       .otherwise("30s")
       .role(KeyRole::kTimeout)
       .help("how long an edge waits for the origin");
+  keys.boolean("streams", &Options::streams)
+      .otherwise("false")
+      .help("timeout limits only the silence of the origin, and not the time in which bytes flow");
   keys.bytes("memory", &Options::memory)
       .at_least("1B")
       .otherwise("1TB")
@@ -63,8 +68,8 @@ void declare(Declaration<Cdn::Options>& keys) {
   keys.duration("error_ttl", &Options::error_ttl)
       .more_than("0s")
       .help(
-          "after not_found or a failure of the origin, an edge repeats its answer for this time; "
-          "default: each request asks again");
+          "after not_found or a failure of the origin, an edge repeats its answer for this time, "
+          "but not after rate_limited; default: each request asks again");
   keys.object("warm", &Options::warm)
       .help("objects that each edge has from the start; default: it is empty");
   keys.bandwidth("bandwidth", &Options::bandwidth)

@@ -19,6 +19,7 @@ class Cdn final : public Cache {
   struct Options {
     CallReference origin;
     CallTimeout timeout;
+    bool streams = false;
     std::int64_t memory = 1;
     Duration ttl{0};
     std::optional<Duration> stale_for;

@@ -224,7 +224,8 @@ Task<Reply> CacheServer::read_store(Request request, Lease lease) {
   if (reply.status == Status::kRefused || reply.status == Status::kReset) {
     reply.status = Status::kUnavailable;  // the store is down, not the cache
   }
-  if (options_.error_ttl && may_keep && !reply.ok() && now() < request.deadline) {
+  const bool is_of_object = !reply.ok() && reply.status != Status::kRateLimited;
+  if (options_.error_ttl && may_keep && is_of_object && now() < request.deadline) {
     keep_error(request.key, reply, *options_.error_ttl);
   }
   co_return reply;

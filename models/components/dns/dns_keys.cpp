@@ -171,6 +171,7 @@ std::vector<double> Dns::Options::shares_of(const std::vector<std::size_t>& indi
 
 Profile Dns::profile(const Options& options) {
   Profile profile;
+  profile.spreads_users = true;
   profile.charges = {.monthly_item = "dns.zone", .left_out = "DNS queries and health checks"};
   std::vector<std::string> names;
   for (const Destination& destination : options.destinations) {

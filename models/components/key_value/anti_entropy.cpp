@@ -43,7 +43,8 @@ struct AntiEntropy::Answer {
   bool with_first_rows = false;
   std::vector<std::uint64_t> hashes{};
   std::vector<Entry> entries{};
-  std::vector<Siblings> siblings{};  ///< with vector clocks: those of the copies, in this order
+  std::vector<Siblings> siblings{};    ///< with vector clocks: those of the copies, in this order
+  std::vector<std::uint32_t> sizes{};  ///< of their values
 };
 
 AntiEntropy::AntiEntropy(const Parts& parts)
@@ -231,10 +232,10 @@ Task<bool> AntiEntropy::pull(algorithms::NodeId peer, std::vector<std::uint64_t>
       co_return false;
     }
     co_await work_on(count, parts_.options.write);
-    const auto bytes = static_cast<std::uint64_t>(parts_.options.move_bytes);
     const auto& answer = reply.content.as<Answer>();
     for (std::size_t index = 0; index < answer.entries.size(); ++index) {
       const Entry& entry = answer.entries[index];
+      const std::uint32_t bytes = answer.sizes[index];
       StoredVersion stored{.version = entry.version};
       if (parts_.options.has_siblings() && entry.version != 0) {
         stored.siblings = Content::of(answer.siblings[index]);
@@ -252,13 +253,13 @@ Task<bool> AntiEntropy::pull(algorithms::NodeId peer, std::vector<std::uint64_t>
 
 /// Sends the copies of keys that the other node has in an older version.
 Task<bool> AntiEntropy::push(algorithms::NodeId peer, const std::vector<Entry>& outdated) {
-  const auto bytes = static_cast<std::uint32_t>(parts_.options.move_bytes);
   for (std::size_t first = 0; first < outdated.size(); first += kBatch) {
     const std::size_t count = std::min(kBatch, outdated.size() - first);
     const Time deadline = add_checked(parts_.host.kernel().now(), parts_.options.timeout);
     Gather stored(parts_.host, count);
     for (std::size_t index = first; index < first + count; ++index) {
       const StoredVersion copy = parts_.copies.find(outdated[index].key);
+      const std::uint32_t bytes = parts_.copies.bytes_to_move(outdated[index].key);
       stored.send(ring().member(peer),
                   {.operation = parts_.operations.store,
                    .bytes = bytes,
@@ -337,7 +338,7 @@ Task<Reply> AntiEntropy::answer(const Request& request) {
           answer.siblings.push_back(copy.siblings.empty() ? Siblings()
                                                           : copy.siblings.as<Siblings>());
         }
-        bytes += static_cast<std::size_t>(parts_.options.move_bytes);
+        bytes += answer.sizes.emplace_back(parts_.copies.bytes_to_move(key));
       }
       break;
     case Question::Kind::kEnd:

@@ -20,9 +20,16 @@ class KeyCopies {
     kNothing,   ///< it only counts bytes
   };
 
+  /// The size of the values that exist at the start.
+  struct FirstSize {
+    std::uint32_t bytes;
+    bool follows_writes;  ///< reads take the mean size of the writes instead
+  };
+
   /// All keys below `rows` exist at the start.
-  KeyCopies(std::uint64_t rows, Kind kind)
+  KeyCopies(std::uint64_t rows, Kind kind, FirstSize first_size = {})
       : rows_(rows),
+        first_size_(first_size),
         kind_(kind),
         first_(kind == Kind::kSiblings ? first_siblings() : StoredVersion{kFirstVersion}) {}
 
@@ -44,6 +51,22 @@ class KeyCopies {
     return has_first_rows_ && key < rows_ ? first_ : StoredVersion();
   }
 
+  /// The size of the value of a key. Requires: it has one.
+  [[nodiscard]] std::uint32_t bytes_of(std::uint64_t key) const {
+    const std::uint32_t slot = keys_.find(key);
+    if (slot != algorithms::IdSlots::kNone) {
+      return sizes_[slot];
+    }
+    return first_size_.follows_writes
+               ? static_cast<std::uint32_t>(changed_bytes_ / std::max<std::uint64_t>(changes_, 1))
+               : first_size_.bytes;
+  }
+
+  /// The same for a value that a repair or a move sends to another node.
+  [[nodiscard]] std::uint32_t bytes_to_move(std::uint64_t key) const {
+    return std::max(bytes_of(key), first_size_.bytes);
+  }
+
   /// Merges a version with the present one.
   void keep(std::uint64_t key, const StoredVersion& stored, std::uint64_t bytes) {
     change(key, bytes, [&stored](const StoredVersion& present) {
@@ -60,6 +83,8 @@ class KeyCopies {
   template <class Next>
   void change(std::uint64_t key, std::uint64_t bytes, Next next) {
     const bool is_first_row = has_first_rows_ && key < rows_;
+    ++changes_;
+    changed_bytes_ += bytes;
     if (kind_ == Kind::kNothing) {
       written_bytes_ += is_first_row ? 0 : bytes;
       return;
@@ -70,6 +95,9 @@ class KeyCopies {
     const bool is_new = versions_[slot] == 0;
     (key < rows_ ? restored_bytes_ : written_bytes_) += is_new && !is_first_row ? bytes : 0;
     StoredVersion stored = next(!is_new ? at(slot) : is_first_row ? first_ : StoredVersion());
+    sizes_.resize(versions_.size());
+    sizes_[slot] =
+        stored.version == versions_[slot] ? sizes_[slot] : static_cast<std::uint32_t>(bytes);
     versions_[slot] = stored.version;
     if (kind_ == Kind::kSiblings) [[unlikely]] {
       siblings_[slot] = std::move(stored.siblings);
@@ -113,6 +141,9 @@ class KeyCopies {
 
  private:
   std::uint64_t rows_;
+  FirstSize first_size_;
+  std::uint64_t changes_ = 0;
+  std::uint64_t changed_bytes_ = 0;
   Kind kind_;
   StoredVersion first_;  // of the keys that exist at the start
   std::uint64_t written_bytes_ = 0;
@@ -120,6 +151,7 @@ class KeyCopies {
   bool has_first_rows_ = true;
   algorithms::IdSlots keys_;
   std::vector<std::uint64_t> versions_;  // by slot of the key
+  std::vector<std::uint32_t> sizes_;     // the same
   std::vector<Content> siblings_;        // the same; empty if the last writer wins
 };
 

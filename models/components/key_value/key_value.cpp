@@ -70,6 +70,10 @@ Profile KeyValue::profile(const Options& options) {
     operation.returns_ring = !operation.returns_list;
   }
   profile.rows = static_cast<std::uint64_t>(options.rows);
+  profile.data_bytes = static_cast<double>(options.rows) * options.first_bytes();
+  profile.operations[0].reply_bytes = static_cast<double>(options.move_bytes.value_or(0));
+  profile.operations[1].copies_sent = copies - 1;
+  profile.data_keys = {"rows"};
   profile.instances = "nodes";
   options.disk.add_to(profile);
   if (options.topology == Options::Topology::kControlGroup) {

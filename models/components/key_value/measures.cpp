@@ -15,7 +15,7 @@ double KeyValue::stored_bytes(std::size_t node) const {
   const bool has_rows = nodes_[node]->copies().has_first_rows() &&
                         std::ranges::binary_search(owners, static_cast<algorithms::NodeId>(node));
   const double copies = has_rows ? static_cast<double>(options_.rows) * options_.total_copies() : 0;
-  return copies / static_cast<double>(owners.size()) * static_cast<double>(options_.move_bytes) +
+  return copies / static_cast<double>(owners.size()) * static_cast<double>(options_.first_bytes()) +
          static_cast<double>(nodes_[node]->copies().written_bytes());
 }
 

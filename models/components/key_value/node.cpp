@@ -27,7 +27,9 @@ KeyValueNode::KeyValueNode(Host& host, const Setup& setup)
     : KeyedServer(host, host.name()),
       setup_(setup),
       costs_(host.region().seed(), host.name(), "cost"),
-      copies_(static_cast<std::uint64_t>(setup.options.rows), kind_of(setup.options)),
+      copies_(static_cast<std::uint64_t>(setup.options.rows),
+              kind_of(setup.options),
+              {setup.options.first_bytes(), !setup.options.move_bytes}),
       disk_(host, setup.options),
       peers_(host, setup.number, setup.options, setup.operations.gossip, setup.detection),
       speculation_(setup.options),
@@ -55,7 +57,7 @@ Task<Reply> KeyValueNode::handle(const Request& request, Packet& packet) {
     return store(request, {.version = request.value, .siblings = request.content});
   }
   if (request.operation == operations.fetch) {
-    return fetch(request);
+    return fetch(request, request.value != kOnlyDigest && &packet.caller() != &host());
   }
   if (request.operation == operations.hold) {
     return hold(request);
@@ -145,8 +147,8 @@ Task<Reply> KeyValueNode::hold(const Request& request) {
   co_return reply;
 }
 
-/// An owner replies with its version of the key; 0: it has none.
-Task<Reply> KeyValueNode::fetch(const Request& request) {
+/// An owner replies with its version of the key; 0: it has none. `value` is the size of a value.
+Task<Reply> KeyValueNode::fetch(const Request& request, bool sends_value) {
   const Duration cost = options().read.sample_duration(costs_);
   const ServiceOutcome done = co_await host().work(cost, request.trace);
   if (done != ServiceOutcome::kServed) {
@@ -156,7 +158,14 @@ Task<Reply> KeyValueNode::fetch(const Request& request) {
     co_await disk_.read(request.key);
   }
   StoredVersion stored = copies_.find(request.key);
-  co_return Reply{.version = stored.version, .content = std::move(stored.siblings)};
+  const std::uint64_t each = stored.version == 0 ? 0 : copies_.bytes_of(request.key);
+  const std::size_t values = !sends_value              ? 0
+                             : stored.siblings.empty() ? 1
+                                                       : siblings_in(stored).size();
+  co_return Reply{.bytes = message_bytes(host(), each * values),
+                  .value = each,
+                  .version = stored.version,
+                  .content = std::move(stored.siblings)};
 }
 
 void KeyValueNode::keep(const Copy& copy) {

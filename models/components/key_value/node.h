@@ -93,6 +93,9 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   [[nodiscard]] const AntiEntropy& anti_entropy() const { return anti_entropy_; }
 
  private:
+  /// In the field `value` of a question to an owner.
+  static constexpr std::uint64_t kOnlyDigest = 1;
+
   /// A version of a key on its way to an owner.
   struct Copy {
     std::uint64_t key = 0;
@@ -163,6 +166,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
                          Round& round);
   void keep_hints(const Copy& copy, const Gather& copies, const Round& round);
   [[nodiscard]] Reply answer(const Request& request,
+                             std::uint32_t bytes,
                              const StoredVersion& newest,
                              const Expected& expected);
   [[nodiscard]] Task<bool> repair_first(const Request& request,
@@ -181,7 +185,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   // Messages of other nodes.
   Task<Reply> store(const Request& request, StoredVersion stored);
   Task<Reply> hold(const Request& request);
-  Task<Reply> fetch(const Request& request);
+  Task<Reply> fetch(const Request& request, bool sends_value);
   Task<Reply> move_keys(std::uint64_t epoch);
 
   // Background processes.

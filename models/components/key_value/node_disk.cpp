@@ -7,12 +7,12 @@ namespace napkin::components {
 NodeDisk::NodeDisk(Host& host, const KeyValueOptions& options)
     : host_(host), merges_(options.has_siblings()) {
   if (options.engine && exists()) {
-    engine_ = options.engine->make(
-        host,
-        {.rows = static_cast<std::uint64_t>(options.rows),
-         .servers = static_cast<std::uint64_t>(options.nodes),
-         .copies = static_cast<std::uint64_t>(options.total_copies()),
-         .row_bytes = static_cast<std::uint64_t>(std::max<std::int64_t>(options.move_bytes, 1))});
+    engine_ = options.engine->make(host,
+                                   {.rows = static_cast<std::uint64_t>(options.rows),
+                                    .servers = static_cast<std::uint64_t>(options.nodes),
+                                    .copies = static_cast<std::uint64_t>(options.total_copies()),
+                                    .row_bytes = static_cast<std::uint64_t>(
+                                        std::max<std::int64_t>(options.first_bytes(), 1))});
   }
 }
 

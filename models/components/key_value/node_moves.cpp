@@ -197,7 +197,7 @@ Task<void> KeyValueNode::copy_keys(Content change) {
     if (disk_.exists()) [[unlikely]] {
       co_await disk_.read(key);
     }
-    const auto bytes = static_cast<std::uint32_t>(options().move_bytes);
+    const std::uint32_t bytes = copies_.bytes_to_move(key);
     for (const algorithms::NodeId owner : ring.further_owners(key)) {
       batch.emplace_back(owner, Copy{key, copies_.at(slot), bytes});
     }

@@ -10,6 +10,23 @@
 
 namespace napkin::components {
 
+namespace {
+
+/// A read with the size of the value that it has found, for its reply and its repairs. A larger
+/// request keeps its size, so a scenario can also give the size there.
+Request with_size_of(Request read, const StoredVersion& newest, const Gather& answers) {
+  for (std::size_t index = 0; index < answers.size(); ++index) {
+    const Reply& answer = answers.reply(index);
+    if (answers.ended(index) && answer.ok() &&
+        (answer.version == newest.version || !newest.siblings.empty())) {
+      read.bytes = std::max(read.bytes, static_cast<std::uint32_t>(answer.value));
+    }
+  }
+  return read;
+}
+
+}  // namespace
+
 /// Calls `use` with each node that seems to be up and whose answer would count.
 template <class Use>
 void KeyValueNode::for_each_readable(std::uint64_t key, Quorum quorum, Use use) const {
@@ -57,12 +74,15 @@ std::vector<algorithms::NodeId> KeyValueNode::copies_to_ask(std::uint64_t key,
   return nodes;
 }
 
-/// Asks as many copies as the read needs, and one more if these fail or are late.
+/// Asks as many copies as the read needs, and one more if these fail or are late. The first one
+/// and the further one send the value, and the others a digest.
 Task<void> KeyValueNode::ask_quorum(Gather& answers, const Request& question, Quorum quorum) {
   const Time began = host().kernel().now();
   const std::vector<algorithms::NodeId> nodes = copies_to_ask(question.key, quorum);
+  Request for_digest = question;
+  for_digest.value = kOnlyDigest;
   for (std::size_t index = 0; index < std::min(quorum.wanted, nodes.size()); ++index) {
-    answers.send(ring().member(nodes[index]), question);
+    answers.send(ring().member(nodes[index]), index == 0 ? question : for_digest);
   }
   if (options().speculate_after && nodes.size() > quorum.wanted) {
     const Time late = std::min(add_saturating(began, speculation_.delay()), question.deadline);
@@ -110,17 +130,18 @@ Task<Reply> KeyValueNode::get(const Request& request) {
   // Steps read the content of an answer with siblings, so it has no ring.
   const Content note = is_owner || options().has_siblings() ? Content() : ring_;
   const StoredVersion newest = tally.answer().value_or(StoredVersion());
+  const Request found = with_size_of(request, newest, answers);
   bool has_quorum = tally.outcome() == algorithms::QuorumOutcome::kReached;
   if (setup_.sample.is_wanted) [[unlikely]] {
     sample(request.key, answers, has_quorum);
   }
   if (has_quorum && options().read_repair == KeyValueOptions::ReadRepair::kBeforeAnswer) {
-    has_quorum = co_await repair_first(request, newest, answers, quorum);
+    has_quorum = co_await repair_first(found, newest, answers, quorum);
   }
   if (!has_quorum) {
     co_return Reply{.status = Status::kUnavailable, .content = note};
   }
-  Reply reply = answer(request, newest, expected);
+  Reply reply = answer(request, found.bytes, newest, expected);
   if (!options().has_siblings()) [[likely]] {
     reply.content = note;
   }
@@ -133,7 +154,7 @@ Task<Reply> KeyValueNode::get(const Request& request) {
       ++repairs_;
       post(host(),
            *answers.server(static_cast<std::size_t>(stale)),
-           message(setup_.operations.store, request, repaired));
+           message(setup_.operations.store, found, repaired));
     }
   }
   co_return reply;
@@ -141,11 +162,12 @@ Task<Reply> KeyValueNode::get(const Request& request) {
 
 /// The answer to a read that has found this version.
 Reply KeyValueNode::answer(const Request& request,
+                           std::uint32_t bytes,
                            const StoredVersion& newest,
                            const Expected& expected) {
   if (options().has_siblings()) [[unlikely]] {
     Reply reply = reply_with(newest);
-    reply.bytes = message_bytes(host(), request.bytes * reply.value);
+    reply.bytes = message_bytes(host(), bytes * reply.value);
     setup_.observer.read(request, reply, expected.siblings);
     return reply;
   }
@@ -154,7 +176,7 @@ Reply KeyValueNode::answer(const Request& request,
   const bool is_there = version != 0 && (version & kDeletedVersion) == 0;
   return {
       .status = is_there ? Status::kOk : Status::kNotFound,
-      .bytes = request.bytes,
+      .bytes = bytes,
       .value = is_there && setup_.values != nullptr ? setup_.values->of(request.key, version) : 0,
       .version = version};
 }

@@ -346,8 +346,9 @@ void declare(Declaration<KeyValueOptions>& keys) {
   declare_background(keys);
   keys.bytes("move_bytes", &Options::move_bytes)
       .at_most("4095MiB")
-      .otherwise("1KiB")
-      .help("size of a value that exists at the start, and of one that moves to an added node");
+      .help(
+          "size of a value that exists at the start, and the least size of one that moves to "
+          "another node; default: 1KiB, but in replies the mean of the written values");
   declare_disk(keys);
   keys.include(&Options::host);
   keys.check(check_quorum);

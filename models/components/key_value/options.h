@@ -94,7 +94,13 @@ struct KeyValueOptions {
   Duration eject_for{0};
   double hint_rate = 0;
   std::int64_t hints_max = 0;
-  std::int64_t move_bytes = 0;
+  std::optional<std::int64_t> move_bytes;
+
+  /// The size of a value that exists at the start, as far as it is known before the run.
+  [[nodiscard]] std::uint32_t first_bytes() const {
+    return static_cast<std::uint32_t>(move_bytes.value_or(1024));
+  }
+
   Duration compare_every{0};  ///< 0: never
   int tree_depth = 0;
   MembershipMethod membership = MembershipMethod::kCalls;

@@ -59,6 +59,11 @@ class MessageQueue::Broker::Consensus final : public Endpoint, private RaftServe
   void lead() override;
   [[nodiscard]] std::uint64_t bytes_of(const Content& entry) const override;
 
+  /// The image has only the messages that a consumer still needs.
+  [[nodiscard]] std::uint64_t bytes_to_restore(const Content& image, std::uint64_t) const override {
+    return bytes_of(image);
+  }
+
   Broker& broker_;
   Partition& partition_;
   std::vector<Endpoint*>& group_;

@@ -2,6 +2,31 @@
 
 namespace napkin::components {
 
+namespace {
+
+void declare_limits_of_broker(Declaration<ConsumerKeys>& keys) {
+  keys.count("pending_max", &ConsumerKeys::pending_max)
+      .scales_as(Scaling::kAmount)
+      .at_least(1)
+      .help(
+          "deliveries that may wait for their acknowledgement, whatever the number of workers; "
+          "default: no limit");
+  keys.duration("silent_for", &ConsumerKeys::silent_for)
+      .at_least("1s")
+      .help(
+          "the messages of workers that pull return when their instance has been silent for this "
+          "long, as with heartbeats; default: after timeout");
+  keys.check([](const ConsumerKeys& options, const KeyPlaces& places) {
+    for (const char* const key : {"pending_max", "silent_for"}) {
+      if (options.group && places.given(key)) {
+        places.error(key, "the members of a group read their partitions themselves", "remove it");
+      }
+    }
+  });
+}
+
+}  // namespace
+
 void declare(Declaration<ConsumerKeys>& keys) {
   keys.about("A consumer group; each group gets every message of the queue");
   keys.key("call", &ConsumerKeys::call, values::call_reference())
@@ -32,8 +57,8 @@ void declare(Declaration<ConsumerKeys>& keys) {
           "of its delivery ends, as with a visibility timeout");
   keys.bytes("bytes", &ConsumerKeys::bytes)
       .at_most("4095MiB")
-      .otherwise("200B")
-      .help("size of a delivered message");
+      .help("size of a delivered message; default: that of the published one");
+  declare_limits_of_broker(keys);
   keys.object("group", &ConsumerKeys::group)
       .help(
           "each instance of the called component reads partitions of its own; default: any "

@@ -53,12 +53,14 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     const std::int64_t owed = is_spread_ ? book_.waiting() : recorders()[consumer]->in_flight();
     state.waiting = std::max<std::int64_t>(state.waiting + owed, 0);
     state.arrived = state.served + owed;
-    state.capacity = std::max(state.capacity, keys.workers);
+    state.capacity = std::max(state.capacity, keys.usable_workers());
     state.name = consumer_resource("workers", consumer);
     state.address = endpoints().front()->address();
     state.waits_for = keys.call.component;
-    state.key = {.path = fmt::format("consumers[{}].workers", consumer),
-                 .value = static_cast<double>(keys.workers)};
+    state.key = {.path = fmt::format("consumers[{}].{}", consumer, keys.key_of_workers()),
+                 .value = static_cast<double>(keys.usable_workers() < keys.workers
+                                                  ? keys.pending_max.value_or(0)
+                                                  : keys.workers)};
     resources.push_back(state);
     if (const std::optional<Duration> limit = keys.batch_time()) {
       ResourceState& time =

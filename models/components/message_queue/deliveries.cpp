@@ -41,6 +41,8 @@ void MessageQueue::Broker::connect(const Directory& all) {
       }
       pulls_.back() = std::make_unique<WorkerClient>(
           host(), service, caller.client_keys(), workers(pulls_.size() - 1), number_);
+    } else if (!consumer.has_group()) {
+      note_path(host(), "calls_consumer");
     }
   }
 }
@@ -51,7 +53,8 @@ void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
   }
   // The process of a batch stays with a worker that hangs.
   const std::int64_t active_max =
-      keys(consumer).in_order ? 1 : keys(consumer).workers * (keys(consumer).batch ? 2 : 1);
+      keys(consumer).in_order ? 1
+                              : keys(consumer).usable_workers() * (keys(consumer).batch ? 2 : 1);
   if (partition.active[consumer] < active_max) {
     ++partition.active[consumer];
     host().tasks().spawn(keys(consumer).batch ? deliver_batches(partition, consumer)
@@ -219,14 +222,15 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   const SharedRecord::Later<bool> is_duplicate =
       queue_.book_.sent(partition.number, delivery.message, consumer);
   Request request = delivery.message.request;
-  request.bytes = static_cast<std::uint32_t>(keys(consumer).bytes);
+  request.bytes = keys(consumer).bytes_of(request);
   DeliveryTrace trace(queue_, consumer, host(), delivery.message);
   request.trace = trace.ref();
   Outcome result = Outcome::kFailed;
   if (pulls_[consumer]) {
     request.operation = callers_[consumer]->target().operation;
     delivery.tried = worker.instance();
-    result = co_await pulls_[consumer]->hand_over(worker, request, timeouts_[consumer]);
+    result = co_await pulls_[consumer]->hand_over(
+        worker, request, timeouts_[consumer], keys(consumer).silent_for);
   } else {
     const Reply reply =
         co_await callers_[consumer]->call(request, timeouts_[consumer], &delivery.tried);

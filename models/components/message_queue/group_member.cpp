@@ -227,7 +227,7 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
                                         const Message& message) {
   Request request = message.request;
   request.operation = target_.operation;
-  request.bytes = static_cast<std::uint32_t>(keys().bytes);
+  request.bytes = keys().bytes_of(request);
   for (std::int64_t attempt = 1; polls() || reads(round); ++attempt) {
     Lease worker = co_await workers_.check_out(host().tasks());
     if (!polls() && !reads(round)) {

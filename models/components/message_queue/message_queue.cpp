@@ -27,7 +27,8 @@ ClientKeys client_keys_of(const MessageQueue::Options& options) {
              .deadline = publisher.deadline,
              .retry = publisher.retry,
              .eject_for = 250ms,
-             .timeouts = 1});
+             .timeouts = 1,
+             .bytes_max = options.bytes_max});
 }
 
 std::vector<QueueLayout::Site> sites_of(const ComponentContext& context) {
@@ -56,17 +57,21 @@ Profile MessageQueue::profile(const Options& options) {
   Profile::Operation publish{.name = "publish",
                              .works = {{options.publish}, {options.deliver, consumers + copies}}};
   publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
+  publish.copies_sent = copies;
   for (const ConsumerKeys& consumer : options.consumers) {
     const std::size_t number = publish.calls.size();
-    Profile::Call& call = publish.calls.emplace_back(Profile::Call{
-        .to = consumer.call, .is_awaited = false, .bytes = static_cast<double>(consumer.bytes)});
+    Profile::Call& call = publish.calls.emplace_back(
+        Profile::Call{.to = consumer.call,
+                      .is_awaited = false,
+                      .bytes = static_cast<double>(consumer.bytes.value_or(0))});
+    call.passes_bytes = !consumer.bytes;
     const std::string own = fmt::format("consumers[{}].", number);
     const Profile::Limit workers{
         .name = consumer_resource("workers", number),
-        .size = static_cast<double>(consumer.workers),
+        .size = static_cast<double>(consumer.usable_workers()),
         .is_of_instance = false,
         .use = consumer.has_group() ? Profile::Use::kUnknown : Profile::Use::kCall,
-        .key = own + "workers"};
+        .key = own + consumer.key_of_workers()};
     if (consumer.has_group()) {
       profile.limits.push_back(workers);
     } else {
@@ -155,7 +160,7 @@ void MessageQueue::add_broker() {
 void MessageQueue::add_region(Region& region) {
   InRegion& added = regions_.emplace_back(InRegion{.first = Content::of(first_state(layout_))});
   for (std::size_t index = 0; index < options_.consumers.size(); ++index) {
-    const std::int64_t workers = options_.consumers[index].workers;
+    const std::int64_t workers = options_.consumers[index].usable_workers();
     added.workers.push_back(std::make_unique<WorkerPlaces>(
         region.kernel(), fmt::format("{}.consumer[{}]", name(), index), workers));
   }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
@@ -32,7 +33,9 @@ struct ConsumerKeys {
   std::int64_t attempts = 1;
   Duration retry_delay{0};  ///< kNever: see waits_for_timeout()
 
-  std::int64_t bytes = 0;
+  std::optional<std::int64_t> bytes;
+  std::optional<std::int64_t> pending_max;
+  std::optional<Duration> silent_for;
   CallTimeout timeout;
   std::optional<GroupKeys> group;
   std::optional<std::int64_t> batch;  ///< messages that a worker fetches at once
@@ -41,6 +44,22 @@ struct ConsumerKeys {
   /// The time for a batch; nothing without batches, or without a limit.
   [[nodiscard]] std::optional<Duration> batch_time() const {
     return group ? group->max_poll_interval : batch ? std::optional(timeout.time) : std::nullopt;
+  }
+
+  /// The size of the delivery of a message.
+  [[nodiscard]] std::uint32_t bytes_of(const Request& message) const {
+    return bytes ? static_cast<std::uint32_t>(*bytes) : message.bytes;
+  }
+
+  /// The workers that can have messages at once.
+  [[nodiscard]] std::int64_t usable_workers() const {
+    return pending_max ? std::clamp<std::int64_t>(*pending_max / batch.value_or(1), 1, workers)
+                       : workers;
+  }
+
+  /// The key that sets their number.
+  [[nodiscard]] const char* key_of_workers() const {
+    return usable_workers() < workers ? "pending_max" : "workers";
   }
 
   [[nodiscard]] bool has_group() const { return group.has_value(); }
@@ -107,6 +126,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::optional<Duration> return_leaders_every;
     std::optional<bool> has_provider;  ///< which runs its control group
     bool idempotent = false;
+    std::optional<std::int64_t> bytes_max;
     std::optional<PublisherKeys> publisher;
     std::optional<ClientKeys> client;
     std::int64_t length = 1;  ///< messages that wait in a partition

@@ -110,6 +110,9 @@ void declare_replication(Declaration<MessageQueue::Options>& keys) {
   keys.boolean("idempotent", &Options::idempotent)
       .otherwise("false")
       .help("publishers number their messages, so that a repeated one is stored once");
+  keys.bytes("bytes_max", &Options::bytes_max)
+      .at_least("1B")
+      .help("a larger message is rejected, and not repeated; default: no limit");
   keys.object("publisher", &Options::publisher)
       .help("short for timeout, deadline and retry of client");
   declare_client(keys, &Options::client);

@@ -64,7 +64,9 @@ Task<Reply> MessageQueue::Broker::answer_reader(const Request& request) {
     cost += queue_.options_.deliver.sample_duration(costs_);
   }
   co_await host().work(cost);
-  const std::uint64_t bytes = count * static_cast<std::uint64_t>(keys(question.consumer).bytes);
+  const std::optional<std::int64_t> each = keys(question.consumer).bytes;
+  const std::uint64_t bytes =
+      each ? count * static_cast<std::uint64_t>(*each) : answer.piece.bytes();
   co_return Reply{.bytes = message_bytes(host(), bytes), .content = Content::of(std::move(answer))};
 }
 

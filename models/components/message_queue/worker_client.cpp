@@ -12,6 +12,7 @@ namespace {
 /// With a longer timeout, the broker looks for lost messages before it ends.
 constexpr Duration kLongTimeout = 60s;
 constexpr Duration kFirstLookForLoss = 10s;
+constexpr int kLooksForSilence = 6;
 
 Client::Setup setup_for_workers(Host& broker, Component& service, ClientKeys keys) {
   keys.next_server = false;
@@ -150,7 +151,8 @@ Task<bool> WorkerClient::is_present(const QueueWorker& worker, Duration timeout)
 
 Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
                                                     Request message,
-                                                    Duration timeout) {
+                                                    Duration timeout,
+                                                    std::optional<Duration> silent_for) {
   receiver_ = worker.instance_;
   const std::size_t index = receiver_->index();
   const std::int64_t refusals = refusals_[index];
@@ -158,8 +160,8 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
   Gather& call = worker.message_.emplace(host(), 1);
   call.send(*this, message);
   const Time end = add_checked(now(), timeout);
-  if (timeout > kLongTimeout) {
-    const bool was_lost = co_await is_lost(worker, end);
+  if (timeout > std::min(kLongTimeout, silent_for.value_or(kNever))) {
+    const bool was_lost = co_await is_lost(worker, end, silent_for.value_or(kNever));
     if (was_lost) {
       host().blame(&component(), Status::kReset);
       worker.end_message();
@@ -180,14 +182,17 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
 }
 
 /// A real connection repeats a lost packet, or breaks and so returns its messages. Neither takes as
-/// long as the timeout of a slow job. True if the instance has fewer requests than old messages.
-Task<bool> WorkerClient::is_lost(QueueWorker& worker, Time end) {
+/// long as the timeout of a slow job. True if the instance has fewer requests than old messages,
+/// or has not answered for `silent_for`.
+Task<bool> WorkerClient::is_lost(QueueWorker& worker, Time end, Duration silent_for) {
   NAPKIN_ASSERT(worker.message_);
   Gather& call = *worker.message_;
   WorkerPlaces::Instance& counts = places_.instances[worker.instance_->index()];
   const Time since = now();
-  for (Duration wait = kFirstLookForLoss; end - now() > wait + kFirstLookForLoss;
-       wait = std::max(wait, (now() - since) / 4)) {
+  Time heard = since;
+  const Duration first = std::min(kFirstLookForLoss, silent_for / kLooksForSilence);
+  for (Duration wait = first; end - now() > wait + first;
+       wait = std::clamp((now() - since) / 4, wait, silent_for / kLooksForSilence)) {
     co_await call.until_all_ended(now() + wait);
     if (call.ended(0)) {
       break;
@@ -195,7 +200,9 @@ Task<bool> WorkerClient::is_lost(QueueWorker& worker, Time end) {
     counts.old += std::exchange(worker.is_message_old_, true) ? 0 : 1;
     const Reply reply = co_await ask(*worker.instance_, Duration::zero());
     co_await call.until_all_ended(now() + 1s);  // the answer may have overtaken an acknowledgement
-    if (!call.ended(0) && reply.ok() && std::cmp_less(reply.value, counts.old)) {
+    heard = reply.ok() ? now() : heard;
+    if (!call.ended(0) &&
+        (reply.ok() ? std::cmp_less(reply.value, counts.old) : now() - heard >= silent_for)) {
       co_return true;
     }
   }

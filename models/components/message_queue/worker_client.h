@@ -93,7 +93,11 @@ class WorkerClient final : public Client {
   /// Awaitable: true if the instance of the worker answers.
   [[nodiscard]] Task<bool> is_present(const QueueWorker& worker, Duration timeout);
 
-  [[nodiscard]] Task<Outcome> hand_over(QueueWorker& worker, Request message, Duration timeout);
+  /// The attempt fails when the instance has been silent for `silent_for`.
+  [[nodiscard]] Task<Outcome> hand_over(QueueWorker& worker,
+                                        Request message,
+                                        Duration timeout,
+                                        std::optional<Duration> silent_for);
 
   /// Awaitable, after kLate: true if the worker acknowledges the message after all.
   [[nodiscard]] Task<bool> await_late(QueueWorker& worker, Duration timeout);
@@ -109,7 +113,7 @@ class WorkerClient final : public Client {
   void follow_roster();
   [[nodiscard]] Endpoint* find_free(const Endpoint* avoid);
   [[nodiscard]] Task<Reply> ask(Endpoint& instance, Duration timeout);
-  [[nodiscard]] Task<bool> is_lost(QueueWorker& worker, Time end);
+  [[nodiscard]] Task<bool> is_lost(QueueWorker& worker, Time end, Duration silent_for);
 
   WorkerPlaces& places_;
   RosterView roster_;

@@ -31,26 +31,26 @@ ObjectServer::ObjectServer(Host& host, Bucket& bucket, const ObjectStore::Option
 }
 
 Task<Reply> ObjectServer::handle(const Request& request, Packet& packet) {
-  return request.operation == get_ || request.operation == ask_
-             ? get(request, packet.awaited_until())
-             : write(request);
+  return request.operation == get_ || request.operation == ask_ ? get(request, packet)
+                                                                : write(request, packet);
 }
 
-Duration ObjectServer::time_for(std::uint32_t bytes) {
-  return add_saturating(options_.latency.sample_duration(random_),
-                        Law::to_duration(8e9 * bytes / options_.bandwidth));
+Duration ObjectServer::time_for(std::uint32_t bytes, Packet& packet) {
+  const Duration transfer = Law::to_duration(8e9 * bytes / options_.bandwidth);
+  packet.note_transfer(host().region(), transfer);
+  return add_saturating(options_.latency.sample_duration(random_), transfer);
 }
 
 /// A key that is unknown here may be on its way from another region. If that one does not answer,
 /// the object may still exist, so the read fails.
-Task<Reply> ObjectServer::get(const Request& request, Time awaited_until) {
+Task<Reply> ObjectServer::get(const Request& request, Packet& packet) {
   const std::optional<StoredObject> object = bucket_.find(request.key);
   const bool exists = object && !object->is_deleted;
   if (exists && object->is_cut) {
     report_limit(host(), kMessageBytesLimit);
   }
   const Time since = now();
-  co_await host().sleep(time_for(exists ? object->bytes : 0));
+  co_await host().sleep(time_for(exists ? object->bytes : 0, packet));
   host().note(request.trace, TimeCause::kWork, since);
   if (exists) {
     co_return Reply{.bytes = object->bytes, .value = object->value};
@@ -64,7 +64,7 @@ Task<Reply> ObjectServer::get(const Request& request, Time awaited_until) {
                      .key = request.key,
                      .deadline = request.deadline,
                      .trace = request.trace};
-    const Reply reply = co_await ask(peer, std::move(question), awaited_until);
+    const Reply reply = co_await ask(peer, std::move(question), packet.awaited_until());
     if (reply.ok()) {
       co_return reply;
     }
@@ -73,10 +73,10 @@ Task<Reply> ObjectServer::get(const Request& request, Time awaited_until) {
   co_return Reply::failed(status);
 }
 
-Task<Reply> ObjectServer::write(const Request& request) {
+Task<Reply> ObjectServer::write(const Request& request, Packet& packet) {
   const bool is_delete = request.operation == delete_;
   const Time since = now();
-  co_await host().sleep(time_for(is_delete ? 0 : request.bytes));
+  co_await host().sleep(time_for(is_delete ? 0 : request.bytes, packet));
   host().note(request.trace, TimeCause::kWork, since);
   if (request.operation == copy_) {
     bucket_.store(request.key, request.content.as<StoredObject>());

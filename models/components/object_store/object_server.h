@@ -21,9 +21,9 @@ class ObjectServer final : public Endpoint {
  private:
   [[nodiscard]] Time now() const { return host().kernel().now(); }
 
-  [[nodiscard]] Duration time_for(std::uint32_t bytes);
-  Task<Reply> get(const Request& request, Time awaited_until);
-  Task<Reply> write(const Request& request);
+  [[nodiscard]] Duration time_for(std::uint32_t bytes, Packet& packet);
+  Task<Reply> get(const Request& request, Packet& packet);
+  Task<Reply> write(const Request& request, Packet& packet);
   Task<Reply> ask(Bucket::Peer& peer, Request request, Time awaited_until = kTimeMax);
   Task<bool> copy(Bucket::Peer& peer, std::uint64_t key);
   Task<void> start_copy(Bucket::Peer& peer, std::uint64_t key, Duration delay = 0s);

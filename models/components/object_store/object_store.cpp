@@ -21,7 +21,7 @@ double distance_between(Region& from, const Region& to) {
 /// The provider routes around an entrance that is silent, so a client needs no keys for that.
 ClientKeys client_keys_of(const ObjectStore::Options& options) {
   return options.client.value_or(ClientKeys{})
-      .over({.eject_for = 1s, .timeouts = 3, .unreachable_after = 1s});
+      .over({.eject_for = 1s, .timeouts = 3, .unreachable_after = 1s, .streams = options.streams});
 }
 
 }  // namespace
@@ -49,6 +49,10 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .help(
           "with several regions: time until a change is copied; the others answer with what they "
           "have meanwhile; default: it is copied at once, and a missing object is fetched");
+  keys.boolean("streams", &Options::streams)
+      .otherwise("false")
+      .acts_with("client")
+      .help("client.timeout limits only the silence, and not the time in which bytes flow");
   declare_client(keys, &Options::client);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);

@@ -32,6 +32,7 @@ class ObjectStore final : public WithClients<> {
     Law latency;
     std::optional<Law> copy_takes;
     double bandwidth = 0;  ///< bits per second of each request
+    bool streams = false;
     std::optional<ClientKeys> client;
   };
 

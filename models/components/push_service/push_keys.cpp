@@ -3,15 +3,10 @@
 
 namespace napkin::components {
 
-void declare(Declaration<PushService::Options>& keys) {
+namespace {
+
+void declare_push_users(Declaration<PushService::Options>& keys) {
   using Options = PushService::Options;
-  keys.about("Servers with a persistent connection to each online user");
-  keys.count("replicas", &Options::replicas)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(1000)
-      .otherwise("1")
-      .help("servers");
   keys.count("users", &Options::users)
       .scales_as(Scaling::kAmount)
       .at_least(1)
@@ -23,6 +18,24 @@ void declare(Declaration<PushService::Options>& keys) {
       .at_most(4000000000)
       .otherwise("100k")
       .help("users who are connected at the start; with one name, in all regions together");
+  keys.bytes("connection_bytes", &Options::connection_bytes)
+      .at_most("1GB")
+      .otherwise("10kB")
+      .help("memory of an open connection, for the size and the price of the servers");
+}
+
+}  // namespace
+
+void declare(Declaration<PushService::Options>& keys) {
+  using Options = PushService::Options;
+  keys.about("Servers with a persistent connection to each online user");
+  keys.count("replicas", &Options::replicas)
+      .scales_as(Scaling::kInstances)
+      .at_least(1)
+      .at_most(1000)
+      .otherwise("1")
+      .help("servers");
+  declare_push_users(keys);
   keys.key("deliver", &Options::deliver, values::call_reference())
       .required()
       .help("operation that receives the messages, such as phones.deliver");
@@ -61,10 +74,12 @@ void declare(Declaration<PushService::Options>& keys) {
   keys.include(&Options::host);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);
-    if (options.client && options.client->linger) {
-      places.error_at(options.client->node.at("linger"),
-                      "linger has no effect on the connections of devices",
-                      "remove it");
+    for (const std::string key : {"linger", "connections"}) {
+      if (options.client && options.client->node.at(key)) {
+        places.error_at(options.client->node.at(key),
+                        key + " has no effect on the connections of devices",
+                        "remove it");
+      }
     }
     if (options.connected > options.users) {
       places.error("connected", "connected is more than users");

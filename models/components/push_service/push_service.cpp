@@ -93,6 +93,7 @@ Profile PushService::profile(const Options& options) {
   if (options.on_connect) {
     profile.operations[1].calls = {{*options.on_connect, 1, false}};
   }
+  profile.connection_bytes = connected * static_cast<double>(options.connection_bytes);
   profile.memory_needs.push_back({"connected", connected * kConnectionBytes});
   return profile;
 }

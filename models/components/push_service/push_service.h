@@ -38,6 +38,7 @@ class PushService final : public ReplicaSet, public ReachedByName {
     std::int64_t replicas = 1;
     std::int64_t users = 0;
     std::int64_t connected = 0;
+    std::int64_t connection_bytes = 0;
     CallReference deliver;
     std::optional<CallReference> on_connect;
     bool long_polling = false;

@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <optional>
 
-#include <fmt/format.h>
-
 #include "models/algorithms/hash/mix.h"
 #include "models/components/sql/options.h"
 #include "sim/base/ranges.h"
+#include "sim/net/model_path.h"
 #include "sim/station/signal.h"
 
 namespace napkin::components {
@@ -154,14 +153,10 @@ ResourceState RowLocks::state(Time now) const {
   return state;
 }
 
-void RowLocks::report_warnings(std::vector<std::string>& warnings) const {
+/// Only the whole sample tells a hot key from chance, so the path is noted at the end.
+void RowLocks::report_warnings(std::vector<std::string>&) const {
   if (unlocked_.is_hot()) {
-    add_once(
-        warnings,
-        fmt::format(
-            "Writes to one key of {0} would keep a row lock over half busy, but took none; "
-            "write locks: all in {0} if they update one row, or locks: none if they insert rows",
-            store_.name));
+    note_path(host_, "unlocked_hot_key");
   }
 }
 

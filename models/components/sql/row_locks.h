@@ -22,7 +22,6 @@ class RowLocks final : public HostResource, public WriteGuard {
   static constexpr std::string_view kName = "row_lock";
 
   struct Store {
-    std::string name;
     const MemberRules& rules;
     const TableList& tables;
     const OperationKeys& named_rows;

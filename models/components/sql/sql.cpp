@@ -21,7 +21,8 @@ struct SqlOperation {
   std::string name;
   bool changes = true;
   bool returns_list = false;
-  std::size_t number = 0;  // in the commands of Tables
+  std::size_t number = 0;       // in the commands of Tables
+  std::uint32_t row_bytes = 0;  // of the row that it reads or replaces
 };
 
 /// The key `rows` stands for one table.
@@ -44,10 +45,13 @@ std::vector<SqlOperation> operations_of(const SqlOptions& options) {
   std::vector<SqlOperation> operations;
   for (std::size_t table = 0; table < tables.size(); ++table) {
     for (const TableOperationInfo& info : operations_of(tables[table].second)) {
-      operations.push_back({.name = operation_name(info, tables, table),
-                            .changes = info.changes,
-                            .returns_list = info.operation == TableOperation::kScan,
-                            .number = Tables::number(table, info.operation)});
+      const bool has_row = !info.changes || info.operation == TableOperation::kWrite;
+      operations.push_back(
+          {.name = operation_name(info, tables, table),
+           .changes = info.changes,
+           .returns_list = info.operation == TableOperation::kScan,
+           .number = Tables::number(table, info.operation),
+           .row_bytes = has_row ? static_cast<std::uint32_t>(tables[table].second.bytes) : 0});
     }
   }
   if (operations.empty()) {
@@ -68,7 +72,12 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
                 .apply = options.apply,
                 .replicas_answer = options.read_from == SqlOptions::ReadFrom::kReplicas,
                 .separates_keys = true,
-                .flaw = options.flaw},
+                .flaw = options.flaw,
+                .start_bytes = start_bytes_of(tables_of(options)),
+                .added_bytes =
+                    [](const auto& data) {
+                      return dynamic_cast<const Tables&>(data).added_bytes();
+                    }},
       .can_move_keys = !tables_of(options).empty(),
       .regions = StoreRegions::of(context, options.regions),
       .max_connections = options.max_connections};
@@ -77,7 +86,8 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
     store.rules.add(operations.id(operation.name)) = {
         .work = operation.changes ? options.write : options.read,
         .changes = operation.changes,
-        .number = operation.number};
+        .number = operation.number,
+        .row_bytes = operation.row_bytes};
   }
   for (const char* const name : {"adopt", "fetch", "find_map"}) {
     operations.id(name);  // all names must be known before the run
@@ -138,10 +148,10 @@ void declare(Declaration<Sql::Options>& keys) {
       .at_most("4095MiB")
       .otherwise("300B")
       .role(KeyRole::kRowBytes)
-      .help("size of a row, in replies and when it moves");
+      .help("size of a row: in replies, in the log and in copies");
   keys.include(&Options::replication);
   keys.included("replicas").unless("regions");
-  keys.included("log_length").acts_with("tables").except_with("replication", "raft");
+  keys.included("log_length").acts_with("rows or tables").except_with("replication", "raft");
   keys.include(&Options::regions);
   keys.choice<Options::ReadFrom>(
           "read_from",
@@ -210,7 +220,13 @@ Profile Sql::profile(const Options& options) {
                                   .shard_key = Profile::ShardKey::kKey,
                                   .locks_row = operation.changes && !inserts,
                                   .returns_list = operation.returns_list});
+    Profile::Operation& added = profile.operations.back();
+    (operation.changes ? added.copy_bytes : added.reply_bytes) = operation.row_bytes;
+    added.copies_sent =
+        operation.changes ? static_cast<double>(options.replication.replicas - 1) : 0;
   }
+  profile.data_bytes = start_bytes_of(tables);
+  profile.data_keys = {"rows", "tables"};
   if (!tables.empty()) {
     profile.rows = static_cast<std::uint64_t>(tables.front().second.rows);
   }
@@ -238,8 +254,7 @@ void Sql::equip(StoreMember& member) {
   if (options_.locks != Options::Locks::kNone) {
     const auto locks = std::make_shared<RowLocks>(
         member.host(),
-        RowLocks::Store{
-            name(), rules(), tables_, named_rows_, options_.locks == Options::Locks::kAll});
+        RowLocks::Store{rules(), tables_, named_rows_, options_.locks == Options::Locks::kAll});
     member.host().resources().push_back(locks);
     member.guard_writes(*locks);
   }

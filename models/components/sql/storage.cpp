@@ -41,10 +41,9 @@ void declare_storage(Declaration<SqlOptions>& keys) {
 }
 
 Sql::StartSize Sql::start_size() const {
-  StartSize size;
+  StartSize size{.bytes = start_bytes_of(tables_)};
   for (const auto& [name, table] : tables_) {
     size.rows += static_cast<double>(table.rows);
-    size.bytes += static_cast<double>(table.rows) * static_cast<double>(table.bytes);
   }
   return size;
 }

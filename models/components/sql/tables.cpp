@@ -28,12 +28,20 @@ void declare(Declaration<TableKeys>& keys) {
   keys.bytes("bytes", &TableKeys::bytes)
       .at_most("1GB")
       .otherwise("200B")
-      .help("size of a row in replies");
+      .help("size of a row: in replies, in the log and in copies");
   keys.boolean("sorted", &TableKeys::sorted)
       .otherwise("false")
       .help(
           "a key has many rows, in the order of their values, such as the orders of a user; scan "
           "returns them, the largest value first");
+}
+
+double start_bytes_of(const TableList& tables) {
+  double bytes = 0;
+  for (const auto& [name, table] : tables) {
+    bytes += static_cast<double>(table.rows) * static_cast<double>(table.bytes);
+  }
+  return bytes;
 }
 
 std::vector<TableOperationInfo> operations_of(const TableKeys& table) {
@@ -214,6 +222,20 @@ List Tables::scan(const Table& table, std::uint64_t key, std::size_t first) {
     return table.lists[slot].largest(first);
   }
   return scan_start(table, key);
+}
+
+std::uint64_t Tables::added_bytes() const {
+  std::uint64_t bytes = 0;
+  for (const Table& table : tables_) {
+    table.changed.for_each([&](std::uint64_t key, std::uint32_t slot) {
+      const std::uint64_t rows = table.keys.sorted         ? table.lists[slot].size()
+                                 : table.rows[slot].exists ? 1
+                                                           : 0;
+      const std::uint64_t old = rows > 0 && at_start(table, key).exists ? 1 : 0;
+      bytes += (rows - old) * static_cast<std::uint64_t>(table.keys.bytes);
+    });
+  }
+  return bytes;
 }
 
 std::optional<std::uint64_t> Tables::next_key(std::uint64_t key) const {

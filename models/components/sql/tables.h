@@ -31,6 +31,9 @@ void declare(Declaration<TableKeys>& keys);
 /// The tables of a database by name, in the order of the scenario.
 using TableList = std::vector<std::pair<std::string, TableKeys>>;
 
+/// The size of the rows that exist from the start.
+[[nodiscard]] double start_bytes_of(const TableList& tables);
+
 /// The operations of a table. Those of all tables have consecutive numbers.
 enum class TableOperation : std::uint8_t { kRead, kWrite, kDelete, kScan, kTransaction };
 
@@ -75,6 +78,9 @@ class Tables final : public structures::Structure,
   [[nodiscard]] std::unique_ptr<structures::Structure> copy() const override {
     return std::make_unique<Tables>(*this);
   }
+
+  /// The size of the rows that did not exist at the start.
+  [[nodiscard]] std::uint64_t added_bytes() const;
 
   [[nodiscard]] std::optional<std::uint64_t> next_key(std::uint64_t key) const override;
   [[nodiscard]] Content data_of(std::uint64_t key) const override;

@@ -96,9 +96,17 @@ class LoadWatch {
   [[nodiscard]] ResourceResult result_of(const Line& line) const;
   Line& line_of(const Component* component, const std::string& key, const std::string& address);
   [[nodiscard]] Span span(const Line& line, std::size_t from, std::size_t to) const;
-  [[nodiscard]] bool is_overloaded(const Line& line) const;
-  [[nodiscard]] std::size_t onset_of(const Line& line) const;
+  [[nodiscard]] bool is_overloaded(const Line& line, std::size_t last) const;
+
+  [[nodiscard]] bool is_overloaded(const Line& line) const {
+    return is_overloaded(line, line.counts.size() - 1);
+  }
+
+  [[nodiscard]] std::size_t onset_of(const Line& line, std::size_t last) const;
   [[nodiscard]] Overload describe(const Line& line) const;
+  void look_before_cause(const Line& line,
+                         Overload& overload,
+                         const std::vector<TimelineEvent>& timeline) const;
   void find_cause(const Line& line,
                   Overload& overload,
                   const std::vector<TimelineEvent>& timeline) const;

@@ -29,20 +29,20 @@ bool users_fail(const std::vector<const Component*>& components, Time since, Tim
 
 }  // namespace
 
-/// True if overloaded in both of the last two parts of the run. Excludes stations that recovered,
-/// and closed loops, whose queues stop growing.
-bool LoadWatch::is_overloaded(const Line& line) const {
-  const std::size_t last = line.counts.size() - 1;
-  const std::size_t part = std::max<std::size_t>(1, (moments_.size() - 1) / kParts);
+/// True if overloaded in both parts of the run before the count `last`. Excludes stations that
+/// recovered, and closed loops, whose queues stop growing.
+bool LoadWatch::is_overloaded(const Line& line, std::size_t last) const {
+  const std::size_t part =
+      std::max<std::size_t>(1, (moments_.size() - line.counts.size() + last) / kParts);
   return last >= 2 * part && span(line, last - part, last).is_overloaded() &&
          span(line, last - 2 * part, last - part).is_overloaded();
 }
 
 /// The start of the overload: the count after the last window with idle servers and hardly any
 /// backlog.
-std::size_t LoadWatch::onset_of(const Line& line) const {
-  const double queue_min = kShareOfQueue * static_cast<double>(line.counts.back().waiting);
-  std::size_t onset = line.counts.size() - 1;
+std::size_t LoadWatch::onset_of(const Line& line, std::size_t last) const {
+  const double queue_min = kShareOfQueue * static_cast<double>(line.counts[last].waiting);
+  std::size_t onset = last;
   while (onset > 0) {
     const Span before = span(line, onset - 1, onset);
     const bool is_behind = static_cast<double>(before.to.waiting) > std::max(queue_min, 1.0) ||
@@ -52,11 +52,11 @@ std::size_t LoadWatch::onset_of(const Line& line) const {
     }
     --onset;
   }
-  return std::min(onset, line.counts.size() - 2);
+  return std::min(onset, last - 1);
 }
 
 Overload LoadWatch::describe(const Line& line) const {
-  const std::size_t onset = onset_of(line);
+  const std::size_t onset = onset_of(line, line.counts.size() - 1);
   const Span whole = span(line, onset, line.counts.size() - 1);
   Overload overload;
   overload.address = line.address;
@@ -100,7 +100,7 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
     }
     const Span early = span(line, last - 2 * third, last - third);
     const Span late = span(line, last - third, last);
-    const std::size_t onset = onset_of(line);
+    const std::size_t onset = onset_of(line, last);
     std::size_t grown = onset + 1;
     while (grown < last &&
            static_cast<double>(line.counts[grown].waiting) < 0.6 * late.queue_mean()) {
@@ -143,6 +143,7 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
         worst = std::move(overload);
         worst_rank = rank;
         find_cause(line, *worst, timeline);
+        look_before_cause(line, *worst, timeline);
       }
     }
     if (worst) {
@@ -151,6 +152,35 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
     }
   }
   return found;
+}
+
+/// An outage empties a queue, and a failover moves it to another server. An overload that the same
+/// resource had right before such an event has not begun with it.
+void LoadWatch::look_before_cause(const Line& line,
+                                  Overload& overload,
+                                  const std::vector<TimelineEvent>& timeline) const {
+  if (!overload.cause) {
+    return;
+  }
+  const Time event = overload.cause->since;
+  const auto before =
+      static_cast<std::size_t>(std::ranges::lower_bound(moments_, event) - moments_.begin());
+  for (const auto& [name, other] : lines_) {
+    if (other.component != line.component || other.resource != line.resource ||
+        before <= other.first) {
+      continue;
+    }
+    const std::size_t last = std::min(before - other.first, other.counts.size()) - 1;
+    if (is_overloaded(other, last)) {
+      std::vector<TimelineEvent> earlier = timeline;
+      std::erase_if(earlier, [event](const TimelineEvent& one) { return one.since >= event; });
+      overload.since = moments_[other.first + onset_of(other, last)];
+      overload.cause.reset();
+      find_cause(other, overload, earlier);
+      look_before_cause(other, overload, earlier);
+      return;
+    }
+  }
 }
 
 /// The latest event that was active at the onset. The onset is known only to a window, so an event

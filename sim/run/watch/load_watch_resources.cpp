@@ -237,7 +237,12 @@ void LoadWatch::add_resources(RunResult& result) const {
       continue;
     }
     const std::size_t index = indices.at(line.component);
-    resource.key = model.components()[index].resolved(resource.key, line.state->anchor);
+    const CapacityKey given = resource.key;
+    resource.key = model.components()[index].resolved(given, line.state->anchor);
+    if (const ComponentModel* const callee = model.find(line.state->waits_for);
+        callee != nullptr && line.state->anchor && resource.key.path.empty()) {
+      resource.key = callee->resolved(given, line.state->anchor);  // in its section `client`
+    }
     if (!line.state->anchor && line.state->key.path.empty()) {
       resource.key = {};
     }

@@ -1,3 +1,4 @@
+#include "sim/net/model_path.h"
 #include "sim/timeline/host_verb.h"
 
 namespace napkin {
@@ -8,6 +9,7 @@ struct SlowLink final : HostVerb {
 
   void start(Host& host) const override {
     host.extra_latency = add_checked(host.extra_latency, *by);
+    note_path(host, "slow_link");
   }
 
   void end(Host& host) const override { host.extra_latency -= *by; }

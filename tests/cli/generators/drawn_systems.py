@@ -24,6 +24,7 @@ VALUES = {
 }
 # Keys that say how many servers there are, and values that no type tells.
 GIVEN = {"replicas": [1, 2, 3, 3], "shards": [1, 1, 2], "nodes": [3, 4], "brokers": [1, 3, 3], "partitions": [1, 4],
+         "bytes_max": ["1MB", "10MB"],
          "cpu_limit": ["500m", 2], "belongs_to": ["provider"], "machine": ["box"], "region": ["west"],
          "regions": [["east", "west"], {"east": 2, "west": 1}, {"east": 2, "west": 2}]}
 COSTS = ("open", "open_work", "ship", "flush", "linger")

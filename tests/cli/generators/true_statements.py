@@ -133,16 +133,21 @@ def interval_mistakes(file, system, counts):
 
 
 def harm_in(faulty, calm, fault, runs):
-    """The failed requests of one run, and the seconds until the last window with harm: clear, and possible."""
+    """The failed requests of one run, and the seconds until the last window with harm: clear, and possible.
+
+    An outage is the sum of its episodes, so a calm of over half a minute is no clear harm."""
     failed, clear, possible = 0, 0, 0
     for operation, usual in zip(faulty["operations"], calm["operations"], strict=True):
         slow = 5 * usual["latency"]["p99_ns"] + 200e6
+        last, calms = 0, 0
         for values in zip(*operation["windows"].values(), strict=True):
             window = dict(zip(operation["windows"], values, strict=True))
             end, p99 = window["until_ns"] / 1e9 - fault, window["p99_ns"] or 0
             if end > 0:
                 failed += window["failed"] / runs
-                clear = max(clear, end) if window["failed"] or p99 > 1.5 * slow else clear
+                if window["failed"] or p99 > 1.5 * slow:
+                    calms += end - last if end - last > 30 else 0
+                    clear, last = max(clear, end - calms), end
                 possible = max(possible, end) if window["failed"] or p99 > slow / 1.5 else possible
     return failed, clear, possible
 

@@ -58,7 +58,8 @@ REFUSED = [
     r"^(?!service|clients)\w+\.client\.learns",
     r"^(?!service|clients|balancer|key_value)\w+\.client\.balance",
     r"^(?!clients|sql|counters)\w+\.client\.entry",
-    r"^channel_service\.client\.next_server", r"^push_service\.client\.linger", r"^clients\.client\.cancels",
+    r"^channel_service\.client\.next_server", r"^push_service\.client\.(linger|connections)",
+    r"^clients\.client\.cancels",
     r"^controller\.scale_down\.up_to", r"^queue\.publisher\.retry\.conflicts", r"^service\.liveness\.successes"]
 
 # The command that shows the effect of a key that changes no event. The others use `check`, which writes no files.
@@ -69,7 +70,7 @@ COMMANDS = {
     # names in the results
     r"^station\.record_wait_as|^clients\.requests\[0\]\.as|\.connections\.name": "run",
     # the bill
-    r"^limiter\.cores$": "estimate"}
+    r"^limiter\.cores$|^push_service\.connection_bytes": "estimate"}
 
 # Settings that change together with a key, because it cannot change alone. The shares add up to 100%.
 TOGETHER_WITH = {r"^clients\.requests\[0\]\.share": [".requests[1].share=50%"]}
@@ -97,6 +98,10 @@ LIKELY_FAULTS = {
 # Settings that make a key valid, or that create circumstances which the example lacks. If they have a timeline, the
 # test tries no other one.
 CIRCUMSTANCES = {
+    r"^cdn\.streams": [".timeout=500ms", "components.pictures.bandwidth=1Mbps"],
+    r"^push_service\.connection_bytes": [".users=1M", ".connected=1M", ".replicas=1"],
+    r"^queue\.bytes_max": ["components.buyers.bytes=500kB"],
+    r"^queue\.consumers\[0\]\.silent_for": ["PARENT.timeout=1min", 'timeline=[{at: 1s, pause: "workers[0]"}]'],
     # budgets and breakers
     r"retry\.budget_(floor|scope)": ["PARENT={budget: 0%, budget_floor: 0.1/s}"],
     r"breaker\.probe_timeout": ["PARENT={open_for: 100ms, failures: 1}"],

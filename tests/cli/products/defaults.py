@@ -15,7 +15,8 @@ DEFINITIONS = json.loads(subprocess.check_output([NAPKIN, "schema"]))["definitio
 # Places, sizes, CPU times and the logic of the application: the scenario describes them.
 OF_THE_SCENARIO = {
     "all": "kind like region regions machine belongs_to cores cores_max queue order overflow bandwidth cpu_limit "
-           "cpu_period disk flush disk_credits engine client.views client.cancels client.silent_for",
+           "cpu_period disk flush disk_credits engine client.views client.cancels client.silent_for "
+           "client.connections",
     "balancer": "to cost replicas weights retry.not_idempotent check.call",
     "cache": "replicas virtual_nodes capacity memory get put warm ttl ttl_jitter missing_ttl renew_on_read behind "
              "lease renew_early stale_for transfer_price",
@@ -114,7 +115,7 @@ class Defaults(unittest.TestCase):
             with self.subTest(name):
                 uses = [{}, OTHER_USES[name]] if name in OTHER_USES else [{}]
                 built = [load(output_of(scenario_with(name, use), "explain"))["components"]["it"] for use in uses]
-                paths = [plain(value["key"]) for value in product["values"]]
+                paths = [plain(value["key"]) for value in product["values"] if "most" not in value]
                 self.assertEqual([path for path in paths if not any(has_path(one, path) for one in built)], [])
 
 

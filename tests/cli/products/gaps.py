@@ -16,12 +16,13 @@ class Gaps(unittest.TestCase):
     def test_each_gap_with_a_path_has_a_case_that_warns(self) -> None:
         for name, product in PRODUCTS.items():
             cases = TABLE["gaps"].get(product.get("extends"), {}) | TABLE["gaps"][name]
-            texts = [gap["what"] for gap in product["gaps"] if "when" in gap or "above" in gap]
+            texts = [gap["what"] for gap in product["gaps"] if "when" in gap]
             self.assertEqual(len(cases), len(texts), name)
             for text in texts:
                 with self.subTest(product=name, gap=text[:40]):
-                    [case] = [case for words, case in cases.items() if words in text]
-                    self.assertIn(f"a gap in the model of {name}: {text.rstrip('.')}", warnings_of(name, case))
+                    [own] = [own for words, own in cases.items() if words in text]
+                    for case in own.split():
+                        self.assertIn(f"a gap in the model of {name}: {text.rstrip('.')}", warnings_of(name, case))
 
     def test_a_healthy_system_gets_no_warning_about_its_product(self) -> None:
         for name in PRODUCTS:

@@ -37,7 +37,19 @@ cases:
   web_is_busy: {duration: 50s, users: {users: 1M}, web: {on: {page: [{work: 140ms}]}}}
   web_fails: {web: {on: {page: [{fail: unavailable}]}}}
   web_is_late: {it: {consumers: [{call: web.page, workers: 99, timeout: 1s}]}, web: {on: {page: [{wait: 1500ms}]}}}
-# For each product: some words of each gap, and the case that must warn of it.
+  called_web_hangs: {it: {consumers: [{call: web.page, limit: 9}]}, timeline: [{at: 2s, pause: "web[0]"}]}
+  called_web_is_cut_off: {it: {consumers: [{call: web.page, limit: 9}]}, timeline: [{at: 2s, isolate: "web[0]"}]}
+  very_high_rate: {users: {arrivals: {constant: 21k/s}}, it: {cores: 16}, duration: 1s}
+  large_values: {users: {bytes: 17MiB}, duration: 1s}
+  large_backlog: {duration: 40s, users: {bytes: 17MiB}, timeline: [{at: 0s, kill: web}]}
+  large_data: {it: {rows: 10M}}
+  large_replica_restarts: {it: {rows: 10M}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", for: 5s}]}
+  large_primary_diverges:
+    it: {rows: 10M, fail_over_after: 2s}
+    duration: 40s
+    timeline: [{at: 2s, partition: ["it.shard[0].node[0]", "it.shard[0].node[1]"], for: 12s},
+               {at: 4s, isolate: "it.shard[0].node[0]", for: 10s}]
+# For each product: some words of each gap, and the cases that must warn of it.
 gaps:
   aws_alb: {A new target: web_grows, nodes of its own: busy}
   cassandra:
@@ -51,7 +63,7 @@ gaps:
     digest: busy
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
   envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}
-  etcd: {repeats the read: primary_dies, work of all reads: busy}
+  etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
   haproxy: {redispatch: web_dies, Above maxconn: few_requests}
   kafka:
     silent consumer: worker_hangs
@@ -61,7 +73,7 @@ gaps:
     batch.size: busy
     buffer.memory: server_hangs
   kubernetes_hpa: {silent node: web_hangs, killed pod: pod_dies, up to date: web_is_busy, CPU request: web_is_busy}
-  memcached: {twice more: server_dies, slab: little_memory, Idle connections: few_requests}
+  memcached: {twice more: server_dies, slab: little_memory, 1 MiB: large_values, Idle connections: few_requests}
   mongodb:
     PyMongo 4: primary_hangs
     6 s more: primary_hangs
@@ -70,6 +82,7 @@ gaps:
     flow control: slow_log
     restarted member: primary_crashes
     mongos: reshard
+    16 MiB: large_values
   mysql: {one thread: slow_log, new source: quick_fail_over}
   nats: {own server: server_hangs, loss of power: server_loses_power, leader of its own: server_dies}
   nginx: {worker process: web_dies}
@@ -81,8 +94,9 @@ gaps:
   postgresql: {superusers: few_connections, keeps waiting: primary_hangs, new copy: replica_misses_the_log}
   rabbitmq:
     own node: server_dies
-    silent consumer: web_hangs
-    one process: busy
+    silent consumer: called_web_hangs called_web_is_cut_off
+    one process: busy very_high_rate
+    alarm: large_backlog
     no duplicates: server_dies
     steps down: followers_die
   rds_multi_az: {Large transactions: primary_crashes, instance class: busy}
@@ -92,12 +106,12 @@ gaps:
     Lettuce: primary_hangs
     split vote: quick_fail_over
     Real slots: reshard
-    full copy: replica_misses_the_log
+    full copy: replica_misses_the_log large_replica_restarts large_primary_diverges
   redis_sentinel:
     snapshot: primary_crashes
     subscribes: primary_is_cut_off
     failover-timeout: quick_fail_over
-    full copy: replica_misses_the_log
+    full copy: replica_misses_the_log large_replica_restarts large_primary_diverges
   s3: {prefix: high_rate, all directions: two_regions, Access Point: dies}
   sqs: {only stand for: server_dies, receipt handle: web_is_late, in flight: high_rate}
 # For each kind: a case whose result depends on the product.

@@ -105,6 +105,7 @@ bool ReplicaSet::is_available(const Rollout& rollout, const Member& replica) con
 }
 
 void ReplicaSet::record_roll() {
+  region().decisions().add_path(this, to_string(DecisionType::kRolledOut));
   region().decisions().add({.time = kernel().now(),
                             .type = DecisionType::kRolledOut,
                             .component = name(),

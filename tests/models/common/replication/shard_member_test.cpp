@@ -176,6 +176,12 @@ TEST_F(ReplicaWithControl, LooksForTheNextLeader) {
 }
 
 /// Its answers are slower than the next heartbeats.
+MemberLog log_of_ten() {
+  MemberLog log;
+  log.applied = {10};
+  return log;
+}
+
 TEST_F(ReplicaWithControl, KeepsASlowLeader) {
   run_for(100ms);
   players_[1]->delay = 120ms;
@@ -202,7 +208,7 @@ class ReplicaWithData : public Replica {
   /// The last part of the data of a primary, which has ten records.
   Reply send_copy(std::uint64_t term) {
     return ask({.operation = id("copy"),
-                .content = Content::of(DataCopy(term, {10}, {}, EmptyStructure()))});
+                .content = Content::of(DataCopy(term, log_of_ten(), 0, EmptyStructure()))});
   }
 };
 

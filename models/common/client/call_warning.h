@@ -9,10 +9,10 @@
 
 namespace napkin::components {
 
-/// Carries the warning about a key of a call into the result. It limits nothing.
-class UnusedKey final : public HostResource {
+/// Carries a warning about a call into the result. It limits nothing.
+class CallWarning final : public HostResource {
  public:
-  explicit UnusedKey(std::string warning) : warning_(std::move(warning)) {}
+  explicit CallWarning(std::string warning) : warning_(std::move(warning)) {}
 
   [[nodiscard]] ResourceState state(Time /*now*/) const override { return {}; }
 

@@ -1,0 +1,113 @@
+#include "models/common/client/bulk_stream.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/net/call.h"
+#include "sim/net/gather.h"
+#include "sim/net/machine.h"
+
+namespace napkin::components {
+
+namespace {
+
+/// A part has the bytes of this time, within the next two limits.
+constexpr double kPartSeconds = 0.008;
+constexpr double kPartBytesMin = 65'536;
+constexpr double kPartBytesMax = 1e6;
+
+/// A round lasts so many round trips, so that the wait for its answer costs 2% of the rate.
+constexpr double kTripsInRound = 50;
+
+/// Without an answer, the sender asks so many times, and then gives the connection up.
+constexpr std::size_t kQuestionsMax = 30;
+constexpr Duration kAskEvery = 1s;
+
+const LinkOptions& link_between(const Host& from, const Host& to) {
+  const auto& near = from.region().options();
+  return &from.region() != &to.region() ? from.region().line_to(to.region().id()).options
+         : from.zone() == to.zone()     ? near.same_zone
+                                        : near.same_city;
+}
+
+/// Bytes per second at the narrowest place of the way.
+double rate_between(const Host& from, const Host& to) {
+  constexpr double kFastest = 100e9;
+  const double line = &from.region() == &to.region() ? 0 : link_between(from, to).bandwidth_bps;
+  return std::min(from.card_bps() > 0 ? from.card_bps() : kFastest, line > 0 ? line : kFastest) / 8;
+}
+
+std::uint64_t bytes_in_round(const Host& from, const Host& to, std::uint64_t part_bytes) {
+  constexpr std::uint64_t kPartsMin = 32;
+  const double seconds = kTripsInRound * 2 * link_between(from, to).latency.mean() / 1e9;
+  const std::optional<DiskOptions>& disk = from.options().disk;
+  const double rate =
+      disk ? std::min(rate_between(from, to), disk->bytes_per_second) : rate_between(from, to);
+  return std::max(kPartsMin * part_bytes, static_cast<std::uint64_t>(seconds * rate));
+}
+
+}  // namespace
+
+BulkStream::BulkStream(Host& host, Endpoint& receiver, Options options)
+    : host_(host),
+      receiver_(receiver),
+      options_(std::move(options)),
+      part_bytes_(part_bytes(host, receiver.host())),
+      round_bytes_(bytes_in_round(host, receiver.host(), part_bytes_)) {}
+
+std::uint64_t BulkStream::part_bytes(const Host& from, const Host& to) {
+  return static_cast<std::uint64_t>(
+      std::clamp(kPartSeconds * rate_between(from, to), kPartBytesMin, kPartBytesMax));
+}
+
+Task<bool> BulkStream::send(std::uint64_t bytes) {
+  while (bytes > 0 && options_.is_wanted()) {
+    const Request part{.operation = options_.operation,
+                       .bytes = static_cast<std::uint32_t>(std::min(bytes, part_bytes_))};
+    bytes -= part.bytes;
+    if (options_.reads_disk && host_.disk() != nullptr) {
+      co_await host_.disk()->access(part.bytes);
+    }
+    co_await host_.sleep(std::max(passed_at_ - host_.kernel().now(), Duration::zero()));
+    unconfirmed_ += part.bytes;
+    if (starts_ && unconfirmed_ < round_bytes_) {
+      post(host_, receiver_, part);
+      passed_at_ = free_at();
+    } else if (!co_await confirm(part)) {
+      co_return false;
+    }
+  }
+  co_return options_.is_wanted();
+}
+
+/// When the messages that have been sent so far will have left the way to the receiver.
+Time BulkStream::free_at() const {
+  Time time = host_.transmitter().free_at();
+  if (host_.machine() != nullptr) {
+    time = std::max(time, host_.machine()->transmitter().free_at());
+  }
+  if (const Region& there = receiver_.host().region(); &there != &host_.region()) {
+    time = std::max(time, host_.region().line_to(there.id()).transmitter.free_at());
+  }
+  return time;
+}
+
+/// Sends a part, and waits for its answer or for that to a later question.
+Task<bool> BulkStream::confirm(Request part) {
+  Gather answers(host_, kQuestionsMax);
+  while (answers.size() < kQuestionsMax && options_.is_wanted()) {
+    answers.send(receiver_, part);
+    part.bytes = 0;
+    co_await answers.until(1, add_saturating(std::max(free_at(), host_.kernel().now()), kAskEvery));
+    for (std::size_t index = 0; index < answers.size(); ++index) {
+      if (const Reply& reply = answers.reply(index); answers.ended(index)) {
+        starts_ = starts_.value_or(reply.version);
+        unconfirmed_ = 0;
+        co_return reply.ok() && starts_ == reply.version;
+      }
+    }
+  }
+  co_return false;
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,178 @@
+// How a primary brings a replica up to date that has been away, has diverged, or has lost its data.
+#include <algorithm>
+#include <utility>
+
+#include "models/common/replication/shard_member.h"
+#include "sim/net/model_path.h"
+
+namespace napkin::components {
+
+using algorithms::NodeId;
+using algorithms::ReplicationMode;
+
+namespace {
+
+/// After this time without an answer, the primary sends a record again.
+constexpr Duration kRepeatAfter = 200ms;
+
+/// A lost message at the end of a long transfer must not waste it.
+constexpr int kHandOversMax = 5;
+
+}  // namespace
+
+void ShardMember::disconnect(Member replica) {
+  if (is_connected(replica)) {
+    connected_ &= ~(1U << replica);
+    disconnected_.notify();
+  }
+}
+
+/// The dump thread of a replica: connects it, and repeats records without an answer.
+Task<void> ShardMember::supply(Member replica) {
+  const std::uint64_t term = term_;
+  while (leads_in(term)) {
+    if (is_connected(replica) && shipping_->progress(NodeId{replica}).applied < log_.durable) {
+      co_await repeat(replica, kLeastRecordBytes);
+    }
+    if (leads_in(term) && !is_connected(replica)) {
+      co_await connect(replica);
+    }
+    if (leads_in(term)) {
+      co_await disconnected_.wait(host().tasks(), add_checked(host().kernel().now(), kRepeatAfter));
+    }
+  }
+}
+
+/// Compares the logs, then sends what the replica lacks.
+Task<void> ShardMember::connect(Member replica) {
+  const std::uint64_t term = term_;
+  const Request request{
+      .operation = join_,
+      .bytes = kLeastRecordBytes,
+      .content = Content::of(LogHistory{.term = term_, .end = log_.durable, .terms = log_.terms})};
+  Endpoint& peer = *addresses_.members[replica];
+  Reply reply = co_await ask(peer, request);
+  const bool needs_state = reply.status == Status::kNotFound ||
+                           reply.status == Status::kUnavailable ||
+                           (reply.ok() && data_ && !data_->has_all_after({reply.value}));
+  const std::uint32_t bit = 1U << replica;
+  behind_ = leads_in(term) && reply.ok() ? behind_ | bit : behind_ & ~bit;
+  if (leads_in(term) && needs_state) {
+    reply = co_await send_state(peer, reply);
+  }
+  std::uint64_t sent = 0;
+  if (leads_in(term) && reply.ok()) {
+    reply = co_await catch_up(peer, reply, sent);
+  }
+  if (!leads_in(term)) {
+    co_return;
+  }
+  if (!reply.ok()) {
+    learn(replica, reply);
+    co_return;
+  }
+  shipping_->remove_replica(NodeId{replica});
+  shipping_->add_replica(NodeId{replica}, {reply.version});
+  behind_ &= ~bit;
+  connected_ |= bit;
+  awaited_ |= bit;
+  learn(replica, reply);
+  const Position received{reply.value};
+  if (received < log_.durable) {
+    co_await repeat(replica, std::max(log_.extent.bytes_at(log_.durable.records), sent) - sent);
+  }
+}
+
+BulkStream ShardMember::stream_to(Endpoint& receiver, bool reads_disk) {
+  return {host(), receiver, {copy_, reads_disk, [this, term = term_] { return leads_in(term); }}};
+}
+
+/// A replica gets all data if it has lost its own, or lacks more than `log_length` records. Then,
+/// or after a rewind, it gets the log from there on. The run does not keep the content of so many
+/// records: their bytes travel, and the state follows in their place.
+Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined) {
+  Position from{joined.value};
+  if (joined.status == Status::kUnavailable ||
+      (rules_.replication.log_length && !data_->has_all_after(from))) {
+    note_path(host(), "copied_all");
+    from = log_.applied;
+    BulkStream data = stream_to(replica, storage() != nullptr);
+    if (!co_await data.send(start_bytes() + added_bytes(&data_->structure(), log_))) {
+      co_return Reply::failed(Status::kTimeout);
+    }
+  } else if (!joined.ok()) {
+    note_path(host(), "rewound");
+  }
+  BulkStream log = stream_to(replica, false);
+  Position sent = from;
+  do {
+    const std::uint64_t bytes = log_.bytes_between(std::exchange(sent, log_.applied), log_.applied);
+    if (!co_await log.send(bytes)) {
+      co_return Reply::failed(Status::kTimeout);
+    }
+  } while (log_.bytes_between(sent, log_.applied) > log.part_bytes());
+  co_return co_await hand_over_state(replica, log_.applied - from);
+}
+
+Task<Reply> ShardMember::hand_over_state(Endpoint& receiver, std::uint64_t replays) {
+  const std::uint64_t term = term_;
+  const Request state{.operation = copy_,
+                      .bytes = kLeastRecordBytes,
+                      .key = addresses_.shard,
+                      .content = Content::of(DataCopy(term, log_, replays, data_->structure()))};
+  Reply reply = Reply::failed(Status::kTimeout);
+  for (int tries = 0; tries < kHandOversMax && leads_in(term) && reply.status == Status::kTimeout;
+       ++tries) {
+    reply = co_await ask(receiver, state);
+  }
+  co_return reply;
+}
+
+/// Streams the log until the rest fits into one message. `sent` gets the bytes of the log up to
+/// there. Returns the last progress of the replica.
+Task<Reply> ShardMember::catch_up(Endpoint& replica, Reply progress, std::uint64_t& sent) {
+  BulkStream stream = stream_to(replica, false);
+  sent = log_.extent.bytes_at(progress.value);
+  while (progress.ok() && log_.extent.bytes_at(log_.durable.records) > sent + stream.part_bytes()) {
+    const bool has_sent = co_await stream.send(stream.part_bytes());
+    const Position from{progress.value};
+    if (!has_sent || (data_ && !data_->has_all_after(from))) {
+      co_return Reply::failed(Status::kTimeout);
+    }
+    sent += stream.part_bytes();
+    if (stream.is_confirmed()) {
+      const Position to{std::max(log_.extent.records_in(sent), from.records)};
+      progress =
+          co_await ask(replica, piece_of(from, std::min(to, log_.durable), kLeastRecordBytes));
+    }
+  }
+  co_return progress;
+}
+
+/// Sends the part of the log that the replica has not confirmed. `bytes` of it were not sent
+/// before. Without an answer, the connection is lost.
+Task<void> ShardMember::repeat(Member replica, std::uint64_t bytes) {
+  const std::uint64_t term = term_;
+  const Position from = shipping_->progress(NodeId{replica}).received;
+  if (data_ && !data_->has_all_after(from)) {
+    disconnect(replica);
+    co_return;
+  }
+  const Request request = piece_of(from, log_.durable, bytes);
+  const Reply reply = co_await ask(*addresses_.members[replica], request);
+  if (!leads_in(term)) {
+    co_return;
+  }
+  learn(replica, reply);
+  if (reply.ok()) {
+    shipping_->on_applied(NodeId{replica}, {reply.version});
+    while (written_at_.size() > log_.end - shipping_->applied_by_all()) {
+      written_at_.pop_front();
+    }
+  } else if (reply.status == Status::kTimeout &&
+             rules_.replication.replication != ReplicationMode::kSynchronous) {
+    disconnect(replica);  // a synchronous replica answers when it has applied the records
+  }
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,33 @@
+# "What is not" in docs/models/push.md. docs/reference/product_files.md has the format.
+gaps:
+  - what: >-
+      Finding the server of a user is free, and also works during a partition. A real system needs a directory, which
+      has a load and can fail; write it as a call to a cache or a store.
+    kinds: [push_service]
+    when: [rate > 100k/s]
+    hides_limit: true
+  - what: An open connection needs no CPU time for heartbeats, and a server has no limit on their number.
+    kinds: [push_service]
+    when: [connections > 1M]
+    hides_limit: true
+  - what: >-
+      A connection has no send buffer. A real server must block, drop messages or close the connection when a device
+      reads too slowly.
+    kinds: [push_service]
+    when: [slow_device, callee_hung]
+  - what: Devices acknowledge no message, and no server keeps a message for an offline user.
+    harmless: Such messages count as not delivered. Write an inbox as steps, and fetch it with `on_connect`.
+  - what: Users do not come and go by themselves.
+    harmless: >-
+      That is part of the load: calls of `connect` and `disconnect`. `idle_after`, faults and removed servers end
+      connections too.
+  - what: >-
+      Devices know the list of servers and their numbers of connections, as if an ideal balancer stood in front. A real
+      one may send them to a hung server for longer.
+    kinds: [push_service]
+    when: [hung]
+  - what: >-
+      `mobile_push` has no capacity limit and no quota, and delivers nothing to a device.
+    kinds: [mobile_push]
+    when: [rate > 10k/s]
+    hides_limit: true

@@ -1,0 +1,247 @@
+#include "sim/run/reached_gaps.h"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+#include "sim/model/component_model.h"
+#include "sim/model/part_product.h"
+#include "sim/net/model_path.h"
+#include "sim/net/world.h"
+#include "sim/scenario/product.h"
+#include "sim/spec/part_owner.h"
+
+namespace napkin {
+
+namespace {
+
+/// From this utilisation on, a different cost of a request would change the waiting times.
+constexpr double kBusyFrom = 0.7;
+
+/// The paths at which the behaviour of a product in a fault decides the result.
+std::vector<std::string> fault_paths() {
+  std::vector<std::string> paths{
+      "came_back", "handler_failed", "rebalanced", "ring_changed", "left_group"};
+  for (const Obstacle& one : {kHungServer, kUnreachableServer, kRefusingServer}) {
+    for (const std::string_view path : {one.of_callee, one.of_caller, one.of_peers}) {
+      paths.emplace_back(path);
+    }
+  }
+  return paths;
+}
+
+double largest_request(const Component& component, const Profile& profile) {
+  const OperationTable& operations = component.region().world().operations();
+  std::uint32_t most = 0;
+  for (const Endpoint* const instance : component.endpoints()) {
+    for (const OperationCounts& counts : instance->counts()) {
+      const bool is_public = profile.find_operation(operations.name(counts.operation)) != nullptr;
+      most = std::max(most, is_public ? counts.bytes_max : 0);
+    }
+  }
+  return most;
+}
+
+double mean_in_flight(const Component& component, Duration run) {
+  double sum = 0;
+  for (const Endpoint* const instance : component.endpoints()) {
+    sum += static_cast<double>(instance->in_flight_integral(run));
+  }
+  return sum / std::max(static_cast<double>(run.count()), 1.0);
+}
+
+/// The share of its bandwidth that the messages to the busiest host would need.
+double received_share(const Component& component, Duration run) {
+  double most = 0;
+  for (const Host* const host : component.hosts()) {
+    const double bits = host->card_bps() * to_seconds(run);
+    most = std::max(most, bits > 0 ? 8 * static_cast<double>(host->received()) / bits : 0);
+  }
+  return most;
+}
+
+/// A busy resource.
+bool shows_path(const InstanceResult& instance, const std::string& path) {
+  return std::ranges::any_of(instance.resources, [&path](const ResourceResult& one) {
+    const auto is_busy = [](const ResourceWindow& window) {
+      return static_cast<double>(window.use) >= kBusyFrom;
+    };
+    return path == "busy_" + one.name &&
+           (one.utilisation >= kBusyFrom || one.refused > 0 ||
+            10 * std::ranges::count_if(one.windows, is_busy) > std::ssize(one.windows));
+  });
+}
+
+/// The paths that a run has taken. Components are numbered as the parts of the plan.
+class TakenPaths {
+ public:
+  TakenPaths(const ScenarioPlan& plan,
+             const std::vector<std::unique_ptr<Component>>& components,
+             const RunResult& result)
+      : plan_(plan), components_(components), result_(result) {}
+
+  [[nodiscard]] bool raise(const Gap& gap, std::size_t part) const {
+    const auto meets_a_condition = [&](std::size_t one) {
+      return std::ranges::any_of(gap.when, [&](const GapCondition& condition) {
+        return std::ranges::all_of(condition.terms,
+                                   [&](const auto& term) { return holds(term, one); });
+      });
+    };
+    return gap.is_behind
+               ? std::ranges::any_of(joined(called_by(part), changed_by(part)), meets_a_condition)
+               : meets_a_condition(part);
+  }
+
+  [[nodiscard]] bool depend_on(std::size_t part) const {
+    return has_any({part}, fault_paths()) || has_any(changed_by(part), {"scaled", "replaced"});
+  }
+
+ private:
+  [[nodiscard]] bool holds(const GapCondition::Term& term, std::size_t part) const {
+    using Kind = GapCondition::Term::Kind;
+    if (term.kind == Kind::kPath) {
+      return has(part, term.name);
+    }
+    if (term.kind == Kind::kAbove) {
+      return quantity_of(part, term.name) > term.limit;
+    }
+    const ComponentModel model = model_of(plan_, plan_.part_index(), plan_.parts[part]);
+    const bool is_written = term.name == "like" ? !model.product.empty()
+                                                : find_in(model.written_keys, term.name) != nullptr;
+    return is_written == (term.kind == Kind::kWithKey);
+  }
+
+  [[nodiscard]] double quantity_of(std::size_t part, const std::string& name) const {
+    const Component& component = *components_[part];
+    return name == "rate"        ? rate_of(part)
+           : name == "size"      ? largest_request(component, plan_.parts[part].plan.profile)
+           : name == "data"      ? plan_.parts[part].plan.profile.data_bytes
+           : name == "queued"    ? measure_of(part, "queue_max") * quantity_of(part, "size")
+           : name == "in_flight" ? mean_in_flight(component, result_.duration)
+           : name == "received"  ? received_share(component, result_.duration)
+                                 : measure_of(part, name);
+  }
+
+  /// That of the instance with the largest one, or else that of the whole component.
+  [[nodiscard]] double measure_of(std::size_t part, const std::string& name) const {
+    double most = 0;
+    for (const InstanceResult& instance : instances_of(part)) {
+      const NamedValue* const value = find_in(instance.values, name, &NamedValue::name);
+      most = std::max(most, value == nullptr ? 0 : value->value);
+    }
+    const NamedValue* const total = find_in(
+        result_.values, fmt::format("{}({})", name, plan_.parts[part].name), &NamedValue::name);
+    return most > 0 || total == nullptr ? most : total->value;
+  }
+
+  [[nodiscard]] bool has_any(const std::vector<std::size_t>& parts,
+                             const std::vector<std::string>& paths) const {
+    return std::ranges::any_of(parts, [&](std::size_t part) {
+      return std::ranges::any_of(paths, [&](const std::string& path) { return has(part, path); });
+    });
+  }
+
+  [[nodiscard]] bool has(std::size_t part, const std::string& path) const {
+    const Component& component = *components_[part];
+    const auto has_noted = [&](const auto& region) {
+      return region->decisions().has_path(&component, path);
+    };
+    const auto is_busy = [&path](const InstanceResult& one) { return shows_path(one, path); };
+    return std::ranges::any_of(component.region().world().regions(), has_noted) ||
+           (path.starts_with("busy_") ? std::ranges::any_of(instances_of(part), is_busy)
+                                      : measure_of(part, path) > 0);
+  }
+
+  /// None for a part outside of the system.
+  [[nodiscard]] std::span<const InstanceResult> instances_of(std::size_t part) const {
+    const auto* const found =
+        find_in(result_.components, plan_.parts[part].name, &ComponentResult::name);
+    return found == nullptr ? std::span<const InstanceResult>() : found->instances;
+  }
+
+  [[nodiscard]] double rate_of(std::size_t part) const {
+    std::int64_t requests = 0;
+    for (const InstanceResult& instance : instances_of(part)) {
+      for (const InstanceOperation& operation : instance.operations) {
+        const bool is_public =
+            plan_.parts[part].plan.profile.find_operation(operation.name) != nullptr;
+        requests += is_public ? operation.tally.arrived : 0;
+      }
+    }
+    return result_.per_second(requests);
+  }
+
+  [[nodiscard]] std::vector<std::size_t> called_by(std::size_t part) const {
+    std::vector<std::size_t> parts;
+    const PartIndex index = plan_.part_index();
+    for (const CallReference* const call : plan_.parts[part].plan.profile.references()) {
+      if (const auto called = index.resolve(call->component, plan_.scope_of(plan_.parts[part]))) {
+        parts.push_back(*called);
+      }
+    }
+    return parts;
+  }
+
+  [[nodiscard]] std::vector<std::size_t> changed_by(std::size_t part) const {
+    std::vector<std::size_t> parts;
+    const Control* const control = find_in(plan_.controls, plan_.parts[part].name, &Control::name);
+    for (std::size_t other = 0; control != nullptr && other < components_.size(); ++other) {
+      if (components_[other]->is_named_by(control->component)) {
+        parts.push_back(other);
+      }
+    }
+    return parts;
+  }
+
+  const ScenarioPlan& plan_;
+  const std::vector<std::unique_ptr<Component>>& components_;
+  const RunResult& result_;
+};
+
+}  // namespace
+
+void warn_of_gaps(const ScenarioPlan& plan,
+                  const std::vector<std::unique_ptr<Component>>& components,
+                  RunResult& result) {
+  const TakenPaths paths(plan, components, result);
+  for (std::size_t part = 0; part < plan.parts.size(); ++part) {
+    const ScenarioPlan::Part& own = plan.parts[part];
+    const auto warn = [&result](ModelCaveat caveat) {
+      add_once(result.warnings, caveat.text);
+      result.caveats.push_back(std::move(caveat));
+    };
+    const auto check = [&](const Gap& gap, const std::string& subject) {
+      if (paths.raise(gap, part)) {
+        std::string text =
+            fmt::format("The run has reached a gap in the model of {}: {}", subject, gap.what);
+        text.erase(text.find_last_not_of(".\n ") + 1);
+        warn({subject, own.name, true, text, gap.hides_limit});
+      }
+    };
+    for (const Gap& gap : gaps_of_kinds()) {
+      if (gap.kinds.empty() ? is_in_system(own) : find_in(gap.kinds, own.kind) != nullptr) {
+        check(gap, own.path.substr(own.path.rfind('.') + 1));
+      }
+    }
+    const Product* const product = product_of(own);
+    if (product == nullptr) {
+      continue;
+    }
+    if (product->checked_by.empty() && paths.depend_on(part)) {
+      warn({product->name,
+            own.name,
+            false,
+            fmt::format("No measurement checks the model of {}, on which this result depends",
+                        product->name)});
+    }
+    for (const Gap& gap : product->gaps) {
+      check(gap, product->name);
+    }
+  }
+}
+
+}  // namespace napkin

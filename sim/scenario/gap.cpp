@@ -1,0 +1,96 @@
+#include "sim/scenario/gap.h"
+
+#include <memory>
+#include <stdexcept>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/base/units.h"
+#include "sim/yaml/loader.h"
+
+namespace napkin {
+
+namespace {
+
+void require_of_gap(bool holds, std::string_view gap, std::string_view rule) {
+  if (!holds) {
+    throw std::logic_error(fmt::format("gap '{}': {}", gap, rule));
+  }
+}
+
+double read_gap_limit(std::string_view text) {
+  for (const QuantityKind kind :
+       {QuantityKind::kCount, QuantityKind::kRate, QuantityKind::kBytes, QuantityKind::kRatio}) {
+    if (const Parsed<Quantity> limit = parse_quantity(text, kind)) {
+      return limit->value;
+    }
+  }
+  throw std::logic_error(fmt::format("gap: {} is no count, rate, size or share", text));
+}
+
+GapCondition read_gap_condition(const Node& item) {
+  using Kind = GapCondition::Term::Kind;
+  GapCondition condition{.text = item.text()};
+  for (std::string_view rest = item.text(); !rest.empty();) {
+    GapCondition::Term term{.name = std::string(take_until(rest, " "))};
+    if (term.name == "with" || term.name == "without") {
+      term.kind = term.name == "with" ? Kind::kWithKey : Kind::kWithoutKey;
+      term.name = take_until(rest, " ");
+    } else if (rest.starts_with("> ")) {
+      rest.remove_prefix(2);
+      term.kind = Kind::kAbove;
+      term.limit = read_gap_limit(take_until(rest, " "));
+    }
+    require_of_gap(rest.empty() || take_until(rest, " ") == "and", item.text(), "expected and");
+    condition.terms.push_back(std::move(term));
+  }
+  return condition;
+}
+
+std::vector<Gap> read_gaps_of_kinds() {
+  std::vector<Gap> gaps;
+  for (const EmbeddedFile& file : gap_files()) {
+    Diagnostics mistakes;
+    const Node root = load_text(
+        std::make_shared<Source>(Source{std::string(file.name), std::string(file.text)}), mistakes);
+    require_of_gap(mistakes.empty(), file.name, render(mistakes));
+    for (const Node& item : root.at("gaps").items()) {
+      if (Gap gap = read_gap(item); !gap.when.empty()) {
+        gaps.push_back(std::move(gap));
+      }
+    }
+  }
+  return gaps;
+}
+
+}  // namespace
+
+Gap read_gap(const Node& item) {
+  Gap gap{.what = item.at("what").text(),
+          .when = collected(item.at("when").items(), read_gap_condition),
+          .harmless = item.at("harmless").text(),
+          .is_behind = item.at("behind").text() == "true",
+          .hides_limit = item.at("hides_limit").text() == "true",
+          .kinds = collected(item.at("kinds").items(), &Node::text)};
+  std::erase(gap.what, '`');
+  for (const NodeEntry& entry : item.entries()) {
+    require_of_gap(is_among(entry.key, "what when harmless behind hides_limit kinds"),
+                   gap.what,
+                   "unknown key " + entry.key);
+  }
+  require_of_gap(!gap.what.empty() && gap.when.empty() != gap.harmless.empty(),
+                 gap.what,
+                 "expected what, and either when or harmless");
+  return gap;
+}
+
+const std::vector<Gap>& gaps_of_kinds() {
+  static const std::vector<Gap> kAll = read_gaps_of_kinds();
+  return kAll;
+}
+
+}  // namespace napkin

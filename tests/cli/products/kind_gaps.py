@@ -1,0 +1,49 @@
+"""kind_gaps.py NAPKIN: each condition of a gap of a kind has a run that reaches it, and sound designs reach none."""
+import json
+import re
+import unittest
+
+from product_runs import HERE, SOURCE, Tree, load, merged, result_of
+
+TABLE = load((HERE / "kind_gaps.yaml").read_text(encoding="utf-8"))
+GAPS = {path.stem: load(path.read_text(encoding="utf-8"))["gaps"] for path in SOURCE.glob("models/gaps/*.yaml")}
+
+
+def run(changes: Tree) -> Tree:
+    parts = merged(merged(TABLE["all"], TABLE["systems"][changes["of"]]), changes)
+    del parts["of"]
+    top = {key: parts.pop(key) for key in ("timeline", "regions", "links", "run") if key in parts}
+    return result_of(json.dumps({"napkin": 1, "name": "gap", "components": parts} | top))
+
+
+class KindGaps(unittest.TestCase):
+    def test_each_condition_has_a_run_that_reaches_it(self) -> None:
+        for page, gaps in GAPS.items():
+            conditions = {condition: gap for gap in gaps for condition in gap.get("when", [])}
+            self.assertEqual(set(conditions), set(TABLE["cases"].get(page, {})), page)
+            for condition, gap in conditions.items():
+                with self.subTest(page=page, condition=condition):
+                    result = run(TABLE["cases"][page][condition])
+                    self.assertIn(gap["what"].replace("`", "").rstrip("."), "\n".join(result["warnings"]))
+                    if "hides_limit" in gap and result["bottleneck"]:
+                        self.assertIsNone(result["bottleneck"]["full_at_per_s"])
+
+    def test_the_same_systems_get_no_warning_without_the_condition(self) -> None:
+        for name in TABLE["systems"]:
+            with self.subTest(name):
+                self.assertEqual(run({"of": name})["warnings"], [])
+        self.assertIsNotNone(run({"of": "sql"})["bottleneck"]["full_at_per_s"])
+
+    def test_the_starter_and_the_recipes_reach_no_gap_of_a_kind(self) -> None:
+        texts = {"starter": (SOURCE / "scenarios/first/shop.yaml").read_text(encoding="utf-8")}
+        for page in SOURCE.glob("docs/recipes/*.md"):
+            texts |= dict(re.findall(r"```yaml\n# (\w+)\.yaml\n(.*?)```", page.read_text(encoding="utf-8"), re.S))
+        self.assertGreater(len(texts), 25)
+        known = [gap["what"].replace("`", "").rstrip(".") for gaps in GAPS.values() for gap in gaps]
+        for name, text in texts.items():
+            with self.subTest(name):
+                warnings = result_of(text)["warnings"]
+                self.assertEqual([one for one in warnings if one.endswith(tuple(known)) or "Each server" in one], [])
+
+
+unittest.main()

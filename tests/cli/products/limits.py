@@ -1,0 +1,108 @@
+"""limits.py NAPKIN: the limits of products act, and data and connections need space."""
+import json
+import unittest
+
+from product_runs import Tree, output_of, result_of, scenario_with
+
+
+def value_of(product: str, measure: str, changes: Tree) -> float:
+    scenario = json.loads(scenario_with(product, changes)) | {"expect": [measure]}
+    return float(result_of(json.dumps(scenario))["expectations"][0]["value"])
+
+
+def with_sections(product: str, changes: Tree, **sections: Tree) -> str:
+    return json.dumps(json.loads(scenario_with(product, changes)) | {"run": {"duration": "20s"}} | sections)
+
+
+class Limits(unittest.TestCase):
+    def test_nats_has_at_most_a_thousand_open_deliveries(self) -> None:
+        for keys, rate in ({}, 100), ({"pending_max": 5000}, 200):
+            changes = {"users": {"arrivals": {"constant": "200/s"}}, "duration": "40s",
+                       "it": {"consumers": [{"call": "web.page", "workers": 3000} | keys]},
+                       "web": {"on": {"page": [{"wait": "10s"}]}}}
+            self.assertAlmostEqual(value_of("nats", "rate(page, after 10s) > 1/s", changes), rate, delta=3)
+
+    def test_all_calls_of_a_server_share_the_pool_of_its_driver(self) -> None:
+        for replicas, rate in (1, 500), (2, 800):
+            changes = {"users": {"arrivals": {"constant": "800/s"}, "calls": "web.page", "timeout": "1min"},
+                       "it": {"cores": 400, "read": "99ms"},
+                       "web": {"replicas": replicas, "on": {"page": [{"call": "it.read"}, {"call": "it.read"}]}}}
+            self.assertAlmostEqual(value_of("mongodb", "rate(it.read) > 1/s", changes) / 2, rate, delta=20)
+
+    def test_a_queue_rejects_a_message_above_its_limit(self) -> None:
+        for product in "sqs", "nats", "kafka":
+            for size, share in ("1MiB", 0), ("5MB", 1):
+                self.assertEqual(value_of(product, "error_rate(publish) < 1%", {"users": {"bytes": size}}), share)
+
+    def test_sqs_returns_at_most_ten_messages(self) -> None:
+        def fingerprint(batch: int) -> str:
+            changes = {"it": {"consumers": [{"call": "web.page", "batch": batch}]},
+                       "web": {"on": {"page": [{"wait": "200ms"}]}}}
+            return str(result_of(scenario_with("sqs", changes))["fingerprint"])
+
+        self.assertEqual(fingerprint(500), fingerprint(10))
+        self.assertNotEqual(fingerprint(9), fingerprint(10))
+
+    def test_a_long_download_is_no_silence(self) -> None:
+        changes = {"users": {"users": 2, "arrivals": {"constant": "1/min"}, "timeout": "10min"}, "duration": "30min",
+                   "files": {"kind": "object_store", "like": "s3", "objects": 2, "bytes": "3.5GB"}}
+        for streams, share in (True, 0), (False, 1):
+            edge = {"it": {"origin": "files.get", "streams": streams}}
+            self.assertEqual(value_of("cloudfront", "error_rate(get) < 1%", changes | edge), share)
+
+    def test_a_long_upload_is_no_silence_but_a_hung_store_is(self) -> None:
+        changes = {"users": {"arrivals": {"constant": "1/min"}, "bytes": "1GB"}, "it": {"bandwidth": "10MB/s"},
+                   "duration": "30min"}
+        self.assertEqual(value_of("s3", "error_rate(put) < 1%", changes), 0)
+        self.assertEqual(value_of("s3", "error_rate(put) < 1%", changes | {"timeline": [{"at": "0s", "pause": "it"}]}), 1)
+
+    def test_an_edge_does_not_keep_the_refusal_of_a_limiter(self) -> None:
+        changes = {"users": {"users": 20, "arrivals": {"constant": "100/s"}}, "it": {"origin": "gate.page"},
+                   "gate": {"kind": "limiter", "limit": 10, "per": "1s", "burst": 2, "to": ["web.page"]}}
+        self.assertEqual(value_of("cloudfront", "error_rate(get, after 5s) < 1%", changes), 0)
+
+    def test_rabbitmq_takes_the_messages_of_a_silent_consumer_back(self) -> None:
+        changes = {"duration": "3min", "it": {"consumers": [{"call": "web.page", "workers": 9}]},
+                   "web": {"on": {"page": [{"wait": "140ms"}]}},
+                   "timeline": [{"at": "2s", "kill": "web[1]", "power_fails": True}]}
+        self.assertAlmostEqual(value_of("rabbitmq", "max(page) < 1h", changes) / 1e9, 65, delta=6)
+
+
+class Space(unittest.TestCase):
+    ROWS = {"rows": "100M", "row_bytes": "1kB"}
+
+    def test_data_in_memory_chooses_the_machine(self) -> None:
+        scenario = scenario_with("redis_sentinel", {"it": self.ROWS | {"rows": "40M"}})
+        self.assertIn("Each server of it needs 40GB of memory for its data", result_of(scenario)["warnings"])
+        self.assertIn("cache.r7g.2xlarge", output_of(scenario, "estimate", "--json"))
+        too_large = result_of(scenario_with("redis_sentinel", {"it": self.ROWS}))
+        self.assertRegex(too_large["warnings"][0], "needs 100GB of memory, and the largest machine")
+
+    def test_rows_have_disks_in_the_bill(self) -> None:
+        self.assertIn("2 × 100GB", output_of(scenario_with("postgresql", {"it": self.ROWS}), "estimate"))
+
+    def test_a_stated_size_that_is_too_small_gives_a_warning_and_no_headroom(self) -> None:
+        for size, fits in ("8GB", False), ("200GB", True):
+            for scenario in (with_sections("redis_sentinel", {"it": self.ROWS | {"machine": "box"}},
+                                           machines={"box": {"count": 3, "vcpus": 2, "memory": size}}),
+                             with_sections("postgresql", {"it": self.ROWS},
+                                           planning={"data": {"it": {"size": "100GB", "room": size}}})):
+                result = result_of(scenario)
+                self.assertEqual(result["bottleneck"]["full_at_per_s"] is not None, fits)
+                self.assertRegex("".join(result["warnings"]), "^$" if fits else "needs 100GB .* has 8GB")
+
+    def test_a_plan_has_servers_that_hold_the_connections(self) -> None:
+        scenario = """napkin: 1
+name: Sockets
+machines: {box: {type: m7g.large, count: "{servers}"}}
+params: {servers: 1}
+components:
+  phones: {kind: clients, arrivals: {poisson: 100/s}, calls: sockets.push}
+  sockets: {kind: push_service, machine: box, replicas: "{servers}", connection_bytes: 300kB, deliver: phones.deliver}
+run: {duration: 10s}
+expect: [p99(push) < 50ms]
+"""
+        self.assertRegex(output_of(scenario, "plan", "--min", "cost", "--vary", "servers=1..6"), r"month:\sservers=4")
+
+
+unittest.main()
