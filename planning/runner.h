@@ -19,11 +19,12 @@
 
 namespace napkin::planning {
 
-/// A fleet that is probably enough. No run confirms it.
+/// A fleet that is probably enough.
 struct Guess {
   std::vector<std::string> settings{};  ///< empty for the fleet of the scenario
   double dollars = 0;                   ///< a month, for machines and storage
-  bool has_run = false;  ///< it has passed its first tests; else only arithmetic speaks for it
+  bool has_run = false;       ///< it has passed its first tests; else only arithmetic speaks for it
+  bool is_confirmed = false;  ///< it is enough, but the search goes on for a cheaper one
 };
 
 /// The services that a search needs from its caller.
@@ -39,7 +40,7 @@ struct Runner {
   /// Ends the search if it returns false. The answer is then incomplete.
   std::function<bool()> go_on = [] { return true; };
 
-  /// Gets the answer of arithmetic, before the first run.
+  /// Gets the answer of arithmetic, before the first run, and the first confirmed fix.
   std::function<void(const Guess&)> announce = [](const Guess&) {};
   /// Gets each verdict on the way: of a load, a fleet or a failure. May be called on any thread.
   std::function<void(const std::string& subject, Verdict)> tell = [](const std::string&, Verdict) {

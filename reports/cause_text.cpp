@@ -26,6 +26,47 @@ std::string rough_time(std::chrono::nanoseconds time) {
   return duration(two_digits(static_cast<double>(time.count())));
 }
 
+/// Empty if the stop has recorded nothing that says more than its place.
+std::string holdup_text(const RunResult& result, const VictimStop& stop) {
+  if (stop.holdup == Holdup::Kind::kSize) {
+    return fmt::format(
+        "the messages of {} are too large for {}", stop.caller.component, stop.at.component);
+  }
+  if (stop.holdup == Holdup::Kind::kReplicas && stop.failure.empty()) {
+    return fmt::format(
+        "writes waited about {} for the replicas of {}", rough_time(stop.time), stop.at.component);
+  }
+  if (stop.resource.empty() || stop.resource == "cores" || stop.failure == "rejected") {
+    return "";
+  }
+  return stop.failure.empty() || stop.failure == "time_out"
+             ? fmt::format("requests waited about {} for {}.{}",
+                           rough_time(stop.time),
+                           place_of(result, stop.at),
+                           stop.resource)
+             : fmt::format("{0} refused calls from {1} while {0}.{2} was full",
+                           stop.at.component,
+                           stop.caller.component,
+                           stop.resource);
+}
+
+/// Empty unless one call explains why the resource of a stop was held.
+std::string holders_text(const RunResult& result, const VictimStop& stop) {
+  const auto* const owner = find_in(result.components, stop.at.component, &ComponentResult::name);
+  for (std::size_t index = 0; owner != nullptr && index < owner->instances.size(); ++index) {
+    const InstanceResult& instance = owner->instances[index];
+    const auto* const held = find_in(instance.resources, stop.resource, &ResourceResult::name);
+    if (held != nullptr && !held->holders.callee.empty() &&
+        (instance.address == stop.at.address || held->spans_instances)) {
+      return fmt::format(" Most of the time, {} requests held {} while they waited for {}.",
+                         held->holders.operation,
+                         held->name,
+                         held->holders.callee);
+    }
+  }
+  return "";
+}
+
 std::string timed_event(const RunResult& result, const TimelineEvent& event) {
   return with_role(result, event_text(event), event.target) + " at " + moment_text(event.since);
 }
@@ -150,6 +191,9 @@ std::string stop_text(const RunResult& result, const VictimStop& stop) {
       {"network", "the network between {1} and {0} took about {2}"},
       {"retry", "{0} waited about {2} before another attempt"},
       {"delay", "wait steps of {0} took about {2}"}};
+  if (std::string recorded = holdup_text(result, stop); !recorded.empty()) {
+    return recorded;
+  }
   const auto* const row = find_in(kClauses,
                                   stop.failure.empty() ? to_string(stop.cause) : stop.failure,
                                   [](const auto& one) { return one.first; });
@@ -201,7 +245,8 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
         rough_time(call.time),
         stop.at.component == call.at.component ? "" : "; most of it goes to " + stop.at.component);
   }
-  if (cause.kind == CauseKind::kOwnFailure && stop.failure != "overloaded") {
+  if (cause.kind == CauseKind::kOwnFailure && stop.failure != "overloaded" &&
+      stop.holdup != Holdup::Kind::kSize) {
     return fmt::format("{} itself answered \"{}\"; no failed call explains that",
                        place_of(result, stop.at),
                        stop.failure);
@@ -234,6 +279,7 @@ std::string cause_text(const RunResult& result, const Cause& cause, bool with_ad
                 ? " Remedy: --set " + shell_word(cause.advice) + "."
                 : "";
   }
+  text += holders_text(result, cause.stop);
   if (!cause.others.empty() && cause.others.front().component != cause.component) {
     const Cause& next = cause.others.front();
     text += fmt::format(

@@ -169,8 +169,13 @@ class StoryTeller {
     const bool has_ended = episode.state == EpisodeState::kEnded;
     const bool ends_with_event = has_ended && end && *end > episode.since &&
                                  std::chrono::abs(episode.until - *end) <= kSameMoment;
+    const bool was_overloaded = std::ranges::any_of(result_.overloads, [&](const Overload& one) {
+      return !one.cause && one.since < episode.since;
+    });
+    const std::string over =
+        was_overloaded ? "the outage ended, but not the overload" : "service returned";
     if (ends_with_event) {
-      add(*end, as_sentence(end_clause(*event) + ", and service returned"));
+      add(*end, as_sentence(end_clause(*event) + ", and " + over));
       return;
     }
     if (is_new && end) {
@@ -180,14 +185,14 @@ class StoryTeller {
       const ComponentDecision& decision = result_.decisions.at(*episode.ended_after);
       told_decisions_.emplace(decision.type, decision.component);
       const bool is_prompt = episode.until - decision.time <= kSameMoment;
-      add(decision.time,
-          as_sentence(clause_of(decision) + (is_prompt ? ", and service returned" : "")));
+      add(decision.time, as_sentence(clause_of(decision) + (is_prompt ? ", and " + over : "")));
       if (is_prompt) {
         return;
       }
     }
     if (has_ended && episode.length() > kSameMoment && chapter.repeats.empty()) {
-      add(episode.until, "Service returned.");
+      add(episode.until,
+          was_overloaded ? "The outage ended, but not the overload." : "Service returned.");
     }
   }
 

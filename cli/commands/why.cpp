@@ -40,11 +40,12 @@ Command why_command() {
   const auto arguments = std::make_shared<WhyArguments>();
   Command command{
       .name = "why",
-      .about = "Explain each missed objective, and test the cause",
+      .about = "Explain each missed objective, and find remedies",
       .run = [arguments] { return why(*arguments); },
       .footer =
-          "It follows one request that suffered, and names the cause. Then it runs the\n"
-          "scenario again without that cause, and with the remedy if it knows one."};
+          "It follows one request that suffered, and names the cause. Then it changes one\n"
+          "key after another, and confirms the remedies with other seeds. If all\n"
+          "objectives hold, it says which small change of a given would miss one."};
   add_scenario_options(command, arguments->scenario);
   command.add("--json", &arguments->json, "Print the causes and their tests as JSON");
   add_simulate_options(command, arguments->how);

@@ -31,10 +31,7 @@ void check_balancer(const Balancer::Options& options, const KeyPlaces& places) {
       places.error("fail_open_below", "check has its own fail_open_below", "write it there");
     }
   }
-  if (options.eject && options.fleet.eject_for == Duration::zero()) {
-    places.error(
-        "eject", "eject has no effect with eject_for: 0s", "for example, write eject_for: 30s");
-  } else if (options.eject && options.fleet.balance == "by_number") {
+  if (options.eject && options.fleet.balance == "by_number") {
     places.error("eject", "eject has no effect with balance: by_number", "remove eject");
   }
   if (!options.retry) {
@@ -98,6 +95,7 @@ void declare(Declaration<Balancer::Options>& keys) {
       .role(KeyRole::kRetry)
       .help("send a failed request again; default: see next_server");
   keys.object("eject", &Options::eject)
+      .acts_unless("eject_for", {"0s", "0ms"})
       .help("which failed requests eject an instance; default: one refused or reset connection");
   keys.object("check", &Options::check)
       .help("active health checks of each instance; default: only failed requests eject one");

@@ -118,7 +118,8 @@ class RateLimiter::Gate final : public Endpoint {
     if (delay > Duration{0}) {
       const Time since = host().kernel().now();
       co_await host().sleep(delay);
-      host().note(request.trace, TimeCause::kWaiting, since);
+      static constexpr Holdup kByLimit{Holdup::Kind::kResource, "limit"};
+      host().note(request.trace, kByLimit, since);
     }
     if (limiter_.behind_ == nullptr) {
       co_return Reply{.value = request.value};

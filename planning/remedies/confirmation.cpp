@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
-#include "planning/remedies/remedies.h"
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/timeline_rewrite.h"
@@ -13,19 +13,8 @@ namespace napkin::planning {
 
 namespace {
 
-/// Nothing for a resource without a key.
-std::string much_more_of(const CompiledScenario& scenario,
-                         const RunResult& result,
-                         const Bottleneck& limit) {
-  const std::vector<Remedy> remedies = remedies_for(scenario.plan, {}, result);
-  const Remedy* const own =
-      find_in(remedies, limit.component + "." + limit.resource, &Remedy::relieves);
-  return own == nullptr ? "" : KeyChange{own->path, own->values.back()}.text();
-}
-
-std::vector<CauseTrial> trials_for(const CompiledScenario& scenario,
-                                   const RunResult& result,
-                                   const Cause& cause) {
+/// A run without each suspected event, and one with the advice that `run` prints.
+std::vector<CauseTrial> trials_for(const RunResult& result, const Cause& cause) {
   constexpr std::size_t kTrialsMax = 6;
   std::vector<CauseTrial> trials;
   std::set<std::size_t> entries;
@@ -40,11 +29,8 @@ std::vector<CauseTrial> trials_for(const CompiledScenario& scenario,
     if (suspect.event) {
       leave_out(*suspect.event);
     }
-    const std::string setting = suspect.advice.empty() && suspect.limit
-                                    ? much_more_of(scenario, result, *suspect.limit)
-                                    : suspect.advice;
-    if (!setting.empty()) {
-      trials.push_back({.setting = setting});
+    if (!suspect.advice.empty()) {
+      trials.push_back({.setting = suspect.advice});
     }
   }
   if (is_unsure || (trials.empty() && !cause.victim)) {
@@ -75,6 +61,52 @@ ExpectationResult failures_of(const RunResult& result, const std::string& name, 
           .measure = {.text = text, .function = "error_rate", .target = name}};
 }
 
+/// An event is no cause if the objective is about as far from its limit without it.
+void withdraw_if_refuted(ExplainedObjective& one) {
+  constexpr double kSame = 0.9;
+  Cause& cause = one.cause;
+  const auto refutes = [&](const CauseTrial& trial) {
+    return cause.event && trial.without == cause.event &&
+           trial.outcome.verdict == Verdict::kMissed && one.objective.verdict == Verdict::kMissed &&
+           (cause.objective ? excess_over(trial.outcome) > kSame * excess_over(one.objective)
+                            : trial.outcome.value > kSame * one.objective.value.value_or(0));
+  };
+  if (std::ranges::any_of(one.trials, refutes)) {
+    one.withdrawn = std::exchange(cause.event, std::nullopt);
+    const bool was_all = cause.kind == CauseKind::kFault || cause.kind == CauseKind::kStaleView;
+    cause.kind = was_all ? CauseKind::kUnsure : cause.kind;
+  }
+}
+
+/// A missed objective may have no cause among the facts. Unless the advice has helped, its best
+/// cure counts as one of its trials.
+void add_weaknesses(const LoadRequest& scenario, const Runner& runner, WhyReport& report) {
+  report.weaknesses = find_weaknesses(scenario, runner, report.result);
+  report.stop_reason = report.weaknesses.stop_reason;
+  for (std::size_t index = 0; index < report.result.expectations.size(); ++index) {
+    const ExpectationResult& objective = report.result.expectations[index];
+    auto own = std::ranges::find(report.explained, std::optional(index), [](const auto& one) {
+      return one.cause.objective;
+    });
+    if (objective.verdict != Verdict::kMissed) {
+      continue;
+    }
+    if (own == report.explained.end()) {
+      own = report.explained.insert(own, {{.objective = index}, objective});
+    }
+    const bool has_setting = std::ranges::any_of(
+        own->trials, [](const CauseTrial& one) { return !one.without && one.ends_harm; });
+    for (const Cure& cure : report.weaknesses.cures) {
+      if (!has_setting && find_in(cure.turned, index) != nullptr && cure.settings().size() == 1) {
+        own->trials.push_back({.setting = cure.settings().front(),
+                               .outcome = cure.confirmed.run->expectations[index],
+                               .ends_harm = true});
+        break;
+      }
+    }
+  }
+}
+
 }  // namespace
 
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
@@ -92,7 +124,7 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
                              : failures_of(run, cause.victim.value_or(Victim{}).operation, before);
     };
     ExplainedObjective one{cause, outcome_in(result, 0)};
-    for (CauseTrial& trial : trials_for(written, result, cause)) {
+    for (CauseTrial& trial : trials_for(result, cause)) {
       const auto [run, is_new] =
           runs.try_emplace({trial.without ? trial.without->entry : 0, trial.setting});
       std::optional<RunResult>& other = run->second;
@@ -111,7 +143,11 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
         one.trials.push_back(std::move(trial));
       }
     }
+    withdraw_if_refuted(one);
     report.explained.push_back(std::move(one));
+  }
+  if (report.stop_reason.empty()) {
+    add_weaknesses(scenario, runner, report);
   }
   return report;
 }

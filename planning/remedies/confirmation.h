@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planning/remedies/weaknesses.h"
 #include "planning/runner.h"
 
 namespace napkin::planning {
@@ -20,17 +21,18 @@ struct ExplainedObjective {
   Cause cause{};
   ExpectationResult objective{};
   std::vector<CauseTrial> trials{};
+  std::optional<TimelineEvent> withdrawn{};  ///< the run blamed it, but its removal changes nothing
 };
 
 struct WhyReport {
   RunResult result{};
   std::vector<ExplainedObjective> explained{};
+  Weaknesses weaknesses{};
   std::string stop_reason{};  ///< empty if all runs were complete
 };
 
-/// Runs the scenario, and then once without each cause. If a cause is not known, it tries the
-/// remedies of the suspects, and leaves out each entry of the timeline in turn. Throws
-/// ScenarioError.
+/// Runs the scenario, then once without each trigger, and then the experiments. If a cause is not
+/// known, it leaves out each entry of the timeline in turn. Throws ScenarioError.
 [[nodiscard]] WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner);
 
 }  // namespace napkin::planning

@@ -4,15 +4,18 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "planning/changing_load.h"
 #include "planning/cost/bill.h"
+#include "planning/cost/exclusions.h"
 #include "planning/cost/fleet_bill.h"
 #include "planning/load_parameter.h"
-#include "planning/remedies/remedies.h"
+#include "planning/remedies/suspects.h"
 #include "planning/search/fleet_search.h"
 #include "sim/base/ranges.h"
 
@@ -71,33 +74,115 @@ class FixSearch {
                          {.run = first.run.get(),
                           .run_plan = &of_run,
                           .traffic = 1 / (1 + report_.conditions.reserve)});
-    const std::vector<std::string> paths = learn_remedies(first);
-    for (const bool is_hardware : {false, true}) {
-      for (const std::string& path : paths) {
-        if (remedies_.at(path).is_hardware == is_hardware &&
-            !search({{path, remedies_.at(path).values}}, true)) {
-          report_.useless.push_back(path);
-        }
+    try_settings(first);
+    for (const std::string& path : learn_remedies(first)) {
+      if (remedies_.at(path).is_hardware && !has_enough() &&
+          !search({{path, remedies_.at(path).values}}, true)) {
+        add_once(report_.useless, path);
       }
     }
-    if (report_.fixes.empty()) {
+    if (best_.empty()) {
       combine(first);
     }
-    if (!report_.fixes.empty() && best_cost_ > bill_.fixed_dollars() + kCent) {
+    if (!best_.empty() && best_cost_ > bill_.fixed_dollars() + kCent) {
       undercut();
     }
   }
 
  private:
   static constexpr double kCent = 0.01;
+  /// A variant with all conditions is costly, so the keys off the path of the victims get none.
+  static constexpr double kWorthAFix = 0.5;
 
-  /// Returns the paths of the remedies for a failure.
+  [[nodiscard]] bool has_free_fix() const {
+    return std::ranges::any_of(report_.fixes, [](const Fix& fix) {
+      return !fix.cure.gives_up() && fix.extra_cost.value_or(HUGE_VAL) <= kCent;
+    });
+  }
+
+  /// True if a fix changes this key or one below it.
+  [[nodiscard]] bool has_fix_in(const std::string& path) const {
+    return std::ranges::any_of(report_.fixes, [&path](const Fix& fix) {
+      return fix.settings.front().starts_with(path + "=") ||
+             fix.settings.front().starts_with(path + ".");
+    });
+  }
+
+  /// Nothing is cheaper than a free fix, so other ones are worth only a short search.
+  [[nodiscard]] bool has_enough() const {
+    constexpr std::uint64_t kEventsForChoice = 3'000'000;
+    return has_free_fix() && trials_.effort().events > kEventsForChoice;
+  }
+
+  [[nodiscard]] std::vector<Remedy> suspects_of(const Examination& failed) const {
+    std::vector<Remedy> all =
+        suspects_for(trials_.written(failed.settings).plan, failed.outcome.shortfall, *failed.run);
+    std::erase_if(all, [](const Remedy& one) { return one.key_class == KeyClass::kGiven; });
+    return all;
+  }
+
+  /// All conditions together are the one objective of the experiments.
+  static Observation observation_of(const Examination& one) {
+    const Shortfall& lack = one.outcome.shortfall;
+    const double missed = 1 + (lack.broken ? excess_over(*lack.broken) : 0) +
+                          (lack.overload ? lack.overload->load : 0);
+    return {{one.outcome.verdict == Verdict::kMet ? 0 : missed + kCent}, one.run};
+  }
+
+  /// A variant that lacks cores by arithmetic needs no run.
+  Observation observe(const Settings& settings, Rigour rigour) {
+    try {
+      const ScenarioPlan plan = trials_.written(joined(duty_.settings, settings)).plan;
+      if (!lack_of_cores(plan, examiner_.survival(), true).empty() ||
+          (lack_of_memory(plan) && !lack_of_memory(trials_.written(duty_.settings).plan))) {
+        return {};
+      }
+      const Examination& one = examiner_.examine(settings, duty_, rigour);
+      report_.has_undecided =
+          report_.has_undecided || one.outcome.verdict == Verdict::kInconclusive;
+      return observation_of(one);
+    } catch (const ScenarioError&) {
+      return {};  // another key limits this one
+    }
+  }
+
+  /// Everything but the counts of busy hardware.
+  void try_settings(const Examination& first) {
+    Experiments experiments(
+        {[this](const Settings& one) { return observe(one, Rigour::kScreen); },
+         [this](const Settings& one) { return observe(one, Rigour::kConfirmed); }},
+        observation_of(first),
+        {0});
+    for (const Remedy& remedy : suspects_of(first)) {
+      if (remedy.is_hardware || has_fix_in(remedy.path) || has_enough() ||
+          remedy.weight < (has_free_fix() ? kLikelyWeight : kWorthAFix)) {
+        continue;
+      }
+      const std::size_t before = experiments.variants();
+      if (std::optional<Cure> cure = experiments.try_alone(remedy)) {
+        const Bill bill =
+            monthly_bill(trials_.written(joined(duty_.settings, cure->settings())), report_.prices);
+        const Bill old = monthly_bill(trials_.written(duty_.settings), report_.prices);
+        const Settings settings = cure->settings();
+        add({settings,
+             Settings(settings.size(), remedy.relieves),
+             extra_cost_of(*cure, old, bill),
+             *cure},
+            bill_.fixed_dollars() + bill.fixed_dollars() - old.fixed_dollars());
+      } else if (experiments.variants() > before || remedy.weight >= kLikelyWeight) {
+        add_once(report_.useless, remedy.path);
+      }
+    }
+  }
+
+  /// Returns the paths of the remedies that the facts of a failure name.
   std::vector<std::string> learn_remedies(const Examination& failed) {
     std::vector<std::string> paths;
-    for (Remedy& remedy : remedies_for(
-             trials_.written(failed.settings).plan, failed.outcome.shortfall, *failed.run)) {
-      paths.push_back(remedy.path);
-      remedies_.emplace(remedy.path, remedy).first->second.is_of_cause = remedy.is_of_cause;
+    for (const Remedy& remedy : suspects_of(failed)) {
+      if (remedy.is_of_cause || remedy.is_of_busy_resource) {
+        add_once(paths, remedy.path);
+        remedies_.emplace(remedy.path, remedy).first->second.is_of_cause = remedy.is_of_cause;
+      }
     }
     return paths;
   }
@@ -230,11 +315,23 @@ class FixSearch {
         fix.extra_cost.reset();
       }
     }
-    if (good.cost < best_cost_) {
-      best_cost_ = good.cost;
-      best_ = settings;
+    add(std::move(fix), good.cost);
+  }
+
+  void add(Fix fix, double cost) {
+    if (!fix.cure.gives_up() && cost < best_cost_) {
+      if (best_.empty()) {
+        trials_.announce({fix.settings, cost, true, true});
+      }
+      best_cost_ = cost;
+      best_ = fix.settings;
     }
-    report_.fixes.push_back(std::move(fix));
+    for (const std::string& setting : fix.settings.size() == 1 ? fix.settings : Settings()) {
+      std::erase(report_.useless, setting.substr(0, setting.find('=')));
+    }
+    if (find_in(report_.fixes, fix.settings, &Fix::settings) == nullptr) {
+      report_.fixes.push_back(std::move(fix));
+    }
   }
 
   Examiner& examiner_;
@@ -271,9 +368,19 @@ FixReport find_fixes(Trials& trials,
   }
   trials.until_stopped([&] { FixSearch(examiner, duty, report).run(); });
   report.best_so_far = trials.stop_reason().empty() || !report.fixes.empty() ? std::nullopt : guess;
-  std::ranges::sort(report.fixes, {}, [](const Fix& fix) {
-    return std::pair(fix.extra_cost.value_or(std::numeric_limits<double>::infinity()),
-                     fix.settings);
+  std::set<std::string> blamed;  // at equal cost, a change at the cause comes first
+  for (const Fix& fix : report.fixes) {
+    if (!fix.cure.changes.empty() && fix.cure.changes.front().remedy.is_of_cause) {
+      blamed.insert(fix.relieves.front());
+    }
+  }
+  std::ranges::sort(report.fixes, {}, [&blamed](const Fix& fix) {
+    return std::tuple(fix.cure.gives_up(),
+                      fix.extra_cost.value_or(std::numeric_limits<double>::infinity()),
+                      fix.cure.switches_off(),
+                      !blamed.contains(fix.relieves.front()),
+                      fix.cure.variants,
+                      fix.settings);
   });
   report.settled = settled_settings(trials.whole_plan(
       joined(duty.settings, report.fixes.empty() ? Settings() : report.fixes.front().settings)));

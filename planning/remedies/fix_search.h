@@ -6,6 +6,7 @@
 
 #include "planning/cost/price_book.h"
 #include "planning/judgement.h"
+#include "planning/remedies/experiments.h"
 #include "planning/search/examiner.h"
 #include "planning/trials.h"
 
@@ -16,6 +17,7 @@ struct Fix {
   std::vector<std::string> settings;  ///< "web.cores=6"
   std::vector<std::string> relieves;  ///< for each setting: "web.cores", "retries"
   std::optional<double> extra_cost;   ///< dollars a month; nothing if a part has no price
+  Cure cure{};  ///< its risks and side effects; without changes for more hardware
 };
 
 /// The answer to "what should I change?".
@@ -39,9 +41,9 @@ struct FixReport {
   [[nodiscard]] Verdict verdict() const;
 };
 
-/// The cause gives the keys, and FleetSearch their values: each key alone, the free ones first, and
-/// then together. `target` is the load, such as "load=5k/s"; empty: that of the scenario. Throws
-/// ScenarioError.
+/// Runs the experiments of `why` against all conditions, the free changes first. Without a free
+/// fix, FleetSearch finds the cheapest hardware: each key alone, and then together. `target` is the
+/// load, such as "load=5k/s"; empty: that of the scenario. Throws ScenarioError.
 [[nodiscard]] FixReport find_fixes(Trials& trials,
                                    const std::string& target = {},
                                    const PriceBook& prices = {},

@@ -190,78 +190,24 @@ void add_redundancy(const SystemModel& model,
   }
 }
 
-/// The signs of trouble among the failures of a run.
-struct Symptoms {
-  bool has_timeouts = false;
-  bool may_retry = false;  // requests fail, and nothing is overloaded
-};
-
-/// Limits the retries of calls, and lengthens their timeouts. Users may also wait longer than by
-/// default, or try again.
-void add_call_remedies(const ComponentModel& component,
-                       const Symptoms& symptoms,
-                       std::vector<Remedy>& remedies) {
-  for (const CallModel& call : component.calls) {
-    const bool is_of_users = component.load && &call == &component.calls.front();
-    if (call.may_storm() && !call.budget.key.empty()) {
-      remedies.push_back({call.budget.key, {"10%"}, "retries"});
-    } else if (call.may_storm()) {
-      using Values = std::vector<std::string>;
-      remedies.push_back(
-          {call.retries.key, call.retries.value > 1 ? Values{"1", "0"} : Values{"0"}, "retries"});
-    }
-    if (symptoms.has_timeouts && call.timeout && (call.timeout->is_written || is_of_users)) {
-      const auto times = [time = call.timeout->value](double factor) {
-        return format_quantity(QuantityKind::kDuration, factor * static_cast<double>(time.count()));
-      };
-      remedies.push_back({call.timeout->key, {times(2), times(4), times(10)}, "timeouts"});
-    }
-    if (symptoms.may_retry && is_of_users && call.retries.key.empty()) {
-      remedies.push_back({call.retry_key, {"{retries: 2, budget: 20%}"}, "failed requests"});
-    }
-  }
-}
-
 }  // namespace
 
-std::vector<Remedy> remedies_for(const ScenarioPlan& plan,
-                                 const Shortfall& shortfall,
-                                 const RunResult& calm) {
+std::vector<std::string> Remedy::settings(const std::string& value) const {
+  const std::string setting = KeyChange{path, value}.text();
+  const auto others = companions.find(setting);
+  return others == companions.end() ? std::vector{setting} : joined({setting}, others->second);
+}
+
+std::vector<Remedy> capacities_for(const ScenarioPlan& plan,
+                                   const Shortfall& shortfall,
+                                   const RunResult& calm) {
   const RunResult& result = shortfall.run ? *shortfall.run : calm;
   const SystemModel model(plan);
   std::vector<Remedy> all;
-  std::vector<Cause> causes = result.causes;
-  if (shortfall.availability) {
-    causes.push_back({.kind = CauseKind::kStaleView, .advice = shortfall.availability->check});
-  }
-  for (const Cause& cause : causes) {
-    // Capacities get a range of values below.
-    const bool is_capacity = cause.limit && cause.advice == cause.limit->advice;
-    if (const std::size_t sign = cause.advice.find('=');
-        sign != std::string::npos && !is_capacity && cause.kind != CauseKind::kTimeout) {
-      const char* const relieves = cause.kind == CauseKind::kStaleView    ? "calls to a dead server"
-                                   : cause.kind == CauseKind::kLostWrites ? "lost writes"
-                                                                          : "wasted work";
-      all.push_back({cause.advice.substr(0, sign), {cause.advice.substr(sign + 1)}, relieves});
-      all.back().is_of_cause = true;
-    }
-  }
   for (const BusyResource& busy : busy_resources(result)) {
     add_capacity(model, busy, all);
   }
   add_redundancy(model, shortfall, all);
-  const bool has_timeouts = std::ranges::any_of(result.components,
-                                                [](const ComponentResult& one) {
-                                                  return one.caused.contains("time_out");
-                                                }) ||
-                            std::ranges::any_of(result.operations, [](const OperationResult& one) {
-                              return one.tally.failed.contains("time_out");
-                            });
-  const bool has_failures = std::ranges::any_of(
-      result.operations, [](const OperationResult& one) { return one.tally.failed_total() > 0; });
-  for (const ComponentModel& component : model.components()) {
-    add_call_remedies(component, {has_timeouts, has_failures && result.overloads.empty()}, all);
-  }
   std::vector<Remedy> remedies;
   for (Remedy& remedy : all) {
     if (!remedy.path.empty() && !remedy.values.empty() &&

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planning/judgement.h"
+#include "sim/schema/lever_table.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
@@ -20,11 +21,25 @@ struct Remedy {
   bool is_of_cause = false;         ///< else it only might help
   std::map<std::string, std::vector<std::string>>
       companions{};  ///< by the setting that they go with
+
+  bool is_of_busy_resource = false;
+  std::vector<std::string> further{};  ///< values beyond the last one, if that helps too little
+  double weight = 0;                   ///< how much the facts of the run speak for it
+  KeyClass key_class = KeyClass::kCapacity;
+  std::string key{};      ///< differs from `path` if that is a parameter
+  std::string present{};  ///< the value; empty for a protection that is absent
+  std::string word{};     ///< the product's own name for the key
+  std::string risk{};
+  bool weakens = false;  ///< the risk is certain
+
+  /// The change to `value`, with its companions.
+  [[nodiscard]] std::vector<std::string> settings(const std::string& value) const;
 };
 
-/// The remedies for a shortfall, those of its cause first. `calm` is the run without a failure.
-[[nodiscard]] std::vector<Remedy> remedies_for(const ScenarioPlan& plan,
-                                               const Shortfall& shortfall,
-                                               const RunResult& calm);
+/// More of the resources that a shortfall has found busy, and of the parts whose loss hurts.
+/// `calm` is the run without a failure.
+[[nodiscard]] std::vector<Remedy> capacities_for(const ScenarioPlan& plan,
+                                                 const Shortfall& shortfall,
+                                                 const RunResult& calm);
 
 }  // namespace napkin::planning

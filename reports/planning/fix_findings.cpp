@@ -1,11 +1,13 @@
 #include "reports/planning/fix_findings.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "reports/planning/check_command.h"
+#include "reports/planning/cure_text.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -43,8 +45,13 @@ std::string fix_headline(const planning::FixReport& report) {
                  "run.duration, or more --effort.";
   }
   const planning::Fix& first = report.fixes.front();
+  const auto is_cheaper = [&first](const planning::Fix& other) {
+    return other.extra_cost && (!first.extra_cost || other.extra_cost < first.extra_cost);
+  };
   return fmt::format("The cheapest fix{} is {}: {}{}.",
-                     report.is_exhaustive ? "" : " that napkin found",
+                     std::ranges::any_of(report.fixes, is_cheaper) ? " that gives nothing up"
+                     : report.is_exhaustive                        ? ""
+                                                                   : " that napkin found",
                      fmt::join(first.settings, " and "),
                      extra_cost_text(first, report.prices.currency()),
                      first.extra_cost ? " a month" : "");
@@ -82,6 +89,13 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
                            fmt::join(report.settled, ", ")));
   }
   answer.add(fixes_table(report.fixes, report.prices.currency()));
+  for (const planning::Fix& fix : report.fixes) {
+    if (const std::string text = drawbacks_text(fix.cure); !text.empty()) {
+      answer.note(report.fixes.size() == 1
+                      ? text
+                      : fmt::format("{} works. {}", fmt::join(fix.settings, " and "), text));
+    }
+  }
   if (!report.useless.empty()) {
     answer.note(fmt::format("Not enough alone: {}.", fmt::join(report.useless, ", ")));
   }
@@ -101,7 +115,8 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
 
 Json json_of(const planning::FixReport& report) {
   const Json::Array fixes = collected(report.fixes, [](const planning::Fix& fix) -> Json {
-    return Json::Object{{"extra_dollars_per_month", fix.extra_cost},
+    return Json::Object{{"drawbacks", drawbacks_text(fix.cure)},
+                        {"extra_dollars_per_month", fix.extra_cost},
                         {"relieves", fix.relieves},
                         {"settings", fix.settings}};
   });

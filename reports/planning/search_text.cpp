@@ -91,7 +91,8 @@ std::string why_not_text(const planning::Shortfall& shortfall, bool with_advice)
 
 std::string guess_text(const std::optional<planning::Guess>& guess, const Currency& currency) {
   return !guess ? ""
-                : fmt::format("Unconfirmed, {}: {}{}, at {} a month for machines and storage.",
+                : fmt::format("{}, {}: {}{}, at {} a month for machines and storage.",
+                              guess->is_confirmed ? "Confirmed" : "Unconfirmed",
                               guess->has_run ? "the best so far" : "by arithmetic",
                               guess->settings.empty() ? "today's fleet" : "",
                               fmt::join(guess->settings, ", "),

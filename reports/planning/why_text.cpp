@@ -1,12 +1,15 @@
 #include "reports/planning/why_text.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "reports/answer.h"
 #include "reports/cause_json.h"
 #include "reports/cause_text.h"
+#include "reports/planning/cure_text.h"
 #include "reports/planning/search_text.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
@@ -22,12 +25,14 @@ namespace napkin::reports {
 namespace {
 
 using planning::CauseTrial;
+using planning::Cure;
 using planning::ExplainedObjective;
 
-std::string trial_text(const CauseTrial& trial) {
+std::string trial_text(const CauseTrial& trial, bool is_withdrawn) {
   const std::string change = trial.without ? "without \"" + trial.without->text + '"'
                                            : "with --set " + shell_word(trial.setting);
-  const char* const word = trial.ends_harm                                   ? "Confirmed"
+  const char* const word = is_withdrawn                                      ? "No cause"
+                           : trial.ends_harm                                 ? "Confirmed"
                            : trial.outcome.verdict == Verdict::kInconclusive ? "Undecided"
                                                                              : "Not enough";
   return fmt::format("{}: {}, {} is {}.",
@@ -37,7 +42,29 @@ std::string trial_text(const CauseTrial& trial) {
                      judged_line(trial.outcome).measured);
 }
 
-std::vector<std::string> statements_of(const RunResult& result, const ExplainedObjective& one) {
+/// Objectives that share an explanation.
+using Group = std::vector<const ExplainedObjective*>;
+
+/// Up to three of those that turn all objectives of a group.
+std::vector<const Cure*> best_for(const Group& group, const std::vector<Cure>& cures) {
+  std::vector<const Cure*> best;
+  for (const Cure& cure : cures) {
+    const auto is_turned = [&cure](const ExplainedObjective* one) {
+      return one->cause.objective && find_in(cure.turned, *one->cause.objective) != nullptr;
+    };
+    if (best.size() < 3 && std::ranges::all_of(group, is_turned)) {
+      best.push_back(&cure);
+    }
+  }
+  return best;
+}
+
+bool is_a_miss(const ExplainedObjective& one) {
+  return one.cause.objective && one.objective.verdict == Verdict::kMissed;
+}
+
+/// The trigger and the mechanism.
+std::vector<std::string> facts_of(const RunResult& result, const ExplainedObjective& one) {
   constexpr std::size_t kStatementsMax = 7;
   std::vector<std::string> lines = victim_story(result, one.cause);
   // A checker describes its first wrong answer in a warning.
@@ -47,54 +74,168 @@ std::vector<std::string> statements_of(const RunResult& result, const ExplainedO
       lines.push_back(warning + ".");
     }
   }
-  const std::string cause = cause_text(result, one.cause, false);
-  lines.push_back(cause.empty() ? "No traced request shows the cause." : cause);
+  if (const std::string cause = cause_text(result, one.cause, false);
+      !cause.empty() || !is_a_miss(one)) {
+    lines.push_back(cause.empty() ? "No traced request shows the cause." : cause);
+  }
   for (const bool ends_harm : {true, false}) {
     for (const CauseTrial& trial : one.trials) {
-      if (trial.ends_harm == ends_harm && lines.size() < kStatementsMax) {
-        lines.push_back(trial_text(trial));
+      if (trial.ends_harm == ends_harm && lines.size() < kStatementsMax &&
+          (trial.without || !is_a_miss(one))) {
+        lines.push_back(trial_text(trial, one.withdrawn && trial.without == one.withdrawn));
       }
     }
   }
-  if (one.trials.empty() && one.cause.kind != CauseKind::kUnsure) {
+  if (one.trials.empty() && one.cause.kind != CauseKind::kUnsure && !is_a_miss(one)) {
     lines.emplace_back("Unconfirmed: there was no run without this cause.");
   }
   return lines;
 }
 
+std::string fix_text(const Cure& cure, const Group& group) {
+  const double dollars = cure.extra_cost.value_or(0);
+  const std::string price = !cure.extra_cost ? "no price"
+                            : dollars < 0.5  ? "free"
+                                             : "+" + money(dollars, {}) + " a month";
+  const auto option = [](const std::string& setting) { return "--set " + shell_word(setting); };
+  const auto outcome = [&cure](const ExplainedObjective* one) {
+    const ExpectationResult& now =
+        cure.confirmed.run->expectations[one->cause.objective.value_or(0)];
+    return fmt::format("{} is {}", now.measure.text, judged_line(now).measured);
+  };
+  const std::string drawbacks = drawbacks_text(cure);
+  return fmt::format("Fix: {} ({}): {}.{}{}",
+                     fmt::join(collected(cure.settings(), option), " "),
+                     price,
+                     fmt::join(collected(group, outcome), ", "),
+                     drawbacks.empty() ? "" : " ",
+                     drawbacks);
+}
+
+std::string no_cure_text(const planning::WhyReport& report, std::size_t objective) {
+  const planning::Weaknesses& found = report.weaknesses;
+  if (!report.stop_reason.empty()) {
+    return "No remedy was confirmed before the search stopped.";
+  }
+  if (find_in(found.unconfirmed, objective) != nullptr) {
+    return "No remedy is certain: one worked with this seed, and other seeds did not confirm it.";
+  }
+  return found.untried > 0
+             ? fmt::format("None of the {} likeliest changes is enough; {} others were not tried.",
+                           found.tried,
+                           found.untried)
+             : fmt::format("No setting helps: none of {} changes is enough.", found.tried);
+}
+
+/// The weakness, the givens that decide the miss, and the remedies.
+std::vector<std::string> experiments_of(const planning::WhyReport& report, const Group& group) {
+  const ExplainedObjective& one = *group.front();
+  std::vector<std::string> lines;
+  if (!is_a_miss(one)) {
+    return lines;
+  }
+  const std::size_t objective = one.cause.objective.value_or(0);
+  const std::vector<const Cure*> cures = best_for(group, report.weaknesses.cures);
+  const auto weakness = [](const Cure::Change& change) { return weakness_text(change.remedy); };
+  if (cures.empty()) {
+    lines.push_back(no_cure_text(report, objective));
+  } else if (cures.front()->effects.empty()) {
+    lines.push_back(fmt::format("Weakness: {}.",
+                                fmt::join(collected(cures.front()->changes, weakness), ", and ")));
+  }
+  for (const Cure* const cure : cures) {
+    lines.push_back(fix_text(*cure, group));
+  }
+  const auto given = [&weakness](const Cure* cure) {
+    return fmt::format(
+        "{}, and {} would do", weakness(cure->changes.front()), cure->changes.front().value);
+  };
+  if (const auto givens = best_for(group, report.weaknesses.givens); !givens.empty()) {
+    lines.push_back(fmt::format("It also depends on what is given: {}.",
+                                fmt::join(collected(givens, given), "; ")));
+  }
+  return lines;
+}
+
+std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
+  std::vector<std::string> lines = collected(found.cliffs, [](const planning::Cliff& cliff) {
+    return fmt::format("With {:.0f}% {} ({}={}), {} is missed: {}.",
+                       100 * std::abs(cliff.factor - 1),
+                       cliff.factor > 1 ? "more" : "less",
+                       cliff.name,
+                       cliff.value,
+                       cliff.objective.text,
+                       judged_line(cliff.objective).measured);
+  });
+  if (found.close_calls > 0) {
+    lines.push_back(
+        fmt::format("For {} of the changes by a quarter, the runs disagree.", found.close_calls));
+  } else if (lines.empty() && found.stop_reason.empty()) {
+    lines.push_back(fmt::format("The verdict stays if any one of {} givens changes by a quarter.",
+                                found.tried));
+  }
+  if (found.untried > 0) {
+    lines.push_back(fmt::format("{} further givens were not tried.", found.untried));
+  }
+  return lines;
+}
+
+/// Objectives with the same best remedy share their explanation.
+std::vector<Group> groups_of(const planning::WhyReport& report) {
+  const auto key_of = [&report](const ExplainedObjective* one) {
+    const std::vector<const Cure*> cures = best_for({one}, report.weaknesses.cures);
+    return cures.empty() ? static_cast<const void*>(one) : cures.front();
+  };
+  std::vector<Group> groups;
+  for (const ExplainedObjective& one : report.explained) {
+    const auto same = std::ranges::find(
+        groups, key_of(&one), [&](const auto& group) { return key_of(group.front()); });
+    (same == groups.end() ? groups.emplace_back() : *same).push_back(&one);
+  }
+  return groups;
+}
+
 }  // namespace
 
 std::string why_text(const planning::WhyReport& report, std::size_t width) {
-  std::string text = report.stop_reason.empty()
-                         ? ""
-                         : wrap(printable(stopped_text(report.stop_reason)), width) + "\n";
-  for (const ExplainedObjective& one : report.explained) {
-    const char* const word = !one.cause.objective                        ? "FAILURES"
-                             : one.objective.verdict == Verdict::kMissed ? "MISSED"
-                                                                         : "EXPECTED";
-    text += (text.empty() ? "" : "\n") +
-            wrap(printable(fmt::format(
-                     "{} {}: {}", word, one.objective.text, judged_line(one.objective).measured)),
-                 width) +
-            "\n";
-    for (const std::string& line : statements_of(report.result, one)) {
+  std::string text;
+  std::vector<std::string> told;
+  const auto say = [&](const std::string& line) { text += wrap(printable(line), width) + "\n"; };
+  const auto list = [&](const std::vector<std::string>& lines) {
+    for (const std::string& line : lines) {
       text += "  " + wrap(printable(line), width, 4, 2) + "\n";
+      told.push_back(line);
     }
+  };
+  if (!report.stop_reason.empty()) {
+    say(stopped_text(report.stop_reason));
   }
-  if (text.empty()) {
+  for (const auto& group : groups_of(report)) {
+    text += text.empty() ? "" : "\n";
+    for (const ExplainedObjective* const one : group) {
+      const char* const word = !one->cause.objective ? "FAILURES"
+                               : is_a_miss(*one)     ? "MISSED"
+                                                     : "EXPECTED";
+      say(fmt::format(
+          "{} {}: {}", word, one->objective.text, judged_line(one->objective).measured));
+    }
+    list(facts_of(report.result, *group.front()));
+    list(experiments_of(report, group));
+  }
+  const bool has_cliffs =
+      report.weaknesses.tried > 0 && std::ranges::none_of(report.explained, is_a_miss);
+  if (text.empty() || has_cliffs) {
     const Answer answer = answer_of(report.result);
-    text = wrap(printable(fmt::format(
-                    "{} {} There is no cause to explain.", answer.word, answer.headline)),
-                width) +
-           "\n";
+    const bool is_all = text.empty();
+    text += is_all ? "" : "\n";
+    say(fmt::format(
+        "{} {}{}", answer.word, answer.headline, is_all ? " There is no cause to explain." : ""));
+    list(has_cliffs ? cliffs_of(report.weaknesses) : std::vector<std::string>());
   }
   for (const std::string& warning : first_warnings(report.result, "run -v")) {
-    const auto has_told = [&](const ExplainedObjective& one) {
-      return std::ranges::count(statements_of(report.result, one), warning) > 0;
-    };
-    text += std::ranges::any_of(report.explained, has_told)
-                ? ""
-                : wrap(printable(warning), width) + "\n";
+    if (find_in(told, warning) == nullptr) {
+      say(warning);
+    }
   }
   return text;
 }
@@ -106,14 +247,28 @@ Json why_json(const planning::WhyReport& report) {
                         {"value", one.outcome.value},
                         {"without", one.without ? one.without->text : ""}};
   };
+  const auto cure = [](const Cure* one) { return cure_json(*one); };
+  const auto cliff = [](const planning::Cliff& one) -> Json {
+    return Json::Object{{"factor", one.factor},
+                        {"objective", one.objective.text},
+                        {"setting", one.name + "=" + one.value}};
+  };
+  const planning::Weaknesses& found = report.weaknesses;
   const auto explained = [&](const ExplainedObjective& one) -> Json {
     return Json::Object{{"cause", cause_json(report.result, one.cause)},
+                        {"givens", collected(best_for({&one}, found.givens), cure)},
+                        {"remedies", collected(best_for({&one}, found.cures), cure)},
                         {"story", victim_story(report.result, one.cause)},
-                        {"trials", collected(one.trials, trial)}};
+                        {"trials", collected(one.trials, trial)},
+                        {"withdrawn", one.withdrawn ? one.withdrawn->text : ""}};
   };
-  return Json::Object{{"explained", collected(report.explained, explained)},
+  return Json::Object{{"cliffs", collected(found.cliffs, cliff)},
+                      {"events", found.effort.events},
+                      {"explained", collected(report.explained, explained)},
                       {"schema_version", 1},
-                      {"stop_reason", report.stop_reason}};
+                      {"stop_reason", report.stop_reason},
+                      {"untried", static_cast<std::uint64_t>(found.untried)},
+                      {"variants", found.effort.variants}};
 }
 
 }  // namespace napkin::reports

@@ -62,7 +62,12 @@ CriticalPath::CriticalPath(const Hop& request, SpanLog::Collected below)
     children_.push_back({span.parent, hop, {.since = span.sent, .until = span.ended_at}});
   }
   for (const SpanLog::Collected::Own& own : below.own) {
-    children_.push_back({own.hop, 0, own.span});
+    if (own.span.holdup != nullptr &&
+        (own.span.since == own.span.until || own.span.holdup->is_on_way())) {
+      marks_.push_back(own);
+    } else {
+      children_.push_back({own.hop, 0, own.span});
+    }
   }
   std::ranges::sort(children_, [](const Child& left, const Child& right) {
     return std::tuple(left.parent,

@@ -56,6 +56,7 @@ class CriticalPath {
     Duration time{0};
     Status failure = Status::kOk;  ///< that began here
     bool is_decisive = true;       ///< see VictimStop
+    const Holdup* holdup = nullptr;
   };
 
   struct Course {
@@ -85,10 +86,15 @@ class CriticalPath {
   [[nodiscard]] std::span<const Child> children_of(std::size_t hop) const;
   [[nodiscard]] const Child* failed_child_of(std::size_t hop, bool is_passed_on) const;
   [[nodiscard]] Stop origin_of(std::size_t hop, const Child* failed) const;
+  [[nodiscard]] const Holdup* holdup_at(std::size_t hop, Time time) const;
+  [[nodiscard]] const Holdup* queue_on_way(std::size_t hop, Duration time) const;
+  [[nodiscard]] const Holdup* longest_wait_of(std::size_t hop) const;
+  [[nodiscard]] const Child* telling_refusal(std::size_t hop, const Child* last) const;
   void add_stops(std::size_t hop, std::size_t caller, bool is_decisive, Course& course) const;
 
   std::vector<Hop> hops_;
-  Children children_;  // by parent, the latest end first
+  Children children_;                           // by parent, the latest end first
+  std::vector<SpanLog::Collected::Own> marks_;  // see OwnSpan::holdup; the latest first
   std::vector<Causes> own_time_;
 };
 

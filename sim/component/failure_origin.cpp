@@ -1,5 +1,7 @@
 // Where a traced request has failed or lost its time.
 #include <algorithm>
+#include <map>
+#include <memory>
 #include <tuple>
 
 #include "sim/component/critical_path.h"
@@ -43,16 +45,75 @@ const CriticalPath::Child* CriticalPath::failed_child_of(std::size_t hop, bool i
   return nullptr;
 }
 
+/// What held a hop up at that time: its last mark, unless it has gone on since. Null without one.
+const Holdup* CriticalPath::holdup_at(std::size_t hop, Time time) const {
+  const auto mark = std::ranges::find_if(marks_, [&](const SpanLog::Collected::Own& one) {
+    return one.hop == hops_[hop].number && one.span.until <= time && !one.span.holdup->is_on_way();
+  });
+  const auto is_later = [&](const Child& child) {
+    return child.span.until > mark->span.until && child.span.until <= time;
+  };
+  return mark == marks_.end() || std::ranges::any_of(children_of(hop), is_later)
+             ? nullptr
+             : mark->span.holdup;
+}
+
+/// The queue of the network that explains most of `time`; null without one.
+const Holdup* CriticalPath::queue_on_way(std::size_t hop, Duration time) const {
+  const auto mark = std::ranges::find_if(marks_, [&](const SpanLog::Collected::Own& one) {
+    return one.hop == hops_[hop].number && 2 * (one.span.until - one.span.since) > time;
+  });
+  return mark == marks_.end() ? nullptr : mark->span.holdup;
+}
+
+/// Null if most of its waiting has no known reason.
+const Holdup* CriticalPath::longest_wait_of(std::size_t hop) const {
+  std::map<const Holdup*, Duration> sums;  // never iterated
+  for (const Child& child : children_of(hop)) {
+    const OwnSpan& span = child.span;
+    const Holdup* const holdup = span.holdup == nullptr ? &kByCores : span.holdup;
+    sums[holdup] += !child.on_path           ? Duration{0}
+                    : span.holdup == nullptr ? span.waited
+                                             : span.until - span.since;
+    if (2 * sums[holdup] > own_time_[hop][static_cast<std::size_t>(TimeCause::kWaiting)]) {
+      return holdup;
+    }
+  }
+  return nullptr;
+}
+
+/// A refused request goes on to other servers at once. The one that has recorded a reason tells
+/// more than the last one.
+const CriticalPath::Child* CriticalPath::telling_refusal(std::size_t hop, const Child* last) const {
+  constexpr Duration kRounding = std::chrono::microseconds{2};
+  const std::span<const Child> calls = children_of(hop);
+  for (const Child* one = last; one != std::to_address(calls.end()) && one->hop != 0; ++one) {
+    const HopSpan& call = hops_[one->hop].span;
+    const bool is_passed_on =
+        (call.status == Status::kRefused || call.status == Status::kUnavailable) &&
+        component_of(call) == component_of(hops_[last->hop].span);
+    if (!is_passed_on || (one != last && one[-1].span.since - one->span.until > kRounding)) {
+      break;
+    }
+    if (holdup_at(one->hop, call.ended_at) != nullptr) {
+      return one;
+    }
+  }
+  return last;
+}
+
 /// Follows a failed call of `hop` to the place where the failure began.
 CriticalPath::Stop CriticalPath::origin_of(std::size_t hop, const Child* failed) const {
   while (failed->hop != 0) {
+    failed = telling_refusal(hop, failed);
     const HopSpan& call = hops_[failed->hop].span;
     const Child* const deeper = failed_child_of(failed->hop, true);
     if (deeper == nullptr) {
       return {.call = call,
               .caller = hops_[hop].span,
               .cause = TimeCause::kRetry,
-              .failure = call.status};
+              .failure = call.status,
+              .holdup = holdup_at(failed->hop, call.ended_at)};
     }
     hop = failed->hop;
     failed = deeper;
@@ -62,7 +123,8 @@ CriticalPath::Stop CriticalPath::origin_of(std::size_t hop, const Child* failed)
                    .ended_at = failed->span.until},
           .caller = hops_[hop].span,
           .cause = TimeCause::kRetry,
-          .failure = failed->span.status};
+          .failure = failed->span.status,
+          .holdup = holdup_at(hop, failed->span.until)};
 }
 
 void CriticalPath::add_stops(std::size_t hop,
@@ -94,6 +156,13 @@ void CriticalPath::add_stops(std::size_t hop,
     } else if (stop.cause == TimeCause::kTimeout ||
                (call.status == Status::kRefused && children_of(hop).empty())) {
       stop.failure = call.status;
+      stop.holdup = holdup_at(hop, call.ended_at);
+    } else if (stop.cause == TimeCause::kWaiting) {
+      stop.holdup = longest_wait_of(hop);
+    }
+    if (stop.holdup == nullptr &&
+        (stop.cause == TimeCause::kNetwork || stop.cause == TimeCause::kTimeout)) {
+      stop.holdup = queue_on_way(hop, own[index]);
     }
     stop.time = own[index];
     stop.is_decisive = is_decisive;

@@ -38,6 +38,7 @@ struct ResourceState {
   CapacityKey key{};
   Node anchor{};  ///< a value in the scenario
   std::string waits_for{};
+  HoldersWait holders{};
   /// Of a resource that stands for the busiest of several: the work of all of them.
   Int128 all_busy_ns = 0;
   Exhaustion exhaustion = Exhaustion::kWaits;

@@ -97,7 +97,9 @@ std::vector<Victim> VictimSample::victims(const std::string& operation,
                       .since = stop.call.sent,
                       .until = stop.call.ended_at,
                       .time = stop.time,
-                      .is_decisive = stop.is_decisive};
+                      .is_decisive = stop.is_decisive,
+                      .holdup = stop.holdup == nullptr ? Holdup::Kind::kUnknown : stop.holdup->kind,
+                      .resource = std::string(stop.holdup == nullptr ? "" : stop.holdup->resource)};
   };
   std::vector<Victim> all;
   for (const Sample& sample : samples_) {

@@ -13,17 +13,13 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/model/text_position.h"
 
 namespace napkin {
 
 namespace {
 
 using PartNames = std::vector<std::string>;
-using TextPosition = std::tuple<const Source*, std::uint32_t, std::uint32_t>;
-
-TextPosition text_position(const Node& node) {
-  return {node.mark().source.get(), node.mark().line, node.mark().column};
-}
 
 /// A key in one map of a component: written, or with its default.
 struct KeyInMap {

@@ -182,6 +182,18 @@ void Host::note(const TraceRef& trace, TimeCause cause, Time since) {
   }
 }
 
+void Host::note(const TraceRef& trace, const Holdup& holdup, Time since) {
+  if (const Time now = kernel().now(); trace.trace != 0 && since < now) {
+    region_.spans().note(trace, {.since = since, .until = now, .holdup = &holdup});
+  }
+}
+
+void Host::mark(const TraceRef& trace, const Holdup& holdup) {
+  if (const Time now = kernel().now(); trace.trace != 0) {
+    region_.spans().note(trace, {.since = now, .until = now, .holdup = &holdup});
+  }
+}
+
 void Host::note(const TraceRef& trace, const Job& job) {
   if (trace.trace == 0) {
     return;

@@ -15,6 +15,7 @@
 #include "sim/net/request.h"
 #include "sim/random/random.h"
 #include "sim/station/service_order.h"
+#include "sim/stats/holdup.h"
 #include "sim/stats/time_cause.h"
 #include "sim/stats/transfers.h"
 
@@ -149,6 +150,12 @@ class alignas(64) Host {
   void note(const TraceRef& trace, TimeCause cause, Time since);
   /// The same for a visit to a station that has just ended.
   void note(const TraceRef& trace, const Job& job);
+
+  /// The same for a wait with a known reason.
+  void note(const TraceRef& trace, const Holdup& holdup, Time since);
+
+  /// The request is refused now, or begins a wait that its caller may not outlast.
+  void mark(const TraceRef& trace, const Holdup& holdup);
 
   /// The same for the wait for a call that another request has made.
   void note_wait(const TraceRef& trace, const Target& callee, Time since);
@@ -316,7 +323,12 @@ class Host::Work {
 
   bool await_ready() const noexcept { return false; }
 
-  bool await_suspend(std::coroutine_handle<> waiting) { return job_.await_suspend(waiting); }
+  bool await_suspend(std::coroutine_handle<> waiting) {
+    if (job_.station().has_queue()) [[unlikely]] {
+      host_.mark(trace_, kByCores);
+    }
+    return job_.await_suspend(waiting);
+  }
 
   ServiceOutcome await_resume() {
     host_.note(trace_, job_);

@@ -258,6 +258,7 @@ void Packet::serve() {
   stage_ = Stage::kServing;
   if (!admitted) {
     ++server.slots_.refused;
+    server.host().mark(request_.trace, kByRequests);
     answer(Reply::failed(Status::kOverloaded));
     return;
   }

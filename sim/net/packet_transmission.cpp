@@ -88,6 +88,25 @@ Time arrival_at_device(
   return arrival;
 }
 
+constexpr Holdup kByCallerCard{Holdup::Kind::kCallerCard, "network"};
+constexpr Holdup kByServerCard{Holdup::Kind::kServerCard, "network"};
+constexpr Holdup kByLine{Holdup::Kind::kLine, "network"};
+
+/// The wait lies ahead, but the log of spans knows only the past. So the span has only its length.
+inline void note_queue(Host& from, const TraceRef& trace, const Holdup& holdup, Duration wait) {
+  constexpr Duration kShort = 500us;  // less than a call takes anyway
+  if (wait > kShort) [[unlikely]] {
+    from.note(trace, holdup, from.kernel().now() - wait);
+  }
+}
+
+inline void note_card(Host& from, const TraceRef& trace, bool is_request) {
+  note_queue(from,
+             trace,
+             is_request ? kByCallerCard : kByServerCard,
+             from.transmitter().free_at() - from.kernel().now());
+}
+
 }  // namespace
 
 /// A short transfer decides no timeout, and is not worth an event.
@@ -109,6 +128,7 @@ void Packet::transmit_plainly(Host& from, const LinkOptions& line, std::uint32_t
   Kernel& kernel = from.kernel();
   ++from.region().messages().sent;
   blocks_ = 0;
+  note_card(from, request_.trace, stage_ == Stage::kRequest);
   const Time departure = from.transmitter().depart(kernel.now(), bytes, from.bandwidth_bps());
   const Duration latency = line.latency.sample_duration(from.network_random());
   deliver(from.region(), add_saturating(departure, latency));
@@ -195,12 +215,14 @@ void Packet::transmit(Host& from, Region& region, Host* to, std::uint32_t bytes)
     return;
   }
   const Time now = here.kernel().now();
+  note_card(from, request_.trace, stage_ == Stage::kRequest);
   Time departure = from.depart(bytes, to);
   if (UserLinks* const users = from.user_links()) {
     departure = users->send(request_.user, now, departure, bytes);
   }
   Duration latency = latency_on(link, from, to);
   if (line != nullptr) {
+    note_queue(from, request_.trace, kByLine, line->transmitter.free_at() - departure);
     departure = line->transmitter.depart(departure, bytes, link.bandwidth_bps);
     latency = latency < line->latency_min ? line->latency_min : latency;
   }

@@ -30,6 +30,7 @@ constexpr std::uint64_t kHasEndpoint = 1U << 24U;
 constexpr std::uint64_t kIsOpen = 1U << 25U;
 constexpr std::uint64_t kIsForeign = 1U << 26U;
 constexpr std::uint64_t kIsArrival = 1U << 27U;
+constexpr std::uint64_t kHasHoldup = 1U << 28U;
 
 // A long time has this bit, an exponent of 5 bits, and the highest bits of its ticks.
 constexpr std::uint32_t kIsLong = 1U << 31U;
@@ -210,6 +211,15 @@ void SpanLog::note(const TraceRef& hop, const OwnSpan& span) {
                     kHasEndpoint});
     return;
   }
+  if (span.holdup != nullptr) {
+    accept(hop.trace,
+           {.subject = std::bit_cast<std::uintptr_t>(span.holdup),
+            .ended_at_ns = static_cast<std::uint64_t>(span.until.count()),
+            .took_and_back = join(ticks(span.until - span.since), 0),
+            .span_and_parent = join(0, hop.span),
+            .kind = kHasHoldup});
+    return;
+  }
   if (span.until <= span.since) {
     return;
   }
@@ -242,6 +252,12 @@ HopSpan SpanLog::hop_of(const Entry& entry) {
 OwnSpan SpanLog::own_of(const Entry& entry) {
   const Time until{static_cast<std::int64_t>(entry.ended_at_ns)};
   const Duration took = time_of(low(entry.took_and_back));
+  if ((entry.kind & kHasHoldup) != 0) {
+    return {.cause = TimeCause::kWaiting,
+            .since = until - took,
+            .until = until,
+            .holdup = std::bit_cast<const Holdup*>(static_cast<std::uintptr_t>(entry.subject))};
+  }
   if ((entry.kind & kHasEndpoint) != 0) {
     return {.cause = static_cast<TimeCause>(code_of(entry.kind)),
             .since = until - took,

@@ -8,6 +8,7 @@
 #include "sim/kernel/large_pages.h"
 #include "sim/kernel/time.h"
 #include "sim/net/request.h"
+#include "sim/stats/holdup.h"
 #include "sim/stats/time_cause.h"
 
 namespace napkin {
@@ -35,6 +36,8 @@ struct OwnSpan {
   Duration waited{0};               ///< the first part of it, spent in a queue
   const Target* awaited = nullptr;  ///< a callee that it waited for, or could not call
   Status status = Status::kOk;      ///< of the call that it could not make
+  /// Of a wait. A span without a length marks a refusal, or the start of a wait.
+  const Holdup* holdup = nullptr;
 };
 
 /// The hops that ended most recently in a region, of all requests, in the order in which they

@@ -13,6 +13,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/schema/lever_table.h"
 
 namespace napkin {
 
@@ -211,7 +212,10 @@ Node with_product(const Node& component, const Product& product) {
 
 Node with_products(const Node& root, Diagnostics& diagnostics) {
   return with_changed_components(root, "", [&](const std::string&, const NodeEntry& component) {
-    return component_like(component.value, diagnostics);
+    return pruned(component_like(component.value, diagnostics), [](const NodeEntry& entry) {
+      return entry.value.is_null() && !entry.value.text().empty() &&
+             entry.mark.origin() == Origin::kSetting && names_a_setting(entry.key);
+    });
   });
 }
 

@@ -82,6 +82,8 @@ class Station {
   /// Jobs in service and waiting.
   [[nodiscard]] std::int64_t jobs() const { return in_service_.level() + waiting_.level(); }
 
+  [[nodiscard]] bool has_queue() const { return waiting_.level() > 0; }
+
   [[nodiscard]] const Counts& counts() const { return counts_; }
 
   /// The number of working servers over time. A stopped server does not count, even if it has a

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/stats/decision.h"
+#include "sim/stats/holdup.h"
 #include "sim/stats/resource_result.h"
 #include "sim/stats/time_cause.h"
 #include "sim/stats/timeline_event.h"
@@ -34,6 +35,8 @@ struct VictimStop {
   std::chrono::nanoseconds until{};
   std::chrono::nanoseconds time{};
   bool is_decisive = true;  ///< false: the request failed, and this time had no part in that
+  Holdup::Kind holdup = Holdup::Kind::kUnknown;
+  std::string resource{};  ///< for which it waited, or that refused it; empty if none was recorded
 
   friend bool operator==(const VictimStop&, const VictimStop&) = default;
 };

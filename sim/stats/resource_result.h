@@ -56,6 +56,14 @@ struct ResourceWindow {
   friend bool operator==(const ResourceWindow&, const ResourceWindow&) = default;
 };
 
+/// The call in which the holders of a resource have spent most of their time; empty without one.
+struct HoldersWait {
+  std::string operation{};  ///< of the holders
+  std::string callee{};
+
+  friend bool operator==(const HoldersWait&, const HoldersWait&) = default;
+};
+
 /// A limited resource of an instance: cores, connections, a disk, a queue.
 struct ResourceResult {
   std::string name{};                    // "cores"
@@ -79,6 +87,7 @@ struct ResourceResult {
   std::optional<std::chrono::nanoseconds> credits_end{};
   std::vector<ResourceWindow> windows{};  // those of `queue`; in no result file
   bool spans_instances = false;           // the first instance has it for all of them; likewise
+  HoldersWait holders{};                  // likewise
 
   friend bool operator==(const ResourceResult&, const ResourceResult&) = default;
 };

@@ -66,6 +66,8 @@ add_test(NAME Trust.FirstPredictionsStay
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/blind_drills.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
+add_test(NAME CommandLine.WhyFindsTheWeakness
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1 2 3)
 add_test(NAME Kinds.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.HaveTheirLimits

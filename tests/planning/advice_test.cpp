@@ -14,7 +14,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "planning/remedies/remedies.h"
+#include "planning/remedies/suspects.h"
 #include "sim/compile/load_request.h"
 #include "sim/model/system_model.h"
 #include "sim/random/random.h"
@@ -143,8 +143,10 @@ std::vector<std::string> changes_for(const ScenarioPlan& plan, const RunResult& 
   if (result.bottleneck && !result.bottleneck->advice.empty()) {
     changes.push_back(result.bottleneck->advice);
   }
-  for (const Remedy& remedy : remedies_for(plan, shortfall_of(result), result)) {
-    changes.push_back(KeyChange{remedy.path, remedy.values.at(0)}.text());
+  for (const Remedy& remedy : suspects_for(plan, shortfall_of(result), result)) {
+    if (remedy.key_class != KeyClass::kGiven && remedy.weight >= kPossibleWeight) {
+      changes.push_back(KeyChange{remedy.path, remedy.values.at(0)}.text());
+    }
   }
   return changes;
 }

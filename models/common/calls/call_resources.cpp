@@ -46,6 +46,7 @@ ConnectionPool::ConnectionPool(Host& host,
     : host_(host),
       keys_(keys),
       callee_(std::move(callee)),
+      name_(pool_name(keys_, short_name(callee_))),
       has_real_connections_(has_real_connections),
       pool_(host.kernel(),
             host.name() + ".connections",
@@ -119,16 +120,23 @@ void ConnectionPool::report_warnings(std::vector<std::string>& warnings) const {
 }
 
 ResourceState ConnectionPool::state(Time now) const {
-  ResourceState state = state_of(pool_, pool_name(keys_, short_name(callee_)), now);
+  ResourceState state = state_of(pool_, name_, now);
   state.key = {.path = keys_.node.is_map() ? "max" : "",
                .value = static_cast<double>(keys_.maximum)};
   state.anchor = keys_.node;
   state.waits_for = callee_;
+  state.holders = holders_.main_wait(state.busy_ns);
   return state;
 }
 
+CallSlots::CallSlots(Kernel& kernel, CallLimit limit, std::string callee)
+    : limit_(std::move(limit)),
+      callee_(std::move(callee)),
+      name_("limit_" + short_name(callee_)),
+      pool_(kernel, "limit", {.minimum = limit_.calls, .maximum = limit_.calls}) {}
+
 ResourceState CallSlots::state(Time now) const {
-  ResourceState state = state_of(pool_, "limit_" + short_name(callee_), now);
+  ResourceState state = state_of(pool_, name_, now);
   state.key = {.value = static_cast<double>(limit_.calls)};
   state.anchor = limit_.node;
   state.waits_for = callee_;

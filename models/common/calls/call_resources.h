@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/common/calls/call_keys.h"
+#include "models/common/locks/holder_times.h"
 #include "sim/component/directory.h"
 #include "sim/component/resource.h"
 
@@ -36,6 +37,17 @@ class ConnectionPool final : public HostResource {
   /// Limit the calls in progress. Null if calls share the connections.
   [[nodiscard]] Pool* slots() { return keys_.is_multiplexed() ? nullptr : &pool_; }
 
+  [[nodiscard]] const Holdup& holdup() const { return holdup_; }
+
+  /// Marks the start of a wait in the trace, if all slots are in use.
+  void mark_if_full(const TraceRef& trace) {
+    if (pool_.in_use() >= pool_.maximum()) {
+      host_.mark(trace, holdup_);
+    }
+  }
+
+  [[nodiscard]] HolderTimes& holders() { return holders_; }
+
   /// How long a call waits for a slot.
   [[nodiscard]] Duration timeout() const { return keys_.timeout; }
 
@@ -56,6 +68,9 @@ class ConnectionPool final : public HostResource {
   Host& host_;
   ConnectionKeys keys_;
   std::string callee_;
+  std::string name_;
+  HolderTimes holders_;
+  Holdup holdup_{Holdup::Kind::kResource, name_};
   bool has_real_connections_;
   Pool pool_;
   std::vector<std::unique_ptr<OpenConnections>> connections_;  // by callee
@@ -64,10 +79,9 @@ class ConnectionPool final : public HostResource {
 /// The calls in progress of one caller with a `limit`.
 class CallSlots final : public HostResource {
  public:
-  CallSlots(Kernel& kernel, CallLimit limit, std::string callee)
-      : limit_(std::move(limit)),
-        callee_(std::move(callee)),
-        pool_(kernel, "limit", {.minimum = limit_.calls, .maximum = limit_.calls}) {}
+  CallSlots(Kernel& kernel, CallLimit limit, std::string callee);
+
+  [[nodiscard]] const Holdup& holdup() const { return holdup_; }
 
   /// Not held if all slots are in use.
   [[nodiscard]] Lease take() { return pool_.try_check_out(); }
@@ -77,6 +91,8 @@ class CallSlots final : public HostResource {
  private:
   CallLimit limit_;
   std::string callee_;
+  std::string name_;
+  Holdup holdup_{Holdup::Kind::kResource, name_};
   Pool pool_;
 };
 

@@ -16,6 +16,10 @@ namespace napkin::components {
 
 namespace {
 
+constexpr Holdup kBySize{Holdup::Kind::kSize};
+constexpr Holdup kByBreaker{Holdup::Kind::kBreaker};
+constexpr Holdup kByThrottle{Holdup::Kind::kThrottle};
+
 /// Results that a throttle counts as overload.
 bool is_refusal(Status status) {
   return status == Status::kOverloaded || status == Status::kRateLimited;
@@ -160,9 +164,10 @@ Task<bool> Caller::wait_to_send(const Request& request, Lease& connection) {
   if (pool_ != nullptr && pool_->slots() != nullptr) {
     const Time since = kernel.now();
     const Duration left = std::max(request.deadline - since, Duration::zero());
+    pool_->mark_if_full(request.trace);
     connection =
         co_await pool_->slots()->check_out(host_.tasks(), std::min(left, pool_->timeout()));
-    host_.note(request.trace, TimeCause::kWaiting, since);
+    host_.note(request.trace, pool_->holdup(), since);
     co_return connection.held();
   }
   co_return true;
@@ -175,7 +180,7 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   }
   const Lease slot = slots_ == nullptr ? Lease() : slots_->take();
   if (slots_ != nullptr && !slot.held()) {
-    co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
+    co_return reject(request, slots_->holdup());
   }
   Kernel& kernel = host_.kernel();
   if (policy_.deadline) {
@@ -225,6 +230,11 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   }
 }
 
+Reply Caller::reject(const Request& request, const Holdup& holdup) {
+  host_.mark(request.trace, holdup);
+  return host_.failure_of(*target_.component, Status::kRejected, request.trace);
+}
+
 Reply Caller::reject_for_size(const Request& request) {
   if (!std::exchange(has_met_size_limit_, true)) {
     const auto most = static_cast<double>(client_.keys->bytes_max.value_or(0));
@@ -233,7 +243,7 @@ Reply Caller::reject_for_size(const Request& request) {
                     target_.component->name(),
                     format_quantity(QuantityKind::kBytes, most))));
   }
-  return host_.failure_of(*target_.component, Status::kRejected, request.trace);
+  return reject(request, kBySize);
 }
 
 /// True if a retry would not change the result.
@@ -259,12 +269,12 @@ Task<Reply> Caller::attempt_guarded(const Request& request,
     pass = breaker_->admit(request, nullptr);
     if (!pass) {
       note_guard(host_, policy_.breaker->scope);
-      co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
+      co_return reject(request, kByBreaker);
     }
     timeout = pass->timeout.value_or(timeout);
   }
   if (!may_send()) {
-    co_return host_.failure_of(*target_.component, Status::kRejected, request.trace);
+    co_return reject(request, kByThrottle);
   }
   Reply reply;
   if (breaks_by_server_) {

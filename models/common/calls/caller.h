@@ -99,6 +99,7 @@ class alignas(64) Caller {
                                                   Duration timeout,
                                                   const Endpoint*& tried);
 
+  [[gnu::noinline]] Reply reject(const Request& request, const Holdup& holdup);
   [[gnu::noinline]] Reply reject_for_size(const Request& request);
 
   void make_guards();

@@ -1,5 +1,6 @@
 #include "models/common/locks/held_resource.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
@@ -38,6 +39,7 @@ HeldResource::HeldResource(Kernel& kernel, ResourceKeys keys, std::shared_ptr<De
 ResourceState HeldResource::state(Time now) const {
   ResourceState state = loads_.state(now);
   state.name = name();
+  state.holders = holders_.main_wait(std::max<Int128>(state.busy_ns, state.all_busy_ns));
   state.spans_instances = spans_instances(keys_.scope);
   state.key = {.path = keys_.capacity_key(name()), .value = static_cast<double>(keys_.capacity)};
   return state;

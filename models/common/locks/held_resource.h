@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/common/locks/deadlocks.h"
+#include "models/common/locks/holder_times.h"
 #include "models/common/locks/key_loads.h"
 #include "models/common/locks/resource_keys.h"
 
@@ -27,6 +28,15 @@ class HeldResource final : public SharedState {
 
   [[nodiscard]] ResourceState state(Time now) const override;
 
+  [[nodiscard]] const Holdup& holdup() {
+    if (holdup_.resource.empty()) {  // it gets its name after its construction
+      holdup_ = {Holdup::Kind::kResource, name()};
+    }
+    return holdup_;
+  }
+
+  [[nodiscard]] HolderTimes& holders() { return holders_; }
+
   [[nodiscard]] bool is_limit() const override { return true; }
 
   void report_warnings(std::vector<std::string>& warnings) const override;
@@ -45,6 +55,8 @@ class HeldResource final : public SharedState {
   std::shared_ptr<Deadlocks> deadlocks_;
   std::map<std::uint64_t, KeyPool> pools_;
   KeyLoads loads_;
+  HolderTimes holders_;
+  Holdup holdup_;
   bool was_too_small_ = false;
 };
 

@@ -33,7 +33,7 @@ Task<Reply> RaftMember::forward(const Request& request, Packet& packet) {
     co_await host().sleep(kLeaderPoll);
   }
   if (kernel.now() > since) {
-    host().note(request.trace, TimeCause::kWaiting, since);
+    host().note(request.trace, kByReplicas, since);
   }
   const std::optional<std::uint32_t> leader = raft_.leader();
   if (!leader || kernel.now() >= until) {

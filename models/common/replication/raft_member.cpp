@@ -155,7 +155,7 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   }
   const Time since = host().kernel().now();
   const bool is_done = co_await raft_.committed(*place);
-  host().note(request.trace, TimeCause::kWaiting, since);
+  host().note(request.trace, kByReplicas, since);
   if (!is_done) {
     std::erase_if(waiting_, [&result](const Waiting& one) { return one.result == &result; });
     co_return Reply::failed(Status::kTimeout);  // in doubt

@@ -80,6 +80,10 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
   }
   const bool is_accepted = request.operation == copy_ || request.operation == send_backup_ ||
                            request.operation == load_backup_ || may_serve(request.operation);
+  if (!is_accepted && is_primary_ && !is_up_to_date()) [[unlikely]] {
+    static constexpr Holdup kByLog{Holdup::Kind::kResource, "log"};
+    host().mark(request.trace, kByLog);
+  }
   return is_accepted ? std::nullopt : std::optional(redirection());
 }
 

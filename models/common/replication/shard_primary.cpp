@@ -137,7 +137,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   if (host().disk() != nullptr) {
     const Time since = host().kernel().now();
     co_await log_.save(host(), bytes);
-    host().note(request.trace, TimeCause::kWaiting, since);
+    host().note(request.trace, kByDisk, since);
     if (term_ != term) {
       co_return give_up(result);
     }
@@ -146,7 +146,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
     if (waits_for_replicas()) {
       const Time since = host().kernel().now();
       co_await replicate(position, bytes);
-      host().note(request.trace, TimeCause::kWaiting, since);
+      host().note(request.trace, kByReplicas, since);
     } else {
       publish(bytes);
     }

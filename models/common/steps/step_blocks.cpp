@@ -8,6 +8,8 @@
 #include "models/common/locks/held_resource.h"
 #include "models/common/steps/bounded.h"
 #include "models/common/steps/step_runner.h"
+#include "sim/base/ranges.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -211,6 +213,25 @@ Task<Status> StepRunner::start_block(const StepAction& action, StepFrame& frame,
                                                      : try_pooled_block(action, frame, deadline);
 }
 
+/// From the first run of a block on, its calls add their time to `holders`.
+void StepRunner::time_calls_of(const StepAction& block,
+                               const StepFrame& frame,
+                               HolderTimes& holders) {
+  if (!timed_blocks_.insert({&block, &holders}).second) [[likely]] {
+    return;
+  }
+  holder_sums_.resize(callers_.size());
+  for (const StepAction& action : block.children) {
+    if (action.kind == StepAction::Kind::kCall) {
+      add_once(holder_sums_[action.number],
+               &holders.sum_of(
+                   std::string(host_.region().world().operations().name(frame.request.operation)),
+                   callers_[action.number]->target().component->name()));
+    }
+    time_calls_of(action, frame, holders);
+  }
+}
+
 /// Holds a connection for all attempts of a block.
 Task<Status> StepRunner::try_pooled_block(const StepAction& action,
                                           StepFrame& frame,
@@ -218,8 +239,10 @@ Task<Status> StepRunner::try_pooled_block(const StepAction& action,
   const auto [pool, connections] = block_pools_[action.number];
   const Time since = host_.kernel().now();
   const Duration wait = std::min(std::max(deadline - since, Duration::zero()), pool->timeout());
+  time_calls_of(action, frame, pool->holders());
+  pool->mark_if_full(frame.request.trace);
   const Lease slot = co_await pool->slots()->check_out(host_.tasks(), wait);
-  host_.note(frame.request.trace, TimeCause::kWaiting, since);
+  host_.note(frame.request.trace, pool->holdup(), since);
   if (!slot.held()) {
     frame.inherits_failure = false;
     co_return Status::kTimeout;
@@ -269,13 +292,16 @@ Task<Status> StepRunner::run_holding(const StepAction& action, StepFrame& frame,
                      : static_cast<std::int64_t>(std::clamp<std::uint64_t>(amount, 1, kAmountMax)),
        .outer = action.outer_hold ? frame.variables[*action.outer_hold].whole : 0});
   const Duration timeout = action.time.duration(frame, since, random_);
+  host_.mark(frame.request.trace, resources_[action.number]->holdup());
   const Status status =
       co_await claim.take(host_, std::min(std::max(deadline - since, Duration{0}), timeout));
-  host_.note(frame.request.trace, TimeCause::kWaiting, since);
+  host_.note(frame.request.trace, resources_[action.number]->holdup(), since);
   if (status != Status::kOk) {
     frame.inherits_failure = false;
     co_return status;
   }
+  host_.mark(frame.request.trace, kByNothing);
+  time_calls_of(action, frame, resources_[action.number]->holders());
   frame.variables[action.variable] = StepValue::of(claim.number());
   co_return co_await run_actions(action.children, frame, deadline);
 }

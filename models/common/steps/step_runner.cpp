@@ -35,11 +35,18 @@ Task<Reply> StepRunner::run(const Request& request, Packet& packet) {
   co_return Reply{.status = status, .inherited = inherited, .value = request.value};
 }
 
+inline void StepRunner::count_for_holders(const StepAction& call, Time since) {
+  if (!holder_sums_.empty()) [[unlikely]] {
+    for (Int128* const sum : holder_sums_[call.number]) {
+      *sum += (host_.kernel().now() - since).count();
+    }
+  }
+}
+
 Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
                                      StepFrame& frame,
                                      Time deadline) {
   for (const StepAction& action : actions) {
-    const Step& step = *action.step;
     if (&action != &actions.back()) {
       prefetch_route((&action)[1], frame);
     }
@@ -49,9 +56,8 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
     Status status = Status::kOk;
     switch (action.kind) {
       case Kind::kWork: {
-        const Duration work = sample_work(action, frame);
-        const ServiceOutcome outcome =
-            co_await host_.work(work, frame.request.trace, frame.request.priority);
+        const ServiceOutcome outcome = co_await host_.work(
+            sample_work(action, frame), frame.request.trace, frame.request.priority);
         status = outcome == ServiceOutcome::kServed ? Status::kOk : Status::kOverloaded;
         frame.inherits_failure = false;
         break;
@@ -63,12 +69,14 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
         break;
       }
       case Kind::kCall: {
+        const Time since = host_.kernel().now();
         Reply reply;
         if (callers_[action.number]->is_plain()) {
           reply = co_await plain_call(action, frame, deadline);
         } else {
           reply = co_await guarded_call(action, frame, deadline);
         }
+        count_for_holders(action, since);
         keep_reply(action, frame, reply);
         status = reply.status;
         frame.inherits_failure = reply.inherited;
@@ -81,7 +89,7 @@ Task<Status> StepRunner::run_actions(std::span<const StepAction> actions,
         } else if (status == Status::kNotFound) {
           status = Status::kOk;  // "not found" is an answer: the request continues
         }
-        status = end_step(step, frame, reply.status, status);
+        status = end_step(*action.step, frame, reply.status, status);
         break;
       }
       case Kind::kHeldCall:

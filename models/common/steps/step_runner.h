@@ -1,11 +1,14 @@
 #pragma once
 
 #include <memory>  // unique_ptr
+#include <set>
 #include <span>    // span
 #include <string>  // string
+#include <utility>
 #include <vector>  // vector
 
 #include "models/common/calls/caller.h"
+#include "models/common/locks/holder_times.h"
 #include "models/common/servers/parts.h"
 #include "models/common/steps/step_program.h"
 #include "models/common/steps/step_retries.h"
@@ -106,6 +109,8 @@ class StepRunner {
                                                         const StepFrame& frame,
                                                         Time deadline);
   [[nodiscard]] static const StepActions* steps_after(const StepAction& action, Status status);
+  void time_calls_of(const StepAction& block, const StepFrame& frame, HolderTimes& holders);
+  void count_for_holders(const StepAction& call, Time since);
   void note_handled(StepFrame& frame, Status failure);
 
   /// `own` is the status of a call or a block, and `last` that of the steps that have reacted to
@@ -158,6 +163,8 @@ class StepRunner {
   std::vector<HeldResource*> resources_;               // likewise
   SerialWork* serial_ = nullptr;                       // null until a step with contention has run
   std::vector<MessageTarget> targets_;                 // by StepProgram::messages
+  std::set<std::pair<const StepAction*, const HolderTimes*>> timed_blocks_;  // never iterated
+  std::vector<std::vector<Int128*>> holder_sums_;  // by caller; empty if no block holds anything
 };
 
 }  // namespace napkin::components

@@ -156,7 +156,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   if (options.flush_every == Duration::zero() && host().disk() != nullptr && !options.uses_raft()) {
     const Time since = host().kernel().now();
     co_await host().write_durably(request.bytes);  // before a consumer can have it
-    host().note(request.trace, TimeCause::kWaiting, since);
+    host().note(request.trace, kByDisk, since);
   }
   if (!partition.followers) {
     co_return redirection(queue_.partition_of(request.key));
@@ -179,7 +179,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   if (options.acknowledge == Acknowledge::kAll && !has_only_copy(partition)) {
     const Time since = host().kernel().now();
     Reply reply = co_await wait_for_replicas(partition, end, request.deadline);
-    host().note(request.trace, TimeCause::kWaiting, since);
+    host().note(request.trace, kByReplicas, since);
     if (!reply.ok()) {
       co_return reply;  // in doubt
     }

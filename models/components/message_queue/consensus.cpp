@@ -97,7 +97,7 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
   if (options().acknowledge != Acknowledge::kAll) {
     co_return Reply{};
   }
-  host().note(request.trace, TimeCause::kWaiting, since);
+  host().note(request.trace, kByReplicas, since);
   Reply reply = is_committed ? acknowledge() : redirection();
   reply.is_redirect = false;  // the next leader may have the message
   co_return reply;

@@ -121,12 +121,14 @@ Task<Reply> RowLocks::locked(const Request& request, Rows rows, Task<Reply> writ
     if (transaction.ask_for(row)) {
       continue;
     }
+    static constexpr Holdup kByLock{Holdup::Kind::kResource, kName};
+    host_.mark(request.trace, kByLock);
     if (std::cmp_greater(waiting_.size(), host_.options().cores.queue_max)) {
       co_return Reply::failed(Status::kOverloaded);
     }
     const Time since = host_.kernel().now();
     co_await transaction.wait(request.deadline);
-    host_.note(request.trace, TimeCause::kWaiting, since);
+    host_.note(request.trace, kByLock, since);
     if (transaction.waits()) {
       co_return Reply::failed(Status::kTimeout);
     }

@@ -10,6 +10,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
+#include "sim/run/causes/thresholds.h"
 #include "sim/schema/value_info.h"
 #include "sim/stats/cause_queries.h"
 #include "sim/stats/fullness.h"
@@ -134,7 +135,7 @@ Repetition repetition_at(const SystemModel& model,
       const double repeated = attempts->value - 1;
       const double first =
           share_towards(result, caller.name(), found.component) * attempts->value - repeated;
-      const double factor = 1 + repeated * stretch / (first > 0.1 ? first : 1);
+      const double factor = 1 + repeated * stretch / (first > kFirstAttemptsMin ? first : 1);
       repetition.factor *= factor;
       factors[caller.name()] = factor;
       const std::optional<KeyChange> limit = retry_limit(caller, result, found);

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/base/ranges.h"
+#include "sim/run/causes/thresholds.h"
 #include "sim/stats/event_match.h"
 
 namespace napkin {
@@ -22,7 +23,8 @@ const VictimStop* main_stop(const RunResult& result, const Victim& victim) {
   const TimeSpent* const usual =
       operation == nullptr ? nullptr : find_in(operation->time_spent, 0.5, &TimeSpent::quantile);
   if (usual != nullptr && usual->failed == 0 &&
-      1.5 * usual->nanoseconds < static_cast<double>((victim.end - victim.start).count())) {
+      kClearlyMore * usual->nanoseconds <
+          static_cast<double>((victim.end - victim.start).count())) {
     for (const TimePart& part : usual->parts) {
       lost[{part.component, part.cause}] -= part.nanoseconds;
     }
@@ -70,6 +72,10 @@ class Attributor {
       explain_contention(one, stop, *contention);
       return;
     }
+    if (stop.holdup == Holdup::Kind::kSize) {
+      one.kind = CauseKind::kOwnFailure;
+      return;
+    }
     if (stop.failure == "rate_limited") {
       one.kind = CauseKind::kRateLimit;
       return;
@@ -96,8 +102,9 @@ class Attributor {
         during += other.stop->until >= event.since && other.stop->since <= end ? 1 : 0;
       }
     }
-    return !is_first || before < 4 ||
-           during * to_seconds(event.since - since_) > 3 * before * to_seconds(end - event.since);
+    return !is_first || before < kVictimsMin ||
+           during * to_seconds(event.since - since_) >
+               kFarMore * before * to_seconds(end - event.since);
   }
 
   /// A fault comes before a planned change.
@@ -135,7 +142,7 @@ class Attributor {
     const TimelineEvent* const delay = latest(stop, [&](const TimelineEvent& event) {
       return was_under_way && event.verb.harm == Harm::kDelays && hits_stop(event) &&
              std::ranges::any_of(victim.stops, [&](const VictimStop& other) {
-               return other.failure.empty() && 3 * other.time > stop.time &&
+               return other.failure.empty() && kFarMore * other.time > stop.time &&
                       hits(result_, event, other);
              });
     });
@@ -152,7 +159,8 @@ class Attributor {
       const Time end = std::max(end_of(result_, event), since_);
       return std::ranges::any_of(all_, [&](const Attribution& other) {
         return other.stop != nullptr && other.stop->until >= event.since &&
-               other.stop->since <= end + std::max<Duration>(2s, result_.duration / 20);
+               other.stop->since <=
+                   end + std::max<Duration>(kHarmBeginsWithin, result_.duration / kStretchesOfRun);
       });
     });
   }
@@ -172,14 +180,14 @@ class Attributor {
     const auto at_onset = [&](const std::set<std::string>& components) {
       return latest(stop, [&](const TimelineEvent& event) {
         return event.since <= onset + width && touches(result_, event, components) &&
-               end_of(result_, event) + 2 * width >= onset;
+               end_of(result_, event) + kOnsetWindows * width >= onset;
       });
     };
     one.component = origin.component->name;
     const double slowdown = slowdown_of(contention);
     const bool is_backlog = contention.was_full && demand_of(contention) <= 1;
     if (origin.resource->role == ResourceRole::kHeld &&
-        (slowdown >= 1.5 || slowdown == 0 || is_backlog)) {
+        (slowdown >= kClearlyMore || slowdown == 0 || is_backlog)) {
       const std::set<std::string> behind = components_behind(result_, origin);
       one.event = at_onset(behind);
       if (one.event != nullptr) {
@@ -190,7 +198,7 @@ class Attributor {
     one.event = at_onset({one.component});
     const bool lasts = contention.phase.until >= result_.duration;
     if (one.event != nullptr && one.event->is_fault() && !lasts &&
-        (is_backlog || slowdown >= 1.5)) {
+        (is_backlog || slowdown >= kClearlyMore)) {
       return;
     }
     one.kind = CauseKind::kResource;
@@ -199,7 +207,8 @@ class Attributor {
       one.event = latest(
           stop, [&](const TimelineEvent& event) { return has_sent_load(event, origin, onset); });
     }
-    if (one.event != nullptr && was_overloaded(one.component, *one.event)) {
+    if (one.event != nullptr && (was_overloaded(one.component, *one.event) ||
+                                 was_overloaded(contention.felt.component->name, *one.event))) {
       one.event = nullptr;
     }
   }
@@ -211,21 +220,22 @@ class Attributor {
                                    Time onset) const {
     const Duration width = origin.resource->queue.windows().width();
     const auto is_near = [&](Time time) {
-      return time <= onset + width && onset <= time + 2 * width;
+      return time <= onset + width && onset <= time + kOnsetWindows * width;
     };
     // A planned change, such as a deployment, needs some time to take effect.
     const bool is_timely = is_near(event.since) || is_near(end_of(result_, event));
     const bool goes_on = event.verb.is_planned && !event.until && event.since <= onset &&
-                         onset - event.since < result_.duration / 4;
+                         onset - event.since < result_.duration / kPlannedPart;
     if (!event.happened || !(is_timely || goes_on)) {
       return false;
     }
     // A fault sends no load if the users have raised theirs.
-    const Duration span = 4 * width;
+    const Duration span = 2 * kOnsetWindows * width;
     const bool has_spike = std::ranges::any_of(result_.operations, [&](const OperationResult& one) {
       const std::int64_t before = one.arrivals.total(onset - width - span, onset - width);
-      return !one.in_background && before > 20 &&
-             2 * one.arrivals.total(onset, onset + span) > 3 * before;
+      return !one.in_background && before > kArrivalsMin &&
+             static_cast<double>(one.arrivals.total(onset, onset + span)) >
+                 kClearlyMore * static_cast<double>(before);
     });
     return !((event.is_fault() || !is_timely) && has_spike) &&
            std::ranges::any_of(result_.components, [&](const ComponentResult& caller) {

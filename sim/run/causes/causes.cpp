@@ -8,6 +8,7 @@
 #include "sim/measure/result_queries.h"
 #include "sim/run/causes/advice.h"
 #include "sim/run/causes/attribution.h"
+#include "sim/run/causes/thresholds.h"
 #include "sim/stats/cause_queries.h"
 #include "sim/stats/event_match.h"
 
@@ -83,7 +84,8 @@ void look_for_stale_view(const ScenarioPlan& plan,
   });
   const Time last_call = std::min(cause.until - (stop.until - stop.since), end_of(result, event));
   if (!has_spare || last_call < since + kNoticedWithin ||
-      4 * (cause.until - since) < 3 * (std::min(end, end_of(result, event)) - since)) {
+      to_seconds(cause.until - since) <
+          kThroughout * to_seconds(std::min(end, end_of(result, event)) - since)) {
     return;
   }
   cause.kind = CauseKind::kStaleView;
@@ -165,7 +167,7 @@ Cause cause_of_victims(const ScenarioPlan& plan,
     }
   }
   Cause main;
-  if (!causes.empty() && causes.front().share > 0.5) {
+  if (!causes.empty() && causes.front().share > kMostOfAll) {
     main = causes.front();
     causes.erase(causes.begin());
   }
@@ -334,7 +336,8 @@ std::vector<Cause> find_causes(const ScenarioPlan& plan, const RunResult& result
     cause.objective = index;
     // A longer timeout makes no request faster.
     if (cause.kind == CauseKind::kTimeout && objective->unit == "ns" &&
-        objective->limit < 4 * static_cast<double>((cause.stop.until - cause.stop.since).count())) {
+        objective->limit <
+            kTimeoutsInLimit * static_cast<double>((cause.stop.until - cause.stop.since).count())) {
       cause.advice.clear();
     }
     if (objective->verdict == Verdict::kMissed || cause.kind != CauseKind::kUnsure) {

@@ -7,8 +7,10 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/model/component_model.h"
 #include "sim/run/causes/advice.h"
+#include "sim/run/causes/thresholds.h"
 #include "sim/stats/cause_queries.h"
 #include "sim/stats/event_match.h"
 #include "sim/stats/fullness.h"
@@ -37,53 +39,51 @@ std::vector<LoadedResource> resources_at(const RunResult& result, const CallEnd&
   return found;
 }
 
-/// The resources that can have this effect on a call.
-std::vector<LoadedResource> suspects_of(const RunResult& result, const VictimStop& stop) {
-  if (stop.failure == "rejected") {
-    std::vector<LoadedResource> limits = resources_at(result, stop.caller);
-    std::erase_if(limits, [&](const LoadedResource& one) {
-      return one.resource->waits_for != stop.at.component;
-    });
-    return joined(limits, resources_at(result, stop.at));
+/// A policy of a call belongs to its caller.
+CallEnd owner_of_holdup(const VictimStop& stop) {
+  if (stop.holdup == Holdup::Kind::kLine) {
+    return {.component = "links"};
   }
-  std::vector<LoadedResource> found;
-  if (stop.cause == TimeCause::kNetwork || stop.failure == "time_out") {
-    found = joined(resources_at(result, stop.at), resources_at(result, stop.caller));
-    if (stop.at.region != stop.caller.region) {
-      found = joined(found, resources_at(result, {.component = "links"}));
-    }
-    std::erase_if(found, [](const LoadedResource& one) { return !one.resource->key.is_bandwidth; });
-  }
-  const bool may_wait = stop.cause == TimeCause::kWaiting ||
-                        stop.cause == TimeCause::kUnexplained || stop.failure == "time_out" ||
-                        stop.failure == "overloaded" || stop.failure == "unavailable";
-  return may_wait ? joined(found, resources_at(result, stop.at)) : found;
+  return stop.failure == "rejected" || stop.holdup == Holdup::Kind::kCallerCard ? stop.caller
+                                                                                : stop.at;
 }
 
-/// How well a resource with this load explains the stop; 0: not at all.
-double fit_of(const ResourceResult& resource, const PhaseLoad& load, const VictimStop& stop) {
-  const double refused = load.refused / std::max(load.arrived, 1.0);
-  if (stop.failure == "overloaded") {
-    return refused > 0 ? load.use : 0;
+/// The resource that the stop has recorded.
+std::optional<LoadedResource> recorded_at(const RunResult& result, const VictimStop& stop) {
+  std::optional<LoadedResource> found;
+  for (LoadedResource one : resources_at(result, owner_of_holdup(stop))) {
+    // Several pools of one name are numbered.
+    const std::string& name = one.resource->name;
+    if (name == stop.resource || (name.starts_with(stop.resource + "_") && is_digit(name.back()))) {
+      one.level = load_in(*one.resource, {stop.since, stop.until}).use;
+      found = found && found->level >= one.level ? found : one;
+    }
   }
-  if (stop.failure == "rejected" || stop.failure == "unavailable") {
-    const bool is_own_limit =
-        stop.failure == "rejected" && resource.waits_for == stop.at.component && refused > 0;
-    return is_own_limit ? 2
-           : load.use >= kBusyInOverload && load.queue > static_cast<double>(resource.capacity)
-               ? load.use
-               : 0;
+  return found;
+}
+
+/// Some stops name no resource: a message lies in a queue, a breaker is open, or a caller leaves
+/// before its server has told of a wait. Only a resource of that server that was busy then, and has
+/// itself queued or refused requests, can explain them.
+std::optional<LoadedResource> busy_at(const RunResult& result, const VictimStop& stop) {
+  const bool is_refused = stop.failure == "overloaded";
+  const bool is_avoided = stop.failure == "rejected" || stop.failure == "unavailable";
+  const bool has_waited = stop.cause == TimeCause::kWaiting ||
+                          stop.cause == TimeCause::kUnexplained || stop.failure == "time_out";
+  std::optional<LoadedResource> found;
+  for (LoadedResource one : resources_at(result, stop.at)) {
+    const PhaseLoad load = load_in(*one.resource, {stop.since, stop.until});
+    one.level = load.use;
+    const bool is_overloaded =
+        load.use >= kBusyInOverload && load.queue > static_cast<double>(one.resource->capacity);
+    const bool is_busy = one.resource->key.is_duration ? load.use > 0 : load.use >= kAdvisedUse;
+    if (is_refused   ? load.refused > 0
+        : is_avoided ? is_overloaded
+                     : has_waited && is_busy && load.queue > 0) {
+      found = found && found->level >= one.level ? found : one;
+    }
   }
-  if (resource.key.is_duration && load.use == 0) {
-    return 0;  // nothing has exceeded this time
-  }
-  const bool is_long_queue = load.queue > 5 * static_cast<double>(resource.capacity);
-  if (resource.role == ResourceRole::kHeld && load.use < (is_long_queue ? 0.7 : 0.4)) {
-    return 0;  // its holders are missing
-  }
-  // An unlucky request waits much longer than the mean one.
-  const double share = std::min(load.wait() / std::max(to_seconds(stop.time), 1e-9), 1.0);
-  return share >= (stop.cause == TimeCause::kWaiting ? 0.02 : 0.2) ? share + load.use / 100 : 0;
+  return found;
 }
 
 /// The busy units and the waiting requests of this resource at all instances.
@@ -110,9 +110,8 @@ LoadedResource origin_behind(const ScenarioPlan& plan,
     const std::size_t first = full.size();
     for (LoadedResource one : resources_at(result, {.component = component.name})) {
       one.level = load_in(*one.resource, phase).use;
-      // A few instances stand for a large fleet.
       if (is_full(one.level) && one.resource != felt.resource &&
-          (full.size() < first + 8 || one.instance == felt.instance)) {
+          (full.size() < first + kInstancesFollowed || one.instance == felt.instance)) {
         full.push_back(one);
       }
     }
@@ -145,8 +144,8 @@ LoadedResource origin_behind(const ScenarioPlan& plan,
 LoadedResource with_standstill(LoadedResource cores) {
   if (cores.resource->name == "cores" && cores.level < kAdvisedUse) {
     for (const ResourceResult& other : cores.instance->resources) {
-      if (other.throttled > 0.01 ||
-          (other.exhaustion == Exhaustion::kPauses && other.utilisation > 0.005)) {
+      if (other.throttled > kThrottledMin ||
+          (other.exhaustion == Exhaustion::kPauses && other.utilisation > kPausedMin)) {
         cores.resource = &other;
       }
     }
@@ -170,7 +169,7 @@ std::string shorter_queue(const ScenarioPlan& plan,
                           const Cause& cause) {
   const auto* const late =
       find_in(result.values, "abandoned(" + limit.component + ")", &NamedValue::name);
-  if (limit.resource != "cores" || !limit.overload || late == nullptr || late->value < 0.5 ||
+  if (limit.resource != "cores" || !limit.overload || late == nullptr || late->value < kMostOfAll ||
       !cause.event || cause.until < result.duration) {
     return "";
   }
@@ -187,7 +186,7 @@ std::string shorter_queue(const ScenarioPlan& plan,
   }
   const std::string key = model.resolved({.path = "queue"}).path;
   const double length = limit.overload->capacity_per_second * to_seconds(patience) / 2;
-  return !is_over || patience == kNever || key.empty() || length < 20
+  return !is_over || patience == kNever || key.empty() || length < kQueueMin
              ? ""
              : fmt::format("{}={:.0f}", key, round_to_digits(length, 1));
 }
@@ -204,7 +203,8 @@ void add_passed_overload(const ScenarioPlan& plan,
   const double room =
       load.refused > 0 && contention.origin.resource->role == ResourceRole::kHeld
           ? std::max(1.0,
-                     kAdvisedUse * (1 + 3 / std::sqrt(demand * static_cast<double>(felt.capacity))))
+                     kAdvisedUse * (1 + kDeviationsOfRoom /
+                                            std::sqrt(demand * static_cast<double>(felt.capacity))))
           : 1;
   Overload overload{.address = contention.felt.instance->address,
                     .component = contention.felt.component->name,
@@ -219,7 +219,7 @@ void add_passed_overload(const ScenarioPlan& plan,
   if (const std::size_t window = felt.queue.windows().index_of(contention.phase.since);
       window < felt.busy.size() &&
       std::abs(felt.busy.average(window) / static_cast<double>(felt.capacity) -
-               static_cast<double>(felt.windows[window].use)) > 0.05) {
+               static_cast<double>(felt.windows[window].use)) > kSameUse) {
     limit.advice.clear();
   }
   overload.load = demand;
@@ -232,16 +232,11 @@ std::optional<Contention> contention_at(const ScenarioPlan& plan,
                                         const RunResult& result,
                                         const VictimStop& stop) {
   Contention found{.phase = {stop.since, stop.until}};
-  double best = 0;
-  for (LoadedResource one : suspects_of(result, stop)) {
-    const PhaseLoad load = load_in(*one.resource, found.phase);
-    one.level = load.use;
-    if (const double fit = fit_of(*one.resource, load, stop); fit > best) {
-      best = fit;
-      found.felt = one;
-    }
+  found.felt = recorded_at(result, stop).value_or(LoadedResource{});
+  if (found.felt.resource == nullptr && stop.holdup != Holdup::Kind::kSize) {
+    found.felt = busy_at(result, stop).value_or(LoadedResource{});
   }
-  if (best == 0) {
+  if (found.felt.resource == nullptr) {
     return std::nullopt;
   }
   const Duration width = found.felt.resource->queue.windows().width();
@@ -259,7 +254,8 @@ double slowdown_of(const Contention& contention) {
   constexpr double kServedMin = 30;
   const ResourceResult& resource = *contention.origin.resource;
   const Time start = resource.queue.windows().begin_of(0);
-  const PhaseLoad before = load_in(resource, {start, start + (contention.phase.since - start) / 4});
+  const PhaseLoad before =
+      load_in(resource, {start, start + (contention.phase.since - start) / kCalmPart});
   const PhaseLoad during =
       load_in(resource, growth_in(*contention.felt.resource, contention.phase));
   if (contention.phase.since <= start || before.served < kServedMin || before.use <= 0) {
@@ -297,10 +293,13 @@ void describe(const ScenarioPlan& plan,
   cause.since = phase.since;
   cause.until = phase.until;
   cause.was_full = contention.was_full;
-  cause.slowdown =
-      contention.was_full && !has_new_load(contention) && origin.resource->key.needed == 0
-          ? slowdown_of(contention)
-          : 0;
+  const auto* const old =
+      find_in(result.overloads, contention.felt.component->name, &Overload::component);
+  const bool was_calm = old == nullptr || 2 * old->since >= phase.since;  // see slowdown_of
+  cause.slowdown = contention.was_full && was_calm && !has_new_load(contention) &&
+                           origin.resource->key.needed == 0
+                       ? slowdown_of(contention)
+                       : 0;
   cause.senders = senders_in(*origin.component, phase);
   cause.kind =
       limit.cause == Bottleneck::Cause::kRetries ? CauseKind::kRetries : CauseKind::kResource;
@@ -312,7 +311,7 @@ void describe(const ScenarioPlan& plan,
       !queue.empty()) {
     cause.advice = std::move(queue);
   }
-  if (const std::string key = hottest_key(plan, origin, 0.5);
+  if (const std::string key = hottest_key(plan, origin, kMostOfAll);
       !key.empty() && !cause.senders.empty()) {
     if (std::string lease = safeguard_setting(
             plan, result, cause.senders.front().component, Safeguard::Against::kRepeatedLoads);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/ranges.h"
+#include "sim/run/causes/thresholds.h"
 
 namespace napkin {
 
@@ -23,9 +24,8 @@ bool is_inside(const LoadedResource& inner, const LoadedResource& outer) {
   const double holders = sum_of(outer, [](const ResourceResult& one) {
     return one.utilisation * static_cast<double>(one.capacity);
   });
-  // A queue may be known only from samples.
-  return inner.resource->role == ResourceRole::kHeld && waiting < 1.2 * holders &&
-         4 * waiting > holders;
+  return inner.resource->role == ResourceRole::kHeld && waiting < kSampledQueueMost * holders &&
+         waiting > kSampledQueueLeast * holders;
 }
 
 }  // namespace

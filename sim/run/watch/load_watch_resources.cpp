@@ -237,6 +237,7 @@ void LoadWatch::add_resources(RunResult& result) const {
       continue;
     }
     const std::size_t index = indices.at(line.component);
+    resource.holders = line.state->holders;
     const CapacityKey given = resource.key;
     resource.key = model.components()[index].resolved(given, line.state->anchor);
     if (const ComponentModel* const callee = model.find(line.state->waits_for);

@@ -194,7 +194,7 @@ TEST(BalancerKeys, WeightsAreThoseOfTheInstancesBehindIt) {
 }
 
 TEST(BalancerKeys, ThoseThatCannotActAreReported) {
-  EXPECT_THAT(mistakes_in(balanced("eject_for: 0s, eject: {}", "")),
+  EXPECT_THAT(warnings_about(balanced("eject_for: 0s, eject: {}", "")),
               HasSubstr("eject has no effect with eject_for: 0s"));
   EXPECT_THAT(mistakes_in(balanced("retry: {wait: 1s}", "")), HasSubstr("wait has no effect"));
   EXPECT_THAT(mistakes_in(balanced("retry: {not_idempotent: [pay]}", "")),

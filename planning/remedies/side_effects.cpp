@@ -1,0 +1,95 @@
+#include "planning/remedies/side_effects.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/ranges.h"
+#include "sim/base/units.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// True if one count exceeds another by more than chance, and by more than a twentieth.
+bool is_clearly_more(double count, double than) {
+  constexpr double kDeviations = 4;
+  constexpr double kWorthAWord = 0.05;
+  return count - than > std::max(kDeviations * std::sqrt(than), kWorthAWord * than);
+}
+
+double rejected_share(const OperationResult& operation) {
+  double rejected = 0;
+  for (const auto& [status, count] : operation.tally.failed) {
+    rejected +=
+        is_among(status, "rejected overloaded rate_limited") ? static_cast<double>(count) : 0;
+  }
+  return rejected / std::max(static_cast<double>(operation.tally.arrived), 1.0);
+}
+
+void compare_operation(const RunResult& before,
+                       const RunResult& after,
+                       const OperationResult& now,
+                       std::vector<SideEffect>& effects) {
+  using Kind = SideEffect::Kind;
+  constexpr double kNoticedShare = 0.001;
+  constexpr double kTail = 0.99;
+  const OperationResult* const old = find_in(before.operations, now.name, &OperationResult::name);
+  if (old == nullptr) {
+    return;
+  }
+  const auto requests = static_cast<double>(now.tally.arrived);
+  const double failed = now.tally.error_ratio();
+  const double failed_before = old->tally.error_ratio();
+  const double done = after.per_second(now.tally.completed);
+  const double done_before = before.per_second(old->tally.completed);
+  const double seconds = 1 / after.per_second(1);
+  if (failed > failed_before + kNoticedShare &&
+      is_clearly_more(failed * requests, failed_before * requests)) {
+    effects.push_back({Kind::kFailsMore, now.name, failed_before, failed});
+  } else if (rejected_share(now) > rejected_share(*old) + 1 - kTail) {
+    effects.push_back({Kind::kRejectsMore, now.name, rejected_share(*old), rejected_share(now)});
+  } else if (is_clearly_more(done_before * seconds, done * seconds)) {
+    effects.push_back({Kind::kDoesLess, now.name, done_before, done});
+  } else if (failed_before < 1 - kTail && old->tally.completed > 0 && now.tally.completed > 0) {
+    const auto tail = static_cast<double>(now.latency.value_at_quantile(kTail));
+    const auto tail_before = static_cast<double>(old->latency.value_at_quantile(kTail));
+    const bool is_judged =
+        std::ranges::any_of(after.expectations, [&](const ExpectationResult& one) {
+          return one.measure.target == now.name && one.unit == "ns";
+        });
+    if (!is_judged &&
+        tail > 2 * tail_before +
+                   static_cast<double>(std::chrono::nanoseconds(kNoticedDelay).count())) {
+      effects.push_back({Kind::kSlower, now.name, tail_before, tail});
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<SideEffect> side_effects(const RunResult& before, const RunResult& after) {
+  using Kind = SideEffect::Kind;
+  std::vector<SideEffect> effects;
+  const auto lasting = std::ranges::find_if(after.episodes, [](const Episode& one) {
+    return one.state == EpisodeState::kLasting && one.kind != EpisodeKind::kRepeated;
+  });
+  if (lasting != after.episodes.end()) {
+    effects.push_back({Kind::kLasts, lasting->operation});
+  } else if (!after.overloads.empty()) {
+    effects.push_back({Kind::kOverloaded, after.overloads.front().component});
+  }
+  for (const OperationResult& operation : after.operations) {
+    compare_operation(before, after, operation, effects);
+  }
+  for (const NamedValue& now : after.values) {
+    const NamedValue* const old = find_in(before.values, now.name, &NamedValue::name);
+    if (old != nullptr &&
+        is_among(now.name.substr(0, now.name.find('(')), "lost dead duplicated") &&
+        is_clearly_more(now.value, old->value)) {
+      effects.push_back({Kind::kCountRises, now.name, old->value, now.value});
+    }
+  }
+  return effects;
+}
+
+}  // namespace napkin::planning

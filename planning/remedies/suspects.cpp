@@ -1,0 +1,285 @@
+#include "planning/remedies/suspects.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "sim/base/parse_number.h"
+#include "sim/base/ranges.h"
+#include "sim/base/units.h"
+#include "sim/measure/result_queries.h"
+#include "sim/model/levers.h"
+
+namespace napkin::planning {
+
+namespace {
+
+// The weights only order the runs. Each fact multiplies that of a change.
+constexpr double kAtTheCause = 1;     // the victims lost their time or failed at this component
+constexpr double kOnTheirPath = 0.6;  // they passed it
+constexpr double kNextToIt = 0.4;     // a component on their path calls it
+constexpr double kElsewhere = 0.1;
+constexpr double kByTheAuthor = 4;  // a value that someone chose is more often wrong than a default
+constexpr double kByAProduct = 1.5;
+constexpr double kWithoutSign = 0.1;
+constexpr double kOfTheBottleneck = 6;  // above all products of the others
+constexpr double kOfABusyResource = 0.9;
+
+/// Below this use, a resource hardly makes a request wait.
+constexpr double kBusyUse = 0.3;
+
+/// The facts of a run that speak for a change.
+class RunSigns {
+ public:
+  RunSigns(const SystemModel& model, const Shortfall& shortfall, const RunResult& result)
+      : model_(model),
+        result_(result),
+        has_fault_(!result.timeline.empty() || shortfall.availability) {
+    for (const Cause& cause : result.causes) {
+      add_cause(cause);
+    }
+    for (const ExpectationResult& objective : result.expectations) {
+      const std::string& target = objective.measure.target;
+      raise(target.substr(0, target.find_first_of(".[")),
+            objective.verdict == Verdict::kMissed ? kAtTheCause : 0);
+    }
+    raise(result.bottleneck ? result.bottleneck->component : "",
+          result.overloads.empty() ? kNextToIt : kAtTheCause);
+    for (const TimelineEvent& event : result.timeline) {
+      for (const std::string& hit : event.components) {
+        raise(hit, kOnTheirPath);
+      }
+    }
+    for (const ComponentResult& component : result.components) {
+      for (const auto& [callee, operation] : component.calls) {
+        raise(callee, nearness(component.name) >= kOnTheirPath ? kNextToIt : 0);
+      }
+      add_failures(component.caused);
+    }
+    for (const OperationResult& operation : result.operations) {
+      add_failures(operation.tally.failed);
+    }
+    for (const Control& control : model.plan().controls) {
+      raise(control.name, kAtTheCause);
+    }
+  }
+
+  [[nodiscard]] double weight_of(const Lever& lever, const LeverMove& move) const {
+    const double place = lever.component.empty() ? kAtTheCause
+                         : lever.callee.empty()
+                             ? nearness(lever.component)
+                             : (nearness(lever.component) + nearness(lever.callee)) / 2;
+    const double author = lever.origin == Origin::kDefault   ? 1
+                          : lever.origin == Origin::kProduct ? kByAProduct
+                                                             : kByTheAuthor;
+    const bool has_sign = move.signs.empty() || (has_fault_ && is_among("fault", move.signs)) ||
+                          (has_timeouts_ && is_among("timeouts", move.signs)) ||
+                          (has_failures_ && is_among("failures", move.signs)) ||
+                          (is_among("busy", move.signs) && is_busy(lever));
+    return place * author * (has_sign ? 1 : kWithoutSign) *
+           (is_awaited(lever.key) && move.way == LeverMove::Way::kMore ? kOfTheBottleneck : 1);
+  }
+
+ private:
+  void add_cause(const Cause& cause) {
+    for (const std::string& name :
+         {cause.component, cause.stop.at.component, cause.stop.caller.component}) {
+      raise(name, kAtTheCause);
+    }
+    for (const VictimStop& stop : cause.victim ? cause.victim->stops : std::vector<VictimStop>()) {
+      raise(stop.at.component, kOnTheirPath);
+      raise(stop.caller.component, kOnTheirPath);
+    }
+    const auto* const owner =
+        find_in(result_.components,
+                cause.limit ? cause.limit->component : cause.stop.at.component,
+                &ComponentResult::name);
+    if (owner != nullptr && !owner->instances.empty()) {
+      const auto* const resource =
+          find_in(owner->instances.front().resources,
+                  cause.limit ? cause.limit->resource : cause.stop.resource,
+                  &ResourceResult::name);
+      awaited_.push_back(resource == nullptr ? "" : resource->key.path);
+    }
+    for (const Cause& other : cause.others) {
+      add_cause(other);
+    }
+  }
+
+  void add_failures(const FailureCounts& counts) {
+    has_failures_ = has_failures_ || !counts.empty();
+    has_timeouts_ = has_timeouts_ || counts.contains("time_out");
+  }
+
+  /// The copies of a component share their keys.
+  [[nodiscard]] std::string entry_of(const std::string& name) const {
+    const ComponentModel* const component = model_.find(name);
+    return component == nullptr ? name : component->key.substr(component->key.rfind('.') + 1);
+  }
+
+  void raise(const std::string& name, double weight) {
+    double& known = nearness_[entry_of(name)];
+    known = std::max(known, weight);
+  }
+
+  [[nodiscard]] double nearness(const std::string& name) const {
+    const auto found = nearness_.find(entry_of(name));
+    return std::max(kElsewhere, found == nearness_.end() ? 0 : found->second);
+  }
+
+  [[nodiscard]] bool is_awaited(const std::string& key) const {
+    return find_in(awaited_, key) != nullptr;
+  }
+
+  /// Its own resource, or if it has none, any one of its component.
+  [[nodiscard]] bool is_busy(const Lever& lever) const {
+    bool has_own = false;
+    bool is_own_busy = is_awaited(lever.key);
+    bool is_any_busy = false;
+    const auto* const owner = find_in(result_.components, lever.component, &ComponentResult::name);
+    for (std::size_t index = 0; owner != nullptr && index < owner->instances.size(); ++index) {
+      for (const ResourceResult& resource : owner->instances[index].resources) {
+        const bool is_loaded = level_of(result_, resource) >= kBusyUse || resource.refused > 0;
+        has_own = has_own || resource.key.path == lever.key;
+        is_own_busy = is_own_busy || (is_loaded && resource.key.path == lever.key);
+        is_any_busy = is_any_busy || is_loaded;
+      }
+    }
+    return has_own || lever.unit == QuantityKind::kBandwidth ? is_own_busy : is_any_busy;
+  }
+
+  const SystemModel& model_;
+  const RunResult& result_;
+  bool has_fault_;
+  bool has_timeouts_ = false;
+  bool has_failures_ = false;
+  std::map<std::string, double> nearness_;  // to the victims, by the entry of a component
+  std::vector<std::string> awaited_;        // the keys of the resources for which they waited
+};
+
+Remedy remedy_of(const Lever& lever, const LeverMove& move) {
+  using Way = LeverMove::Way;
+  const bool is_scaled = move.way == Way::kMore || move.way == Way::kLess;
+  Remedy remedy{.path = move.value == "null" ? lever.key : lever.name(),
+                .values = {},
+                .relieves = lever.callee.empty() ? lever.component : "calls to " + lever.callee,
+                .has_price = lever.unit != QuantityKind::kBandwidth,
+                .key_class = move.key_class,
+                .key = lever.key,
+                .present = lever.text(),
+                .word = lever.word,
+                .risk = std::string(move.risk),
+                .weakens = move.weakens};
+  if (!is_scaled) {
+    remedy.values = {std::string(move.value)};
+    return remedy;
+  }
+  constexpr double kLargeStep = 8;
+  for (const double times : {1.25, 1.5, 2.0, 3.0, 4.0, 6.0, kLargeStep, 16.0, 32.0, 64.0, 256.0}) {
+    const std::string value = lever.scaled(move.way == Way::kMore ? times : 1 / times);
+    if (!value.empty() && find_in(remedy.values, value) == nullptr) {
+      add_once(times <= kLargeStep ? remedy.values : remedy.further, value);
+    }
+  }
+  return remedy;
+}
+
+/// A resource knows the values that its load needs, and the machines that more instances need.
+void add_capacity_suspect(const SystemModel& model,
+                          Remedy capacity,
+                          Remedy* same,
+                          std::vector<Remedy>& all) {
+  const double weight = capacity.is_of_cause ? kByTheAuthor : kOfABusyResource;
+  (same == nullptr ? capacity : *same).is_of_busy_resource = true;
+  if (same == nullptr) {
+    capacity.key = capacity.path;
+    capacity.present = model.value_text(capacity.path);
+    capacity.weight = weight;
+    all.push_back(std::move(capacity));
+    return;
+  }
+  same->weight = std::max(same->weight, weight);
+  same->relieves = capacity.relieves;
+  same->is_of_cause = capacity.is_of_cause;
+  if (capacity.is_hardware) {
+    same->path = capacity.companions.empty() ? same->path : capacity.path;
+    same->is_hardware = true;
+    same->values = std::move(capacity.values);
+    same->companions = std::move(capacity.companions);
+    same->further.clear();
+  } else if (const auto needed = parse_number<double>(capacity.values.front())) {
+    while (same->values.size() > 1 &&
+           parse_number<double>(same->values.front()).value_or(HUGE_VAL) < *needed) {
+      same->values.erase(same->values.begin());
+    }
+  }
+}
+
+/// What the first screen advises gets the first run.
+void add_advised(const SystemModel& model, const std::string& advice, std::vector<Remedy>& all) {
+  const std::size_t sign = advice.find('=');
+  if (sign == std::string::npos) {
+    return;
+  }
+  const std::string key = advice.substr(0, sign);
+  auto same = std::ranges::find(all, key, &Remedy::key);
+  if (same == all.end()) {
+    same = all.insert(same,
+                      {.path = key,
+                       .values = {advice.substr(sign + 1)},
+                       .relieves = key.substr(0, key.find('.')),
+                       .key_class = KeyClass::kSetting,
+                       .key = key,
+                       .present = model.value_text(key)});
+  } else if (same->present.empty()) {
+    same->values = {advice.substr(sign + 1)};
+  }
+  same->weight = std::max(same->weight, kOfTheBottleneck);
+  same->is_of_cause = true;
+}
+
+}  // namespace
+
+std::vector<Remedy> suspects_for(const ScenarioPlan& plan,
+                                 const Shortfall& shortfall,
+                                 const RunResult& calm) {
+  const RunResult& result = shortfall.run ? *shortfall.run : calm;
+  const SystemModel model(plan);
+  const RunSigns signs(model, shortfall, result);
+  std::vector<Remedy> all;
+  for (const Lever& lever : levers_of(model)) {
+    for (const LeverMove& move : lever.moves) {
+      if (Remedy remedy = remedy_of(lever, move); !remedy.values.empty()) {
+        remedy.weight = signs.weight_of(lever, move);
+        all.push_back(std::move(remedy));
+      }
+    }
+  }
+  for (Remedy& capacity : capacities_for(plan, shortfall, calm)) {
+    const auto same = std::ranges::find(all, capacity.path, &Remedy::key);
+    add_capacity_suspect(model, std::move(capacity), same == all.end() ? nullptr : &*same, all);
+  }
+  add_advised(model, shortfall.availability ? shortfall.availability->check : "", all);
+  for (const Cause& cause : result.causes) {
+    add_advised(model, cause.advice, all);
+  }
+  std::multimap<double, Remedy, std::greater<>> by_weight;
+  for (Remedy& remedy : all) {
+    const double weight = remedy.weight;
+    by_weight.emplace(weight, std::move(remedy));
+  }
+  all.clear();
+  for (auto& entry : by_weight) {
+    const auto repeats = [&entry](const Remedy& one) {
+      return one.path == entry.second.path && one.values == entry.second.values;
+    };
+    if (std::ranges::none_of(all, repeats)) {
+      all.push_back(std::move(entry.second));
+    }
+  }
+  return all;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "planning/remedies/experiments.h"
+#include "planning/runner.h"
+
+namespace napkin::planning {
+
+/// Runs variants of a scenario as `check` would, with its own timeline and length.
+class VariantRuns {
+ public:
+  /// `result` is that of the scenario. All arguments must outlive it.
+  VariantRuns(const LoadRequest& scenario, const Runner& runner, const RunResult& result)
+      : scenario_(scenario), runner_(runner), result_(result) {}
+
+  /// Throws ScenarioError.
+  [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
+
+  /// Finds the fewest replications that show the misses of the scenario, and uses as many for each
+  /// later screen.
+  [[nodiscard]] Observation screen_base();
+
+  /// See Bench.
+  [[nodiscard]] Observation screen(const std::vector<std::string>& settings);
+  [[nodiscard]] Observation confirm(const std::vector<std::string>& settings);
+
+  [[nodiscard]] const SearchEffort& effort() const { return effort_; }
+
+ private:
+  [[nodiscard]] Observation observe(const std::vector<std::string>& settings, bool confirms);
+
+  const LoadRequest& scenario_;
+  const Runner& runner_;
+  const RunResult& result_;
+  std::uint32_t replications_ = 1;
+  SearchEffort effort_;
+};
+
+}  // namespace napkin::planning

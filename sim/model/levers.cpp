@@ -1,0 +1,305 @@
+#include "sim/model/levers.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <memory>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/base/text.h"
+#include "sim/model/part_product.h"
+#include "sim/model/text_position.h"
+#include "sim/spec/part_owner.h"
+#include "sim/yaml/loader.h"
+#include "sim/yaml/yaml_text.h"
+
+namespace napkin {
+
+namespace {
+
+using Way = LeverMove::Way;
+
+/// Requires: `value` is positive.
+double nearest_round_value(double value) {
+  constexpr std::array kRound{1.0, 1.2, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0};
+  double decade = 1;
+  while (value < decade || value >= 10 * decade) {
+    decade = value < decade ? decade / 10 : decade * 10;
+  }
+  return decade *
+         std::ranges::min(kRound, {}, [&](double one) { return std::abs(one * decade - value); });
+}
+
+bool has_a_unit(QuantityKind kind) {
+  return kind == QuantityKind::kDuration || kind == QuantityKind::kRate ||
+         kind == QuantityKind::kBytes;
+}
+
+/// The parameters of a distribution that have no unit describe its shape.
+Node scaled_node(const Lever& lever, const Node& node, double factor, bool is_round) {
+  const auto inner = [&](const Node& one) { return scaled_node(lever, one, factor, is_round); };
+  if (!node.is_scalar()) {
+    std::vector<NodeEntry> entries = node.entries();
+    for (NodeEntry& entry : entries) {
+      entry.value = inner(entry.value);
+    }
+    return node.is_map() ? Node::map(std::move(entries), node.mark())
+                         : Node::list(collected(node.items(), inner), node.mark());
+  }
+  const Parsed<Quantity> old = parse_quantity(node.text(), lever.unit);
+  // A written zero has switched something off. It grows as if it were half a unit, or half a
+  // second.
+  const bool is_off = lever.value.is_scalar() && lever.origin != Origin::kDefault && factor > 1 &&
+                      (lever.unit == QuantityKind::kCount || lever.unit == QuantityKind::kDuration);
+  const double half = lever.unit == QuantityKind::kDuration ? 0.5e9 : 0.5;
+  const double base = !old ? 0 : old->value == 0 && is_off && is_round ? half : old->value;
+  if (base <= 0 || (!lever.value.is_scalar() && is_digit(node.text().back()))) {
+    return node;
+  }
+  double value = round_to_digits(is_round ? nearest_round_value(base * factor) : base * factor, 3);
+  if (lever.unit == QuantityKind::kCount || lever.unit == QuantityKind::kBytes ||
+      lever.unit == QuantityKind::kDuration) {
+    value = factor < 1 ? std::floor(value + 1e-6) : std::ceil(value - 1e-6);
+  }
+  value = std::clamp(value,
+                     lever.lower ? lever.lower->limit.value : 0,
+                     lever.upper ? lever.upper->limit.value : 1e18);
+  return value == old->value ? node : Node::scalar(format_quantity(lever.unit, value), node.mark());
+}
+
+/// A scalar keeps the place of its `"{name}"`, and a map that of the parameter.
+std::string parameter_behind(const Node& root, const Node& value) {
+  const Mark& at = value.mark();
+  std::string_view written = at.source && at.column > 0 ? line_of(*at.source, at.line) : "";
+  written.remove_prefix(std::min<std::size_t>(at.column, written.size()));
+  for (const NodeEntry& parameter : root.at("params").entries()) {
+    const Mark& own = parameter.value.mark();
+    const bool is_it = value.is_scalar() ? written.starts_with("{" + parameter.key + "}") &&
+                                               value.text() == parameter.value.text()
+                                         : own.source == at.source && own.line == at.line &&
+                                               own.column == at.column;
+    if (is_it) {
+      const bool is_taken = root.at(parameter.key) || root.at("components").at(parameter.key);
+      return (is_taken ? "params." : "") + parameter.key;
+    }
+  }
+  return "";
+}
+
+class LeverFinder {
+ public:
+  struct Spot {
+    std::string key;
+    std::string declared{};  // the same without names and indices
+    std::string callee{};
+  };
+
+  LeverFinder(const ComponentModel& component, std::vector<Lever>& found)
+      : component_(component), found_(found) {}
+
+  void read_map(const Node& map, const DeclarationInfo& declaration, Spot spot) {
+    const std::string& call = map.at("call").text();
+    spot.callee = call.empty() ? spot.callee : call.substr(0, call.find('.'));
+    // A step that calls nothing needs no protection.
+    const bool may_add = declaration.find("call") == nullptr || !call.empty();
+    for (const KeyInfo& info : declaration.keys) {
+      const NodeEntry* const entry = info.find_in(map);
+      const Spot inner{spot.key + "." + (entry == nullptr ? info.name : entry->key),
+                       spot.declared + "." + info.name,
+                       spot.callee};
+      if (!why_inert(info, declaration, map).empty() ||
+          (entry != nullptr && is_from_regions(entry->value))) {
+        continue;
+      }
+      const Node value = entry != nullptr ? entry->value : map ? default_of(info, map) : Node();
+      if (value || may_add) {
+        add(value, info.value, inner, static_cast<bool>(map));
+      }
+      if (value) {
+        read_value(value, info.value, inner);
+      } else if (spot.declared.empty() && info.value.type == ValueType::kObject) {
+        read_map({}, info.value.nested(), inner);
+      }
+    }
+  }
+
+ private:
+  /// `regions: {east: 3}` overrides the key for the number of instances.
+  [[nodiscard]] bool is_from_regions(const Node& value) const {
+    const Node regions = component_.part->node.at("regions");
+    const auto is_here = [&value](const NodeEntry& one) {
+      return text_position(one.value) == text_position(value);
+    };
+    return regions.is_map() && (text_position(regions) == text_position(value) ||
+                                std::ranges::any_of(regions.entries(), is_here));
+  }
+
+  static Node default_of(const KeyInfo& info, const Node& map) {
+    Diagnostics none;
+    return is_default_in_force(info, map)
+               ? load_text(std::make_shared<Source>(
+                               Source{"default", info.default_text.value_or(""), Origin::kDefault}),
+                           none)
+               : Node();
+  }
+
+  void read_value(const Node& node, const ValueInfo& info, const Spot& spot) {
+    const DeclarationInfo* const keys =
+        info.type == ValueType::kVariant  ? info.variants->find(node.at(info.variants->key).text())
+        : info.type == ValueType::kObject ? &info.nested()
+                                          : nullptr;
+    if (keys != nullptr && node.is_map()) {
+      read_map(node, *keys, spot);
+    } else if (info.element) {
+      for (const NodeEntry& entry : node.entries()) {
+        read_value(entry.value, *info.element, {spot.key + "." + entry.key, spot.declared});
+      }
+      for (std::size_t index = 0; index < node.items().size(); ++index) {
+        read_value(node.items()[index],
+                   *info.element,
+                   {fmt::format("{}[{}]", spot.key, index), spot.declared});
+      }
+    }
+  }
+
+  /// Only a row with the whole path can add a key to a map that is absent itself.
+  void add(const Node& value, const ValueInfo& info, const Spot& spot, bool has_map) {
+    Lever lever{.component = component_.name(),
+                .key = spot.key,
+                .callee = spot.callee,
+                .origin = value ? value.mark().origin() : Origin::kDefault,
+                .value = value,
+                .unit = info.unit,
+                .lower = info.lower,
+                .upper = info.upper,
+                .moves = moves_of_key(component_.part->kind, spot.declared)};
+    if (lever.moves.empty() && has_a_unit(info.unit)) {
+      lever.moves = {{.way = Way::kLess}};
+    }
+    std::erase_if(lever.moves, [&](const LeverMove& move) {
+      if (move.way == Way::kAdd || !value) {
+        return move.way != Way::kAdd || value || !(has_map || move.key.starts_with('.'));
+      }
+      return move.way == Way::kTo
+                 ? move.value == value.text()
+                 : move.way == Way::kNone || info.element || info.type == ValueType::kObject ||
+                       (lever.scaled(2).empty() && lever.scaled(0.5).empty());
+    });
+    if (!lever.moves.empty() && find_in(component_.fixed_keys, spot.key) == nullptr) {
+      lever.word = word_for(spot.declared);
+      found_.push_back(std::move(lever));
+    }
+  }
+
+  [[nodiscard]] std::string word_for(const std::string& declared) const {
+    const Product* const product = product_of(*component_.part);
+    for (std::size_t index = 0; product != nullptr && index < product->values.size(); ++index) {
+      std::string key = "." + product->values[index].key;
+      std::erase_if(key,
+                    [](char letter) { return letter == '[' || letter == ']' || letter == '?'; });
+      if (key == declared) {
+        return product->values[index].setting;
+      }
+    }
+    return "";
+  }
+
+  const ComponentModel& component_;
+  std::vector<Lever>& found_;
+};
+
+/// The distances, and the lengths of the faults.
+void add_surroundings(const Node& root, std::vector<Lever>& found) {
+  for (const auto& [section, key] :
+       {std::pair("links", "latency"), {"timeline", "for"}, {"timeline", "by"}}) {
+    const Node list = root.at(section);
+    for (std::size_t index = 0; index < list.items().size(); ++index) {
+      if (const Node value = list.items()[index].at(key)) {
+        found.push_back({.key = fmt::format("{}[{}].{}", section, index, key),
+                         .origin = value.mark().origin(),
+                         .value = value,
+                         .unit = QuantityKind::kDuration,
+                         .moves = {{.way = Way::kLess}}});
+      }
+    }
+  }
+}
+
+/// How often the written values use a parameter, also in formulas.
+std::ptrdiff_t uses_of(const Node& node, const std::string& parameter) {
+  std::ptrdiff_t uses = 0;
+  if (const Mark& at = node.mark(); node.is_scalar() && at.source && at.column > 0) {
+    std::string_view written = line_of(*at.source, at.line);
+    written.remove_prefix(std::min<std::size_t>(at.column - 1, written.size()));
+    if (!written.starts_with(node.text()) && !written.empty()) {
+      written = written.substr(
+          0, is_name_letter(written[0]) ? written.size() : written.find(written[0], 1));
+      uses = written.find(parameter, written.find('{')) == std::string_view::npos ? 0 : 1;
+    }
+  }
+  for_each_child(node, [&](const Node& child) { uses += uses_of(child, parameter); });
+  return uses;
+}
+
+/// A parameter stands for a setting only if it changes nothing but settings and capacities.
+void name_parameters(const Node& root, std::vector<Lever>& levers) {
+  for (Lever& lever : levers) {
+    lever.parameter = lever.value ? parameter_behind(root, lever.value) : "";
+  }
+  for (Lever& lever : levers) {
+    const auto is_alike = [&lever](const Lever& other) {
+      return other.parameter == lever.parameter && other.key_class() != KeyClass::kGiven;
+    };
+    const std::string name = lever.parameter.substr(lever.parameter.find('.') + 1);
+    if (!name.empty() && (lever.key_class() == KeyClass::kGiven
+                              ? uses_of(root.at("expect"), name) > 0
+                              : uses_of(root, name) > std::ranges::count_if(levers, is_alike))) {
+      lever.parameter.clear();
+    }
+  }
+}
+
+}  // namespace
+
+std::string Lever::text() const {
+  return value ? unquoted(value) : "";
+}
+
+std::string Lever::scaled(double factor, bool is_round) const {
+  const std::string result = unquoted(scaled_node(*this, value, factor, is_round));
+  return result == text() ? "" : result;
+}
+
+std::vector<Lever> levers_of(const SystemModel& model) {
+  std::vector<Lever> found;
+  std::set<std::string> entries;
+  for (const ComponentModel& component : model.components()) {
+    const ComponentKind* const kind = ComponentKinds::find(component.part->kind);
+    const bool is_test = owner_of(*component.part) == PartOwner::kTest;
+    if (kind == nullptr || is_test || !entries.insert(component.key).second) {
+      continue;
+    }
+    const std::size_t first = found.size();
+    LeverFinder(component, found).read_map(component.part->node, kind->keys(), {component.key});
+    // Only its owner could change a partner. The section `client` describes our side.
+    for (std::size_t index = first;
+         !is_in_system(*component.part) && !component.load && index < found.size();
+         ++index) {
+      for (LeverMove& move : found[index].moves) {
+        move.key_class = found[index].key.starts_with(component.key + ".client.")
+                             ? move.key_class
+                             : KeyClass::kGiven;
+      }
+    }
+  }
+  add_surroundings(model.plan().root, found);
+  name_parameters(model.plan().root, found);
+  return found;
+}
+
+}  // namespace napkin

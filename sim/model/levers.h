@@ -1,0 +1,44 @@
+// The keys of a system that an experiment can change: written ones, those of products, defaults,
+// and protections that are absent.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/model/system_model.h"
+#include "sim/schema/lever_table.h"
+#include "sim/schema/value_info.h"
+
+namespace napkin {
+
+struct Lever {
+  std::string component{};  ///< the first of its copies; empty for the links and the timeline
+  std::string key{};        ///< a path for `--set`
+  std::string parameter{};  ///< that stands for the whole value; may be empty
+  std::string word{};       ///< the product's own name for it; may be empty
+  std::string callee{};     ///< of the call that it belongs to, as written; may be empty
+  Origin origin = Origin::kDefault;
+  Node value{};  ///< absent for a protection that the system lacks
+  QuantityKind unit = QuantityKind::kNumber;
+  std::optional<Bound> lower{};
+  std::optional<Bound> upper{};
+  std::vector<LeverMove> moves{};  ///< those that fit its value; at least one
+
+  [[nodiscard]] KeyClass key_class() const { return moves.front().key_class; }
+
+  /// What a user would write before the `=` of `--set`.
+  [[nodiscard]] const std::string& name() const { return parameter.empty() ? key : parameter; }
+
+  /// Empty if it is absent.
+  [[nodiscard]] std::string text() const;
+
+  /// The value times `factor`, within its bounds; with `is_round`, the nearest round one. A
+  /// distribution keeps its shape. Empty if that changes nothing.
+  [[nodiscard]] std::string scaled(double factor, bool is_round = true) const;
+};
+
+/// In the order of the scenario. Values that a product fixes are left out.
+[[nodiscard]] std::vector<Lever> levers_of(const SystemModel& model);
+
+}  // namespace napkin
