@@ -80,6 +80,28 @@ std::string_view words_for(TimeCause cause) {
   return kTexts[static_cast<std::size_t>(cause)];
 }
 
+/// Says so if the default between zones is a large part of this time. The network time of a
+/// component that also answers from afar counts only up to one round trip.
+std::string zone_default_text(const RunResult& result, const TimeSpent& spent) {
+  constexpr double kLargePart = 0.25;
+  const double latency = result.default_zone_latency_ns;
+  double between_zones = 0;
+  for (const TimePart& part : spent.parts) {
+    const auto* const callee = find_in(result.components, part.component, &ComponentResult::name);
+    if (part.cause == TimeCause::kNetwork && callee != nullptr &&
+        callee->instances.size() + callee->transfers.to_zones > 1) {
+      const bool is_near = callee->transfers.to_regions + callee->transfers.to_users == 0;
+      between_zones += part.nanoseconds < latency / 2 ? 0
+                       : is_near                      ? part.nanoseconds
+                                                      : std::min(part.nanoseconds, 2 * latency);
+    }
+  }
+  return latency > 0 && between_zones > kLargePart * spent.nanoseconds
+             ? fmt::format(" The {} each way between zones is a default (between_zones).",
+                           duration(two_digits(latency)))
+             : "";
+}
+
 /// "Near p99, edit takes 46ms: 43% waiting for rows, 25% work of rows, 4% network."
 std::string time_text(const RunResult& result) {
   const OperationResult* const operation = operation_in_question(result);
@@ -122,11 +144,12 @@ std::string time_text(const RunResult& result) {
   }
   const std::string subject =
       operation->name + " takes " + duration(two_digits(spent->nanoseconds));
-  return fmt::format("Near p{:.6g}, {}: {}{}.",
+  return fmt::format("Near p{:.6g}, {}: {}{}.{}",
                      100 * quantile,
                      subject,
                      list,
-                     rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "");
+                     rest >= 1 ? fmt::format(", {:.0f}% other", rest) : "",
+                     zone_default_text(result, *spent));
 }
 
 /// True if the cause is only that calls failed at the targets of faults, and the story tells these

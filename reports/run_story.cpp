@@ -16,6 +16,7 @@
 #include "reports/decision_reasons.h"
 #include "reports/episode_text.h"
 #include "reports/event_text.h"
+#include "reports/move_text.h"
 #include "reports/story_chapters.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -60,6 +61,9 @@ class StoryTeller {
       tell_chapter(*chapter, worst.size() > 1);
     }
     const std::string harmless = tell_other_events(worst.size() > 1);
+    for (const StoryLine& line : move_lines(result_)) {
+      add(line.time.value_or(result_.duration), line.text);
+    }
     tell_scaling();
     if (worst.size() <= 1) {
       tell_decisions();
@@ -106,6 +110,15 @@ class StoryTeller {
   /// Nothing if the event is a moment, or lasts to the end of the run.
   [[nodiscard]] std::optional<nanoseconds> end_time(const TimelineEvent& event) const {
     const nanoseconds end = end_of(result_, event);
+    for (const ComponentResult& component : result_.components) {
+      const auto tells_it = [end](const DataMove& move) {  // in lines of its own
+        return move.since <= end && (!move.ended_at || move.switched_at == end);
+      };
+      if (event.verb.is_planned && !event.until && event.components.contains(component.name) &&
+          std::ranges::any_of(component.moves, tells_it)) {
+        return std::nullopt;
+      }
+    }
     return end > event.since && end < result_.duration ? std::optional(end) : std::nullopt;
   }
 

@@ -23,6 +23,7 @@
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/cost_findings.h"
 #include "reports/planning/fix_findings.h"
+#include "reports/planning/move_findings.h"
 #include "reports/planning/plan_basis.h"
 #include "reports/planning/search_text.h"
 #include "reports/planning/survival_findings.h"
@@ -53,6 +54,7 @@ struct PlanArguments {
   std::string reserve;            ///< "20%"
   std::string prices;             ///< a file
   bool fix = false;
+  bool move = false;
   bool availability = false;
   PlanOutput output;
   std::optional<double> failed_load;  ///< of the real system, by the evidence
@@ -198,6 +200,18 @@ int plan_fix(const PlanArguments& arguments) {
                       reports::findings_of(report, request_of(arguments.scenario)));
 }
 
+int plan_data_move(const PlanArguments& arguments) {
+  const PriceBook prices = read_prices(arguments.prices);
+  planning::Trials trials = plan_trials(arguments, prices);
+  const planning::MoveReport report = planning::plan_move(trials, arguments.target, prices);
+  return print_answer(arguments,
+                      trials,
+                      open_waits_of(trials),
+                      "move of data",
+                      report,
+                      reports::findings_of(report));
+}
+
 int plan_availability(const PlanArguments& arguments) {
   planning::Trials trials = plan_trials(arguments);
   const planning::AvailabilityReport report = planning::find_availability(trials, arguments.target);
@@ -251,6 +265,7 @@ bool has_question(const PlanArguments& arguments) {
   const bool is_search = !arguments.max.empty() || !arguments.min.empty() || arguments.fix;
   const int questions = int{!arguments.max.empty()} + int{!arguments.min.empty()} +
                         int{!arguments.survive.empty() && !is_search} + int{arguments.fix} +
+                        int{arguments.move} +
                         int{arguments.availability && arguments.min.empty() && !arguments.fix};
   if (questions > 1) {
     refuse_plan("plan expects one question",
@@ -266,7 +281,8 @@ bool has_question(const PlanArguments& arguments) {
   if (!arguments.target.empty() && questions == 0) {
     refuse_plan("--for needs a question", "for the whole plan, write --set in place of --for");
   }
-  if (!arguments.prices.empty() && questions == 1 && arguments.min.empty() && !arguments.fix) {
+  if (!arguments.prices.empty() && questions == 1 && arguments.min.empty() && !arguments.fix &&
+      !arguments.move) {
     refuse_plan("this question has no prices", "remove --prices");
   }
   const bool may_slice =
@@ -285,6 +301,7 @@ int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = k
   const char* const question = !arguments.max.empty()       ? "max"
                                : !arguments.min.empty()     ? "min"
                                : arguments.fix              ? "fix"
+                               : arguments.move             ? "move"
                                : arguments.availability     ? "availability"
                                : !arguments.survive.empty() ? "survive"
                                                             : "whole";
@@ -333,6 +350,7 @@ int plan(PlanArguments arguments) {
          : !arguments.max.empty() ? plan_capacity(arguments)
          : !arguments.min.empty() ? plan_cost(arguments)
          : arguments.fix          ? plan_fix(arguments)
+         : arguments.move         ? plan_data_move(arguments)
          : arguments.availability ? plan_availability(arguments)
                                   : plan_survival(arguments);
 }
@@ -365,6 +383,7 @@ Command plan_command() {
   command.add(
       "--availability", &arguments->availability, "Add up the faults of a month; also a condition");
   command.add("--fix", &arguments->fix, "Find changes that meet the objectives");
+  command.add("--move", &arguments->move, "Plan a resharding, a new node or a new replica");
   command.add("--for",
               &arguments->target,
               "Load to plan for (that of the scenario): load=5k/s",

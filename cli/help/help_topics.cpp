@@ -9,6 +9,7 @@
 
 #include "cli/help/main_things.h"
 #include "cli/help/product_topics.h"
+#include "cli/help/reshard_topic.h"
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
@@ -338,6 +339,8 @@ std::vector<HelpTopic> section_topics(const DeclarationInfo& scenario) {
   }
   topics.push_back({"expect", "objectives and measures", measures_text()});
   topics.push_back({"history", "file with all calls to stores", history_topic_text()});
+  topics.push_back(
+      {"reshard", "more shards, nodes, replicas or partitions under load", kReshardTopic});
   topics.push_back({"swarm", "random faults over many seeds", swarm_topic_text()});
   topics.push_back({"laws", "constant and random values: distributions", laws_text()});
   topics.push_back({"units", "quantities and their units", units_text()});

@@ -12,9 +12,10 @@ gaps:
   - what: >-
       Without `values: true`, a copy has a version and a size, but no value.
     harmless: No time depends on the value.
-  - what: An added node has the rows of the start at once. A real one must first receive them.
+  - what: >-
+      With `topology: gossip`, an added node has the rows of the start at once. A real one must first receive them.
     kinds: [key_value]
-    when: [ring_changed and data > 10GB]
+    when: [joined_by_gossip and data > 10GB]
   - what: >-
       There are no scans, indexes, conditional writes or times to live, no provisioned throughput as in DynamoDB, and no
       primary as in HBase.

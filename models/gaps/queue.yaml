@@ -1,6 +1,6 @@
 # "What is not" in docs/models/queue.md. docs/reference/product_files.md has the format.
 gaps:
-  - what: Partitions cannot be added during a run, and there is no replay and no compaction.
+  - what: There is no replay and no compaction.
     harmless: A scenario cannot ask for them.
   - what: A partition moves without a limit on its bandwidth, and only with the messages that a consumer still needs.
     kinds: [queue]

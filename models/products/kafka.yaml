@@ -24,6 +24,11 @@ values:
     basis: documented
     source: "Kafka source, ReplicationConfigs"
     note: auto.leader.rebalance.enable is on by default.
+  - key: metadata_every
+    value: 300s
+    setting: metadata.max.age.ms
+    basis: documented
+    source: Kafka for Architects (Manning), on the Metadata API
   - key: in_sync_min
     value: 1
     setting: min.insync.replicas

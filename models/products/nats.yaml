@@ -88,6 +88,8 @@ values:
     basis: documented
     source: NATS, server/consumer.go
 keeps:
+  - keys: [metadata_every]
+    why: Its users add no partitions.
   - keys: [acknowledge]
     why: The reply comes when most replicas have the message.
   - keys: [after_crash, restart_takes]

@@ -95,6 +95,8 @@ values:
     basis: assumed
     note: The broker closes a connection after about one heartbeat timeout, and its messages return.
 keeps:
+  - keys: [metadata_every]
+    why: Its users add no partitions.
   - keys: [acknowledge]
     why: A confirm means that most members have the message on disk.
   - keys: [retention, when_full, requests]

@@ -102,6 +102,8 @@ values:
     source: Amazon SQS API Reference, ReceiveMessage
     most: true
 keeps:
+  - keys: [metadata_every]
+    why: Its users add no partitions.
   - keys: [replication, acknowledge, flush_every, page_cache]
     why: An accepted message is durable in several zones.
   - keys: [in_sync_min, lag_max, return_leaders_every, restart_takes, client.next_server, client.eject_for,

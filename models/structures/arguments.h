@@ -35,6 +35,8 @@ struct Arguments {
   std::optional<List> keys{};          ///< the operation applies to each of them, instead of `key`
   std::optional<PassedReply> value{};  ///< if the value is more than a number
   std::size_t first = kAll;            ///< maximum length of a reply that is a list
+  std::uint32_t moved_bytes =
+      0;  ///< with kSetData: also those of unchanged rows, which `moved` lacks
 
   static constexpr std::size_t kAll = ~std::size_t{0};
 };

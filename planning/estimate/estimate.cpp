@@ -1,11 +1,13 @@
 #include "planning/estimate/estimate.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "planning/moves/move_forecast.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 
@@ -52,6 +54,56 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
     }
   }
   return busier;
+}
+
+EstimateSection moves_section(const ScenarioPlan& plan) {
+  EstimateSection section{"Moves", {}};
+  for (const TimelineMove& move : moves_of(plan)) {
+    const PlannedMove& own = move.plan;
+    const CopyStream stream = calculated_stream(plan, move);
+    const MoveDuration took = LoadDuringMove(plan, move).duration({{1, {stream}}});
+    const auto add =
+        [&](const char* name, double value, const char* unit, const std::string& formula) {
+          if (value > 0 && std::isfinite(value)) {
+            section.lines.push_back({move.component, name, value, unit, formula, move.component});
+          }
+        };
+    add("moves",
+        own.bytes,
+        "B",
+        own.size_key.empty()
+            ? "to a server with a new disk"
+            : fmt::format("from {} to {} {}", own.size_before, own.size_after, own.size_key));
+    add("copy",
+        1e9 * took.copy,
+        "ns",
+        fmt::format("{} / {}/s", amount(own.bytes, "B"), amount(own.rate, "B")));
+    add("catch-up",
+        1e9 * took.catch_up,
+        "ns",
+        fmt::format("writes take {} of its speed", amount(stream.write_load, "ratio")));
+    add("duration",
+        1e9 * (took.copy + took.catch_up + to_seconds(own.steps)),
+        "ns",
+        "until the cut-over");
+    add("extra servers", static_cast<double>(own.servers), "", "");
+    add("extra disks",
+        own.disk_bytes,
+        "B",
+        own.kind == MoveKind::kReplicaCopy ? "" : "until the old copies are removed");
+    if (!std::isfinite(took.catch_up)) {
+      section.notes.push_back(
+          fmt::format("The move of {} never ends: the writes need {} of the speed of its catch-up.",
+                      move.component,
+                      amount(stream.write_load, "ratio")));
+    }
+  }
+  if (!section.lines.empty()) {
+    section.notes.emplace_back(
+        "Busy servers and narrow lines slow a move down; napkin plan --move measures it. The cost "
+        "below is that before the move.");
+  }
+  return section;
 }
 
 }  // namespace
@@ -118,6 +170,7 @@ std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const
   std::vector<EstimateSection> sections{{"Workload", workload_lines(*scenario.tree.workload)},
                                         load_section(Traffic(scenario.plan)),
                                         {"Storage", collected(bill.stored, stored_line)},
+                                        moves_section(scenario.plan),
                                         {"Monthly cost", bill.lines, notes_of(bill)}};
   if (std::ranges::find(sections[0].lines, "hot 20%", &EstimateLine::name) !=
       sections[0].lines.end()) {

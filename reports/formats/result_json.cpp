@@ -9,6 +9,7 @@
 #include "reports/files/format_registry.h"
 #include "reports/files/json.h"
 #include "reports/former_names.h"
+#include "reports/move_text.h"
 #include "reports/spread_json.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/operation_windows.h"
@@ -374,6 +375,7 @@ Json document(const RunResult& result) {
                       {"fingerprint", result.fingerprint},
                       {"incomplete_reason", result.incomplete_reason},
                       {"operations", operations(result)},
+                      {"moves", moves_json(result)},
                       {"overloads", collected(result.overloads, overload)},
                       {"replication", result.replication},
                       {"replications", collected(result.replicated, own)},

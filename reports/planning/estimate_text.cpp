@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "reports/move_text.h"
 #include "reports/planning/search_text.h"
 #include "reports/text/sparkline.h"
 #include "reports/text/table.h"
@@ -24,10 +25,12 @@ std::string text_of(const EstimateSection& section, const SummaryOptions& option
   for (const EstimateLine& line : section.lines) {
     const std::string shown = line.subject == subject ? "" : line.subject;
     subject = line.subject;
-    table.add_row({{printable(shown), Colour::kBold},
-                   {line.name},
-                   {planning::amount(line.value, line.unit)},
-                   {printable(line.formula), Colour::kDim}});
+    table.add_row(
+        {{printable(shown), Colour::kBold},
+         {line.name},
+         {line.unit == "ns" && line.value >= 120e9 ? clock_text(line.value / 1e9)
+                                                   : planning::amount(line.value, line.unit)},
+         {printable(line.formula), Colour::kDim}});
   }
   std::string text = coloured(section.name, Colour::kBold, options.colour) + "\n" +
                      table.render({.width = options.width, .indent = 2, .colour = options.colour});

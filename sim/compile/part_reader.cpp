@@ -190,12 +190,21 @@ class PartReader {
   /// Takes most of the time, so it comes after all components were counted against the limits.
   void read_keys(ScenarioPlan::Part& part) {
     const ComponentKind& kind = *ComponentKinds::find(part.kind);
+    const auto address = parse_address(part.name);
+    const bool grows = std::ranges::any_of(plan_.keys.timeline, [&](const TimelineEntry& entry) {
+      return address && entry.verb && entry.verb->added_to(*address) > 0;
+    });
     const auto read = [&](ReadContext context) {
       part.laws_without_variance.clear();
       context.laws_without_variance = &part.laws_without_variance;
       part.plan = kind.read(with_machine(part.node, kind, plan_, diagnostics()),
                             context,
                             {"kind", "like", "region", "regions", "machine", "belongs_to"});
+      for (const NodeEntry& key : part.node.entries()) {
+        if (grows) {
+          context.diagnostics.withdraw(key, key.key + " has no effect with replicas: 1");
+        }
+      }
     };
     // A value of a product is left out if it cannot act with the keys of the scenario.
     for (bool has_shrunk = part.node.find("like") != nullptr; has_shrunk;) {

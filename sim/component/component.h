@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>       // unique_ptr
 #include <optional>     // optional
 #include <span>         // span
@@ -37,6 +38,11 @@ struct ComponentContext {
   std::vector<const Machines*> machines{};
   bool is_outside = false;                 ///< of the zones of the system, as a payment provider is
   const Population* population = nullptr;  ///< set if it has the users of one place
+  std::int64_t added = 0;                  ///< the instances that the timeline will add
+  /// The largest number of parts of this name that the timeline will give it; 0 without one.
+  std::function<std::int64_t(const std::string&)> parts_later = [](const std::string&) {
+    return 0;
+  };
 };
 
 /// Hosts that never return.

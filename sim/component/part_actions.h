@@ -1,5 +1,6 @@
 #pragma once
 
+#include <any>
 #include <functional>  // function, invoke
 #include <string>      // string
 #include <utility>     // move
@@ -17,9 +18,13 @@ struct PartAction {
   std::string help{};
   const DeclarationInfo& (*keys)() = nullptr;  ///< the keys of `with`
 
-  /// Reads the keys of `with`, and returns the call that performs the action on a component.
-  std::function<std::function<void(Component&)>(const Node& with, const ReadContext& context)>
-      read{};
+  /// The keys of `with`, and the call that performs the action with them.
+  struct Order {
+    std::any keys;
+    std::function<void(Component&)> perform;
+  };
+
+  std::function<Order(const Node& with, const ReadContext& context)> read{};
 };
 
 /// For actions without keys.
@@ -70,9 +75,9 @@ class Actions {
   template <class Keys, class Perform>
   Row add(std::string name, Perform perform) {
     const auto read = [perform](const Node& with, const ReadContext& context) {
-      return [perform, keys = declaration_of<Keys>().read(with, context)](Component& part) {
-        perform(static_cast<Part&>(part), keys);
-      };
+      const Keys keys = declaration_of<Keys>().read(with, context);
+      return PartAction::Order{
+          keys, [perform, keys](Component& part) { perform(static_cast<Part&>(part), keys); }};
     };
     const auto keys = +[]() -> const DeclarationInfo& { return declaration_of<Keys>().info(); };
     return Row(actions_.emplace_back(PartAction{std::move(name), {}, keys, read}));

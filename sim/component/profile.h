@@ -1,7 +1,8 @@
 #pragma once
 
-#include <cstddef>      // size_t
-#include <cstdint>      // int64_t, uint8_t
+#include <cstddef>  // size_t
+#include <cstdint>  // int64_t, uint8_t
+#include <functional>
 #include <optional>     // optional
 #include <string>       // string
 #include <string_view>  // string_view
@@ -10,6 +11,7 @@
 #include "sim/base/quantity.h"
 #include "sim/component/call_reference.h"
 #include "sim/component/load_shape.h"
+#include "sim/component/planned_move.h"
 #include "sim/random/law.h"
 
 namespace napkin {
@@ -26,6 +28,9 @@ struct InstanceStep {
 struct SettingInfo {
   std::string name;
   QuantityKind unit = QuantityKind::kNumber;
+  /// If not 0, it can only grow, from this value up to `most`.
+  double least = 0;
+  double most = 0;
 };
 
 /// The settings of components with hosts of their own.
@@ -226,6 +231,10 @@ struct Profile {
   std::vector<SettingInfo> settings{};
   /// The name of its instances, "replicas", if a timeline may add and remove them; else empty.
   std::string instances{};
+  /// The replicas that a timeline may add to each shard, for good.
+  std::int64_t addable_replicas = 0;
+  /// Nothing if no data moves. `sizes` are those after earlier moves. Empty if its data never does.
+  std::function<std::optional<PlannedMove>(const MoveCause&, MovedSizes sizes)> plan_move{};
   /// The address steps of its hosts after its name; empty: one host with that name.
   std::vector<InstanceStep> instance_steps{};
   /// The memory to build it, for each key that determines its size.

@@ -139,6 +139,9 @@ class Packet final : public Event, public TaskObserver<Reply> {
 
   [[nodiscard]] bool is_request() const { return stage_ == Stage::kRequest; }
 
+  /// False if it was sent to one certain server.
+  [[nodiscard]] bool has_target() const { return to_.target != nullptr; }
+
   void task_finished(Reply reply) override;
   void task_killed() override;
 

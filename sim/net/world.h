@@ -33,6 +33,11 @@ class World {
 
   [[nodiscard]] OperationTable& operations() { return operations_; }
 
+  /// See ScenarioPlan::skips_copies_from.
+  void skip_copies_from(Time time) { skips_copies_from_ = time; }
+
+  [[nodiscard]] bool skips_copies(Time now) const { return now >= skips_copies_from_; }
+
   /// The next value for `Target::serial`.
   [[nodiscard]] std::uint32_t take_serial() { return ++serials_; }
 
@@ -112,6 +117,7 @@ class World {
 
   std::uint64_t seed_;
   Time horizon_{0};
+  Time skips_copies_from_ = kTimeMax;
   Duration look_ahead_ = Duration::max();
   OperationTable operations_;
   std::uint32_t serials_ = 0;

@@ -299,6 +299,11 @@ RunResult collect(const ScenarioPlan& plan,
   result.fingerprint = fmt::format("{:016x}", world.fingerprint());
   result.events = world.events();
   result.defaults = defaults_of(plan);
+  if (std::ranges::any_of(plan.regions, [](const ScenarioPlan::Region& one) {
+        return one.keys.zones > 1 && !one.keys.between_zones.latency;
+      })) {
+    result.default_zone_latency_ns = LinkOptions::same_city().latency.mean();
+  }
   result.operations = collect_operations(plan, components);
   for (const auto& component : components) {
     ComponentResult& collected =

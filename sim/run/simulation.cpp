@@ -82,6 +82,7 @@ Simulation::Simulation(const ScenarioPlan& plan, Options options)
       end_(options_.pacing == nullptr ? plan.keys.run.duration : options_.pacing->first_pause),
       step_(kFirstStep),
       load_watch_(plan, world_, components_) {
+  world_.skip_copies_from(plan.skips_copies_from);
   build_regions();
   build_components();
   assign_parties(plan_, components_, world_);
@@ -129,6 +130,17 @@ void Simulation::build_component(std::size_t index) {
   ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
   context.is_outside = owner_of(part) != PartOwner::kSystem;
   context.population = part.population.get();
+  const Address address = *parse_address(part.name);
+  for (const TimelineEntry& entry : plan_.keys.timeline) {
+    context.added += entry.verb->added_to(address);
+  }
+  context.parts_later = [&](const std::string& name) {
+    std::int64_t most = 0;
+    for (const TimelineEntry& entry : plan_.keys.timeline) {
+      most = std::max(most, entry.verb->parts_of(address, name));
+    }
+    return most;
+  };
   for (const std::size_t region : part.spread) {
     context.regions.push_back(world_.regions().at(region).get());
   }

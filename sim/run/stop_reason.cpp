@@ -108,6 +108,10 @@ void Activity::note(const Event& event) {
     return;
   }
   const Edge edge{component_of(packet->caller().name()), component_of(packet->server()->address())};
+  // The servers of a store also talk to each other: to a peer, and not to their component.
+  if (edge.first == edge.second && !packet->has_target()) {
+    return;
+  }
   ++requests_[edge][world_.operations().name(packet->operation())];
 }
 

@@ -209,6 +209,9 @@ std::optional<Mistake> AddressBook::complete_steps(const ScenarioPlan::Part& par
     for (const TimelineEntry& entry : plan_.keys.timeline) {
       const Address component = *parse_address(part.name);
       expected.count = std::max(expected.count, entry.verb->parts_of(component, expected.name));
+      expected.count += part.plan.profile.addable_replicas > 0 && level + 1 == own.size()
+                            ? entry.verb->added_to(component)
+                            : 0;
     }
     if (!is_named(expected, name)) {
       if (expected.count > 1) {

@@ -60,6 +60,9 @@ struct ScenarioPlan {
   std::optional<PrecisionGoal> until;  ///< replications are added until it is reached
   Node root;                           ///< the scenario after parameter substitution
   std::vector<Diagnostic> warnings;    ///< probable mistakes that do not prevent a run
+  /// From then on, the rest of a copy and its catch-up take no time, and each further step at most
+  /// 10 s. `plan --move` reaches the cut-over of a long move in this way.
+  Time skips_copies_from = kTimeMax;
 
   [[nodiscard]] const Part* find_part(std::string_view name) const;
 

@@ -31,6 +31,11 @@ class TimelineCheck {
   void complete(const Node& at, Address& address) const;
   void complete(const Node& list, std::vector<Address>& addresses) const;
 
+  /// True if the entry that is being checked neither repeats nor ends.
+  [[nodiscard]] bool happens_once_for_good() const {
+    return !entry_.at("for") && !entry_.at("every") && !entry_.at("mtbf");
+  }
+
   /// True if the address names a whole region.
   [[nodiscard]] bool is_region(const Address& address) const;
 

@@ -3,9 +3,11 @@
 #include <cstdint>     // int64_t
 #include <functional>  // function
 #include <memory>      // unique_ptr
-#include <string>      // string
-#include <vector>      // vector
+#include <optional>
+#include <string>  // string
+#include <vector>  // vector
 
+#include "sim/component/planned_move.h"
 #include "sim/schema/declaration.h"
 #include "sim/schema/value_info.h"
 #include "sim/spec/occurrences.h"
@@ -51,6 +53,11 @@ class TimelineVerb {
 
   /// The number of instances that it adds to a component.
   [[nodiscard]] virtual std::int64_t added_to(const Address&) const { return 0; }
+
+  /// Nothing if it cannot move the data of this component.
+  [[nodiscard]] virtual std::optional<MoveCause> move_at(const Address&) const {
+    return std::nullopt;
+  }
 
   /// The number of parts, such as shards, that it gives a component; 0: it does not set it.
   [[nodiscard]] virtual std::int64_t parts_of(const Address&, const std::string& /*part*/) const {

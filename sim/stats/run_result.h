@@ -13,6 +13,7 @@
 
 #include "sim/stats/batches.h"
 #include "sim/stats/cause.h"
+#include "sim/stats/data_move.h"
 #include "sim/stats/decision.h"
 #include "sim/stats/episode.h"
 #include "sim/stats/estimate.h"
@@ -198,6 +199,7 @@ struct ComponentResult {
   std::string region{};           // or its place; empty if it spans regions; in no result file
   std::vector<Sender> senders{};  // in no result file
   std::vector<Safeguard> safeguards{};  // in no result file
+  std::vector<DataMove> moves{};        // of the first replication
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };
@@ -348,6 +350,7 @@ struct RunResult {
   std::vector<ModelCaveat> caveats{};        // some of the warnings; in no result file
   std::vector<std::string> assumptions{};    // simplifications of the model, one sentence each
   std::vector<std::string> defaults{};       // "api.queue = 1000"
+  double default_zone_latency_ns = 0;  // 0 if the scenario sets or needs none; in no result file
   std::vector<OperationResult> operations{};
   std::vector<ComponentResult> components{};
   std::vector<MeasureRecord> evidence{};  // for the measures in the scenario; in no report

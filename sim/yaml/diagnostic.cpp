@@ -132,6 +132,12 @@ void Diagnostics::warn(const NodeEntry& at, std::string message) {
   }
 }
 
+void Diagnostics::withdraw(const NodeEntry& at, const std::string& message) {
+  std::erase_if(warnings_, [&](const Diagnostic& one) {
+    return is_at(one, at.mark) && one.message == message;
+  });
+}
+
 std::vector<Diagnostic> Diagnostics::sorted() const {
   std::vector<Diagnostic> result;
   result.reserve(kept_.size());

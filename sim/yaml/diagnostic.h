@@ -47,6 +47,9 @@ class Diagnostics final {
   /// Notes a probable mistake that does not prevent a run. Repeating it at one place has no effect.
   void warn(const NodeEntry& at, std::string message);
 
+  /// Takes back a warning that another part of the scenario refutes.
+  void withdraw(const NodeEntry& at, const std::string& message);
+
   [[nodiscard]] const std::vector<Diagnostic>& warnings() const { return warnings_; }
 
   [[nodiscard]] bool empty() const { return count_ == 0; }

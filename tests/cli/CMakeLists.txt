@@ -68,6 +68,8 @@ add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WhyFindsTheWeakness
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1 2 3)
+add_test(NAME CommandLine.MovesAreForecastAndPlanned
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.HaveTheirLimits
@@ -198,6 +200,7 @@ napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.p
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
 napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 8 long 40)
 napkin_add_generator(Generated.LargerSystemsSurviveToo generators/scaled_survival.py gate 2 long 24)
+napkin_add_generator(Generated.PlannedMovesAgreeWithWholeRuns generators/whole_moves.py gate 10 long 60)
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
 napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 3 long 20)
 # Its budget counts seeds.

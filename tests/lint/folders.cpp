@@ -39,6 +39,7 @@ constexpr std::string_view kFolders[] = {
     "planning/search",
     "planning/capacity",
     "planning/remedies",
+    "planning/moves",
     "planning/estimate",
     "planning/growth",
     "teaching",

@@ -6,6 +6,7 @@
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/machine.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -56,14 +57,66 @@ BulkStream::BulkStream(Host& host, Endpoint& receiver, Options options)
       round_bytes_(bytes_in_round(host, receiver.host(), part_bytes_)) {}
 
 std::uint64_t BulkStream::part_bytes(const Host& from, const Host& to) {
-  return static_cast<std::uint64_t>(
-      std::clamp(kPartSeconds * rate_between(from, to), kPartBytesMin, kPartBytesMax));
+  return static_cast<std::uint64_t>(part_at(rate_between(from, to)));
+}
+
+double BulkStream::top_rate(const Host& from, const Host& to) {
+  return rate_between(from, to);
+}
+
+double BulkStream::part_at(double rate) {
+  return std::clamp(kPartSeconds * rate, kPartBytesMin, kPartBytesMax);
+}
+
+Reply BulkReceipt::take(const Request& part, Time now) {
+  const Time began{static_cast<std::int64_t>(part.user)};
+  if (part.key > 0 && (began > meter.stream().began || meter.stream().bytes == 0)) {
+    meter.begin(began, static_cast<double>(part.key), 0);
+    is_broken = false;
+  }
+  const auto copied = static_cast<double>(part.value);
+  if (began == meter.stream().began && copied > meter.stream().copied && !is_broken) {
+    meter.note(now, copied - meter.stream().copied, copied);
+  }
+  return {.version = starts};
+}
+
+Task<bool> BulkStream::copy(std::uint64_t bytes, double rate) {
+  // The limit makes up for a delay of this length, such as the wait for an answer.
+  constexpr Duration kCredit = 500ms;
+  const std::uint64_t most =
+      rate > 0 ? std::min(part_bytes_, static_cast<std::uint64_t>(part_at(rate))) : part_bytes_;
+  if (rate > 0) {  // a slow copy must not take minutes to notice a dead receiver
+    round_bytes_ = std::min(round_bytes_,
+                            std::max(most, static_cast<std::uint64_t>(std::min(2 * rate, 1e18))));
+  }
+  Time due = host_.kernel().now();
+  label_ = {.key = bytes, .user = static_cast<std::uint64_t>(due.count())};
+  while (label_.value < bytes) {
+    const Time now = host_.kernel().now();
+    const std::uint64_t part = std::min(most, bytes - label_.value);
+    label_.value = host_.region().world().skips_copies(now) ? bytes : label_.value + part;
+    unconfirmed_ += label_.value == bytes ? round_bytes_ : 0;  // so the last part gets an answer
+    passed_at_ = std::max(passed_at_, due);
+    if (rate > 0) {
+      due = add_saturating(std::max(due, now - kCredit),
+                           Law::to_duration(1e9 * static_cast<double>(part) / rate));
+    }
+    if (!co_await send(part)) {
+      co_return false;
+    }
+  }
+  label_ = {};
+  co_return true;
 }
 
 Task<bool> BulkStream::send(std::uint64_t bytes) {
   while (bytes > 0 && options_.is_wanted()) {
     const Request part{.operation = options_.operation,
-                       .bytes = static_cast<std::uint32_t>(std::min(bytes, part_bytes_))};
+                       .bytes = static_cast<std::uint32_t>(std::min(bytes, part_bytes_)),
+                       .key = label_.key,
+                       .user = label_.user,
+                       .value = label_.value};
     bytes -= part.bytes;
     if (options_.reads_disk && host_.disk() != nullptr) {
       co_await host_.disk()->access(part.bytes);

@@ -4,26 +4,24 @@
 #include <functional>
 #include <optional>
 
+#include "models/common/client/copy_meter.h"
 #include "sim/net/endpoint.h"
 
 namespace napkin::components {
 
-/// The receiving end of streams, since the last start of its host.
+/// The receiving end of streams.
 struct BulkReceipt {
-  std::uint64_t starts = 0;
-  std::uint64_t bytes = 0;
-  Time first{0};
-  Time last{0};
+  std::uint64_t starts = 0;  ///< of its host
+  CopyMeter meter{};         ///< of the last copy
+  bool is_broken = false;    ///< its host has crashed since the last part
 
   /// Returns the answer to the part.
-  Reply take(const Request& part, Time now) {
-    first = bytes == 0 ? now : first;
-    last = now;
-    bytes += part.bytes;
-    return {.version = starts};
-  }
+  Reply take(const Request& part, Time now);
 
-  void on_crash() { *this = {.starts = starts + 1}; }
+  void on_crash() {
+    ++starts;
+    is_broken = true;
+  }
 };
 
 /// Many bytes from one server to another, such as a copy of its data.
@@ -44,6 +42,12 @@ class BulkStream {
 
   BulkStream(Host& host, Endpoint& receiver, Options options);
 
+  /// Bytes per second at the narrowest place of the way.
+  [[nodiscard]] static double top_rate(const Host& from, const Host& to);
+
+  /// The size of the parts of a transfer with so many bytes per second.
+  [[nodiscard]] static double part_at(double rate);
+
   /// So many bytes need no stream.
   [[nodiscard]] static std::uint64_t part_bytes(const Host& from, const Host& to);
 
@@ -52,6 +56,10 @@ class BulkStream {
   /// Awaitable: false if the receiver has gone, or the transfer is no longer wanted. The last parts
   /// may still be on their way.
   [[nodiscard]] Task<bool> send(std::uint64_t bytes);
+
+  /// The same for a whole copy of data, whose progress the receiver reports. `rate` is in bytes per
+  /// second; 0: no limit.
+  [[nodiscard]] Task<bool> copy(std::uint64_t bytes, double rate);
 
   /// True if the receiver has confirmed all parts.
   [[nodiscard]] bool is_confirmed() const { return unconfirmed_ == 0; }
@@ -66,6 +74,8 @@ class BulkStream {
   std::uint64_t part_bytes_;
   std::uint64_t round_bytes_;
   std::uint64_t unconfirmed_ = 0;
+  Request label_{};  // of the next part of a copy: `key` is its size, `value` the progress, `user`
+                     // its start
   Time passed_at_{0};                    // the last part has left
   std::optional<std::uint64_t> starts_;  // of the receiver
 };

@@ -43,6 +43,10 @@ struct ShardAddresses {
   mutable PrimaryName name{};                           ///< its members change it
   const std::deque<ShardAddresses>* voters = nullptr;   ///< all shards, if their primaries vote
   std::vector<std::shared_ptr<Endpoint>> vote_ports{};  ///< by number, if they vote
+  /// The further members wait, switched off, until the timeline adds them.
+  std::uint32_t in_use = ~0U;
+  /// Bit n: member n is in the list of the callers. An added one joins it when it has caught up.
+  mutable std::uint32_t listed = ~0U;
 };
 
 /// The shards of a store by number. Those that are added later do not move the others.

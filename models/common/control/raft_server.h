@@ -69,6 +69,9 @@ class RaftServer final : private HostListener {
     /// The size of the state before the first entry, which a server with a new disk needs.
     [[nodiscard]] virtual std::uint64_t first_bytes() const { return 0; }
 
+    /// Its bytes per second; 0: no limit.
+    [[nodiscard]] virtual double copy_rate() const { return 0; }
+
    protected:
     ~StateMachine() = default;
   };

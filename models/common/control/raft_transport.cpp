@@ -111,7 +111,7 @@ Task<void> RaftServer::send_image(Raft::Message message) {
 
 Task<void> RaftServer::send_first_state(NodeId candidate) {
   BulkStream stream = stream_to(candidate, true);
-  const bool has_arrived = co_await stream.send(machine_.first_bytes());
+  const bool has_arrived = co_await stream.copy(machine_.first_bytes(), machine_.copy_rate());
   Peer& peer = peers_[place_of(candidate)];
   peer.prepared = has_arrived ? std::optional(candidate) : std::nullopt;
   peer.gets_state = false;

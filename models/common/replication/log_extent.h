@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -30,6 +31,17 @@ class LogExtent {
   }
 
   [[nodiscard]] Time time_at(std::uint64_t records) const { return mark_at(records).time; }
+
+  /// The records up to that time.
+  [[nodiscard]] std::uint64_t records_before(Time time) const {
+    const auto next = std::ranges::upper_bound(marks_, time, {}, &Mark::time);
+    if (next == marks_.begin() || next == marks_.end()) {
+      return next == marks_.end() ? marks_.back().records : 0;
+    }
+    const double share = to_seconds(time - next[-1].time) / to_seconds(next->time - next[-1].time);
+    return next[-1].records + static_cast<std::uint64_t>(
+                                  share * static_cast<double>(next->records - next[-1].records));
+  }
 
   /// The number of records that fit into the first `bytes` of the log.
   [[nodiscard]] std::uint64_t records_in(std::uint64_t bytes) const;

@@ -61,6 +61,8 @@ class RaftMember final : public StoreMember,
 
   [[nodiscard]] bool lacks_data() const override { return lacks_data_; }
 
+  [[nodiscard]] double copy_rate() const override { return rules_.copy_rate; }
+
   [[nodiscard]] const BulkReceipt& new_copy() const override { return raft_.receipt(); }
 
   /// Read only by reports.

@@ -49,7 +49,7 @@ ShardMember::ShardMember(Host& host,
   }
   if (number_ == 0) {  // the first primary; its replicas have the same log, an empty one
     lead(~0U);
-    connected_ = (1U << static_cast<Member>(rules.replication.replicas)) - 2;
+    connected_ = addresses.listed & ((1U << static_cast<Member>(rules.replication.replicas)) - 2);
   }
 }
 
@@ -80,6 +80,9 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
   }
   const bool is_accepted = request.operation == copy_ || request.operation == send_backup_ ||
                            request.operation == load_backup_ || may_serve(request.operation);
+  if (!is_accepted && lacks_data_ && rules_.replicas_answer) [[unlikely]] {
+    return Reply::failed(Status::kRefused);  // so that readers avoid it
+  }
   if (!is_accepted && is_primary_ && !is_up_to_date()) [[unlikely]] {
     static constexpr Holdup kByLog{Holdup::Kind::kResource, "log"};
     host().mark(request.trace, kByLog);
@@ -213,6 +216,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
     co_await host().write_durably(request.bytes);
   }
   if (request.content.empty()) {
+    caught_up_at_ = request.key > 0 && request.value < request.key ? std::nullopt : caught_up_at_;
     co_return receipt_.take(request, host().kernel().now());
   }
   const auto& copy = request.content.as<DataCopy>();
@@ -231,6 +235,7 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
     lacks_data_ = false;
     applied_.notify();
     start_applying();
+    note_if_caught_up();
   }
   co_return progress();
 }
@@ -272,8 +277,18 @@ Task<void> ShardMember::apply_log() {
     }
   }
   report_if_serving();
+  note_if_caught_up();
   applying_ = false;
   applying_time_.set(host().kernel().now(), 0);
+}
+
+void ShardMember::note_if_caught_up() {
+  if (!caught_up_at_ && !lacks_data_ && backlog() == 0) [[unlikely]] {
+    caught_up_at_ = host().kernel().now();
+    if (((addresses_.listed >> number_) & 1U) == 0) {
+      addresses_.listed |= 1U << number_;
+    }
+  }
 }
 
 void ShardMember::apply_next() {
@@ -300,7 +315,8 @@ void ShardMember::host_crashed(DiskFate disk) {
     term_ = 0;
     joined_ = 0;
     needs_term_ = false;
-    lacks_data_ = start_bytes() > 0;
+    lacks_data_ = start_bytes() > 0 || number_ >= addresses_.in_use;
+    caught_up_at_.reset();
     replays_ = 0;
     note_path(host(), "lost_disk");
   }

@@ -68,6 +68,8 @@ class ShardMember final : public StoreMember, private HostListener {
 
   [[nodiscard]] const BulkReceipt& new_copy() const override { return receipt_; }
 
+  [[nodiscard]] std::optional<Time> caught_up_at() const override { return caught_up_at_; }
+
   [[nodiscard]] bool streams_log_to(std::size_t replica) const override {
     return ((behind_ >> replica) & 1U) != 0;
   }
@@ -167,6 +169,7 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Reply progress() const;
   [[nodiscard]] Reply refusal() const;
   void start_applying();
+  void note_if_caught_up();
   [[nodiscard]] Task<void> apply_log();
 
   // Backups.
@@ -232,6 +235,7 @@ class ShardMember final : public StoreMember, private HostListener {
   std::map<const Endpoint*, PeerTimeout> timeouts_;  // never iterated
   std::optional<PrimaryVotes> votes_;                // only if the primaries vote
 
+  std::optional<Time> caught_up_at_ = Time{0};
   std::int64_t relayed_ = 0;  // for reports
 };
 

@@ -54,7 +54,9 @@ void ShardMember::lead(std::uint32_t members) {
     return;
   }
   awaited_ |= keys.acknowledge_timeout == kNever ? ~0U : members;
-  awaited_ &= (1U << static_cast<Member>(keys.replicas)) - 1 - (1U << number_);
+  members &= addresses_.listed;
+  awaited_ &=
+      addresses_.listed & ((1U << static_cast<Member>(keys.replicas)) - 1 - (1U << number_));
   if (keys.replication != ReplicationMode::kAsynchronous) {
     members = awaited_;  // a restart in the same term changes nothing
   }

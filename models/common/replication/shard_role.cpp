@@ -227,7 +227,7 @@ void ShardMember::resign() {
 void ShardMember::begin_restart() {
   const ReplicationKeys& keys = rules_.replication;
   const Time now = host().kernel().now();
-  const bool is_in_place = crashed_at_ == now;
+  const bool is_in_place = crashed_at_ == now && ((addresses_.listed >> number_) & 1U) != 0;
   started_at_ = add_saturating(is_in_place && keys.heartbeat_every ? next_heartbeat() : now,
                                keys.restart_takes.sample_duration(delays_));
   if (started_at_ > now) {

@@ -4,6 +4,7 @@
 
 #include "models/common/replication/shard_member.h"
 #include "sim/net/model_path.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -34,7 +35,7 @@ Task<void> ShardMember::supply(Member replica) {
     if (is_connected(replica) && shipping_->progress(NodeId{replica}).applied < log_.durable) {
       co_await repeat(replica, kLeastRecordBytes);
     }
-    if (leads_in(term) && !is_connected(replica)) {
+    if (leads_in(term) && !is_connected(replica) && replica < addresses_.in_use) {
       co_await connect(replica);
     }
     if (leads_in(term)) {
@@ -97,9 +98,11 @@ Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined) {
     note_path(host(), "copied_all");
     from = log_.applied;
     BulkStream data = stream_to(replica, storage() != nullptr);
-    if (!co_await data.send(start_bytes() + added_bytes(&data_->structure(), log_))) {
+    if (!co_await data.copy(start_bytes() + added_bytes(&data_->structure(), log_),
+                            rules_.copy_rate)) {
       co_return Reply::failed(Status::kTimeout);
     }
+    from = host().region().world().skips_copies(host().kernel().now()) ? log_.applied : from;
   } else if (!joined.ok()) {
     note_path(host(), "rewound");
   }

@@ -17,6 +17,7 @@
 #include "models/common/replication/member_storage.h"
 #include "models/common/replication/store_observer.h"
 #include "models/common/servers/keyed_server.h"
+#include "models/structures/arguments.h"
 
 namespace napkin::components {
 
@@ -113,6 +114,11 @@ class StoreMember : public KeyedServer {
   /// What has arrived of that copy.
   [[nodiscard]] virtual const BulkReceipt& new_copy() const = 0;
 
+  /// When it had applied the writes of the time of that copy.
+  [[nodiscard]] virtual std::optional<Time> caught_up_at() const {
+    return lacks_data() ? std::nullopt : std::optional(new_copy().meter.stream().advanced);
+  }
+
   /// True while it sends a replica the log as fast as it can, because that one is behind.
   [[nodiscard]] virtual bool streams_log_to(std::size_t /*replica*/) const { return false; }
 
@@ -180,7 +186,12 @@ class StoreMember : public KeyedServer {
 
   /// The size of the record of a change.
   [[nodiscard]] std::uint32_t record_bytes(const Request& request) const {
-    return std::max({kLeastRecordBytes, request.bytes, rules_.of(request.operation).row_bytes});
+    const StoreOperation& operation = rules_.of(request.operation);
+    return std::max({kLeastRecordBytes,
+                     request.bytes,
+                     operation.number == structures::kSetData
+                         ? request.content.as<structures::Arguments>().moved_bytes
+                         : operation.row_bytes});
   }
 
   /// The bytes that a state has beyond those of the start. `structure` may be null.

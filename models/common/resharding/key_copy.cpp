@@ -1,6 +1,7 @@
 // The copying of keys from one shard to another.
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -12,6 +13,7 @@
 #include "models/structures/digested.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -22,9 +24,6 @@ namespace {
 /// The first wait for a batch. It doubles if the owner still works on the batch.
 constexpr Duration kCopyTimeout = 1s;
 constexpr std::int64_t kPatienceMax = 4096;
-
-/// Reports name a copy that has stored no batch for this long.
-constexpr Duration kStalledAfter = 10s;
 
 /// The patience after an answer that took this long.
 std::int64_t patience_after(Duration latency) {
@@ -45,6 +44,7 @@ struct KeyFetch {
   Content map;
   KeyFlow flow;
   CopyProgress progress;
+  BatchRoom room;
 };
 
 }  // namespace
@@ -62,29 +62,51 @@ void KeyMover::begin_copies() {
       sources_[flow.from].progress =
           copied.copies == job_.copies ? copied : CopyProgress{.copies = job_.copies};
       sources_[flow.from].due_at = host().kernel().now();
+      meters_[{job_.copies, flow.from}].begin(
+          host().kernel().now(),
+          first_bytes(map(), flow, HUGE_VAL),
+          first_bytes(map(), flow, sources_[flow.from].progress.rows));
       host().tasks().spawn(copy(flow));
     }
   }
   changed_.notify();
 }
 
+/// Fetches the next batch with keys, and stores it.
+Task<Reply> KeyMover::transfer(KeyFlow flow, BatchRoom room) {
+  constexpr double kAllRows = 1e18;
+  const Job job = job_;
+  if (map().stage == ShardMap::Stage::kCopy &&
+      host().region().world().skips_copies(host().kernel().now())) {
+    room.paid = kAllRows;
+  }
+  Reply reply = co_await fetch(flow, room);
+  if (reply.ok() && present_job() == job && map().plan.splits) {
+    reply = co_await take_over(flow, reply.content);
+  }
+  bool is_stored = false;
+  if (reply.ok() && present_job() == job) {
+    is_stored = co_await store(flow, reply.content);
+  }
+  co_return is_stored ? reply : Reply::failed(Status::kUnavailable);
+}
+
 Task<void> KeyMover::copy(KeyFlow flow) {
   const Job job = job_;
+  const std::shared_ptr<CopyLanes> lanes = lanes_for(flow);
+  CopyMeter& meter = meters_[{job.copies, flow.from}];
+  bool is_behind = false;
   while (job_ == job && present_job() == job && member_.leads()) {
-    const Time since = host().kernel().now();
+    const Time since = lanes->last_sent = host().kernel().now();
     sources_[flow.from].is_wanted = false;
-    Reply reply = co_await fetch(flow);
-    if (present_job() != job) {
-      break;
+    if (std::exchange(is_behind, false)) {
+      host().tasks().spawn(keep_rate(flow, lanes, lanes->round));
     }
-    if (reply.ok() && map().plan.splits) {
-      reply = co_await take_over(flow, reply.content);
-    }
-    bool is_stored = false;
-    if (reply.ok()) {
-      is_stored = co_await store(flow, reply.content);
-    }
-    if (!is_stored) {
+    const Reply reply = co_await transfer(flow, {lanes->rows, lanes->paid});
+    ++lanes->round;
+    if (!reply.ok() && present_job() == job) {
+      meter.interrupt();
+      lanes->lanes /= 2;
       co_await host().sleep(kMoveRetryAfter);
       continue;
     }
@@ -95,6 +117,17 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     Source& source = sources_[flow.from];
     source.progress = batch.progress;
     fetched_ += batch.rows;
+    lanes->paid = batch.is_complete ? 0 : std::max(lanes->paid - batch.paid * batch.size, 0.0);
+    is_behind = !batch.is_complete && batch.load() == lanes->rows;
+    if (is_behind) {
+      lanes->on_trip(host().kernel().now() - since);
+    }
+    if (source.complete_since < Time{0} &&
+        (batch.progress.rows > 0 || batch.is_complete || is_behind)) {
+      meter.note(host().kernel().now(),
+                 batch.rows * batch.size * map().plan.row_bytes,
+                 first_bytes(map(), flow, batch.progress.rows));
+    }
     source.due_at = add_checked(host().kernel().now(), pause_after(flow, batch));
     if (batch.is_final && digest_of(flow) != batch.digest) {
       ++differences_;
@@ -106,7 +139,7 @@ Task<void> KeyMover::copy(KeyFlow flow) {
       source.is_final = batch.is_final;
       changed_.notify();
     }
-    const Time next = add_checked(since, pause_after(flow, batch));
+    const Time next = add_checked(lanes->last_sent, pause_after(flow, batch));
     const std::uint64_t epoch = map().epoch;
     while (job_ == job && map().epoch == epoch && !sources_[flow.from].is_wanted &&
            next > host().kernel().now()) {
@@ -138,14 +171,15 @@ std::uint64_t KeyMover::digest_of(const KeyFlow& flow) {
 }
 
 /// Asks the primary of the other shard, as far as it is known.
-Task<Reply> KeyMover::fetch(KeyFlow flow) {
+Task<Reply> KeyMover::fetch(KeyFlow flow, BatchRoom room) {
   const Job job = job_;
   const Time sent = host().kernel().now();
   const std::size_t member = view_.choose_primary(flow.from, sent);
-  const Request request{.operation = setup_.fetch,
-                        .key = shard(),
-                        .deadline = add_checked(sent, sources_[flow.from].patience * kCopyTimeout),
-                        .content = Content::of(KeyFetch{map_, flow, sources_[flow.from].progress})};
+  const Request request{
+      .operation = setup_.fetch,
+      .key = shard(),
+      .deadline = add_checked(sent, sources_[flow.from].patience * kCopyTimeout),
+      .content = Content::of(KeyFetch{map_, flow, sources_[flow.from].progress, room})};
   const Reply reply = co_await Call(host(), *setup_.movers[flow.from][member], request);
   const Time now = host().kernel().now();
   if (reply.status == Status::kConflict) {
@@ -230,7 +264,7 @@ Task<Reply> KeyMover::send_keys(Request request) {
       fed_in_ = present_job();
       feed_.begin(static_cast<std::uint64_t>(host().kernel().now().count()));
     }
-    batch = feed_.next_batch(data, map(), fetch.flow, fetch.progress);
+    batch = feed_.next_batch(data, map(), fetch.flow, fetch.progress, fetch.room);
   }
   batch.term = member_.term();
   batch.end = member_.log().applied;
@@ -239,19 +273,23 @@ Task<Reply> KeyMover::send_keys(Request request) {
   for (KeyData& moved : batch.data) {
     moved.version = member_.version_of(moved.key);
   }
+  co_return co_await send_rows(std::move(batch));
+}
+
+Task<Reply> KeyMover::send_rows(KeyBatch batch) {
   if (!co_await work_on(batch)) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  const double bytes = batch.rows * batch.size * map().plan.row_bytes;
+  const double bytes = batch.load() * map().plan.row_bytes;
   co_return Reply{.bytes = message_bytes(host(), static_cast<std::uint64_t>(bytes)),
                   .content = Content::of(std::move(batch))};
 }
 
 /// Reads or writes the rows of a batch. False if the queue of this server is full.
 Task<bool> KeyMover::work_on(KeyBatch batch) {
-  const double work = batch.rows * batch.size * static_cast<double>(map().plan.row_work.count());
-  const double bytes = batch.rows * batch.size * map().plan.row_bytes;
-  if (batch.rows == 0) {
+  const double work = batch.load() * static_cast<double>(map().plan.row_work.count());
+  const double bytes = batch.load() * map().plan.row_bytes;
+  if (batch.load() == 0) {
     co_return true;
   }
   if (host().disk() != nullptr) {
@@ -286,7 +324,7 @@ Task<bool> KeyMover::store(KeyFlow flow, Content content) {
   if (data.empty() && batch.rows == 0) {
     co_return true;
   }
-  co_return co_await import(flow.from, batch.progress, std::move(data));
+  co_return co_await import(flow.from, batch.progress, std::move(data), batch.load());
 }
 
 void KeyMover::add_removed_keys(const KeyFlow& flow,
@@ -308,14 +346,20 @@ void KeyMover::add_removed_keys(const KeyFlow& flow,
 }
 
 /// Writes keys that this shard does not own, or not yet, like a change by a client.
-Task<bool> KeyMover::import(std::size_t from, CopyProgress progress, std::vector<KeyData> data) {
+Task<bool> KeyMover::import(std::size_t from,
+                            CopyProgress progress,
+                            std::vector<KeyData> data,
+                            double rows) {
+  const std::uint32_t bytes =
+      message_bytes(host(), static_cast<std::uint64_t>(rows * map().plan.row_bytes));
   const Time sent = host().kernel().now();
   const Request request{.operation = setup_.import,
                         .key = from,
                         .user = progress.copies,
                         .value = static_cast<std::uint64_t>(progress.rows),
                         .deadline = add_checked(sent, import_patience_ * kCopyTimeout),
-                        .content = Content::of(structures::Arguments{.moved = std::move(data)})};
+                        .content = Content::of(
+                            structures::Arguments{.moved = std::move(data), .moved_bytes = bytes})};
   const Reply reply = co_await Call(host(), member_, request);
   import_patience_ = patience_after(host().kernel().now() - sent);
   co_return reply.ok();
@@ -329,30 +373,9 @@ Duration KeyMover::pause_after(const KeyFlow& flow, const KeyBatch& batch) const
     const std::size_t turns = is_urgent ? 1 : 1 + sources_.size() / (kFollowedAtOnce + 1);
     return kFollowEvery * static_cast<std::int64_t>(turns);
   }
-  const double rate = map().plan.bytes_per_second * flow.share / map().last_moved;
+  const double rate = rate_of(map(), flow);
   return is_urgent ? Duration::zero()
-                   : Law::to_duration(batch.rows * batch.size * map().plan.row_bytes * 1e9 / rate);
-}
-
-std::string KeyMover::stall() const {
-  if (job_ != present_job() || map().stage == ShardMap::Stage::kSettled) {
-    return {};
-  }
-  for (const auto& [from, source] : sources_) {
-    const auto idle =
-        std::chrono::floor<std::chrono::seconds>(host().kernel().now() - source.due_at);
-    if (idle >= kStalledAfter) {
-      const bool is_busy = source.patience > 1 || source.failure == Status::kOverloaded;
-      return fmt::format("shard {} has copied nothing from shard {} for {}s, because {}",
-                         shard(),
-                         from,
-                         idle.count(),
-                         is_busy                         ? "that shard is overloaded"
-                         : source.failure == Status::kOk ? "it cannot write the rows"
-                                                         : "no primary answers there");
-    }
-  }
-  return {};
+                   : Law::to_duration(batch.load() * map().plan.row_bytes * 1e9 / rate);
 }
 
 }  // namespace napkin::components

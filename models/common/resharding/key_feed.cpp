@@ -49,6 +49,47 @@ std::optional<KeyBatch> next_large_row(const ShardMap& map,
 
 }  // namespace
 
+double rate_of(const ShardMap& map, const KeyFlow& flow) {
+  return map.plan.bytes_per_second * flow.share / map.last_moved;
+}
+
+double rows_in_batch(const MovePlan& plan, double bytes) {
+  constexpr double kLittleWorkNs = 5e6;
+  const double work = std::max(1.0, static_cast<double>(plan.row_work.count()));
+  const double size = std::max(1.0, plan.row_bytes);
+  return std::floor(std::max({1.0,
+                              std::min(kBatchWorkNs / work, kBatchBytes / size),
+                              std::min(kLittleWorkNs / work, bytes / size)}));
+}
+
+double first_bytes(const ShardMap& map, const KeyFlow& flow, double rows) {
+  double bytes = std::min(rows, first_rows(map, flow)) * map.plan.row_bytes;
+  rows -= std::ceil(first_rows(map, flow));
+  for (const MovePlan::LargeRows& table : map.plan.large) {
+    bytes += std::clamp(rows, 0.0, static_cast<double>(table.keys)) * table.bytes * flow.share;
+    rows -= static_cast<double>(table.keys);
+  }
+  return map.plan.splits || has_first_rows(map) ? 0 : bytes;
+}
+
+void KeyFeed::add_changes(const ShardMap& map,
+                          const KeyFlow& flow,
+                          const CopyProgress& progress,
+                          Time now,
+                          CopyStream& stream) const {
+  const double seconds = to_seconds(now - Time{static_cast<std::int64_t>(number_)});
+  if (progress.feed != number_ || stream.rate <= 0 || seconds <= 0) {
+    return;
+  }
+  const double each = map.plan.row_bytes / stream.rate;
+  for (std::size_t index = 0; index < changes_.size(); ++index) {
+    if (map.next->owner(changes_[index]) == flow.to) {
+      stream.write_load += each / seconds;
+      stream.backlog += index >= progress.changes ? each : 0;
+    }
+  }
+}
+
 void KeyFeed::begin(std::uint64_t number) {
   number_ = number;
   changes_.clear();
@@ -57,24 +98,25 @@ void KeyFeed::begin(std::uint64_t number) {
 KeyBatch KeyFeed::next_batch(const structures::Movable& data,
                              const ShardMap& map,
                              const KeyFlow& flow,
-                             CopyProgress progress) const {
+                             CopyProgress progress,
+                             BatchRoom room) const {
   if (progress.feed != number_) {
     progress.feed = number_;
     progress.next_key = 0;
     progress.changes = changes_.size();
   }
   KeyBatch batch;
-  const double by_work =
-      kBatchWorkNs / std::max(1.0, static_cast<double>(map.plan.row_work.count()));
-  const double most =
-      std::max(1.0, std::min(by_work, kBatchBytes / std::max(1.0, map.plan.row_bytes)));
-  batch.rows = std::min(most, first_rows(map, flow) - progress.rows);
-  if (batch.rows > 0) {
-    progress.rows += batch.rows;
+  const double most = room.own + room.paid;
+  if (const double all = first_rows(map, flow); !progress.next_key && progress.rows < all) {
+    batch.rows = std::min(most, all - progress.rows);
+    batch.paid = std::min(room.paid, batch.rows);
+    progress.rows = std::min(progress.rows + most, all);
     batch.progress = progress;
     return batch;
   }
-  if (std::optional<KeyBatch> large = next_large_row(map, flow, progress)) {
+  if (std::optional<KeyBatch> large =
+          progress.next_key ? std::nullopt : next_large_row(map, flow, progress)) {
+    large->paid = room.paid >= large->size ? 1 : 0;
     return std::move(*large);
   }
   const auto add = [&](std::uint64_t key) {
@@ -98,8 +140,10 @@ KeyBatch KeyFeed::next_batch(const structures::Movable& data,
   while (!batch.first_key && progress.changes < changes_.size() && batch.data.size() < keys_max) {
     add(changes_[progress.changes++]);
   }
-  batch.is_complete = !progress.next_key && progress.changes == changes_.size();
+  batch.is_complete = !progress.next_key && progress.changes == changes_.size() &&
+                      first_bytes(map, flow, progress.rows) >= first_bytes(map, flow, HUGE_VAL);
   batch.rows = static_cast<double>(batch.data.size());
+  batch.paid = std::min(room.paid, batch.rows);
   batch.progress = progress;
   return batch;
 }

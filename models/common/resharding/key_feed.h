@@ -8,10 +8,11 @@
 #include "models/algorithms/replication/write_ahead_log.h"
 #include "models/common/resharding/shard_map.h"
 #include "models/structures/movable.h"
+#include "sim/stats/data_move.h"
 
 namespace napkin::components {
 
-/// The size of a message with rows. A larger one would delay the requests of clients.
+/// The size of a message with rows, unless the copy is fast. A large one delays the clients.
 inline constexpr double kBatchBytes = 65'536;
 
 /// How far a shard has copied the keys that it gets from another one.
@@ -37,17 +38,37 @@ struct KeyBatch {
   /// With MovePlan::splits: the term of the owner, and the end of its log that readers see.
   std::uint64_t term = 0;
   algorithms::LogPosition end{};
+  double paid = 0;  ///< of `rows`: their bytes and their work went ahead, see CopyLanes
+
+  /// Its cost, in rows of the usual size.
+  [[nodiscard]] double load() const { return (rows - paid) * size; }
 };
 
-/// The keys that the primary of a shard sends to their next shards: first all of them, in order,
-/// and then those that have changed meanwhile. A key always comes with its present data. So the
-/// last message about it is right, and messages may be repeated.
+/// The rows that one batch may have.
+struct BatchRoom {
+  double own = 1;
+  double paid = 0;
+};
+
+/// The bytes per second of a flow.
+[[nodiscard]] double rate_of(const ShardMap& map, const KeyFlow& flow);
+
+/// The rows of one message. It has up to `bytes` if that is little work.
+[[nodiscard]] double rows_in_batch(const MovePlan& plan, double bytes);
+
+/// The bytes of the rows from before the run, up to this value of CopyProgress::rows.
+[[nodiscard]] double first_bytes(const ShardMap& map, const KeyFlow& flow, double rows);
+
+/// The keys that the primary of a shard sends to their next shards: first those that the run has
+/// changed, in order, then the other rows, and then those that have changed meanwhile. A key always
+/// comes with its present data. So the last message about it is right, and messages may be
+/// repeated.
 ///
 /// The feed is in memory. After a crash or a fail-over, another one begins, and the next shards
 /// copy the changed keys again.
 class KeyFeed {
  public:
-  /// Notes the changes from now on. `number` differs from those of all other feeds.
+  /// Notes the changes from now on. `number` is the time, which no other feed has.
   void begin(std::uint64_t number);
 
   /// The data of a moving key has changed.
@@ -58,7 +79,15 @@ class KeyFeed {
   [[nodiscard]] KeyBatch next_batch(const structures::Movable& data,
                                     const ShardMap& map,
                                     const KeyFlow& flow,
-                                    CopyProgress progress) const;
+                                    CopyProgress progress,
+                                    BatchRoom room) const;
+
+  /// Adds the changes of a flow to its stream, for reports.
+  void add_changes(const ShardMap& map,
+                   const KeyFlow& flow,
+                   const CopyProgress& progress,
+                   Time now,
+                   CopyStream& stream) const;
 
  private:
   std::uint64_t number_ = 0;

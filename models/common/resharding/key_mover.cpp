@@ -53,6 +53,9 @@ KeyMover::KeyMover(StoreMember& member, const MoverSetup& setup, Content map)
 }
 
 Task<Reply> KeyMover::handle(const Request& request, Packet&) {
+  if (request.content.holds<KeyBatch>()) {
+    return send_rows(request.content.as<KeyBatch>());
+  }
   return request.operation == setup_.fetch ? send_keys(request) : carry_out(request);
 }
 

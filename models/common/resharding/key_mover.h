@@ -11,9 +11,11 @@
 #include <utility>  // pair
 #include <vector>   // vector
 
+#include "models/common/client/copy_meter.h"
 #include "models/common/replication/caller_view.h"
 #include "models/common/replication/key_gate.h"
 #include "models/common/replication/store_member.h"
+#include "models/common/resharding/copy_lanes.h"
 #include "models/common/resharding/key_feed.h"
 #include "sim/net/operation_table.h"
 #include "sim/station/signal.h"
@@ -82,6 +84,11 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   /// Why a copy has made no progress for a while, for reports; empty if all have.
   [[nodiscard]] std::string stall() const;
 
+  /// What it has copied of a flow of this map, for reports. `owner` is the primary that sends it.
+  [[nodiscard]] CopyStream stream_of(const ShardMap& map,
+                                     const KeyFlow& flow,
+                                     const KeyMover& owner) const;
+
  private:
   /// The copy of the keys that another shard sends.
   struct Source {
@@ -131,13 +138,20 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
 
   // As the owner.
   [[nodiscard]] Task<Reply> send_keys(Request request);
+  [[nodiscard]] Task<Reply> send_rows(KeyBatch batch);
   [[nodiscard]] bool has_stopped();
 
   // As the next owner.
   [[nodiscard]] std::uint64_t digest_of(const KeyFlow& flow);
   void begin_copies();
   [[nodiscard]] Task<void> copy(KeyFlow flow);
-  [[nodiscard]] Task<Reply> fetch(KeyFlow flow);
+  [[nodiscard]] Task<Reply> fetch(KeyFlow flow, BatchRoom room);
+  [[nodiscard]] Task<Reply> transfer(KeyFlow flow, BatchRoom room);
+  [[nodiscard]] std::shared_ptr<CopyLanes> lanes_for(const KeyFlow& flow) const;
+  [[nodiscard]] Task<void> keep_rate(KeyFlow flow,
+                                     std::shared_ptr<CopyLanes> lanes,
+                                     std::uint64_t round);
+  [[nodiscard]] Task<void> carry(KeyFlow flow, std::shared_ptr<CopyLanes> lanes);
   [[nodiscard]] Task<Reply> take_over(KeyFlow flow, Content batch);
   [[nodiscard]] Task<bool> work_on(KeyBatch batch);
   [[nodiscard]] Task<bool> store(KeyFlow flow, Content batch);
@@ -146,7 +160,8 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
                         std::vector<structures::KeyData>& data);
   [[nodiscard]] Task<bool> import(std::size_t from,
                                   CopyProgress progress,
-                                  std::vector<structures::KeyData> data);
+                                  std::vector<structures::KeyData> data,
+                                  double rows = 0);
   [[nodiscard]] Duration pause_after(const KeyFlow& flow, const KeyBatch& batch) const;
 
   StoreMember& member_;
@@ -176,6 +191,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   std::int64_t import_patience_ = 1;  // as that of a source
   std::int64_t differences_ = 0;
   double fetched_ = 0;
+  std::map<std::pair<std::uint64_t, std::size_t>, CopyMeter> meters_;  // by copy and owner
 
   void host_crashed(DiskFate disk) override;
 

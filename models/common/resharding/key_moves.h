@@ -57,7 +57,13 @@ class KeyMoves {
   /// Rows that were copied before their shard accepted writes.
   [[nodiscard]] std::int64_t copied() const;
 
+  /// All moves so far, for reports.
+  [[nodiscard]] std::vector<DataMove> records() const;
+
  private:
+  [[nodiscard]] const KeyMover& last_primary(std::size_t shard) const;
+  void add_streams(const ShardMap& first, DataMove& move) const;
+
   MoverSetup setup_;
   MoveOrder order_;
   Content first_map_;

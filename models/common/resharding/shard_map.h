@@ -92,6 +92,7 @@ struct ShardMap {
   double last_moved = 0;     ///< share of the keys that moved in the last move, or move now
   bool rolls_back = false;   ///< the old shards become the owners again
   MovePlan plan{};
+  Time decided_at{0};  ///< for reports
 };
 
 /// The keys that change their shard.

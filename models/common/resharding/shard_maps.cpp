@@ -8,6 +8,7 @@
 
 #include "sim/component/component.h"
 #include "sim/net/turns.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -64,7 +65,8 @@ Task<void> ShardMaps::lead() {
   while (true) {
     if (!control().leads()) {
       done_ = 0;
-    } else if (const std::optional<ShardMap> next = next_map()) {
+    } else if (std::optional<ShardMap> next = next_map()) {
+      next->decided_at = control().host().kernel().now();
       const bool is_new_phase = next->stage != map().stage || next->step != map().step;
       if (co_await control().commit(*this, Content::of(*next)) && is_new_phase) {
         record_decision(control().host().region(),
@@ -86,9 +88,13 @@ std::optional<ShardMap> ShardMaps::next_map() const {
     return ordered_map();
   }
   const bool is_done = done_ == map.epoch && map.stage != ShardMap::Stage::kSettled;
-  return is_done && control().host().kernel().now() >= add_saturating(done_at_, map.pause())
-             ? std::optional(advance(map))
-             : std::nullopt;
+  constexpr Duration kSkippedPause = 10s;
+  const Time now = control().host().kernel().now();
+  const Duration pause = control().host().region().world().skips_copies(now)
+                             ? std::min(map.pause(), kSkippedPause)
+                             : map.pause();
+  return is_done && now >= add_saturating(done_at_, pause) ? std::optional(advance(map))
+                                                           : std::nullopt;
 }
 
 /// An order that makes no sense in the present stage changes nothing.

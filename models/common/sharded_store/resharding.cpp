@@ -46,7 +46,8 @@ bool ShardedStore::split(const KeyPlacement& next) {
       return false;
     }
   }
-  if (replicas() == 1 || sources.empty() || before + sources.size() != next.members()) {
+  if (replicas() == 1 || options_.spares > 0 || sources.empty() ||
+      before + sources.size() != next.members()) {
     return false;
   }
   for (const auto& [shard, source] : sources) {

@@ -80,6 +80,8 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
   const auto shard = static_cast<std::uint32_t>(addresses_.size());
   ShardAddresses& addresses = addresses_.emplace_back();
   addresses.shard = shard;
+  addresses.in_use = static_cast<std::uint32_t>(replicas_in_use());
+  addresses.listed = options_.spares > 0 ? (1U << addresses.in_use) - 1 : ~0U;
   addresses.placement = placement_.get();
   addresses.control = control_ ? &control_->endpoints() : nullptr;
   addresses.backup = backups_.get();
@@ -102,6 +104,9 @@ void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
     options_.host.limit(*members_.back());
     add_endpoint(*members_.back());
     addresses.members.push_back(members_.back().get());
+    if (number >= addresses.in_use) {
+      members_.back()->host().crash(CrashManner::kProcessDies, DiskFate::kLost);
+    }
     if (addresses.voters != nullptr) {
       addresses.vote_ports.push_back(std::make_shared<LivenessPort>(
           *members_.back(),
@@ -127,6 +132,21 @@ Host& ShardedStore::add_server(const std::string& address,
       options_.host.host(address, place, shard + static_cast<std::size_t>(before));
   machine.disk = options_.disk;
   return add_host(place, std::move(machine));
+}
+
+std::int64_t ShardedStore::resize(std::int64_t by) {
+  by = std::clamp<std::int64_t>(by, 0, options_.spares);
+  options_.spares -= by;
+  for (ShardAddresses& shard : addresses_) {
+    while (shard.in_use < replicas_in_use()) {
+      // It starts like a server that has just lost its disk.
+      Host& host = shard.members[shard.in_use++]->host();
+      host.restart();
+      host.crash(CrashManner::kProcessDies, DiskFate::kLost);
+      host.restart();
+    }
+  }
+  return by;
 }
 
 ShardedStore::~ShardedStore() = default;

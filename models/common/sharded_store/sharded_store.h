@@ -48,6 +48,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
     bool can_move_keys = false;  ///< a resharding may change the map of the shards
     StoreRegions regions{};
     std::optional<std::int64_t> max_connections{};  ///< of each server
+    std::int64_t spares = 0;  ///< of the replicas of a shard: those that the timeline adds later
   };
 
   ~ShardedStore() override;
@@ -62,6 +63,9 @@ class ShardedStore : public WithClients<structures::StructureServers>,
       const Law& work, const Law& apply, const ReplicationKeys& replication);
   /// The index of the replicas in `Profile::servers`.
   static constexpr std::size_t kReplicas = 1;
+
+  /// Starts so many spare replicas in each shard.
+  std::int64_t resize(std::int64_t by) override;
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   [[nodiscard]] bool run_regions_apart(std::size_t first) override;
@@ -125,6 +129,11 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   /// Servers per shard.
   [[nodiscard]] std::size_t replicas() const {
     return static_cast<std::size_t>(options_.rules.replication.replicas);
+  }
+
+  /// Without the spare ones.
+  [[nodiscard]] std::size_t replicas_in_use() const {
+    return replicas() - static_cast<std::size_t>(options_.spares);
   }
 
   [[nodiscard]] const StoreHistory* history() const { return observer_.history(); }
@@ -206,6 +215,8 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   void add_notes(const StoreMember& member, InstanceResult& instance) const;
   [[nodiscard]] Duration split_brain(const StoreMember& member) const;
   void add_member(Host& host, const ShardAddresses& addresses, std::uint32_t number);
+  [[nodiscard]] std::vector<DataMove> replica_copies() const;
+  [[nodiscard]] CopyStream stream_to(const StoreMember& replica) const;
   /// A warning about members without their data; may be empty.
   [[nodiscard]] std::string lack_of_copies(std::size_t shard) const;
   /// Acknowledged changes that are no longer in the log.

@@ -26,13 +26,6 @@ std::string text_of(Duration time) {
       {.kind = QuantityKind::kDuration, .value = static_cast<double>(rounded), .whole = rounded});
 }
 
-std::string rough_time(double seconds) {
-  const auto [unit, name] = seconds >= 7200  ? std::pair(3600, "h")
-                            : seconds >= 120 ? std::pair(60, "min")
-                                             : std::pair(1, "s");
-  return reports::shortest(round_to_digits(seconds / unit, 2)) + name;
-}
-
 }  // namespace
 
 void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
@@ -99,7 +92,7 @@ std::string ShardedStore::lack_of_copies(std::size_t shard) const {
   for (std::size_t number = 0; number < replicas(); ++number) {
     const StoreMember& one = member(shard, number);
     lacking += one.lacks_data() ? 1 : 0;
-    rebuilt = one.lacks_data() && one.host().up() ? &one : rebuilt;
+    rebuilt = one.lacks_data() && one.host().up() && number < replicas_in_use() ? &one : rebuilt;
   }
   if (lacking < replicas() && rebuilt == nullptr) {
     return "";
@@ -111,15 +104,9 @@ std::string ShardedStore::lack_of_copies(std::size_t shard) const {
                        reports::with_prefix(bytes) + "B",
                        whose);
   }
-  std::string text = fmt::format("A replica of {} cannot take over before it has a new copy of {}",
-                                 whose,
-                                 reports::with_prefix(bytes) + "B");
-  if (const BulkReceipt& copy = rebuilt->new_copy(); copy.last > copy.first) {
-    const double each =
-        static_cast<double>((copy.last - copy.first).count()) / static_cast<double>(copy.bytes);
-    text += fmt::format(", which takes about {}", rough_time(bytes * each / 1e9));
-  }
-  return text;
+  return fmt::format("A replica of {} cannot take over before it has a new copy of {}",
+                     whose,
+                     reports::with_prefix(bytes) + "B");
 }
 
 std::string ShardedStore::layout() const {
@@ -127,6 +114,7 @@ std::string ShardedStore::layout() const {
 }
 
 void ShardedStore::report(ComponentResult& result) const {
+  result.moves = joined(moves_ ? moves_->records() : std::vector<DataMove>(), replica_copies());
   for (InstanceResult& instance : result.instances) {
     const auto found = std::ranges::find(members_, instance.address, &StoreMember::address);
     if (found != members_.end()) {
@@ -279,7 +267,8 @@ Duration ShardedStore::lag(std::size_t shard) const {
   std::uint64_t missing = 0;
   for (std::size_t number = 0; number < replicas(); ++number) {
     const StoreMember& replica = member(shard, number);
-    if (&replica != &source && replica.host().up()) {
+    if (&replica != &source && replica.host().up() &&
+        ((addresses_[shard].listed >> number) & 1U) != 0) {
       missing = std::max(missing, (source.log().end - replica.log().applied) + replica.replays());
     }
   }

@@ -22,7 +22,7 @@ void ShardedStore::add_entrances() {
     entrances_.push_back(
         {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
          .near = near == 0 ? ~0U : near});
-    if (calls_by_name_ ||
+    if (calls_by_name_ || options_.spares > 0 ||
         (options_.can_move_keys && binds_connections())) {  // callers read the names
 
       world.keep_together(region(), *from);
@@ -119,7 +119,10 @@ class ShardedStore::ShardClient final : public Client {
       return store_.member(shard, choose_entry(shard, now));
     }
     if (rules_.replicas_answer && !rules_.of(request.operation).changes) {
-      return store_.member(shard, view_.choose_replica(shard, shared_.routing, now, shared_.near));
+      return store_.member(
+          shard,
+          view_.choose_replica(
+              shard, shared_.routing, now, shared_.near & store_.addresses_[shard].listed));
     }
     if (store_.calls_by_name_) [[unlikely]] {
       return store_.member(shard, known_primary(shard));
@@ -222,7 +225,7 @@ bool ShardedStore::outlives(const HostLoss& loss) const {
                                  ? static_cast<std::size_t>(keys.acknowledgements) + 1
                                  : 1;
   return callers_evade(loss) && std::ranges::all_of(addresses_, [&](const ShardAddresses& shard) {
-           return replicas() - loss.count_of(shard.members) >= needed;
+           return replicas_in_use() >= needed + loss.count_of(shard.members);
          });
 }
 

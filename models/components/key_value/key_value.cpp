@@ -7,6 +7,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -75,6 +76,10 @@ Profile KeyValue::profile(const Options& options) {
   profile.operations[1].copies_sent = copies - 1;
   profile.data_keys = {"rows"};
   profile.instances = "nodes";
+  profile.plan_move = [options](const MoveCause& cause, MovedSizes sizes) {
+    return planned_ring_change(
+        options, sizes.try_emplace("nodes", options.nodes).first->second, cause.added);
+  };
   options.disk.add_to(profile);
   if (options.topology == Options::Topology::kControlGroup) {
     profile.instance_steps.front().roles = ControlGroup::roles();
@@ -158,8 +163,14 @@ std::int64_t KeyValue::resize(std::int64_t by) {
   }
   in_use_ = static_cast<std::size_t>(after);
   if (control_) {
+    if (after != before) {
+      earlier_moves_ = moves();
+      std::erase_if(earlier_moves_, [](const DataMove& one) { return !one.ended_at; });
+      changed_at_ = kernel().now();
+    }
     control_->order(in_use_);
   } else {
+    note_path(*hosts().front(), "joined_by_gossip");
     ring_ = Content::of(rings_.ring(in_use_, 1));
     for (std::int64_t number = std::min(before, after); number < std::max(before, after);
          ++number) {
@@ -170,6 +181,26 @@ std::int64_t KeyValue::resize(std::int64_t by) {
     }
   }
   return after - before;
+}
+
+std::vector<DataMove> KeyValue::moves() const {
+  if (!changed_at_) {
+    return {};
+  }
+  DataMove move{.kind = MoveKind::kRingChange,
+                .since = *changed_at_,
+                .wanted_rate = options_.copy_rate.value_or(0) / 8};
+  if (control_->is_done()) {
+    move.caught_up_at = move.switched_at = move.ended_at = control_->settled_at();
+  }
+  const std::uint64_t epoch =
+      std::ranges::max(collected(nodes_, [](const auto& node) { return node->streams().epoch(); }));
+  for (const auto& node : nodes_) {
+    if (node->streams().epoch() == epoch) {
+      node->streams().add_to(move);
+    }
+  }
+  return move.streams.empty() ? earlier_moves_ : joined(earlier_moves_, {move});
 }
 
 bool KeyValue::is_settled() const {
@@ -248,7 +279,9 @@ std::string KeyValue::layout() const {
 
 void KeyValue::report_warnings(std::vector<std::string>& warnings) const {
   constexpr std::int64_t kReadsMin = 100;
-  if (!is_settled()) {
+  if (!is_settled() && std::ranges::all_of(moves(), [](const DataMove& one) {
+        return one.ended_at || one.is_interrupted;
+      })) {
     warnings.push_back(fmt::format(
         "the added or removed nodes of {} have not taken over by the end of the run", name()));
   }

@@ -70,6 +70,9 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
   [[nodiscard]] RingState key_owners() const override;
   [[nodiscard]] InsideState inside() const override;
+
+  void report(ComponentResult& result) const override { result.moves = moves(); }
+
   void report_warnings(std::vector<std::string>& warnings) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
@@ -107,6 +110,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] Reading at_risk() const;
   [[nodiscard]] Reading restore_time() const;
   /// Adds a warning if clients write without reading, so that the versions of a key pile up.
+  [[nodiscard]] std::vector<DataMove> moves() const;
   void report_siblings(std::vector<std::string>& warnings) const;
   /// The sum of the work of the storage engines of all nodes.
   [[nodiscard]] EngineCounts engine_counts() const;
@@ -134,6 +138,8 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   Content ring_;                          // with the nodes in use
   std::unique_ptr<RingControl> control_;  // null with topology: gossip
   std::vector<View> views_;               // by region
+  std::optional<Time> changed_at_;        // the last order to the control group, for reports
+  std::vector<DataMove> earlier_moves_;
 };
 
 }  // namespace napkin::components

@@ -66,7 +66,8 @@ Task<Reply> KeyValueNode::handle(const Request& request, Packet& packet) {
     return anti_entropy_.answer(request);
   }
   if (request.operation == operations.move) {
-    return move_keys(request.value);
+    return request.key > 0 ? streams_.receive(request, packet.caller(), ring().epoch)
+                           : move_keys(request.value);
   }
   if (has_keys(request)) {
     return handle_each(request, packet);
@@ -207,6 +208,7 @@ void KeyValueNode::host_crashed(DiskFate disk) {
   speculation_ = Speculation(options());
   anti_entropy_.forget(disk == DiskFate::kLost);
   is_moving_ = false;
+  streams_.on_crash();
   if (disk == DiskFate::kLost) {
     copies_.lose_disk();
     ++disks_lost_;

@@ -15,6 +15,7 @@
 #include "models/components/key_value/copies.h"
 #include "models/components/key_value/node_disk.h"
 #include "models/components/key_value/options.h"
+#include "models/components/key_value/row_streams.h"
 #include "models/components/key_value/speculation.h"
 #include "models/components/key_value/version_values.h"
 #include "sim/net/gather.h"
@@ -66,6 +67,8 @@ class KeyValueNode final : public KeyedServer, private HostListener {
 
   /// Keys that it has copied to new owners.
   [[nodiscard]] std::int64_t moved() const { return moved_; }
+
+  [[nodiscard]] const RowStreams& streams() const { return streams_; }
 
   /// Missed writes that it keeps for other nodes.
   [[nodiscard]] std::size_t hints() const { return hints_.size(); }
@@ -244,6 +247,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   bool is_moving_ = false;
   std::uint64_t moved_epoch_ = 0;  // of the last ring whose new owners have all keys
   Signal moved_all_;
+  RowStreams streams_{host(), setup_.options, setup_.operations.move};
   std::int64_t hints_dropped_ = 0;
   std::int64_t repairs_ = 0;
   std::int64_t moved_ = 0;

@@ -147,6 +147,8 @@ Task<Reply> KeyValueNode::move_keys(std::uint64_t epoch) {
 Task<void> KeyValueNode::hand_over_keys() {
   const Content change = ring_;
   co_await copy_keys(change);
+  const std::function<bool()> is_wanted = [this, change] { return must_copy_for(change); };
+  co_await streams_.send(change, id(), is_wanted);
   moved_epoch_ = must_copy_for(change) ? change.as<KeyValueRing>().epoch : moved_epoch_;
   is_moving_ = false;
   moved_all_.notify();

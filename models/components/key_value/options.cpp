@@ -349,6 +349,12 @@ void declare(Declaration<KeyValueOptions>& keys) {
       .help(
           "size of a value that exists at the start, and the least size of one that moves to "
           "another node; default: 1KiB, but in replies the mean of the written values");
+  keys.bandwidth("copy_rate", &Options::copy_rate)
+      .acts_with("rows")
+      .acts_unless("topology", {"gossip"})
+      .help(
+          "rate at which the rows move to or from added or removed nodes, over all of them; "
+          "default: no limit");
   declare_disk(keys);
   keys.include(&Options::host);
   keys.check(check_quorum);

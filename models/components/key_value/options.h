@@ -95,6 +95,7 @@ struct KeyValueOptions {
   double hint_rate = 0;
   std::int64_t hints_max = 0;
   std::optional<std::int64_t> move_bytes;
+  std::optional<double> copy_rate;  ///< bits per second
 
   /// The size of a value that exists at the start, as far as it is known before the run.
   [[nodiscard]] std::uint32_t first_bytes() const {

@@ -105,7 +105,7 @@ void MessageQueue::Broker::start_heartbeats() {
 }
 
 Reply MessageQueue::Broker::redirection(std::uint32_t partition) const {
-  if (queue_.options_.uses_raft()) {
+  if (queue_.options_.uses_raft() && partitions_.contains(partition)) {
     return partitions_.at(partition).consensus->redirection();
   }
   return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
@@ -128,9 +128,20 @@ void MessageQueue::Broker::on_unheard(const Receipt& receipt) {
   queue_.book_.withdraw(receipt.scope, receipt.number);
 }
 
+/// The publisher may have learnt of further partitions since it sent the request.
+std::uint32_t MessageQueue::Broker::partition_of(const Request& request, const Packet& packet) {
+  constexpr Duration kUnderWay = 1s;
+  const Time now = host().kernel().now();
+  const std::uint32_t number = queue_.partition_of(request.key, packet.caller(), now);
+  return queue_.added_partitions_.empty() || partitions_.contains(number)
+             ? number
+             : queue_.partition_of(
+                   request.key, packet.caller(), std::max(now - kUnderWay, Time{0}));
+}
+
 Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Packet& packet) {
-  if (led(queue_.partition_of(request.key)) == nullptr) {
-    co_return redirection(queue_.partition_of(request.key));
+  if (const std::uint32_t number = partition_of(request, packet); led(number) == nullptr) {
+    co_return redirection(number);
   }
   packet.reply_early(Reply{});
   EarlyReply early(queue_.book_);
@@ -143,9 +154,10 @@ Task<Reply> MessageQueue::Broker::publish_unconfirmed(const Request& request, Pa
 
 Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet) {
   const Options& options = queue_.options_;
-  Partition* const found = led(queue_.partition_of(request.key));
+  const std::uint32_t number = partition_of(request, packet);
+  Partition* const found = led(number);
   if (found == nullptr) {
-    co_return redirection(queue_.partition_of(request.key));
+    co_return redirection(number);
   }
   Partition& partition = *found;
   const Duration cost = options.publish.sample_duration(costs_);
@@ -159,7 +171,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
     host().note(request.trace, kByDisk, since);
   }
   if (!partition.followers) {
-    co_return redirection(queue_.partition_of(request.key));
+    co_return redirection(number);
   }
   expire(partition);
   if (partition.log.length() >= static_cast<std::size_t>(options.length)) {

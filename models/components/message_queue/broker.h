@@ -143,6 +143,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   /// refuses all messages until the control group has answered.
   [[nodiscard]] Reply redirection(std::uint32_t partition) const;
 
+  [[nodiscard]] std::uint32_t partition_of(const Request& request, const Packet& packet);
   [[nodiscard]] Task<Reply> publish(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> publish_unconfirmed(const Request& request, Packet& packet);
   [[nodiscard]] std::optional<Message> store(Partition& partition, const Request& request);

@@ -44,6 +44,11 @@ void declare(Declaration<GroupKeys>& keys) {
       .help(
           "a member that restarts gets its partitions back; false: it is a new member, and the "
           "group waits for the session of the old one");
+  keys.duration("metadata_every", &GroupKeys::metadata_every)
+      .at_least("1ms")
+      .help(
+          "how often the group looks for added partitions; a member also does so when it restarts; "
+          "default: that of the queue");
   keys.duration("max_poll_interval", &GroupKeys::max_poll_interval)
       .at_least("1ms")
       .help(
@@ -94,6 +99,7 @@ void GroupControl::begin() {
         ConsumerGroup::Options{.strategy = group.founding.keys.assign},
         std::vector<algorithms::TopicSize>{{.topic = 0, .partition_count = partitions_}});
     group.reading.clear();
+    group.partitions = partitions_;
     for (const std::uint64_t member : group.founding.members) {
       group.members->join({.id = member, .topics = {0}}, now());
       group.reading[member] = group.founding.members.size();  // the last generation
@@ -126,6 +132,10 @@ void GroupControl::apply(const Content& entry) {
   ConsumerGroup& members = *group.members;
   const std::uint64_t generation = members.generation();
   const bool is_new = ++entries_ > record_.entries;
+  if (event.partitions > group.partitions) {
+    group.partitions = event.partitions;
+    members.resize_topic({.topic = 0, .partition_count = event.partitions});
+  }
   for (const std::uint64_t member : event.members) {
     const bool is_member = members.assignment().contains(member);
     if (event.type != Event::Type::kReads) {
@@ -167,6 +177,11 @@ Task<Reply> GroupControl::handle(const Request& request) {
   group.heard[question.member] = now();
   if (!co_await control().confirm()) {
     co_return Reply::failed(Status::kUnavailable);
+  }
+  if (question.partitions > group.partitions) {
+    const Content grown =
+        Content::of(Event{Event::Type::kGrown, question.consumer, {}, question.partitions});
+    co_await control().commit(*this, grown);
   }
   if (question.type == GroupQuestion::Type::kJoin) {
     co_return co_await join(question);

@@ -23,6 +23,7 @@ struct GroupKeys {
   std::optional<Duration> max_poll_interval{};
   std::optional<std::int64_t> max_poll_records{};
   bool has_static_members = true;
+  std::optional<Duration> metadata_every{};
 
   /// True if a member takes its messages in batches.
   [[nodiscard]] bool polls() const { return max_poll_interval || max_poll_records; }
@@ -60,6 +61,7 @@ struct GroupQuestion {
   std::size_t consumer = 0;
   std::uint64_t member = 0;
   std::uint64_t generation = 0;  ///< of the partitions that it reads
+  std::uint32_t partitions = 0;  ///< that it knows of
 };
 
 /// The partitions of a member, until the next generation.
@@ -117,15 +119,17 @@ class GroupControl final : public ControlTopic {
     std::map<std::uint64_t, std::uint64_t> reading{};  // the generation of each member that reads
     std::map<std::uint64_t, Time> heard{};             // on the leader: the last heartbeats
     Signal changed{};
+    std::uint32_t partitions = 0;
   };
 
   /// An entry of the log.
   struct Event {
-    enum class Type : std::uint8_t { kStopped, kReads, kLeft };
+    enum class Type : std::uint8_t { kStopped, kReads, kLeft, kGrown };
 
     Type type = Type::kStopped;
     std::size_t consumer = 0;
     std::vector<std::uint64_t> members{};
+    std::uint32_t partitions = 0;  // with kGrown
   };
 
   [[nodiscard]] Task<Reply> join(GroupQuestion question);

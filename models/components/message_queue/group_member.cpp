@@ -52,6 +52,7 @@ void MessageQueue::Member::host_crashed(DiskFate) {
 
 /// Runs from each start of the host until its next crash.
 Task<void> MessageQueue::Member::take_part() {
+  started_ = host().kernel().now();
   generation_ = 0;
   busy_ = 0;
   in_batch_ = 0;
@@ -112,7 +113,15 @@ Task<GroupPlace> MessageQueue::Member::join() {
 
 Task<Reply> MessageQueue::Member::ask_control(GroupQuestion::Type type, Duration patience) {
   const GroupQuestion question{
-      .type = type, .consumer = consumer_, .member = id_, .generation = generation_};
+      .type = type,
+      .consumer = consumer_,
+      .member = id_,
+      .generation = generation_,
+      .partitions = queue_.partitions_known(
+          std::to_string(consumer_),
+          keys().group->metadata_every.value_or(queue_.options_.metadata_every),
+          started_,
+          host().kernel().now())};
   return ask_control_leader(
       host(),
       queue_.control_->endpoints(),
@@ -340,8 +349,11 @@ void MessageQueue::found_groups() {
     }
   }
   for (std::uint32_t number = 0; number < ControlHost::kHosts; ++number) {
-    groups_.push_back(std::make_unique<GroupControl>(
-        control_->host(number), layout_.partitions, groups, group_record_));
+    groups_.push_back(
+        std::make_unique<GroupControl>(control_->host(number),
+                                       static_cast<std::uint32_t>(options_.partitions),
+                                       groups,
+                                       group_record_));
     control_->host(number).host().run_in_background(
         [this, number] { return watch_instances(number); });
   }

@@ -128,6 +128,7 @@ class MessageQueue::Member final : private HostListener {
   std::size_t consumer_;
   CallTarget target_;
   std::uint64_t id_;  // in its group
+  Time started_{0};
   Endpoint& instance_;
   std::uint64_t number_;
   LeaderClient& client_;

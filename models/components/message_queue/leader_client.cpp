@@ -18,8 +18,8 @@ std::uint32_t MessageQueue::LeaderClient::broker_for(std::uint32_t partition) {
       partition, queue_.elects() ? static_cast<std::uint32_t>(queue_.brokers_.size()) : 0, now());
 }
 
-Endpoint* MessageQueue::LeaderClient::choose(const Request& request, const Endpoint*, Time) {
-  return queue_.endpoints()[broker_for(queue_.partition_of(request.key))];
+Endpoint* MessageQueue::LeaderClient::choose(const Request& request, const Endpoint*, Time now) {
+  return queue_.endpoints()[broker_for(queue_.partition_of(request.key, host(), now))];
 }
 
 /// The partition may have moved, and then one more broker must name its place.

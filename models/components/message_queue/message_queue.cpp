@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "models/algorithms/hash/murmur2.h"
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
@@ -54,6 +53,8 @@ Profile MessageQueue::profile(const Options& options) {
     profile.instance_steps.front().roles.emplace_back("leader");
   }
   profile.instances = "nodes";
+  profile.settings.push_back(
+      {"partitions", QuantityKind::kCount, static_cast<double>(options.partitions), 100'000});
   Profile::Operation publish{.name = "publish",
                              .works = {{options.publish}, {options.deliver, consumers + copies}}};
   publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
@@ -106,7 +107,8 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
     : WithClients(context, client_keys_of(options), {}),
       options_(options),
       layout_{.brokers = static_cast<std::uint32_t>(options.brokers),
-              .partitions = static_cast<std::uint32_t>(options.partitions),
+              .partitions = static_cast<std::uint32_t>(
+                  std::max(options.partitions, context.parts_later("partition"))),
               .replicas = static_cast<std::uint32_t>(options.replicas),
               .sites = sites_of(context)},
       spread_(context.regions.empty() ? std::vector{&context.region} : context.regions),
@@ -203,12 +205,12 @@ std::int64_t MessageQueue::resize(std::int64_t by) {
     return 0;
   }
   const std::int64_t before = order_.brokers;
-  const std::int64_t after =
-      within_limit(*hosts().front(),
-                   std::max(std::min(before + by, std::max(options_.partitions, options_.brokers)),
-                            options_.replicas),
-                   kBrokersMax,
-                   "a queue has at most 1,000 brokers; write larger ones");
+  const std::int64_t after = within_limit(
+      *hosts().front(),
+      std::max(std::min(before + by, std::max<std::int64_t>(layout_.partitions, options_.brokers)),
+               options_.replicas),
+      kBrokersMax,
+      "a queue has at most 1,000 brokers; write larger ones");
   if (after == before) {
     return 0;
   }
@@ -268,17 +270,6 @@ void MessageQueue::start() {
   if (group_operations_) {
     found_groups();
   }
-}
-
-/// As Kafka does by default: the hash of the key's bytes, here eight of them, most significant
-/// first.
-std::uint32_t MessageQueue::partition_of(std::uint64_t key) const {
-  std::array<char, 8> bytes{};
-  for (std::size_t index = 0; index < bytes.size(); ++index) {
-    bytes[index] = static_cast<char>(key >> (56 - 8 * index));
-  }
-  return algorithms::kafka_partition({bytes.data(), bytes.size()},
-                                     static_cast<std::uint32_t>(options_.partitions));
 }
 
 /// `mail.control[1]` is a host of the control group, and `mail.control.leader` its leader.

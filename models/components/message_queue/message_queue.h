@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
@@ -132,6 +133,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::int64_t length = 1;  ///< messages that wait in a partition
     WhenFull when_full = WhenFull::kReject;
     std::optional<Duration> retention;
+    Duration metadata_every{0};
     Duration flush_every{0};
     bool has_page_cache = false;
     std::optional<DiskOptions> disk;  ///< without one, a flush takes no time
@@ -153,6 +155,9 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
 
   void connect(const Directory& directory) override;
   void start() override;
+
+  /// Also `partitions`. The layout has all of them from the start, but no client knows them.
+  std::optional<double> set(std::string_view key, double value) override;
 
   /// Adds or removes brokers: an order to the control group, which moves the partitions.
   std::int64_t resize(std::int64_t by) override;
@@ -195,7 +200,16 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::vector<std::unique_ptr<Member>> list{};
   };
 
-  [[nodiscard]] std::uint32_t partition_of(std::uint64_t key) const;
+  /// The partition that a publisher chooses at this time.
+  [[nodiscard]] std::uint32_t partition_of(std::uint64_t key,
+                                           const Host& publisher,
+                                           Time now) const;
+
+  /// The partitions that a client has seen at its last look, or at `started`.
+  [[nodiscard]] std::uint32_t partitions_known(const std::string& client,
+                                               Duration every,
+                                               Time started,
+                                               Time now) const;
 
   /// The state of one region.
   struct InRegion {
@@ -251,7 +265,8 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   std::vector<bool> has_members_;  // by consumer
   // For reports, by consumer and partition: the time of deliveries, without the wait for a worker.
   std::vector<std::vector<Duration>> delivering_;
-  std::vector<LateBatches> late_batches_;  // by consumer
+  std::vector<LateBatches> late_batches_;           // by consumer
+  std::map<Time, std::uint32_t> added_partitions_;  // their number from each time on
 };
 
 void declare(Declaration<MessageQueue::Options>& keys);

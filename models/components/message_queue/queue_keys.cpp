@@ -175,6 +175,12 @@ void declare(Declaration<MessageQueue::Options>& keys) {
       .at_most(100000)
       .otherwise("4")
       .help("number of partitions; messages with the same key stay in order");
+  keys.duration("metadata_every", &Options::metadata_every)
+      .at_least("1ms")
+      .otherwise("5min")
+      .help(
+          "how often publishers and consumer groups look for partitions that the timeline has "
+          "added");
   declare_replication(keys);
   declare_raft(keys);
   keys.count("length", &Options::length)

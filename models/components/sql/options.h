@@ -41,6 +41,7 @@ struct SqlOptions {
   DiskKeys disk;                     ///< without one, the log is durable at once
   std::optional<EngineKeys> engine;  ///< without one, all rows are in memory
   std::optional<BackupKeys> backup;
+  std::optional<double> copy_rate;  ///< bits per second
   HostKeys host;
   StoreRegionKeys regions;
   std::optional<std::int64_t> max_connections;

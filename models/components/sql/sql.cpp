@@ -8,6 +8,7 @@
 #include "models/common/control/control_group.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/resharding/key_moves.h"
+#include "models/components/sql/planned_moves.h"
 #include "models/components/sql/row_locks.h"
 #include "models/components/sql/stored_tables.h"
 
@@ -74,13 +75,16 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
                 .separates_keys = true,
                 .flaw = options.flaw,
                 .start_bytes = start_bytes_of(tables_of(options)),
+                .copy_rate = options.copy_rate.value_or(0) / 8,
                 .added_bytes =
                     [](const auto& data) {
                       return dynamic_cast<const Tables&>(data).added_bytes();
                     }},
       .can_move_keys = !tables_of(options).empty(),
       .regions = StoreRegions::of(context, options.regions),
-      .max_connections = options.max_connections};
+      .max_connections = options.max_connections,
+      .spares = std::min(context.added, addable_replicas(options))};
+  store.rules.replication.replicas += store.spares;
   OperationTable& operations = context.world.operations();
   for (const SqlOperation& operation : operations_of(options)) {
     store.rules.add(operations.id(operation.name)) = {
@@ -180,6 +184,7 @@ void declare(Declaration<Sql::Options>& keys) {
           "further "
           "tables end with the name of the table, such as read_orders; default: see rows");
   declare_storage(keys);
+  declare_copy_rate(keys);
   declare_connections(keys);
   keys.include(&Options::host);
   keys.check(check_options);
@@ -227,6 +232,7 @@ Profile Sql::profile(const Options& options) {
   }
   profile.data_bytes = start_bytes_of(tables);
   profile.data_keys = {"rows", "tables"};
+  add_moves(options, tables, keys_of(options), profile);
   if (!tables.empty()) {
     profile.rows = static_cast<std::uint64_t>(tables.front().second.rows);
   }

@@ -15,7 +15,7 @@ namespace {
 struct Do final : TimelineVerb {
   MemberAddress action;
   Node with;
-  std::map<std::string, std::function<void(Component&)>> perform;  // by kind of component
+  std::map<std::string, PartAction::Order> orders;  // by kind of component
 
   void check(const Node& given, TimelineCheck& check) override {
     for (const ScenarioPlan::Part* const part : check.find_components(given, action.component)) {
@@ -23,9 +23,9 @@ struct Do final : TimelineVerb {
           fmt::format("{} ({}) has no action \"{}\"", part->name, part->kind, action.name);
       const std::optional<PartAction> found = check.find_item(
           given, ComponentKinds::find(part->kind)->actions(), action.name, std::move(mistake));
-      if (found && !perform.contains(part->kind)) {
+      if (found && !orders.contains(part->kind)) {
         const Node keys = with ? with : Node::map({}, given.mark());
-        perform[part->kind] = found->read(keys, check.context());
+        orders[part->kind] = found->read(keys, check.context());
       }
     }
   }
@@ -52,12 +52,18 @@ struct Do final : TimelineVerb {
     return read ? read->whole : 0;
   }
 
+  [[nodiscard]] std::optional<MoveCause> move_at(const Address& component) const override {
+    return matches(action.component, component) && !orders.empty()
+               ? std::optional(MoveCause{.keys = orders.begin()->second.keys})
+               : std::nullopt;
+  }
+
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {
     Effects effects;
     for (Component* const component : system.find_components(action.component)) {
       const auto start = [this, component](TimelineEvent& event) {
         event.components = {component->name()};
-        perform.at(component->kind())(*component);
+        orders.at(component->kind()).perform(*component);
       };
       effects.push_back({.region = &component->region(), .start = start});
     }

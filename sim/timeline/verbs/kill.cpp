@@ -13,6 +13,12 @@ struct Kill final : HostVerb {
   }
 
   void end(Host& host) const override { host.restart(); }
+
+  [[nodiscard]] std::optional<MoveCause> move_at(const Address& component) const override {
+    return disk_lost && hosts.text().starts_with(component.text() + ".")
+               ? std::optional(MoveCause{.returns_empty = true})
+               : std::nullopt;
+  }
 };
 
 void declare(Declaration<Kill>& keys) {

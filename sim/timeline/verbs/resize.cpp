@@ -24,16 +24,44 @@ void ResizeVerb::check(const Node& given, TimelineCheck& check) {
   const std::string_view name = change().instances.nodes ? "nodes" : "replicas";
   for (const ScenarioPlan::Part* const part : check.find_components(given, change().component)) {
     const std::string& own = part->plan.profile.instances;
-    if (own.empty()) {
+    if (part->plan.profile.addable_replicas > 0 && part->spread.empty()) {
+      check_new_replicas(given, *part, check);
+    } else if (own.empty()) {
       check.error(
           given,
-          fmt::format("{} ({}) cannot change its number of instances", part->name, part->kind));
+          fmt::format("{} ({}) cannot change its number of instances", part->name, part->kind),
+          part->plan.profile.plan_move
+              ? "a store gets further replicas only in one region, without Raft, and up to 16"
+              : "");
     } else if (own != name) {
       check.error(given,
                   fmt::format("{} has {}, not {}", part->name, own, name),
                   fmt::format("write {}", own));
     }
   }
+}
+
+void ResizeVerb::check_new_replicas(const Node& given,
+                                    const ScenarioPlan::Part& part,
+                                    const TimelineCheck& check) const {
+  const std::int64_t most = part.plan.profile.addable_replicas;
+  if (!change().adds || !check.happens_once_for_good()) {
+    check.error(
+        given,
+        fmt::format(
+            "{} ({}) cannot change its number of instances in this way", part.name, part.kind),
+        "add replicas with at alone; to take one away, kill it");
+  } else if (!change().instances.replicas) {
+    check.error(given, part.name + " has replicas, not nodes", "write replicas");
+  } else if (change().instances.count() > most) {
+    check.error(given, fmt::format("a shard of {} has room for {} more replicas", part.name, most));
+  }
+}
+
+std::optional<MoveCause> ResizeVerb::move_at(const Address& component) const {
+  const std::int64_t by = change().instances.count() * (change().adds ? 1 : -1);
+  return matches(change().component, component) ? std::optional(MoveCause{.added = by})
+                                                : std::nullopt;
 }
 
 EventWords ResizeVerb::words() const {

@@ -25,6 +25,7 @@ class ResizeVerb : public TimelineVerb {
   [[nodiscard]] EventWords words() const final;
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const final;
   [[nodiscard]] std::int64_t added_to(const Address& component) const final;
+  [[nodiscard]] std::optional<MoveCause> move_at(const Address& component) const final;
 
  protected:
   struct Change {
@@ -34,6 +35,9 @@ class ResizeVerb : public TimelineVerb {
   };
 
  private:
+  void check_new_replicas(const Node& given,
+                          const ScenarioPlan::Part& part,
+                          const TimelineCheck& check) const;
   [[nodiscard]] virtual Change change() const = 0;
 };
 

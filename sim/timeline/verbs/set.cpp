@@ -19,6 +19,15 @@ struct Set final : TimelineVerb {
       if (const std::optional<SettingInfo> found = check.find_item(
               given, part->plan.profile.settings, setting.name, std::move(mistake))) {
         read_value(found->unit, check);
+        if (found->least > 0 &&
+            (value < found->least || value > found->most || !check.happens_once_for_good())) {
+          check.error(to,
+                      fmt::format("the {} of {} can only grow, from {} up to {}",
+                                  setting.name,
+                                  part->name,
+                                  found->least,
+                                  found->most));
+        }
       }
     }
   }
@@ -39,6 +48,13 @@ struct Set final : TimelineVerb {
     const std::string subject = "the " + setting.name + " of " + setting.component.text();
     return {subject + (to.is_scalar() ? " became " + std::string(to.text()) : " changed"),
             subject + " changed back"};
+  }
+
+  [[nodiscard]] std::int64_t parts_of(const Address& component,
+                                      const std::string& part) const override {
+    return setting.name == part + "s" && matches(setting.component, component)
+               ? static_cast<std::int64_t>(value)
+               : 0;
   }
 
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {

@@ -163,7 +163,10 @@ CIRCUMSTANCES = {
     r"\.tied": ["components.stock={kind: service, replicas: 2, cores: 1, on: {job: [{work: {exponential: 5ms}}]}}",
                 "CALL=stock.job", "PARENT.hedge_after=0s"],
     r"\.connections\.timeout": ["PARENT.max=1", "timeline=[{at: 1s, pause: TARGET, for: 1s}]"],
+    r"^key_value\.copy_rate": [".rows=10k", "timeline=[{at: 1s, add: {to: NAME, nodes: 1}}]"],
+    r"^sql\.copy_rate": [".rows=100k", "timeline=[{at: 1s, add: {to: NAME, replicas: 1}}]"],
     # queues
+    r"\.metadata_every": ["timeline=[{at: 1s, set: NAME.partitions, to: 64}]"],
     r"^queue\.(replicas|election_jitter)": [".brokers=3", ".replicas=3", ".replication=raft"],
     r"^queue\.(in_sync_min|return_leaders_every)": [*BROKERS, ".replicas=2", SERVER_DIES],
     r"^queue\.control": [*BROKERS, "regions={east: {zones: 3}}", 'timeline=[{at: 1s, kill: "east.zone[0]"}]'],

@@ -22,12 +22,13 @@ OF_THE_SCENARIO = {
              "lease renew_early stale_for transfer_price",
     "cdn": "origin memory warm transfer_price",
     "controller": "watch change keep below above add otherwise resumes from to",
-    "key_value": "nodes rows n copies values promise keep read write move_bytes",
+    "key_value": "nodes rows n copies values promise keep read write move_bytes copy_rate",
     "object_store": "objects bytes",
     "queue": "brokers partitions replicas publish deliver consumers.call consumers.workers consumers.bytes "
              "consumers.deadline consumers.retry consumers.hedge_after consumers.tied consumers.breaker "
              "consumers.throttle consumers.limit consumers.connections consumers.tcp consumers.client",
-    "sql": "shards shard_by virtual_nodes replicas rows row_bytes primary read write apply tables backup ship",
+    "sql": "shards shard_by virtual_nodes replicas rows row_bytes primary read write apply tables backup ship "
+           "copy_rate",
 }
 # Keys that cannot act, or that have a short form. A product sets the short form, so that the scenario wins with either.
 NOT_FOR_PRODUCTS = {
@@ -37,7 +38,7 @@ NOT_FOR_PRODUCTS = {
     "key_value": "client.eject_for",
     "object_store": "client.balance",
     "queue": "client.balance client.entry client.timeout client.deadline client.retry publisher.retry.conflicts "
-             "publisher.retry.increment",
+             "publisher.retry.increment consumers.group.metadata_every",
     "sql": "client.balance",
 }
 ONLY_WITH_RAFT = {"all": "election_jitter client.entry", "queue": "heartbeat_every after_crash"}

@@ -33,7 +33,8 @@ cases:
       users: {arrivals: {constant: 400/s}, timeout: 10s}
       it: {replicas: 3000, on_demand: {}, on: {get: [{wait: 5s}]}}
   key_value:
-    ring_changed and data > 10GB: {of: key_value, it: {rows: 1G}, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
+    joined_by_gossip and data > 10GB:
+      {of: key_value, it: {rows: 1G, topology: gossip}, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   network:
     received > 70%: {of: service, users: {bytes: 1MB}, it: {bandwidth: 10MB/s}}
   push:

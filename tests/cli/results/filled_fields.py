@@ -38,6 +38,10 @@ RUNS = [
     ("help/service.yaml", [  # slow requests, in an episode of the second event
         "timeline=[{at: 2s, add: {to: api, replicas: 1}}, {at: 5s, pause: api, for: 500ms}]"]),
     ("first/failover.yaml", ["run.replications=5", "expect=[failed(view) < 1280]"]),  # the runs disagree
+    ("help/reshard.yaml", []),
+    ("help/reshard.yaml", ["db.row_bytes=1MB"]),  # the writes outrun the copy
+    ("help/reshard.yaml", [
+        "db.rows=10k", "timeline=[{at: 1s, do: db.reshard, with: {shards: 4, step: 1s}}, {at: 9s, do: db.roll_back}]"]),
     ("help/run.yaml", ["run.until=p99(page) within 5%"]),
     ("help/run.yaml", ["run.warm_up=auto", "run.duration=200ms"]),  # too short
     ("help/run.yaml", ["run.budget.events=2k"]),

@@ -69,6 +69,7 @@ RunResult full_result() {
   }
   result.warnings = {"90% of the reads of store found nothing"};
   for (ComponentResult& component : result.components) {
+    component.moves = {DataMove{}};
     component.series = {{"lag", "ns", {0}, {1.5}}};
   }
   result.bottleneck = {.component = "threads", .full_at = 900};

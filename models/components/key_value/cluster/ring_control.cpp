@@ -104,6 +104,7 @@ Task<void> RingChanges::carry_out() {
     }
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {
+      order_.settled_at = control().host().kernel().now();
       record_decision(control().host().region(),
                       DecisionType::kRingChanged,
                       control().host(),

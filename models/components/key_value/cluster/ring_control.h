@@ -16,6 +16,7 @@ namespace napkin::components {
 struct RingOrder {
   std::size_t nodes = 0;  ///< the first ones
   Content known{};        ///< for reports: the newest KeyValueRing that all nodes have
+  Time settled_at{0};     ///< for reports: the end of the last change
 };
 
 /// The ring of a key-value store, as its control group has decided it.
@@ -94,6 +95,8 @@ class RingControl {
   [[nodiscard]] const Content& ring() const { return order_.known; }
 
   [[nodiscard]] const ControlGroup& group() const { return group_; }
+
+  [[nodiscard]] Time settled_at() const { return order_.settled_at; }
 
  private:
   RingOrder order_;

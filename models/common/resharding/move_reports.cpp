@@ -1,0 +1,116 @@
+// The reports on reshardings. This code reads all members, but decides nothing.
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "models/common/resharding/key_moves.h"
+
+namespace napkin::components {
+
+namespace {
+
+/// Reports name a copy that has stored no batch for this long.
+constexpr Duration kStalledAfter = 10s;
+
+}  // namespace
+
+std::string KeyMover::stall() const {
+  if (job_ != present_job() || map().stage == ShardMap::Stage::kSettled) {
+    return {};
+  }
+  for (const auto& [from, source] : sources_) {
+    const auto idle =
+        std::chrono::floor<std::chrono::seconds>(host().kernel().now() - source.due_at);
+    if (idle >= kStalledAfter) {
+      const bool is_busy = source.patience > 1 || source.failure == Status::kOverloaded;
+      return fmt::format("shard {} has copied nothing from shard {} for {}s, because {}",
+                         shard(),
+                         from,
+                         idle.count(),
+                         is_busy                         ? "that shard is overloaded"
+                         : source.failure == Status::kOk ? "it cannot write the rows"
+                                                         : "no primary answers there");
+    }
+  }
+  return {};
+}
+
+CopyStream KeyMover::stream_of(const ShardMap& map,
+                               const KeyFlow& flow,
+                               const KeyMover& owner) const {
+  const auto meter = meters_.find({map.copies, flow.from});
+  CopyStream stream = meter == meters_.end() ? CopyStream{.bytes = first_bytes(map, flow, HUGE_VAL)}
+                                             : meter->second.stream();
+  // A slow flow has had few batches so far.
+  const double wanted = rate_of(map, flow);
+  stream.rate = stream.rate > 0 ? std::min(stream.rate, wanted) : stream.copied > 0 ? wanted : 0;
+  const auto source = sources_.find(flow.from);
+  if (job_.copies == map.copies && source != sources_.end() &&
+      source->second.complete_since < Time{0}) {
+    owner.feed_.add_changes(map, flow, source->second.progress, host().kernel().now(), stream);
+  }
+  return stream;
+}
+
+const KeyMover& KeyMoves::last_primary(std::size_t shard) const {
+  const std::size_t members = setup_.movers.front().size();
+  return **std::ranges::max_element(std::span(movers_).subspan(shard * members, members),
+                                    {},
+                                    [](const auto& one) { return one->member().last_led(); });
+}
+
+void KeyMoves::add_streams(const ShardMap& first, DataMove& move) const {
+  for (const KeyFlow& flow : *first.flows) {
+    const KeyMover& source = last_primary(flow.from);
+    const KeyMover& target = last_primary(flow.to);
+    CopyStream& stream = move.streams.emplace_back(target.stream_of(first, flow, source));
+    stream.copied = move.caught_up_at ? stream.bytes : stream.copied;
+    if (move.source.empty()) {
+      move.source = source.member().address();
+      move.target = target.member().address();
+    }
+    move.is_interrupted =
+        move.is_interrupted ||
+        (!move.switched_at && !move.ended_at &&
+         (!source.member().leads() || !target.member().leads() || !target.stall().empty()));
+  }
+}
+
+std::vector<DataMove> KeyMoves::records() const {
+  using Stage = ShardMap::Stage;
+  std::vector<DataMove> moves;
+  std::vector<const ShardMap*> firsts;
+  for (const auto& [epoch, content] : *setup_.decided) {
+    const auto& map = content.as<ShardMap>();
+    if (map.stage == Stage::kCopy && map.copies == epoch) {
+      moves.push_back({.since = map.decided_at,
+                       .wanted_rate = map.plan.bytes_per_second,
+                       .steps = Law::to_duration(1e9 * to_seconds(map.plan.step) *
+                                                 static_cast<double>(map.plan.reads.size())),
+                       .keep = map.plan.keep});
+      firsts.push_back(&map);
+    }
+    if (moves.empty() || moves.back().ended_at) {
+      continue;
+    }
+    DataMove& move = moves.back();
+    const auto begins = [&map](std::optional<Time>& time, bool is_now) {
+      time = !time && is_now ? map.decided_at : time;
+    };
+    begins(move.caught_up_at, map.stage == Stage::kRead || map.stage == Stage::kStop);
+    begins(move.stopped_at, map.stage == Stage::kStop);
+    begins(move.switched_at, map.stage == Stage::kKeep);
+    begins(move.ended_at, map.stage == Stage::kSettled);
+    move.is_rolled_back =
+        move.is_rolled_back || map.rolls_back || (move.ended_at && !move.switched_at);
+  }
+  for (std::size_t index = 0; index < moves.size(); ++index) {
+    add_streams(*firsts[index], moves[index]);
+  }
+  return moves;
+}
+
+}  // namespace napkin::components

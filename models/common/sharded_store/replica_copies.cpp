@@ -1,0 +1,74 @@
+// The reports of a store about the members that get a full copy.
+#include <algorithm>
+
+#include "models/common/replication/store_member.h"
+#include "models/common/sharded_store/sharded_store.h"
+
+namespace napkin::components {
+
+/// After the copy, the log of that time travels. Then the replica applies it.
+CopyStream ShardedStore::stream_to(const StoreMember& replica) const {
+  CopyStream stream = replica.new_copy().meter.stream();
+  const StoreMember& source = primary(replica.shard());
+  const double seconds = to_seconds(kernel().now() - stream.began);
+  if (replica.caught_up_at() || seconds <= 0) {
+    return stream;
+  }
+  const LogExtent& log = source.log().extent;
+  const std::uint64_t before = log.records_before(stream.began);
+  const double apply =
+      uses_raft() ? 0 : rules().apply.mean() / 1e9 / replica.host().cores().speed();
+  const double applying = static_cast<double>(source.log().end.records - before) * apply / seconds;
+  if (replica.backlog() > 0 && stream.copied >= stream.bytes) {
+    stream.write_load = applying;
+    stream.backlog = static_cast<double>(replica.backlog()) * apply;
+    return stream;
+  }
+  const double sending = static_cast<double>(log.bytes() - log.bytes_at(before)) / seconds /
+                         BulkStream::top_rate(source.host(), replica.host());
+  stream.write_load = std::max({applying, sending, 1 - (1 - applying) * (1 - sending)});
+  stream.backlog = stream.write_load *
+                   std::min(seconds, stream.rate > 0 ? stream.copied / stream.rate : seconds);
+  if (stream.copied >= stream.bytes && stream.write_load < 1) {  // the log is on its way
+    const double passed = to_seconds(kernel().now() - stream.advanced);
+    stream.backlog = std::max(stream.backlog - passed * (1 - stream.write_load), 0.0);
+  }
+  return stream;
+}
+
+/// Copies that overlap in time are one move.
+std::vector<DataMove> ShardedStore::replica_copies() const {
+  std::vector<const StoreMember*> copies;
+  for (const auto& one : members_) {
+    if (one->new_copy().meter.stream().bytes > 0) {
+      copies.push_back(one.get());
+    }
+  }
+  std::ranges::sort(copies, {}, [](const StoreMember* one) {
+    return std::pair(one->new_copy().meter.stream().began, one->index());
+  });
+  std::vector<DataMove> moves;
+  for (const StoreMember* const replica : copies) {
+    const CopyStream stream = stream_to(*replica);
+    const StoreMember& source = primary(replica->shard());
+    if (moves.empty() || moves.back().ended_at.value_or(kTimeMax) < stream.began) {
+      moves.push_back({.kind = MoveKind::kReplicaCopy,
+                       .since = stream.began,
+                       .source = source.address(),
+                       .target = replica->address(),
+                       .ended_at = stream.began});
+    }
+    DataMove& move = moves.back();
+    move.streams.push_back(stream);
+    move.wanted_rate += rules().copy_rate;
+    const std::optional<Time> end = replica->caught_up_at();
+    move.ended_at = end && move.ended_at ? std::max({end, move.ended_at}) : std::nullopt;
+    move.caught_up_at = move.switched_at = move.ended_at;
+    move.is_interrupted =
+        move.is_interrupted || (!end && (!source.host().up() || !replica->host().up() ||
+                                         stream.is_silent(kernel().now())));
+  }
+  return moves;
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,63 @@
+// Short runs of a long move.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planning/moves/timeline_moves.h"
+#include "planning/trials.h"
+
+namespace napkin::planning {
+
+/// Each run has a few quiet seconds, and then the move, at the peak of the load. It has the planned
+/// changes before the move, but no other entry of the timeline.
+class MoveRuns {
+ public:
+  /// Returns the length of the next stretch; nothing ends the run.
+  using Watch = std::function<std::optional<Duration>(const RunResult& stretch)>;
+
+  /// Runs until the first data flows, which shows how long a stretch must be.
+  MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> settings);
+
+  [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings,
+                                      const std::vector<Fault>& faults = {}) const;
+
+  /// The first stretch lasts from the start of the move to `until`.
+  void follow(CompiledScenario& scenario, Time until, const Watch& watch) const;
+
+  /// One stretch of the copy.
+  [[nodiscard]] RunResult copy(CompiledScenario scenario) const;
+
+  /// Null before it has begun.
+  [[nodiscard]] const DataMove* move_in(const RunResult& run) const;
+
+  [[nodiscard]] const TimelineMove& move() const { return move_; }
+
+  /// The time before the move.
+  [[nodiscard]] const RunResult& quiet() const { return quiet_; }
+
+  /// The move after its first seconds; nothing if no data flows.
+  [[nodiscard]] const std::optional<DataMove>& first() const { return first_; }
+
+  [[nodiscard]] Time start() const { return start_; }
+
+  /// When all streams have begun.
+  [[nodiscard]] Time flowing() const { return flowing_; }
+
+  [[nodiscard]] Duration stretch() const { return stretch_; }
+
+ private:
+  Trials& trials_;
+  TimelineMove move_;
+  std::vector<std::string> settings_;
+  Time start_{0};
+  Time flowing_{0};
+  Duration absence_{0};  // of a server that loses its disk
+  Duration stretch_ = 20s;
+  RunResult quiet_;
+  std::optional<DataMove> first_;
+};
+
+}  // namespace napkin::planning

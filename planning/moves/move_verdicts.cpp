@@ -1,0 +1,110 @@
+#include "planning/moves/move_verdicts.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/ranges.h"
+#include "sim/measure/pooled_evidence.h"
+
+namespace napkin::planning {
+
+namespace {
+
+int urgency_of(const ExpectationResult& one) {
+  return one.verdict == Verdict::kMissed ? 2 : one.verdict == Verdict::kInconclusive ? 1 : 0;
+}
+
+/// The failed or slow requests of a stretch, as a multiple of those that the objective allows.
+/// Nothing for other objectives.
+std::optional<double> allowance_used(const Expectation& objective, const RunResult& run) {
+  constexpr int kHalvings = 30;
+  const Measure& measure = objective.measure;
+  const auto* const operation =
+      find_in(run.operations, measure.target.text(), &OperationResult::name);
+  if (operation == nullptr || operation->tally.finished() == 0 ||
+      symbol_of(objective.comparison).front() != '<') {
+    return std::nullopt;
+  }
+  if (!measure.quantile) {
+    return measure.function == "error_rate" && objective.limit.value > 0
+               ? std::optional(operation->tally.error_ratio() / objective.limit.value)
+               : std::nullopt;
+  }
+  const Evidence evidence = operation->evidence();
+  double good = 0;
+  for (int step = 1; step <= kHalvings; ++step) {
+    const double more = good + std::ldexp(1, -step);
+    good = latency_at(more, evidence) <= objective.limit.value ? more : good;
+  }
+  return (1 - good) / (1 - *measure.quantile);
+}
+
+/// A count, or a lag as long as the stretch, would have grown in the time that was skipped.
+ExpectationResult with_growth(const Measure& measure,
+                              ExpectationResult judged,
+                              const RunResult& copy,
+                              double seconds) {
+  const double seen = to_seconds(copy.measured());
+  const double value = judged.value.value_or(0);
+  const bool grows =
+      measure.kind == QuantityKind::kDuration
+          ? measure.info.source != MeasureSource::kRequests && value > 1e9 * seen / 2
+          : measure.kind == QuantityKind::kCount && (measure.info.pooling == Pooling::kTotal ||
+                                                     (measure.info.pooling == Pooling::kLatest &&
+                                                      measure.info.rule <= LevelRule::kOutcome));
+  if (grows && seconds > seen && value > 0 && value <= judged.limit &&
+      value * seconds / seen >= judged.limit) {
+    judged.verdict = Verdict::kInconclusive;
+    judged.reason = "it grows with the time, and may reach the limit in the part that was skipped";
+  }
+  return judged;
+}
+
+}  // namespace
+
+bool is_on_end_state(const Expectation& objective) {
+  const MeasureInfo& info = objective.measure.info;
+  return info.pooling == Pooling::kLatest &&
+         (info.rule <= LevelRule::kOutcome || objective.comparison == Comparison::kEqual);
+}
+
+ExpectationResult judge_over_move(const Expectation& objective,
+                                  std::size_t index,
+                                  const MoveStretches& stretches,
+                                  const MoveCalendar& calendar) {
+  const Measure& measure = objective.measure;
+  const double end = measure.window.end ? to_seconds(*measure.window.end) : calendar.run_end;
+  const double seconds =
+      (std::isfinite(calendar.switched) ? calendar.switched : end) - calendar.start;
+  ExpectationResult worst =
+      with_growth(measure, stretches.copy.expectations.at(index), stretches.copy, seconds);
+  if (is_on_end_state(objective)) {
+    if (end >= calendar.ended && !stretches.after) {
+      worst.verdict = Verdict::kInconclusive;
+      worst.reason = "the simulated cut-over did not end";
+    }
+    return end >= calendar.ended && stretches.after ? stretches.after->expectations.at(index)
+           : end >= calendar.switched && !stretches.cut_over.empty()
+               ? stretches.cut_over.back().expectations.at(index)
+               : worst;
+  }
+  const auto add = [&](const RunResult& run) {
+    worst = urgency_of(run.expectations.at(index)) > urgency_of(worst) ? run.expectations[index]
+                                                                       : worst;
+  };
+  // The cut-over happens once, so its requests count as a part of those of the whole move.
+  double used = allowance_used(objective, stretches.copy).value_or(HUGE_VAL);
+  for (const RunResult& run : stretches.cut_over) {
+    used += allowance_used(objective, run).value_or(HUGE_VAL) *
+            std::min(to_seconds(run.measured()) / seconds, 1.0);
+  }
+  if (used > 1) {
+    std::ranges::for_each(stretches.cut_over, add);
+  }
+  if (stretches.after) {
+    add(*stretches.after);
+  }
+  return worst;
+}
+
+}  // namespace napkin::planning

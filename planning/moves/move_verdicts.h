@@ -1,0 +1,35 @@
+// The objectives of a whole move, from its simulated stretches.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin::planning {
+
+/// True for an objective on the state at the end of its window, such as `moving(db) == 0%`.
+[[nodiscard]] bool is_on_end_state(const Expectation& objective);
+
+struct MoveStretches {
+  RunResult copy{};
+  std::vector<RunResult> cut_over{};  ///< from the end of the copy until the writes have switched
+  std::optional<RunResult> after{};
+};
+
+/// The real course of the move, in seconds of the written run.
+struct MoveCalendar {
+  double start = 0;
+  double switched = 0;
+  double ended = 0;
+  double run_end = 0;
+};
+
+/// `index` is the place of the objective in the stretches.
+[[nodiscard]] ExpectationResult judge_over_move(const Expectation& objective,
+                                                std::size_t index,
+                                                const MoveStretches& stretches,
+                                                const MoveCalendar& calendar);
+
+}  // namespace napkin::planning

@@ -1,0 +1,190 @@
+"""moves.py NAPKIN: a move of data keeps its rate, has a forecast, and is planned at its real size."""
+
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+NAPKIN = sys.argv.pop()
+
+ORDERS = """
+regions: {east: {zones: 3}}
+components:
+  users:
+    kind: clients
+    arrivals: {poisson: 200/s}
+    timeout: 1s
+    key: {uniform: {low: 0, high: 10k}}
+    requests: [{call: db.read, share: 50%}, {call: db.write, share: 50%}]
+  db: {kind: sql, shards: 2, replicas: 2, cores: 2, rows: 200M, row_bytes: 1kB}
+timeline: [{at: 2s, do: db.reshard, with: {shards: 4, copy: 100MB/s}}]
+run: {duration: 12s}
+expect: [p90(read) < 20ms]
+"""
+RING = """
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: db.put}
+  db: {kind: key_value, nodes: 5, rows: 20M, move_bytes: 1kB, copy_rate: 10MB/s}
+timeline: [{at: 2s, add: {to: db, nodes: 1}}]
+run: {duration: 12s}
+expect: [p90(put) < 20ms]
+"""
+TOPIC = """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: api.send}
+  api: {kind: service, replicas: 3, on: {send: [{call: topic.publish}]}}
+  topic: {kind: queue, brokers: 3, partitions: 4, metadata_every: 2s, consumers: [{call: worker.handle, group: {}}]}
+  worker: {kind: service, replicas: 2, on: {handle: [{work: 5ms}]}}
+timeline: [{at: 5s, set: topic.partitions, to: 8}]
+run: {duration: 40s}
+expect: [lag(topic) < 10s, failed(send) == 0, lost(topic) == 0]
+"""
+ADD = "{at: 2s, add: {to: db, replicas: 1}}"
+
+
+def napkin(text, command, *settings):
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "s.yaml").write_text("napkin: 1\nname: Move" + text, encoding="utf-8")
+        return subprocess.run([NAPKIN, *command.split(), "s.yaml", *(f"--set={one}" for one in settings)], cwd=folder,
+                              capture_output=True, text=True, timeout=100, check=False)
+
+
+def document(text, command, *settings):
+    done = napkin(text, command + " --json", *settings)
+    assert done.returncode in (0, 1, 3), done.stderr
+    return json.loads(done.stdout)
+
+
+def screen(*arguments):
+    return " ".join(napkin(*arguments).stdout.split())
+
+
+def verdicts(text, *settings):
+    return [one["verdict"] for one in document(text, "run", *settings)["expectations"]]
+
+
+class Runs(unittest.TestCase):
+    def test_the_copy_has_its_written_rate(self):
+        for replication in ("async", "semi_sync", "raft"):
+            for rate in (1e6, 30e6, 300e6):
+                move = document(ORDERS, "run", f"timeline[0].with.copy={rate:.0f}B/s", "db.replicas=3",
+                                f"db.replication={replication}")["moves"][0]
+                self.assertAlmostEqual(move["bytes_per_second"] / rate, 1, delta=0.05, msg=(replication, rate))
+
+    def test_the_answer_names_what_holds_it_back(self):
+        for setting, resource in (("db.bandwidth=10MB/s", "network"), ("timeline[0].with.row_work=100us", "cores"),
+                                  ("db.disk=hard_disk", "disk")):
+            self.assertIn(f"stays below 100MB/s, because the {resource} of", screen(ORDERS, "run", setting))
+
+    def test_estimate_and_run_agree_with_arithmetic(self):  # each move is 1,000 s of its rate
+        for text, *settings in ((ORDERS, "timeline[0].with.step=0s"), (RING,),
+                                (ORDERS, f"timeline=[{ADD}]", "db.copy_rate=100MB/s", "db.apply=10us")):
+            lines = {line["name"]: line["value"] for line in document(text, "estimate", *settings)["Moves"]}
+            self.assertAlmostEqual(lines["duration"] / 1e9, 1000, delta=20)
+            self.assertAlmostEqual(document(text, "run", *settings)["moves"][0]["seconds_left"], 990, delta=80)
+
+    def test_writes_that_outrun_the_copy(self):
+        for command in ("estimate", "run", "plan --move"):
+            self.assertIn("never ends", screen(ORDERS, command, "db.row_bytes=60kB", "timeline[0].with.copy=2MB/s"))
+
+    def test_a_switched_move_does_not_look_stuck(self):
+        self.assertRegex(screen(ORDERS, "run", "db.rows=200k", "timeline[0].with.step=1s"),
+                         r"had copied 100MB.*The writes switched.*1h later \(keep\)")
+
+    def test_a_move_without_its_source_has_no_forecast(self):
+        dies = 'timeline=[{at: 2s, do: db.reshard, with: {shards: 4}}, {at: 9s, kill: "db.shard[0]"}]'
+        self.assertIsNone(document(ORDERS, "run", dies)["moves"][0]["seconds_left"])
+
+    def test_replication_is_no_loop(self):
+        self.assertRegex(screen(ORDERS, "run --max-events 20k"), r"run\.duration\. Most of the next")
+
+    def test_the_default_between_zones_is_named(self):
+        self.assertIn("between zones is a default", screen(ORDERS, "run", "db.read=100us"))
+        self.assertNotIn("is a default", screen(ORDERS, "run", "db.read=100us", "regions.east.between_zones.latency=2ms"))
+
+
+class AddedReplicas(unittest.TestCase):
+    SMALL = ("db.shards=1", "db.rows=50k", "db.copy_rate=10MB/s", "run.duration=30s")
+
+    def test_it_takes_over_only_when_it_has_its_copy(self):
+        for death, verdict in (("4s", "missed"), ("12s", "met")):
+            self.assertEqual([verdict], verdicts(
+                ORDERS, *self.SMALL, "db.replicas=1", 'expect=["error_rate(write, after 22s) < 5%"]',
+                f'timeline=[{ADD}, {{at: {death}, kill: "db.shard[0].primary"}}]'))
+
+    def test_it_gets_the_values_of_the_product(self):  # PostgreSQL promotes no standby by itself
+        self.assertEqual(["missed"], verdicts(
+            ORDERS, *self.SMALL, "db.replicas=1", "db.like=postgresql", 'expect=["error_rate(write, after 22s) < 5%"]',
+            f'timeline=[{ADD}, {{at: 12s, kill: "db.shard[0].primary"}}]'))
+
+    def test_it_harms_nobody_before_it_is_ready(self):
+        for replication in ("async", "semi_sync", "sync"):
+            for replicas in (1, 2):
+                done = napkin(ORDERS, "run", *self.SMALL, f"timeline=[{ADD}]", f"db.replicas={replicas}",
+                              f"db.replication={replication}", "db.read_from=replicas",
+                              "expect=[failed(read) == 0, failed(write) == 0, p90(write) < 50ms, lag(db) < 1s, "
+                              f'"throughput(db.shard[0].node[{replicas}].read, after 15s) > 20/s"]')
+                self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+
+    def test_readers_avoid_a_replica_without_its_data(self):
+        self.assertEqual(["met"], verdicts(ORDERS, *self.SMALL, "db.read_from=replicas", "expect=[failed(read) < 5]",
+                                           'timeline=[{at: 2s, kill: "db.shard[0].node[1]", disk_lost: true, for: 1s}]'))
+
+    def test_what_cannot_work_is_refused(self):
+        for settings in ((f"timeline=[{ADD}]", "db.replication=raft"),
+                         ("timeline=[{at: 2s, for: 1s, add: {to: db, replicas: 1}}]",),
+                         ("timeline=[{at: 2s, add: {to: db, replicas: 15}}]",),
+                         ("timeline=[{at: 2s, remove: {from: db, replicas: 1}}]",)):
+            self.assertEqual(napkin(ORDERS, "validate", *settings).returncode, 2, settings)
+
+
+class AddedPartitions(unittest.TestCase):
+    BLIND = "topic.consumers[0].group.metadata_every=1y"
+
+    def test_clients_follow(self):
+        for copies in (["topic.replicas=1"], ["topic.replicas=2"], ["topic.replicas=3", "topic.replication=raft"]):
+            self.assertEqual(verdicts(TOPIC, *copies), ["met"] * 3, copies)
+
+    def test_messages_wait_for_a_group_that_does_not_look(self):
+        self.assertEqual(verdicts(TOPIC, self.BLIND), ["missed", "met", "met"])
+
+    def test_a_restart_makes_it_look(self):
+        restart = 'timeline=[{at: 5s, set: topic.partitions, to: 8}, {at: 9s, kill: "worker[0]", for: 1s}]'
+        self.assertEqual(verdicts(TOPIC, self.BLIND, restart), ["met"] * 3)
+
+    def test_they_only_grow(self):
+        self.assertIn("can only grow", napkin(TOPIC, "validate", "timeline[0].to=2").stderr)
+
+
+class Plans(unittest.TestCase):
+    def test_the_fastest_copy_holds_and_twice_that_does_not(self):
+        plan = document(ORDERS, "plan --move")
+        self.assertEqual(verdicts(ORDERS, plan["fastest"]["setting"], "run={duration: 60s, seed: 9}"), ["met"])
+        twice = f"timeline[0].with.copy={2 * plan['fastest']['bytes_per_second']:.0f}B/s"
+        self.assertEqual(verdicts(ORDERS, twice), ["missed"])
+        self.assertEqual((plan["lost_source"]["course"], plan["lost_source"]["starts_again"]), ("goes_on", False))
+
+    def test_ten_times_the_rows_cost_no_more_and_the_forecast_judges_the_end(self):
+        small, large = (document(ORDERS, "plan --move", f"db.rows={rows}", "db.like=mysql", "run.duration=2h",
+                                 "expect=[p90(read) < 20ms, moving(db) == 0%]") for rows in ("200M", "2000M"))
+        self.assertLess(large["events"], 1.01 * small["events"])
+        self.assertEqual((small["verdict"], large["verdict"]), ("met", "missed"))
+        self.assertEqual(large["lost_source"]["course"], "waits_for_failover")
+
+    def test_a_new_server_that_dies_starts_again(self):
+        for text, *settings in ((RING,), (ORDERS, f"timeline=[{ADD}]", "db.copy_rate=100MB/s")):
+            loss = document(text, "plan --move", *settings)["lost_target"]
+            self.assertEqual((loss["course"], loss["starts_again"]), ("waits_for_server", True))
+
+    def test_too_few_shards_miss_after_the_move(self):
+        plan = document(ORDERS, "plan --move", "db.shards=4", "db.write=20ms", "timeline[0].with.shards=1",
+                        "expect=[p90(read) < 200ms]")
+        self.assertEqual(plan["verdict"], "missed")
+
+    def test_without_a_move(self):
+        self.assertIn("napkin help reshard", napkin(ORDERS, "plan --move", "timeline=[]").stderr)
+
+
+unittest.main()
