@@ -341,6 +341,9 @@ RunResult Trials::run(const CompiledScenario& scenario,
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
   RunResult result = options_.runner.run(scenario, effort, steering);
+  for (const std::string& client : result.assumed_clients) {
+    add_note(client);
+  }
   const double load = requests_of_users(scenario.plan);
   highest_load_ = std::max(highest_load_, load);
   const auto is_larger = [this](const auto& size) {

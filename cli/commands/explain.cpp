@@ -15,8 +15,10 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/text.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/with_products.h"
+#include "sim/schema/vocabulary.h"
 
 namespace napkin::cli {
 
@@ -53,6 +55,23 @@ std::vector<Node> nodes_built_from(const ScenarioPlan& plan,
   return nodes;
 }
 
+/// "web.replicas" for "web.instances".
+std::string with_own_keys(const ScenarioPlan& plan, std::string_view path) {
+  std::string own;
+  std::string place = "scenario";
+  while (!path.empty()) {
+    const std::string step(take_until(path, "."));
+    const std::string_view key = key_for_common_name(place, step);
+    const auto part = std::ranges::find_if(plan.parts, [&step](const ScenarioPlan::Part& one) {
+      return one.path.ends_with("." + step);
+    });
+    own += (own.empty() ? "" : ".") +
+           (key.empty() || part != plan.parts.end() ? step : std::string(key));
+    place = part != plan.parts.end() ? part->kind : step.ends_with(']') ? "steps" : "";
+  }
+  return own;
+}
+
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
   const Node root = with_removals(scenario.tree.root,
@@ -68,11 +87,12 @@ int explain_scenario(const ExplainArguments& arguments) {
       return line.origin == "default" && line.path.ends_with(".timeout");
     });
   }
-  std::vector<ExplainedLine> wanted = lines_at(lines, arguments.path);
+  const std::string path = with_own_keys(scenario.plan, arguments.path);
+  std::vector<ExplainedLine> wanted = lines_at(lines, path);
   if (wanted.empty()) {
     // As with --set, the user may omit the section, such as `components`.
     for (const char* const section : {"components.", "params.", "workload."}) {
-      wanted = wanted.empty() ? lines_at(lines, section + arguments.path) : wanted;
+      wanted = wanted.empty() ? lines_at(lines, section + path) : wanted;
     }
   }
   if (wanted.empty()) {
@@ -80,6 +100,14 @@ int explain_scenario(const ExplainArguments& arguments) {
                   nearest_path(arguments.path, lines));
   }
   std::fputs(explained_text(wanted).c_str(), stdout);
+  for (const Translation& one : scenario.tree.translations) {
+    const auto is_its = [&one](const ExplainedLine& line) {
+      return line.path.find("components." + one.component + ".") != std::string::npos;
+    };
+    if (std::ranges::any_of(wanted, is_its)) {
+      fmt::print("# In {}, {}\n", printable(one.component), printable(one.text));
+    }
+  }
   return kMet;
 }
 

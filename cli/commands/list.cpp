@@ -19,6 +19,7 @@
 #include "sim/component/component_kind.h"
 #include "sim/measure/measure_table.h"
 #include "sim/random/law_registry.h"
+#include "sim/scenario/library.h"
 #include "sim/scenario/product.h"
 #include "sim/spec/scenario_keys.h"
 #include "teaching/questions/question.h"
@@ -53,7 +54,7 @@ std::vector<Entry> kinds() {
 }
 
 std::vector<Entry> product_entries() {
-  return collected(products(), [](const Product& product) {
+  return collected(joined(products(), libraries()), [](const Product& product) {
     return Entry(product.name, product.kind + ": " + product.title);
   });
 }

@@ -7,6 +7,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
+#include "sim/scenario/library.h"
 #include "sim/scenario/product.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -22,6 +23,8 @@ std::string product_value_text(const ProductValue& value) {
   std::erase(key, '?');
   const std::string text = value.value.is_scalar() ? value.value.text() : yaml_text(value.value);
   std::string details = value.setting.empty() ? "" : "Its setting: " + value.setting + ". ";
+  details +=
+      value.only_for.empty() ? "" : fmt::format("Only with {}. ", fmt::join(value.only_for, ", "));
   details += value.note.empty() ? "" : std::string(trimmed(value.note)) + " ";
   details += "Basis: " + value.basis + (value.source.empty() ? "." : " (" + value.source + ").");
   return "  " + wrap(key + (value.is_most ? ": at most " : ": ") + text, kProductWidth, 4, 2) +
@@ -42,14 +45,45 @@ std::string gap_text(const Gap& gap) {
                          : fmt::format("A run warns of it at: {}.", fmt::join(conditions, ", ")));
 }
 
+std::string own_settings_text(const Product& product) {
+  std::string text;
+  std::vector<std::string> others;
+  for (OwnSetting setting : product.settings) {
+    std::erase(setting.key, '?');
+    if (setting.key.empty()) {
+      others.push_back(setting.name);
+    } else {
+      text += name_row("-",
+                       fmt::format("{}{}: {}",
+                                   setting.name,
+                                   setting.unit.empty() ? "" : " (" + setting.unit + ")",
+                                   setting.key),
+                       kDetailColumn);
+    }
+  }
+  return (text.empty()
+              ? ""
+              : "\nIts own settings that you may write beside like, and their keys:\n\n" + text) +
+         (others.empty()
+              ? ""
+              : "\n" +
+                    wrap(fmt::format("These only get a warning: {}.", fmt::join(others, ", ")),
+                         kProductWidth) +
+                    "\n");
+}
+
 std::string product_text(const Product& product) {
   std::string text = wrap(product.title + ". " + product.about, kProductWidth) + "\n\n";
-  text += labelled_paragraph("Client", product.client);
+  const bool is_library = product.kind == "client";
+  text += is_library               ? labelled_paragraph("For calls to",
+                                          fmt::format("{}", fmt::join(product.structures, ", ")))
+          : product.client.empty() ? ""
+                                   : labelled_paragraph("Client", product.client);
   text += labelled_paragraph("Measured in faults",
                              product.checked_by.empty() ? "never" : product.checked_by);
-  text += wrap(fmt::format("{{kind: {}, like: {}}} sets the keys below. The scenario and --set "
+  text += wrap(fmt::format("{}like: {}}} sets the keys below. The scenario and --set "
                            "override them, and napkin help {} explains them.",
-                           product.kind,
+                           is_library ? "client: {" : "{kind: " + product.kind + ", ",
                            product.name,
                            product.kind),
                kProductWidth) +
@@ -57,6 +91,7 @@ std::string product_text(const Product& product) {
   for (const ProductValue& value : product.values) {
     text += product_value_text(value);
   }
+  text += own_settings_text(product);
   text += product.keeps.empty() ? "" : "\nDefaults of the kind that it keeps:\n\n";
   for (const KeptDefaults& kept : product.keeps) {
     text += name_row(
@@ -72,9 +107,13 @@ std::string product_text(const Product& product) {
 }  // namespace
 
 std::vector<HelpTopic> product_topics() {
-  return collected(products(), [](const Product& product) {
-    return HelpTopic{
-        product.name, "product: " + product.title, product_text(product), nullptr, "", false};
+  return collected(joined(products(), libraries()), [](const Product& product) {
+    return HelpTopic{product.name,
+                     (product.kind == "client" ? "library: " : "product: ") + product.title,
+                     product_text(product),
+                     nullptr,
+                     "",
+                     false};
   });
 }
 

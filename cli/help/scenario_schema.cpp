@@ -2,14 +2,17 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
 #include "sim/component/component_kind.h"
+#include "sim/scenario/library.h"
 #include "sim/schema/design_decisions.h"
 #include "sim/schema/schema.h"
 #include "sim/spec/scenario_keys.h"
@@ -70,6 +73,27 @@ void share_keys(SchemaJson& definitions) {
   }
 }
 
+/// Allows the own settings of products and libraries. A pattern keeps them out of the completion.
+void allow_own_settings(SchemaJson& definitions) {
+  const std::vector<Product> all = joined(products(), libraries());
+  for (SchemaJson& definition : definitions) {
+    const SchemaJson keys = definition.value("properties", SchemaJson::object());
+    const std::string kind = keys.contains("kind") ? keys["kind"].value("const", "") : "client";
+    std::set<std::string> names;
+    for (const Product& product : all) {
+      if (keys.contains("like") && product.kind == kind) {
+        std::ranges::for_each(product.settings,
+                              [&names](const OwnSetting& one) { names.insert(one.name); });
+      }
+    }
+    if (!names.empty()) {
+      std::string pattern = fmt::format("^({})$", fmt::join(names, "|"));
+      std::ranges::replace(pattern, ' ', '.');
+      definition["patternProperties"][pattern] = SchemaJson::object();
+    }
+  }
+}
+
 /// Only the operations that do not depend on the scenario.
 SchemaJson operations_of_kind(const ComponentKind& kind) {
   if (const auto* const structure = structures::StructureKinds::find(kind.name)) {
@@ -102,6 +126,7 @@ std::string scenario_schema() {
   const std::string compact =
       json_schema(declaration_of<ScenarioKeys>().info(), "Scenario of napkin");
   SchemaJson schema = SchemaJson::parse(compact);
+  allow_own_settings(schema["definitions"]);
   share_keys(schema["definitions"]);
   schema["x-kinds"] = described_kinds();
   return in_lines(schema, 0) + "\n";

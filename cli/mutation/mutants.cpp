@@ -19,7 +19,8 @@ namespace {
 constexpr std::string_view kProtections =
     "backup breaker budget cancel check concurrency connect_timeout connections dead_after "
     "deadline degrade eject fencing guard hedge_after idempotent if_version in_sync_min lease "
-    "liveness max_connections missing_ttl next_server pre_stop queue readiness renew_early repair "
+    "liveness max_connections max_requests statement_timeout backups missing_ttl next_server "
+    "pre_stop queue readiness renew_early repair "
     "retry speculate_after stale_for throttle timeout timeouts ttl_jitter";
 
 Node with_replacement(const Node& node, std::span<const std::size_t> way, const Node& value) {
@@ -84,7 +85,8 @@ class MutantFinder {
   }
 
   void add_protection(const Node& map, const NodeEntry& entry, const std::string& path) {
-    if (is_among(entry.key, kProtections) || (entry.key == "requests" && entry.value.is_scalar())) {
+    if (is_among(entry.key, kProtections) || (entry.key == "requests" && entry.value.is_scalar()) ||
+        (entry.key == "limit" && (map.at("call") || map.at("kind").text() == "clients"))) {
       add("the key " + entry.key, path, entry.mark);
     } else if (entry.key == "limit" && map.at("kind").text() == "limiter") {
       add("the rate limit", path, entry.mark, Node::scalar("1M", entry.mark));

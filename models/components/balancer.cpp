@@ -53,6 +53,30 @@ ClientKeys client_keys_of(const Balancer::Options& options) {
       .over({.eject_for = options.avoided_for.value_or(1s)});
 }
 
+void declare_instance_limits(Declaration<Balancer::Options>& keys) {
+  using Options = Balancer::Options;
+  keys.count("max_requests", &Options::max_requests)
+      .at_least(1)
+      .at_most(1'000'000)
+      .acts_unless("balance", {"by_number"})
+      .help(
+          "requests in progress at one instance; if all are full, further ones wait in a common "
+          "queue; default: no limit");
+  keys.duration("queue_timeout", &Options::queue_timeout)
+      .acts_with("max_requests")
+      .help(
+          "a request that has waited so long is rejected; default: connect_timeout, or else "
+          "timeout");
+  keys.count("backups", &Options::backups)
+      .at_most(1000)
+      .acts_unless("balance", {"by_number"})
+      .help("the last so many instances get requests only while all others are out; default: 0");
+  keys.duration("idle_timeout", &Options::idle_timeout)
+      .help(
+          "it closes a connection to an instance that is idle for this long; matters if the "
+          "service has an idle_timeout too; default: never");
+}
+
 }  // namespace
 
 void declare(Declaration<Balancer::Options>& keys) {
@@ -111,6 +135,7 @@ void declare(Declaration<Balancer::Options>& keys) {
       .more_than("0s")
       .acts_unless("replicas", {"1"})
       .help("short for client.eject_for: when a caller probes a dead replica of the balancer");
+  declare_instance_limits(keys);
   keys.check(&check_balancer);
 }
 
@@ -121,6 +146,10 @@ Profile Balancer::profile(const Options& options) {
                                   .works = {{options.cost}},
                                   .calls = {{call}},
                                   .forwards_reply = true});
+  }
+  if (options.max_requests) {
+    profile.limits.push_back(
+        {.name = BalancerQueue::kName, .use = Profile::Use::kUnknown, .key = BalancerQueue::kName});
   }
   if (options.check && options.check->call && !options.to.empty()) {
     const double seconds = to_seconds(options.check->every);
@@ -164,13 +193,13 @@ void Balancer::restart_statistics() {
 void Balancer::report_warnings(std::vector<std::string>& warnings) const {
   const std::vector<std::int64_t>& weights = options_.fleet.weights;
   if (options_.learns_after &&
-      (chooses_its_server(*behind_) || dynamic_cast<const Roster*>(behind_) == nullptr)) {
+      (chooses_its_server(*behind_, options_) || dynamic_cast<const Roster*>(behind_) == nullptr)) {
     warnings.push_back(
         fmt::format("{}.learns_after has no effect, because {} announces no replicas",
                     name(),
                     behind_->name()));
   }
-  if (chooses_its_server(*behind_)) {
+  if (chooses_its_server(*behind_, options_)) {
     for (const auto& [key, is_set] :
          {std::pair("next_server", options_.next_server.value_or(false)),
           std::pair("connect_timeout",
@@ -183,6 +212,13 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
                                        behind_->name()));
       }
     }
+    if (options_.max_requests || options_.backups) {
+      warnings.push_back(
+          fmt::format("max_requests and backups of {} have no effect, because it does not choose "
+                      "the instance of {}",
+                      name(),
+                      behind_->name()));
+    }
     if (options_.retry || options_.eject || options_.check || !weights.empty()) {
       warnings.push_back(
           fmt::format("retry, eject, check and weights of {} have no effect, because {} decides "
@@ -192,6 +228,14 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
                       behind_->name()));
     }
     return;
+  }
+  if (behind_->places_requests() && (!std::ranges::all_of(hosts(), &Host::up) ||
+                                     region().decisions().has_path(this, "came_back"))) {
+    warnings.push_back(
+        fmt::format("The open connections to {} have outlived a server of {}; in reality, their "
+                    "devices must connect again",
+                    behind_->name(),
+                    name()));
   }
   warn_of_unused_weights(options_.fleet, name(), warnings);
   const std::size_t instances = behind_->endpoints().size();

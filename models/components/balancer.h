@@ -39,6 +39,10 @@ class Balancer final : public WithClients<> {
     std::optional<Duration> learns_after;
     std::optional<Duration> avoided_for;
     double fail_open_below = 0;
+    std::optional<std::int64_t> max_requests;
+    std::optional<Duration> queue_timeout;
+    std::optional<std::int64_t> backups;
+    std::optional<Duration> idle_timeout;
 
     /// All instances get requests while a smaller share of them is healthy.
     [[nodiscard]] double panic_share() const {

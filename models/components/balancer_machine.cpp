@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "models/common/client/idle_end.h"
 #include "sim/net/model_path.h"
 
 namespace napkin::components {
@@ -122,7 +123,18 @@ class Balancer::Machine::Uplink final : public FleetClient {
     }
   }
 
+  /// Its share of the open connections is load too.
+  void count(const LastingConnections& instances, std::int64_t balancers) {
+    lasting_.resize(known_servers());
+    for (std::size_t index = 0; index < lasting_.size(); ++index) {
+      const auto open = static_cast<std::uint32_t>(instances.connections_at(index) / balancers);
+      std::uint32_t& load = load_of(*component().endpoints()[index]);
+      load = load - std::min(load, std::exchange(lasting_[index], open)) + open;
+    }
+  }
+
  private:
+  std::vector<std::uint32_t> lasting_;  // by instance
   std::multiset<std::size_t>
       connecting_;  // the instance of each request that is no part of its load
 };
@@ -137,7 +149,7 @@ Balancer::Machine::~Machine() = default;
 
 void Balancer::Machine::connect(const Directory& directory) {
   behind_ = directory.resolve(options_.to.front()).component;
-  if (chooses_its_server(*behind_)) {
+  if (chooses_its_server(*behind_, options_)) {
     static_cast<void>(behind_->client_for(host(), {}));  // the callee notes its callers
     return;
   }
@@ -160,6 +172,13 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
   retry_ = options_.retry.value_or(BalancerRetryKeys{
       .after = {Status::kRefused}, .retries = keys.tries_next_server() ? kNextServersMax : 0});
   keys.next_server = false;
+  lasting_ = dynamic_cast<const LastingConnections*>(behind_);
+  if (callee != nullptr &&
+      (options_.idle_timeout || keys.keep_alive.value_or(!keys.connect_timeout))) {
+    server_idle_ = callee->client_keys()->server_idle;
+  }
+  const Duration patience =
+      options_.queue_timeout.value_or(keys.connect_timeout.value_or(options_.timeout));
   const ServerHealth::Rules rules = health_rules(options_, keys, host());
   const std::optional<HealthCheckKeys>& check = options_.check;
   uplink_ = std::make_unique<Uplink>(
@@ -168,10 +187,17 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
                     .keys = std::make_shared<const ClientKeys>(std::move(keys)),
                     .check_call = check ? check->operation(directory) : std::nullopt,
                     .health = rules},
-      FleetClient::Balancing{.weights = options_.fleet.weights,
-                             .random = choices_,
-                             .fail_open_below = options_.panic_share()});
+      FleetClient::Balancing{
+          .weights = options_.fleet.weights,
+          .random = choices_,
+          .fail_open_below = options_.panic_share(),
+          .load_max = static_cast<std::uint32_t>(options_.max_requests.value_or(0)),
+          .backups = static_cast<std::size_t>(options_.backups.value_or(0))});
   uplink_->start();
+  if (options_.max_requests) {
+    queue_ = std::make_shared<BalancerQueue>(host(), *uplink_, *options_.max_requests, patience);
+    host().resources().push_back(queue_);
+  }
 }
 
 Time Balancer::Machine::end_of_attempt(const Packet& packet) const {
@@ -188,9 +214,18 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
     ++requests_;
     co_return as_gateway(co_await Call(host(), *behind_, request, end_of_attempt(packet)));
   }
-  Endpoint* chosen = uplink_->route(request, host(), nullptr);
+  if (lasting_ != nullptr) [[unlikely]] {
+    uplink_->count(*lasting_, options_.fleet.replicas);
+  }
+  Lease place;
+  Endpoint* chosen = queue_ ? nullptr : uplink_->route(request, host(), nullptr);
+  if (queue_) [[unlikely]] {
+    chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
+  }
   if (chosen == nullptr) {
-    co_return host().failure_of(*behind_, Status::kUnavailable, request.trace);
+    co_return queue_ && uplink_->available() > 0
+        ? Reply::failed(Status::kOverloaded)
+        : host().failure_of(*behind_, Status::kUnavailable, request.trace);
   }
   ++requests_;
   const Time began = now();
@@ -198,14 +233,23 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
   std::optional<RetryInProgress> retry;
   while (true) {
     const Time sent = now();
-    const Reply reply = co_await Call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
+    Reply reply;
+    if (server_idle_) [[unlikely]] {
+      reply = co_await send_on_idle_connection(request, *chosen, end_of_attempt(packet));
+    } else {
+      reply = co_await Call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
+    }
     const std::optional<Status> status = learn(request, packet, *chosen, reply, now() - sent);
     if (!status || is_answer(*status)) {
       co_return as_gateway(reply);
     }
     retry.reset();
     tried.push_back(chosen);
-    chosen = choose_for_retry(request, *status, tried, now() - began);
+    const bool goes_on = may_retry(request, *status, tried.size(), now() - began);
+    chosen = goes_on ? choose_for_retry(request, tried) : nullptr;
+    if (goes_on && chosen == nullptr && queue_) {
+      chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
+    }
     if (chosen == nullptr) {
       co_return as_gateway(reply);
     }
@@ -227,6 +271,9 @@ std::optional<Status> Balancer::Machine::learn(const Request& request,
                                                Endpoint& chosen,
                                                const Reply& reply,
                                                Duration waited) {
+  if (queue_) [[unlikely]] {
+    queue_->on_room();
+  }
   const bool has_timed_out = reply.status == Status::kTimeout && waited >= options_.timeout;
   if (packet.is_abandoned() || now() >= cancelled_at(packet) ||
       (reply.status == Status::kTimeout && now() >= request.deadline)) {
@@ -243,21 +290,45 @@ std::optional<Status> Balancer::Machine::learn(const Request& request,
   return status;
 }
 
-/// Null if the request gets no further attempt. `tried` has the instances of its attempts.
+/// It takes the connection that it has used last, so the others are idle for longer.
+Task<Reply> Balancer::Machine::send_on_idle_connection(const Request& request,
+                                                       Endpoint& chosen,
+                                                       Time end) {
+  std::vector<Time>& idle = idle_[chosen.index()];
+  const IdleEnd other =
+      idle.empty() || now() - idle.back() >= options_.idle_timeout.value_or(kNever)
+          ? IdleEnd::kClosed
+          : meet_idle_end(
+                host(), chosen.host(), now() - idle.back(), server_idle_.value_or(kNever));
+  idle.resize(other == IdleEnd::kOpen ? idle.size() - 1 : 0);
+  if (other == IdleEnd::kClosing) {
+    const Duration trip = round_trip_between(host(), chosen.host());
+    uplink_->on_outcome(host(), chosen, Reply::failed(Status::kReset), trip);
+    co_await host().sleep(trip);
+    co_return host().failure_of(*behind_, Status::kReset, request.trace);
+  }
+  const Reply reply = co_await Call(host(), *uplink_, chosen, request, end);
+  if (is_answer(reply.status)) {
+    idle.push_back(now());
+  }
+  co_return reply;
+}
+
+bool Balancer::Machine::may_retry(const Request& request,
+                                  Status status,
+                                  std::size_t attempts,
+                                  Duration age) const {
+  return (!retry_.at_once || retrying_ < *retry_.at_once) &&
+         retry_.allows_retry(
+             {.status = status,
+              .attempts = static_cast<std::int64_t>(attempts),
+              .age = age,
+              .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0});
+}
+
+/// Null if no instance is left. `tried` has those of its attempts.
 Endpoint* Balancer::Machine::choose_for_retry(const Request& request,
-                                              Status status,
-                                              const std::vector<Endpoint*>& tried,
-                                              Duration age) {
-  if (retry_.at_once && retrying_ >= *retry_.at_once) {
-    return nullptr;
-  }
-  if (!retry_.allows_retry(
-          {.status = status,
-           .attempts = std::ssize(tried),
-           .age = age,
-           .is_idempotent = std::ranges::count(not_idempotent_, request.operation) == 0})) {
-    return nullptr;
-  }
+                                              const std::vector<Endpoint*>& tried) {
   switch (retry_.to) {
     case BalancerRetryKeys::To::kUntried:
       return uplink_->choose_untried(request, tried);

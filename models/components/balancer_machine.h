@@ -1,20 +1,30 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "models/common/client/fleet_client.h"
+#include "models/common/client/lasting_connections.h"
 #include "models/components/balancer.h"
+#include "models/components/balancer_queue.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
 
 /// True if a balancer must leave the choice to the component behind it. A DNS name has no instances
 /// of its own.
-[[nodiscard]] inline bool chooses_its_server(const Component& behind) {
-  return behind.places_requests() || behind.endpoints().empty();
+[[nodiscard]] inline bool chooses_its_server(const Component& behind,
+                                             const Balancer::Options& options) {
+  const auto* const lasting = dynamic_cast<const LastingConnections*>(&behind);
+  const auto is_balanced = [lasting](const CallReference& call) {
+    return lasting != nullptr && lasting->is_balanced(call.operation);
+  };
+  return (behind.places_requests() && !std::ranges::all_of(options.to, is_balanced)) ||
+         behind.endpoints().empty();
 }
 
 /// One machine of a load balancer, with its own client for the instances behind it.
@@ -51,14 +61,24 @@ class Balancer::Machine final : public Endpoint {
                                             Endpoint& chosen,
                                             const Reply& reply,
                                             Duration waited);
+  [[nodiscard]] bool may_retry(const Request& request,
+                               Status status,
+                               std::size_t attempts,
+                               Duration age) const;
   [[nodiscard]] Endpoint* choose_for_retry(const Request& request,
-                                           Status status,
-                                           const std::vector<Endpoint*>& tried,
-                                           Duration age);
+                                           const std::vector<Endpoint*>& tried);
+  [[nodiscard]] Task<Reply> send_on_idle_connection(const Request& request,
+                                                    Endpoint& chosen,
+                                                    Time end);
 
   const Options& options_;
   Component* behind_ = nullptr;
-  std::unique_ptr<Uplink> uplink_;  // null if the key of a request decides on the instance
+  std::unique_ptr<Uplink> uplink_;        // null if the key of a request decides on the instance
+  std::shared_ptr<BalancerQueue> queue_;  // null without max_requests
+  const LastingConnections* lasting_ = nullptr;
+  std::optional<Duration> server_idle_;  // only if it keeps connections open
+  std::map<std::size_t, std::vector<Time>>
+      idle_;  // by instance: since when each connection is unused
   BalancerRetryKeys retry_;
   std::vector<OperationId> not_idempotent_;
   RandomStream costs_;

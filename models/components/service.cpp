@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/common/client/fleet_client.h"
+#include "models/common/client/idle_end.h"
 #include "models/common/locks/held_resource.h"
 #include "models/common/servers/life/on_demand.h"
 #include "models/components/service_replica.h"
@@ -12,6 +13,7 @@
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -22,11 +24,12 @@ const ComponentRegistration<Service> registration;
 /// The platform of a function knows which instances it cannot reach.
 ClientKeys client_keys_of(const Service::Options& options) {
   return options.fleet.client.value_or(ClientKeys{})
-      .over({.learns_after = options.life.learns_after,
-             .balance = options.fleet.balance,
-             .eject_for = options.fleet.eject_for,
-             .unreachable_after =
-                 options.life.on_demand ? std::optional<Duration>(0s) : std::nullopt});
+      .over(
+          {.learns_after = options.life.learns_after,
+           .balance = options.fleet.balance,
+           .eject_for = options.fleet.eject_for,
+           .unreachable_after = options.life.on_demand ? std::optional<Duration>(0s) : std::nullopt,
+           .server_idle = options.idle_timeout});
 }
 
 }  // namespace
@@ -143,6 +146,14 @@ bool Service::outlives(const HostLoss& loss) const {
 }
 
 void Service::report_warnings(std::vector<std::string>& warnings) const {
+  if (std::ranges::any_of(region().world().regions(), [this](const auto& one) {
+        return one->decisions().has_path(this, kClosedUnderWay);
+      })) {
+    warnings.push_back(
+        fmt::format("{} closed idle connections just as requests were sent on them, which got a "
+                    "reset: make its idle_timeout longer than that of its callers",
+                    name()));
+  }
   const FleetKeys& keys = options_.fleet;
   warn_of_leak(warnings);
   const auto is_idle = [](const Endpoint* replica) { return replica->counts().empty(); };

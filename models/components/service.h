@@ -28,6 +28,7 @@ class Service final : public ReplicaSet {
   struct Options {
     FleetKeys fleet;
     LifeKeys life;
+    std::optional<Duration> idle_timeout;
     HoldsKeys holds;       ///< in the memory of each replica
     SettingKeys settings;  ///< that steps read
     ResourceList resources;

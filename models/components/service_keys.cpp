@@ -70,6 +70,11 @@ void declare(Declaration<Service::Options>& keys) {
   keys.about("An application server: replicas that run the steps of each operation");
   keys.include(&Service::Options::fleet);
   keys.include(&Service::Options::life);
+  keys.duration("idle_timeout", &Service::Options::idle_timeout)
+      .more_than("0s")
+      .help(
+          "a replica closes a connection of a balancer or a pool that is idle for this long; "
+          "default: never");
   keys.map_of("holds", &Service::Options::holds, held_value())
       .help(
           "structures in the memory of each replica; steps call them like components, without a "

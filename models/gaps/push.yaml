@@ -23,9 +23,9 @@ gaps:
       connections too.
   - what: >-
       Devices know the list of servers and their numbers of connections, as if an ideal balancer stood in front. A real
-      one may send them to a hung server for longer.
+      one may send them to a hung server for longer: name it in `through`.
     kinds: [push_service]
-    when: [hung]
+    when: [hung and without through]
   - what: >-
       `mobile_push` has no capacity limit and no quota, and delivers nothing to a device.
     kinds: [mobile_push]

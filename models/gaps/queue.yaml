@@ -23,5 +23,5 @@ gaps:
     harmless: A real worker fetches less often.
   - what: The request of a free worker for a message costs no time and no traffic.
     harmless: Its acknowledgement, which does travel, stands for it.
-  - what: No queue receives the dead letters.
-    harmless: They are counted, and their work counts as failed.
+  - what: A message for `dead_letters` is sent once, and is lost if that queue is down.
+    harmless: Its work counts as failed anyway, and the run reports the dropped message.

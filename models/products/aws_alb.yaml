@@ -4,7 +4,6 @@ about: >-
   Only health checks eject a target, and no request is repeated. If all targets are unhealthy, all of them get requests.
 synonyms: [alb]
 priced_as: {hour: balancer.hour, unit: balancer.unit, free_between_zones: all}
-client: any HTTP client
 values:
   - key: timeout
     value: 60s
@@ -58,7 +57,14 @@ values:
     value: true
     basis: assumed
     note: Connections to the targets stay open.
+  - key: idle_timeout
+    value: 60s
+    setting: idle_timeout.timeout_seconds
+    basis: assumed
+    note: The same setting as that of timeout.
 keeps:
+  - keys: [max_requests, queue_timeout, backups]
+    why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [counts_connecting]
     why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [balance]
@@ -83,3 +89,14 @@ gaps:
     when: [busy_cores]
   - what: Slow start, which is off by default, is not modelled.
     harmless: It would only spare a new target.
+settings:
+  - {name: idle_timeout.timeout_seconds, key: timeout, unit: s, example: 30}
+  - {name: idle_timeout.timeout_seconds, key: idle_timeout, unit: s, example: 30}
+  - {name: HealthCheckIntervalSeconds, key: check.every, unit: s, example: 10}
+  - {name: HealthCheckTimeoutSeconds, key: check.timeout, unit: s, example: 2}
+  - {name: UnhealthyThresholdCount, key: check.failures, example: 3}
+  - {name: HealthyThresholdCount, key: check.successes, example: 2}
+  - {name: load_balancing.algorithm.type, key: balance,
+     means: {least_outstanding_requests: least_connections}, example: least_outstanding_requests}
+not_modelled: [deregistration_delay.timeout_seconds, slow_start.duration_seconds, stickiness.enabled,
+               load_balancing.cross_zone.enabled, client_keep_alive.seconds]

@@ -140,3 +140,21 @@ gaps:
     when: [busy_cores]
   - what: There are no lightweight transactions and no scans.
     harmless: A scenario cannot ask for them.
+settings:
+  - {name: write_request_timeout, key: timeout, example: 1000ms}
+  - {name: read_request_timeout, key: read_timeout, example: 1000ms}
+  - {name: write_request_timeout_in_ms, key: timeout, unit: ms, example: 1000}
+  - {name: read_request_timeout_in_ms, key: read_timeout, unit: ms, example: 1000}
+  - {name: num_tokens, key: virtual_nodes, example: 32}
+  - {name: speculative_retry, key: speculate_after, means: {99p: p99, 99PERCENTILE: p99, ALWAYS: 0s}, example: 50ms}
+  - {name: read_repair, key: read_repair, means: {BLOCKING: before_answer, NONE: never}, example: NONE}
+  - {name: basic.request.consistency, key: r,
+     means: {ONE: "1", LOCAL_ONE: "1", TWO: "2", THREE: "3", LOCAL_QUORUM: local}, example: TWO}
+  - {name: basic.request.consistency, key: w,
+     means: {ONE: "1", LOCAL_ONE: "1", TWO: "2", THREE: "3", LOCAL_QUORUM: local}, example: TWO}
+  - {name: basic.request.timeout, key: client.timeout, unit: ms, means: {"0": 1d}, example: 5s}
+  - {name: advanced.connection.connect-timeout, key: client.connect_timeout, unit: ms, example: 1s}
+  - {name: advanced.heartbeat.interval, key: client.check.every, unit: ms, example: 10s}
+  - {name: advanced.heartbeat.timeout, key: client.check.timeout, unit: ms, example: 1s}
+not_modelled: [hinted_handoff_throttle, max_hint_window, phi_convict_threshold, concurrent_reads, concurrent_writes,
+               compaction_throughput, commitlog_sync, gc_grace_seconds]

@@ -3,7 +3,6 @@ kind: cdn
 about: >-
   A distribution with one origin that sends no cache headers. An edge keeps errors for 10 s, and serves expired objects
   while the origin fails.
-client: any HTTP client
 values:
   - key: ttl
     value: 24h
@@ -42,3 +41,8 @@ gaps:
     when: [refused, hung, unreachable]
   - what: Origin groups, cache headers and functions at the edge are not modelled.
     harmless: They are off by default.
+settings:
+  - {name: DefaultTTL, key: ttl, unit: s, example: 3600}
+  - {name: OriginReadTimeout, key: timeout, unit: s, example: 10}
+  - {name: ErrorCachingMinTTL, key: error_ttl, unit: s, example: 5}
+not_modelled: [MinTTL, MaxTTL, ConnectionAttempts, ConnectionTimeout, OriginKeepaliveTimeout, OriginShield, PriceClass]

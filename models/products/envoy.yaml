@@ -4,7 +4,6 @@ about: >-
   An HTTP route to one cluster. Retries, outlier detection and health checks are off until they are configured. Write
   eject_for: 30s for outlier detection, and retry or check for the others.
 images: [envoy]
-client: any HTTP client
 values:
   - key: timeout
     value: 15s
@@ -111,6 +110,8 @@ values:
     basis: assumed
     note: The interval begins when a check has ended.
 keeps:
+  - keys: [max_requests, queue_timeout, backups]
+    why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [balance]
     why: The default lb_policy is ROUND_ROBIN.
   - keys: [retry.after, retry.wait]
@@ -135,3 +136,25 @@ gaps:
     when: [retried]
   - what: Retry budgets, priorities and localities are not modelled.
     harmless: They are off by default.
+settings:
+  - {name: lb_policy, key: balance,
+     means: {ROUND_ROBIN: weighted, LEAST_REQUEST: least_request, RANDOM: random}, example: LEAST_REQUEST}
+  - {name: circuit_breakers.max_requests, key: requests, example: 100}
+  - {name: num_retries, key: retry.retries, example: 3}
+  - {name: RouteAction.timeout, key: timeout, unit: s, means: {"0": 1d}, example: 5s}
+  - {name: RouteAction.timeout, key: "retry?.within", unit: s, means: {"0": 1d}, example: 5s}
+  - {name: per_try_timeout, key: timeout, unit: s, example: 2s}
+  - {name: Cluster.connect_timeout, key: connect_timeout, unit: s, example: 1s}
+  - {name: outlier_detection, key: eject_for, means: {"true": 30s, "false": keep}, example: true}
+  - {name: base_ejection_time, key: eject_for, unit: s, example: 10s}
+  - {name: consecutive_5xx, key: eject.failures, example: 3}
+  - {name: max_ejection_percent, key: eject.at_most, unit: "%", example: 50}
+  - {name: max_ejection_time, key: eject.longest, unit: s, example: 60s}
+  - {name: outlier_detection.interval, key: eject.every, unit: s, example: 5s}
+  - {name: always_eject_one_host, key: eject.rounds, means: {"true": up, "false": down}, example: true}
+  - {name: health_checks.interval, key: check.every, unit: s, example: 2s}
+  - {name: health_checks.timeout, key: check.timeout, unit: s, example: 0.5s}
+  - {name: unhealthy_threshold, key: check.failures, example: 2}
+  - {name: healthy_threshold, key: check.successes, example: 2}
+not_modelled: [retry_on, retry_host_predicate, retry_back_off, retry_budget, max_retries, healthy_panic_threshold,
+               max_connections, max_pending_requests, consecutive_gateway_failure, slow_start_config]

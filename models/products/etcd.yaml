@@ -73,3 +73,7 @@ gaps:
       few gigabytes.
     when: [size > 1.5MiB, data > 2GiB]
     hides_limit: true
+settings:
+  - {name: heartbeat-interval, key: heartbeat_every, unit: ms, example: 200}
+not_modelled: [election-timeout, snapshot-count, quota-backend-bytes, max-request-bytes, DialKeepAliveTime,
+               DialKeepAliveTimeout]

@@ -4,7 +4,6 @@ about: >-
   HAProxy in HTTP mode, with check on each server. Only checks eject a server. A refused connection is tried again at
   the same server. For option redispatch, write retry: {to: other}.
 images: [haproxy]
-client: any HTTP client
 checked_by: scenarios/drills/haproxy_*.yaml
 values:
   - key: balance
@@ -85,6 +84,8 @@ values:
     basis: assumed
     note: Connections to the servers stay open.
 keeps:
+  - keys: [max_requests, queue_timeout, backups]
+    why: They are off by default. Several backups share the load, as with option allbackups.
   - keys: [counts_connecting]
     why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [cancels]
@@ -104,8 +105,25 @@ keeps:
 gaps:
   - what: With other algorithms than roundrobin, option redispatch changes the server only for the last retry.
     when: [retried]
-  - what: Requests above the limit are rejected. Above maxconn, HAProxy lets them wait.
+  - what: Requests above the limit are rejected. Above the global maxconn, HAProxy lets them wait.
     when: [busy_requests]
-  - what: >-
-      maxconn of a server with its queue, slowstart, fastinter, downinter, observe and backup servers are not modelled.
+  - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.
+settings:
+  - {name: balance, key: balance,
+     means: {roundrobin: weighted, leastconn: least_connections, source: ip_hash, uri: url_hash}, example: leastconn}
+  - {name: maxconn, key: max_requests, means: {"0": keep}, example: 8}
+  - {name: timeout queue, key: queue_timeout, unit: ms, example: 2s}
+  - {name: timeout server, key: timeout, unit: ms, means: {"0": 1d}, example: 30s}
+  - {name: timeout connect, key: connect_timeout, unit: ms, means: {"0": 1d}, example: 2s}
+  - {name: timeout check, key: check.timeout, unit: ms, example: 500}
+  - {name: retries, key: retry.retries, example: 2}
+  - {name: option redispatch, key: retry.to, means: {"true": other, "false": same}, example: true}
+  - {name: option httpchk, key: check.only_connects, means: {"true": "false", "false": "true"}, example: true}
+  - {name: option abortonclose, key: cancels, example: true}
+  - {name: inter, key: check.every, unit: ms, example: 1000}
+  - {name: fall, key: check.failures, example: 2}
+  - {name: rise, key: check.successes, example: 3}
+not_modelled: [retry-on, http-reuse, maxqueue, minconn, fullconn, slowstart, fastinter, downinter, observe,
+               on-marked-down, hash-type, timeout client, timeout http-request, timeout http-keep-alive, timeout tunnel,
+               option allbackups, pool-purge-delay]

@@ -190,3 +190,36 @@ gaps:
     when: [hung, unreachable, refused]
   - what: A replica that is not in sync never becomes the leader (unclean.leader.election.enable).
     harmless: That is the default.
+settings:
+  - {name: num.partitions, key: partitions, example: 12}
+  - {name: default.replication.factor, key: replicas, example: 3}
+  - {name: min.insync.replicas, key: in_sync_min, example: 2}
+  - {name: broker.session.timeout.ms, key: fail_over_after, unit: ms, example: 6000}
+  - {name: replica.lag.time.max.ms, key: lag_max, unit: ms, example: 15000}
+  - {name: leader.imbalance.check.interval.seconds, key: return_leaders_every, unit: s, example: 60}
+  - {name: log.flush.interval.ms, key: flush_every, unit: ms, example: 1000}
+  - {name: log.retention.hours, key: retention, unit: h, means: {"-1": 10y}, example: 24}
+  - {name: retention.ms, key: retention, unit: ms, means: {"-1": 10y}, example: 3600000}
+  - {name: metadata.max.age.ms, key: metadata_every, unit: ms, example: 30000}
+  - {name: acks, key: acknowledge, means: {"0": none, "1": leader, "-1": all}, example: 1}
+  - {name: acks, key: idempotent, means: {"0": "false", "1": "false", "-1": keep, all: keep}, example: 1}
+  - {name: enable.idempotence, key: idempotent, example: false}
+  - {name: request.timeout.ms, key: publisher.timeout, unit: ms, example: 5000}
+  - {name: delivery.timeout.ms, key: publisher.deadline, unit: ms, example: 60000}
+  - {name: retries, key: publisher.retry.retries, means: {"2147483647": keep}, example: 5}
+  - {name: retry.backoff.ms, key: publisher.retry.base, unit: ms, example: 200}
+  - {name: retry.backoff.max.ms, key: publisher.retry.cap, unit: ms, example: 2000}
+  - {name: linger.ms, key: client.linger, unit: ms, example: 20}
+  - {name: socket.connection.setup.timeout.ms, key: client.connect_timeout, unit: ms, example: 2000}
+  - {name: max.request.size, key: bytes_max, unit: B, example: 524288}
+  - {name: session.timeout.ms, key: "consumers[].group.session_timeout", unit: ms, example: 20000}
+  - {name: auto.commit.interval.ms, key: "consumers[].group.commit_every", unit: ms, example: 1000}
+  - {name: max.poll.records, key: "consumers[].group.max_poll_records", example: 100}
+  - {name: max.poll.interval.ms, key: "consumers[].group.max_poll_interval", unit: ms, example: 60000}
+  - {name: max.poll.interval.ms, key: "consumers[].timeout", unit: ms, example: 60000}
+  - {name: partition.assignment.strategy, key: "consumers[].group.assign",
+     means: {RangeAssignor: range, RoundRobinAssignor: round_robin, StickyAssignor: sticky}, example: StickyAssignor}
+not_modelled: [batch.size, buffer.memory, max.block.ms, compression.type, max.in.flight.requests.per.connection,
+               fetch.min.bytes, fetch.max.wait.ms, heartbeat.interval.ms, enable.auto.commit, auto.offset.reset,
+               group.instance.id, group.protocol, isolation.level, transactional.id, unclean.leader.election.enable,
+               retention.bytes, cleanup.policy]

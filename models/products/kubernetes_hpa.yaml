@@ -4,7 +4,6 @@ about: >-
   Scales the pods of a Deployment in proportion to a measure, and ignores deviations of up to 10%.
   The scenario gives watch, keep, change, from and to.
 synonyms: [kubernetes, k8s, hpa]
-client: none, because nothing calls a controller
 values:
   - key: every
     value: 15s
@@ -85,3 +84,12 @@ gaps:
     behind: true
   - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).
     harmless: These are the defaults.
+settings:
+  - {name: minReplicas, key: from, example: 2}
+  - {name: maxReplicas, key: to, example: 20}
+  - {name: averageUtilization, key: keep, unit: "%", example: 60}
+  - {name: horizontal-pod-autoscaler-sync-period, key: every, example: 30s}
+  - {name: behavior.scaleDown.stabilizationWindowSeconds, key: scale_down.window, unit: s, example: 60}
+  - {name: behavior.scaleUp.stabilizationWindowSeconds, key: scale_up.window, unit: s, example: 60}
+not_modelled: [behavior.scaleUp.policies, behavior.scaleDown.policies, behavior.scaleUp.selectPolicy,
+               behavior.scaleDown.selectPolicy, horizontal-pod-autoscaler-tolerance, tolerationSeconds]

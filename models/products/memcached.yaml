@@ -70,3 +70,10 @@ gaps:
   - what: An object has no limit on its size. By default, memcached refuses one above 1 MiB.
     when: [size > 1MiB]
     hides_limit: true
+settings:
+  - {name: "-t", key: cores, example: 8}
+  - {name: "-m", key: memory, unit: MiB, example: 1024}
+  - {name: "-c", key: requests, example: 4096}
+  - {name: dead_timeout, key: eject_for, unit: s, example: 10}
+  - {name: retry_attempts, key: client.timeouts, plus: 1, example: 4}
+not_modelled: ["-I", "-f", "-M", ignore_exc, retry_timeout]

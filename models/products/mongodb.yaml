@@ -61,7 +61,11 @@ values:
     value: {every: 2s, timeout: 5s, failures: 1}
     basis: assumed
     note: Stands for the monitors, which find a new primary before a call to the old one has failed.
-  - key: client.connections
+  - key: client.connections.timeout
+    value: 1d
+    basis: assumed
+    note: Without waitQueueTimeoutMS, a call waits until its deadline.
+  - key: client.connections.max
     value: 100
     setting: maxPoolSize
     basis: documented
@@ -107,3 +111,12 @@ gaps:
   - what: A document has no limit on its size. MongoDB refuses one above 16 MiB.
     when: [size > 16MiB]
     hides_limit: true
+settings:
+  - {name: heartbeatIntervalMillis, key: heartbeat_every, unit: ms, example: 1000}
+  - {name: timeoutMS, key: client.deadline, unit: ms, means: {"0": 1d}, example: 2000}
+  - {name: socketTimeoutMS, key: client.timeout, unit: ms, means: {"0": keep}, example: 5000}
+  - {name: connectTimeoutMS, key: client.connect_timeout, unit: ms, means: {"0": 1d}, example: 2000}
+  - {name: maxPoolSize, key: client.connections.max, means: {"0": 1M}, example: 20}
+  - {name: readPreference, key: read_from, means: {secondaryPreferred: replicas}, example: secondaryPreferred}
+not_modelled: [electionTimeoutMillis, serverSelectionTimeoutMS, heartbeatFrequencyMS, w, wtimeoutMS, journal,
+               readConcernLevel, retryWrites, retryReads, minPoolSize, maxIdleTimeMS, waitQueueTimeoutMS]

@@ -69,3 +69,14 @@ gaps:
     when: [promoted]
   - what: Gap locks, table locks and isolation levels are not modelled. A row lock lasts for one call.
     harmless: The time of a call is an input, and the step hold takes other locks.
+settings:
+  - {name: rpl_semi_sync_source_enabled, key: replication,
+     means: {"1": semi_sync, "ON": semi_sync, "true": semi_sync, "0": async, "OFF": async, "false": async}, example: 1}
+  - {name: rpl_semi_sync_source_timeout, key: acknowledge_timeout, unit: ms, example: 2000}
+  - {name: rpl_semi_sync_master_enabled, key: replication,
+     means: {"1": semi_sync, "ON": semi_sync, "true": semi_sync, "0": async, "OFF": async, "false": async}, example: 1}
+  - {name: rpl_semi_sync_master_timeout, key: acknowledge_timeout, unit: ms, example: 2000}
+  - {name: rpl_semi_sync_source_wait_for_replica_count, key: acknowledgements, example: 2}
+  - {name: max_statement_time, key: statement_timeout, unit: s, means: {"0": 1d}, example: 1}
+not_modelled: [max_execution_time, innodb_lock_wait_timeout, innodb_buffer_pool_size, innodb_flush_log_at_trx_commit,
+               sync_binlog, wait_timeout, replica_parallel_workers]

@@ -120,3 +120,16 @@ gaps:
     when: [refused, peer_refused]
   - what: Subjects and core NATS without streams are not modelled.
     harmless: A scenario cannot ask for them.
+settings:
+  - {name: num_replicas, key: replicas, example: 5}
+  - {name: num_replicas, key: brokers, example: 5}
+  - {name: max_payload, key: bytes_max, unit: B, example: 65536}
+  - {name: MaxAge, key: retention, means: {"0": keep}, example: 1h}
+  - {name: MaxMsgs, key: length, means: {"-1": keep}, example: 10000}
+  - {name: discard, key: when_full, means: {old: drop_oldest, new: reject}, example: new}
+  - {name: AckWait, key: "consumers[].timeout", example: 5s}
+  - {name: MaxDeliver, key: "consumers[].attempts", means: {"-1": 1M}, example: 3}
+  - {name: MaxAckPending, key: "consumers[].pending_max", means: {"-1": 1000M}, example: 100}
+  - {name: RetryAttempts, key: publisher.retry.retries, means: {"-1": "1000"}, example: 5}
+  - {name: RetryWait, key: publisher.retry.base, example: 500ms}
+not_modelled: [MaxBytes, BackOff, AckPolicy, MaxWaiting, duplicate_window]

@@ -4,7 +4,6 @@ about: >-
   nginx as a reverse proxy with an upstream group. It has no active checks. After a failed connection or a timeout, it
   ejects the server and sends the request to the next one. Name the POST requests in retry.not_idempotent.
 images: [nginx]
-client: any HTTP client
 checked_by: scenarios/drills/nginx_*.yaml
 values:
   - key: balance
@@ -90,6 +89,8 @@ values:
     basis: assumed
     note: Each request opens a connection. With keepalive in the upstream group, write true.
 keeps:
+  - keys: [max_requests, queue_timeout, backups]
+    why: By default, an instance has no limit of its own, and none is a backup.
   - keys: [counts_connecting]
     why: napkin assumes that a request counts as load from the choice of its server on.
   - keys: [next_server, retry.wait, retry.within, retry.at_once]
@@ -108,5 +109,19 @@ gaps:
       the group has a zone, and a failure lowers the weight of a server for a while.
     when: [ejected]
     behind: true
-  - what: Backup servers and max_conns are not modelled.
-    harmless: They are off by default.
+  - what: max_conns is not modelled.
+    harmless: It is off by default.
+settings:
+  - {name: proxy_read_timeout, key: timeout, unit: s, example: 5s}
+  - {name: proxy_connect_timeout, key: connect_timeout, unit: s, example: 2s}
+  - {name: proxy_ignore_client_abort, key: cancels,
+     means: {"on": "false", "off": "true", "true": "false", "false": "true"}, example: "on"}
+  - {name: proxy_next_upstream_tries, key: retry.retries, plus: -1, means: {"0": keep}, example: 2}
+  - {name: proxy_next_upstream_timeout, key: retry.within, unit: s, means: {"0": keep}, example: 10s}
+  - {name: fail_timeout, key: eject_for, unit: s, example: 30s}
+  - {name: max_fails, key: eject.failures, means: {"0": 1M}, example: 3}
+  - {name: least_conn, key: balance, means: {"true": least_connections, "false": keep}, example: true}
+  - {name: ip_hash, key: balance, means: {"true": ip_hash, "false": keep}, example: true}
+  - {name: upstream.keepalive_timeout, key: idle_timeout, unit: s, example: 4s}
+not_modelled: [worker_connections, worker_processes, proxy_next_upstream, proxy_send_timeout, proxy_buffering,
+               keepalive, keepalive_timeout, keepalive_requests, max_conns, slow_start, limit_req, limit_conn]

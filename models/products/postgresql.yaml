@@ -71,3 +71,8 @@ gaps:
     when: [copied_all]
   - what: Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby never conflicts with the log.
     harmless: The time of a call is an input, and the step hold takes other locks.
+settings:
+  - {name: statement_timeout, key: statement_timeout, unit: ms, means: {"0": 1d}, example: 1000}
+not_modelled: [synchronous_commit, synchronous_standby_names, lock_timeout, idle_in_transaction_session_timeout,
+               idle_session_timeout, superuser_reserved_connections, shared_buffers, work_mem, max_wal_size,
+               wal_keep_size, wal_sender_timeout, checkpoint_timeout, hot_standby_feedback]

@@ -135,3 +135,15 @@ gaps:
     harmless: A scenario cannot ask for them.
   - what: A large backlog raises no alarm for memory or disk. A real broker then blocks its publishers.
     when: [queued > 8GB]
+settings:
+  - {name: quorum_cluster_size, key: replicas, example: 5}
+  - {name: quorum_cluster_size, key: brokers, example: 5}
+  - {name: x-quorum-initial-group-size, key: replicas, example: 5}
+  - {name: x-quorum-initial-group-size, key: brokers, example: 5}
+  - {name: consumer_timeout, key: "consumers[].timeout", unit: ms, example: 600000}
+  - {name: delivery-limit, key: "consumers[].attempts", plus: 1, means: {"-1": keep}, example: 5}
+  - {name: message-ttl, key: retention, unit: ms, example: 60000}
+  - {name: max_message_size, key: bytes_max, unit: B, example: 1048576}
+  - {name: heartbeat, key: "consumers[].silent_for", unit: s, means: {"0": 1d}, example: 10}
+not_modelled: [prefetch_count, max-length, max-length-bytes, x-overflow, dead-letter-exchange, vm_memory_high_watermark,
+               disk_free_limit, cluster_partition_handling, net_ticktime]

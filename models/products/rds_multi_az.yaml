@@ -73,3 +73,6 @@ gaps:
     when: [promoted, continued_alone, led_after_restart]
   - what: The limit of connections depends on the instance class. Write it as max_connections.
     when: [busy_cores]
+settings:
+  - {name: statement_timeout, key: statement_timeout, unit: ms, means: {"0": 1d}, example: 1000}
+not_modelled: [max_execution_time, lock_timeout, AllocatedStorage, Iops, BackupRetentionPeriod]

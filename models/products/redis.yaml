@@ -46,3 +46,8 @@ gaps:
       A restarted server is empty, or as a structure loses nothing. With its default snapshots, Redis loads the last
       one.
     when: [came_back]
+settings:
+  - {name: maxclients, key: requests, example: 1000}
+  - {name: maxmemory, key: memory, unit: B, example: 1GiB}
+  - {name: maxmemory-policy, key: policy, means: {allkeys-lru: lru, allkeys-lfu: lfu}, example: allkeys-lfu}
+not_modelled: [io-threads, appendonly, appendfsync, save, tcp-keepalive, client-output-buffer-limit, maxmemory-samples]

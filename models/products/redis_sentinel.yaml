@@ -111,3 +111,9 @@ gaps:
     when: [copied_all, came_back and data > 1GB, rewound and data > 1GB]
   - what: The quorum is always two of three Sentinels.
     harmless: That is the usual setup.
+settings:
+  - {name: maxclients, key: requests, example: 1000}
+  - {name: down-after-milliseconds, key: fail_over_after, unit: ms, example: 5000}
+not_modelled: [io-threads, appendonly, appendfsync, save, tcp-keepalive, client-output-buffer-limit, maxmemory,
+               maxmemory-policy, min-replicas-to-write, min-replicas-max-lag, repl-backlog-size,
+               repl-diskless-sync-delay, quorum, failover-timeout, parallel-syncs, master-reboot-down-after-period]

@@ -53,3 +53,8 @@ gaps:
     when: [refused, hung, unreachable]
   - what: Listings, versions, multipart uploads and storage classes are not modelled.
     harmless: A scenario cannot ask for them.
+settings:
+  - {name: read_timeout, key: client.timeout, unit: s, example: 5}
+  - {name: connect_timeout, key: client.connect_timeout, unit: s, example: 2}
+  - {name: total_max_attempts, key: client.retry.retries, plus: -1, example: 3}
+not_modelled: [max_attempts, retry_mode, max_pool_connections, multipart_threshold, multipart_chunksize]

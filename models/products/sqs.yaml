@@ -2,7 +2,7 @@ title: Amazon SQS, a standard queue
 kind: queue
 about: >-
   A queue without order, paid by request. The timeout of a consumer is the visibility timeout. For a dead-letter queue,
-  write attempts.
+  write attempts and dead_letters.
 priced_as: {requests: queue.requests, free_between_zones: all}
 client: boto3 1.26
 values:
@@ -128,3 +128,14 @@ gaps:
     when: [rate > 4k/s]
   - what: FIFO queues, delays, empty polls and the rare duplicates of a healthy queue are not modelled.
     harmless: A standard queue promises no single delivery, and the others change no latency of it.
+settings:
+  - {name: VisibilityTimeout, key: "consumers[].timeout", unit: s, example: 60}
+  - {name: maxReceiveCount, key: "consumers[].attempts", example: 3}
+  - {name: MaxNumberOfMessages, key: "consumers[].batch", example: 5}
+  - {name: MessageRetentionPeriod, key: retention, unit: s, example: 3600}
+  - {name: MaximumMessageSize, key: bytes_max, unit: B, example: 262144}
+  - {name: read_timeout, key: publisher.timeout, unit: s, example: 5}
+  - {name: connect_timeout, key: client.connect_timeout, unit: s, example: 2}
+  - {name: total_max_attempts, key: publisher.retry.retries, plus: -1, example: 3}
+not_modelled: [DelaySeconds, WaitTimeSeconds, ReceiveMessageWaitTimeSeconds, FifoQueue, ContentBasedDeduplication,
+               max_attempts, retry_mode]

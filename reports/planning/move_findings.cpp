@@ -232,6 +232,12 @@ Findings findings_of(const MoveReport& report) {
       report.follows_curve ? " at the peak load" : "",
       clock_text(to_seconds(report.stretches.copy.measured())),
       report.follows_curve ? " along the curve of the load" : ""));
+  if (report.move.plan.kind == MoveKind::kReplicaCopy &&
+      10 * written.duration.catch_up > written.duration.copy) {
+    answer.note(
+        "The catch-up depends on apply, the time of a replica for one write. PostgreSQL needs far "
+        "less than its default.");
+  }
   answer.note(
       report.left_out == 0
           ? ""

@@ -8,7 +8,7 @@ foreach(path IN LISTS files)
   cmake_path(GET path STEM name)
   string(APPEND rows "{\"${name}\", R\"yaml(${text})yaml\"},\n")
 endforeach()
-file(WRITE "${output}" "// Made by embed_folder.cmake from models/${subject}s.
+file(WRITE "${output}" "// Made by embed_folder.cmake.
 #include \"sim/scenario/${subject}.h\"
 
 std::vector<napkin::EmbeddedFile> napkin::${subject}_files() {

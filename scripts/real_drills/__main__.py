@@ -13,6 +13,7 @@ from .ledger import MEASURES, Ledger, is_near, means_of
 from .load import IS_REHEARSAL, Counts, Load, Outage
 from .mongodb import ReplicaSet
 from .name_server import Gdnsd
+from .node_libraries import Grpc, Ioredis, NodePostgres, SlowQueries
 from .proxies import Haproxy, Nginx, Slowdown
 from .rabbitmq import QuorumQueue
 from .redis_drills import Cluster, LongCommand, Sentinel
@@ -50,6 +51,15 @@ DRILLS: dict[str, Drill] = {
     "rabbitmq_leader_pause": QuorumQueue(Load(60), {0: Outage(30, pauses=True)}, entry=1),
     "rabbitmq_two_faults": QuorumQueue(Load(60), {1: Outage(), 2: Outage(15, pauses=True, at=20)}, entry=0),
     "redis_py_long_command": LongCommand(Load(50), seconds=15),
+    "ioredis_pause": Ioredis(Load(30, timeout=15, rate=30), Outage(10, pauses=True), {"commandTimeout": 4000}),
+    "ioredis_few_retries": Ioredis(Load(30, timeout=15, rate=30), Outage(10), {"maxRetriesPerRequest": 3}),
+    "pg_small_pool": NodePostgres(Load(30, timeout=3, spike=2), {"max": 5, "connectionTimeoutMillis": 1000}, work=0.2),
+    "pg_statement_timeout": NodePostgres(Load(35, timeout=3, rate=25),
+                                         {"max": 5, "connectionTimeoutMillis": 1000, "statement_timeout": 500},
+                                         work=0.05, slow=SlowQueries(rate=13, work=5, length=15)),
+    "haproxy_queue_backup": Haproxy(Load(40, timeout=5, rate=40), Outage(20), hit=3, work=0.2, backups=1,
+                                    setting="timeout queue 1s\ndefault-server maxconn 4"),
+    "grpc_kill": Grpc(Load(35, timeout=3, rate=30), Outage(6), {"deadline": 1000}),
 }
 LATENESS_MAX = 0.3  # seconds; a run whose client was later measures the machine instead of the servers
 ATTEMPTS = 2  # for a valid run

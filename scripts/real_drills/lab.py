@@ -81,6 +81,7 @@ class Lab:
     def __init__(self, scratch: Path) -> None:
         self.folder = Path(tempfile.mkdtemp(prefix="drill-", dir=scratch))
         self.servers: list[Server] = []
+        self._node_folder = scratch / "node"
         self._sockets: list[socket.socket] = []
         self._user = pwd.getpwnam("nobody") if os.getuid() == 0 else None  # PostgreSQL refuses to run as root
         if self._user:
@@ -117,6 +118,14 @@ class Lab:
         """Starts stand_in.py."""
         script = Path(__file__).with_name("stand_in.py")
         self.servers.append(Server(self, [sys.executable, "-S", str(script), *map(str, arguments)], None))
+        return self.servers[-1]
+
+    def start_node(self, script: str, *arguments: object) -> Server:
+        """Starts a script of the folder node, from the copy that has its packages."""
+        node = shutil.which("node")
+        if node is None or not (self._node_folder / "node_modules").is_dir():
+            raise DrillError("this drill needs node and npm in the path")
+        self.servers.append(Server(self, [node, str(self._node_folder / script), *map(str, arguments)], None))
         return self.servers[-1]
 
     async def run(self, program: str, *arguments: object) -> str:

@@ -29,9 +29,10 @@ class Proxy:
     method: str = "GET"
     work: float = 0.02  # seconds for each request
     workers: int = 1000  # of each server
-    setting: str = ""  # a further line of the configuration
+    setting: str = ""  # further lines of the configuration
     slowdown: Slowdown | None = None  # of one server, instead of an outage
     checked: str = "/health"  # the path of the checks of HAProxy
+    backups: int = 0  # of HAProxy; they are the first servers, and an outage hits the last ones
 
     def start(self, lab: Lab, port: int, servers: list[int]) -> None:
         raise NotImplementedError
@@ -72,5 +73,6 @@ class Haproxy(Proxy):
                  "listen web", "mode http", f"bind {HOST}:{port}", "balance roundrobin",
                  f"option httpchk GET {self.checked}",
                  "timeout client 30s", "timeout connect 1s", "timeout server 1s", self.setting,
-                 *(f"server s{server} {HOST}:{server} check" for server in servers)]
+                 *(f"server s{server} {HOST}:{server} check{' backup' if server in servers[:self.backups] else ''}"
+                   for server in servers)]
         lab.start("haproxy", "-db", "-f", lab.write("haproxy.cfg", "\n".join(lines) + "\n"))

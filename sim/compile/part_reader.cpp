@@ -207,7 +207,10 @@ class PartReader {
       }
     };
     // A value of a product is left out if it cannot act with the keys of the scenario.
-    for (bool has_shrunk = part.node.find("like") != nullptr; has_shrunk;) {
+    const auto has_like = [](const Node& one) {
+      return one.at("like") || one.at("client").at("like");
+    };
+    for (bool has_shrunk = has_like(part.node); has_shrunk;) {
       Diagnostics mistakes;
       read(ReadContext(mistakes, context_.names));
       const std::size_t before = extent_of(part.node).nodes;
@@ -216,7 +219,7 @@ class PartReader {
     }
     read(context_);
     const Node components = plan_.root.at("components");
-    if (components.at(part.name).at("like") && !part.node.at("regions")) {  // for explain
+    if (has_like(components.at(part.name)) && !part.node.at("regions")) {  // for explain
       plan_.root =
           with_value(plan_.root, "components", with_value(components, part.name, part.node));
     }

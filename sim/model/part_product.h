@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sim/scenario/library.h"
 #include "sim/scenario/product.h"
 #include "sim/spec/scenario_plan.h"
 
@@ -8,6 +9,11 @@ namespace napkin {
 [[nodiscard]] inline const Product* product_of(const ScenarioPlan::Part& part) {
   const Node like = part.node.at("like");
   return like ? find_product(like.text()) : nullptr;
+}
+
+/// The same for `client.like`.
+[[nodiscard]] inline const Product* library_of(const ScenarioPlan::Part& part) {
+  return library_of(part.node);
 }
 
 }  // namespace napkin

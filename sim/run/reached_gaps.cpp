@@ -228,18 +228,30 @@ void warn_of_gaps(const ScenarioPlan& plan,
       }
     }
     const Product* const product = product_of(own);
-    if (product == nullptr) {
-      continue;
+    const Product* const library = library_of(own);
+    for (const Product* const model : {product, library}) {
+      if (model == nullptr) {
+        continue;
+      }
+      if (model->checked_by.empty() && paths.depend_on(part)) {
+        warn({model->name,
+              own.name,
+              false,
+              fmt::format("No measurement checks the model of {}, on which this result depends",
+                          model->name)});
+      }
+      for (const Gap& gap : model->gaps) {
+        check(gap, model->name);
+      }
     }
-    if (product->checked_by.empty() && paths.depend_on(part)) {
-      warn({product->name,
-            own.name,
-            false,
-            fmt::format("No measurement checks the model of {}, on which this result depends",
-                        product->name)});
-    }
-    for (const Gap& gap : product->gaps) {
-      check(gap, product->name);
+    const bool has_client =
+        product != nullptr && product->kind == own.kind && !product->client.empty();
+    if ((library != nullptr || has_client) && paths.depend_on(part)) {
+      const std::string text = fmt::format("Assumed client of {}: {}",
+                                           plan.common_name(own),
+                                           library != nullptr ? library->title : product->client);
+      add_once(result.assumed_clients, text);
+      add_once(result.assumptions, text);
     }
   }
 }

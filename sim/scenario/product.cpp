@@ -42,7 +42,8 @@ void require_keys(const Node& map,
 
 ProductValue read_product_value(const Node& item, std::string_view name) {
   require_keys(
-      item, name, {"key", "value", "basis"}, {"setting", "source", "note", "fixed", "most"});
+      item, name, {"key", "basis"}, {"value", "setting", "source", "note", "fixed", "most", "for"});
+  require_of_product(item.find("value") != nullptr, name, "expected the key value");
   ProductValue value{.key = item.at("key").text(),
                      .value = {},
                      .setting = item.at("setting").text(),
@@ -50,7 +51,8 @@ ProductValue read_product_value(const Node& item, std::string_view name) {
                      .source = item.at("source").text(),
                      .note = item.at("note").text(),
                      .is_fixed = item.at("fixed").text() == "true",
-                     .is_most = item.at("most").text() == "true"};
+                     .is_most = item.at("most").text() == "true",
+                     .only_for = collected(item.at("for").items(), &Node::text)};
   const bool needs_source = value.basis == "documented" || value.basis == "measured";
   require_of_product(needs_source ? !value.source.empty() : value.basis == "assumed",
                      name,
@@ -79,6 +81,21 @@ ProductPrice read_product_price(const Node& map, std::string_view name) {
                                    : Party::kManagedStore};
 }
 
+void add_own_settings(const Node& root, Product& product) {
+  for (const Node& item : root.at("settings").items()) {
+    require_keys(item, product.name, {"name", "key", "example"}, {"unit", "plus", "means", "for"});
+    product.settings.push_back({item.at("name").text(),
+                                item.at("key").text(),
+                                item.at("unit").text(),
+                                item.at("plus") ? std::stoll(item.at("plus").text()) : 0,
+                                item.at("means"),
+                                collected(item.at("for").items(), &Node::text)});
+  }
+  for (const Node& name : root.at("not_modelled").items()) {
+    product.settings.push_back({name.text()});
+  }
+}
+
 /// Adds the file `name` to a product, after the files that it extends.
 void add_product_file(const std::vector<EmbeddedFile>& files,
                       std::string_view name,
@@ -104,6 +121,8 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
                 "client",
                 "keeps",
                 "in_memory",
+                "settings",
+                "not_modelled",
                 "checked_by"});
   if (const Node base = root.at("extends")) {
     add_product_file(files, base.text(), depth + 1, product);
@@ -120,9 +139,12 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
   product.priced_as = read_product_price(root.at("priced_as"), name);
   for (const Node& item : root.at("values").items()) {
     ProductValue value = read_product_value(item, product.name);
-    std::erase_if(product.values, [&](const ProductValue& old) { return old.key == value.key; });
+    std::erase_if(product.values, [&](const ProductValue& old) {
+      return old.key == value.key && old.only_for == value.only_for;
+    });
     product.values.push_back(std::move(value));
   }
+  add_own_settings(root, product);
   for (const Node& item : root.at("gaps").items()) {
     product.gaps.push_back(read_gap(item));
   }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,17 @@ struct ProductValue {
   std::string note;
   bool is_fixed = false;  ///< the product has no other value, so napkin proposes none
   bool is_most = false;   ///< it is no default, but replaces a larger count of the scenario
+  std::vector<std::string> only_for{};  ///< of a library: these products; empty: all
+};
+
+/// A setting by the name and in the unit of its product or library.
+struct OwnSetting {
+  std::string name;
+  std::string key{};   ///< a path as in ProductValue; empty if napkin does not model it
+  std::string unit{};  ///< of a bare number
+  std::int64_t plus = 0;
+  Node means{};  ///< values that stand for others; `keep` changes nothing
+  std::vector<std::string> only_for{};
 };
 
 /// Defaults of the kind that are right for a product.
@@ -50,6 +62,7 @@ struct Product {
   std::vector<Gap> gaps;
   std::string client{};  ///< its usual client library
   std::vector<KeptDefaults> keeps{};
+  std::vector<OwnSetting> settings{};
   bool is_in_memory = false;  ///< a store that has all its data in memory
   // A product inherits none of these from the one that it extends.
   std::vector<std::string> images{};    ///< the beginnings of the names of its container images

@@ -252,7 +252,8 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
   }
   if (tree.root) {  // after the parameters and imports, which can name a product
     tree.root = with_own_names(tree.root, {}, true, diagnostics);
-    tree.root = with_middles(with_products(tree.root, diagnostics), ranges, diagnostics);
+    tree.root = with_middles(
+        with_products(tree.root, diagnostics, &tree.translations), ranges, diagnostics);
   }
   tree.ranges = std::move(ranges);
   return tree;

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "sim/scenario/own_settings.h"
 #include "sim/scenario/setting.h"
 #include "sim/scenario/workload.h"
 #include "sim/schema/value_range.h"
@@ -20,6 +21,7 @@ struct ScenarioTree {
   std::shared_ptr<const Workload> workload;    ///< never null
   std::shared_ptr<const QuantityNames> names;  ///< names for values: `send_message.peak`
   std::vector<ValueRange> ranges{};            ///< uncertain values; `root` has their middles
+  std::vector<Translation> translations{};
 
   /// A read context in which values may use the quantities of the workload. `diagnostics` and this
   /// tree must outlive it.

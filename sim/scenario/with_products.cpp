@@ -13,6 +13,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/scenario/library.h"
 #include "sim/schema/lever_table.h"
 
 namespace napkin {
@@ -112,8 +113,11 @@ Node capped(const Node& node,
 
 Node component_like(const Node& component, Diagnostics& diagnostics) {
   const Node like = component.at("like");
+  check_library(component, diagnostics);
   if (!like) {
-    return component;
+    return library_of(component) == nullptr
+               ? component
+               : with_product(component, product_with_library(component));
   }
   const std::string& kind = component.at("kind").text();
   const std::vector<std::string> fitting = products_of(kind);
@@ -139,7 +143,7 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
     }
     return component;
   }
-  Node result = with_product(component, *product);
+  Node result = with_product(component, product_with_library(component));
   for (const ProductValue& value : product->values) {
     result = value.is_most ? capped(result, value.key, *product, value, diagnostics) : result;
   }
@@ -210,9 +214,14 @@ Node with_product(const Node& component, const Product& product) {
   });
 }
 
-Node with_products(const Node& root, Diagnostics& diagnostics) {
+Node with_products(const Node& root,
+                   Diagnostics& diagnostics,
+                   std::vector<Translation>* translations) {
+  std::vector<Translation> unused;
   return with_changed_components(root, "", [&](const std::string&, const NodeEntry& component) {
-    return pruned(component_like(component.value, diagnostics), [](const NodeEntry& entry) {
+    const Node own = with_translated_settings(
+        component, diagnostics, translations == nullptr ? unused : *translations);
+    return pruned(component_like(own, diagnostics), [](const NodeEntry& entry) {
       return entry.value.is_null() && !entry.value.text().empty() &&
              entry.mark.origin() == Origin::kSetting && names_a_setting(entry.key);
     });
@@ -221,10 +230,10 @@ Node with_products(const Node& root, Diagnostics& diagnostics) {
 
 Node with_removals(const Node& root, const BuiltFrom& built_from) {
   return with_changed_components(root, "", [&](const std::string& group, const NodeEntry& one) {
-    const Product* const product = find_product(one.value.at("like").text());
-    return product == nullptr
+    const Product product = product_with_library(one.value);
+    return product.values.empty()
                ? one.value
-               : component_with_removals(one.value, *product, built_from(group, one.key));
+               : component_with_removals(one.value, product, built_from(group, one.key));
   });
 }
 

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/own_settings.h"
 #include "sim/scenario/product.h"
 #include "sim/yaml/diagnostic.h"
 #include "sim/yaml/node.h"
@@ -17,7 +18,9 @@ namespace napkin {
 
 /// The scenario, in which each component with `like` has the values of its product. Reports unknown
 /// products and those of another kind.
-[[nodiscard]] Node with_products(const Node& root, Diagnostics& diagnostics);
+[[nodiscard]] Node with_products(const Node& root,
+                                 Diagnostics& diagnostics,
+                                 std::vector<Translation>* translations = nullptr);
 
 /// Returns the components that were built from one entry of `components`, as they were read.
 /// `group` is empty outside of groups.

@@ -263,7 +263,10 @@ class ControllerReader {
     for (const ScenarioPlan::Part* const part :
          check_.find_components(at, keys_.change.component)) {
       const Profile& profile = part->plan.profile;
-      is_size_ = !profile.instances.empty() && keys_.change.name == profile.instances;
+      const std::string& name = keys_.change.name == "instances" && !profile.instances.empty()
+                                    ? profile.instances
+                                    : keys_.change.name;
+      is_size_ = !profile.instances.empty() && name == profile.instances;
       std::vector<SettingInfo> settings = profile.settings;
       if (!profile.instances.empty()) {
         settings.push_back({profile.instances, QuantityKind::kCount});
@@ -271,7 +274,7 @@ class ControllerReader {
       const std::optional<SettingInfo> found = check_.find_item(
           at,
           settings,
-          keys_.change.name,
+          name,
           fmt::format("{} ({}) has no setting \"{}\"", part->name, part->kind, keys_.change.name));
       unit = found ? std::optional(found->unit) : unit;
     }

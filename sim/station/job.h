@@ -52,6 +52,8 @@ class Job final : public Event {
   /// another process. Requires: the job is inside.
   void give_up();
 
+  [[nodiscard]] bool is_inside() const { return state_ != State::kOutside; }
+
   /// True if the job is in the queue.
   [[nodiscard]] bool is_waiting() const { return state_ == State::kWaiting; }
 

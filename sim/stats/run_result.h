@@ -349,7 +349,8 @@ struct RunResult {
   std::vector<std::string> warnings{};       // probable mistakes in the scenario, one sentence each
   std::vector<ModelCaveat> caveats{};        // some of the warnings; in no result file
   std::vector<std::string> assumptions{};    // simplifications of the model, one sentence each
-  std::vector<std::string> defaults{};       // "api.queue = 1000"
+  std::vector<std::string> assumed_clients{};  // some of them: of the components that had a fault
+  std::vector<std::string> defaults{};         // "api.queue = 1000"
   double default_zone_latency_ns = 0;  // 0 if the scenario sets or needs none; in no result file
   std::vector<OperationResult> operations{};
   std::vector<ComponentResult> components{};

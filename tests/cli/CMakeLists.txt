@@ -70,6 +70,10 @@ add_test(NAME CommandLine.WhyFindsTheWeakness
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1 2 3)
 add_test(NAME CommandLine.MovesAreForecastAndPlanned
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
+add_test(NAME Products.TakeTheirOwnSettings
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/own_settings.py $<TARGET_FILE:napkin>)
+add_test(NAME Kinds.HaveTheUsualProtections
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.HaveTheirLimits

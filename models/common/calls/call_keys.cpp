@@ -59,23 +59,6 @@ namespace napkin::components {
 
 namespace {
 
-constexpr std::int64_t kConnectionsByDefault = 10;
-
-/// The pool of a call, with its place in the scenario.
-Value<ConnectionKeys> connections_value() {
-  const Value<ConnectionKeys> plain = values::object<ConnectionKeys>();
-  return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
-            std::optional<ConnectionKeys> keys = plain.read(node, info, context);
-            if (keys && node.at("min") && !node.at("max")) {
-              keys->maximum = std::max(kConnectionsByDefault, keys->minimum);
-            }
-            if (keys) {
-              keys->node = node;
-            }
-            return keys;
-          }};
-}
-
 Value<CallLimit> limit_value() {
   const Value<std::int64_t> plain = values::count<std::int64_t>();
   return {plain.info, [plain](const Node& node, const ValueInfo& info, const ReadContext& context) {
@@ -146,64 +129,6 @@ void declare(Declaration<ThrottleKeys>& keys) {
   keys.about("A throttle in the caller: drops requests that an overloaded server would reject");
   keys.topic("throttle");
   keys.include(&ThrottleKeys::options);
-}
-
-void declare(Declaration<ConnectionKeys>& keys) {
-  keys.about("A connection pool; each call or block in progress uses one connection");
-  keys.topic("connections");
-  keys.text("name", &ConnectionKeys::name)
-      .help(
-          "steps of an instance that give the same name share one pool; default: a pool of this "
-          "step alone");
-  keys.count("min", &ConnectionKeys::minimum)
-      .at_most(1000000)
-      .otherwise("0")
-      .help("connections that stay open; more are opened on demand and closed when idle");
-  keys.count("max", &ConnectionKeys::maximum)
-      .at_least(1)
-      .at_most(1000000)
-      .otherwise("10")
-      .unless("min")
-      .help(
-          "maximum connections; further calls wait in a queue; 1 acts as a lock; the default is "
-          "at least min");
-  keys.duration("open", &ConnectionKeys::open).otherwise("0s").help("time to open a connection");
-  keys.duration("timeout", &ConnectionKeys::timeout)
-      .more_than("0s")
-      .otherwise("1s")
-      .role(KeyRole::kTimeout)
-      .help("how long a call waits for a connection before it fails with a timeout");
-  keys.duration("open_work", &ConnectionKeys::open_work)
-      .help(
-          "CPU time of the server to open a connection, as for TLS or a new process; default: "
-          "none");
-  keys.duration("idle_timeout", &ConnectionKeys::idle_timeout)
-      .help("how long an idle connection beyond min stays open; default: it closes at once");
-  keys.boolean("multiplex", &ConnectionKeys::multiplex)
-      .help(
-          "true: max connections stay open and calls share them, as with gRPC; each stays with its "
-          "instance; default: false");
-  keys.duration("max_age", &ConnectionKeys::max_age)
-      .at_least("1ms")
-      .help(
-          "age at which a connection is replaced, give or take 10%; its calls finish; default: "
-          "none");
-  // A step that gives only a name has the settings of the first step with that name.
-  keys.go_with(
-      {"min", "max", "open", "timeout"},
-      {"min", "max", "open", "timeout", "open_work", "idle_timeout", "multiplex", "max_age"});
-  keys.check([](const ConnectionKeys& options, const KeyPlaces& places) {
-    if (places.given("max") && options.minimum > options.maximum) {
-      places.error("min", "min is more than max", "make min at most max");
-    }
-    if (options.is_multiplexed() && options.idle_timeout) {
-      places.error("idle_timeout", "shared connections stay open", "remove idle_timeout");
-    }
-    if (options.is_multiplexed() && options.minimum > 0 &&
-        options.minimum < (places.given("max") ? options.maximum : kConnectionsByDefault)) {
-      places.error("min", "with multiplex, max connections stay open", "remove min");
-    }
-  });
 }
 
 void declare(Declaration<PolicyKeys>& keys) {

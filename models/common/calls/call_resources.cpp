@@ -121,8 +121,7 @@ void ConnectionPool::report_warnings(std::vector<std::string>& warnings) const {
 
 ResourceState ConnectionPool::state(Time now) const {
   ResourceState state = state_of(pool_, name_, now);
-  state.key = {.path = keys_.node.is_map() ? "max" : "",
-               .value = static_cast<double>(keys_.maximum)};
+  state.key = {.path = "max", .value = static_cast<double>(keys_.maximum)};
   state.anchor = keys_.node;
   state.waits_for = callee_;
   state.holders = holders_.main_wait(state.busy_ns);

@@ -40,16 +40,8 @@ void note_guard(const Host& host, Scope scope) {
 }
 
 /// The pool of a client. All calls of a host to the callee share it.
-ConnectionKeys pool_of_client(const ClientKeys& client,
-                              std::int64_t size,
-                              const Component& callee) {
-  ConnectionKeys keys;
-  keys.maximum = size;
-  keys.timeout = Law::kDurationMax;
-  keys.idle_timeout =
-      OpenConnections::are_needed(keys, callee) ? std::optional(Law::kDurationMax) : std::nullopt;
-  keys.name = "client_" + callee.name();
-  keys.node = client.node.at("connections");
+ConnectionKeys pool_of_client(ConnectionKeys keys, const Component& callee) {
+  keys.name = keys.name.value_or("client_" + callee.name());
   return keys;
 }
 
@@ -82,12 +74,11 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.throttle) {
     throttle_.emplace(policy_.throttle->options);
   }
-  // Each user has a driver of their own, so the pool of a product does not limit them together.
-  const Node pool = client_.keys->node.at("connections");
-  const bool is_of_product = !pool || pool.mark().origin() == Origin::kProduct;
-  if (const std::optional<std::int64_t> size = client_.keys->connections;
-      size && !policy_.connections && (host.options().in_data_centre || !is_of_product)) {
-    policy_.connections = pool_of_client(*client_.keys, *size, *target.component);
+  // Each user has a driver of their own, so no pool limits them together. With a library, they
+  // stand for one process.
+  if (const std::optional<ConnectionKeys>& pool = client_.keys->connections;
+      pool && !policy_.connections && (host.options().in_data_centre || client_.keys->like)) {
+    policy_.connections = pool_of_client(*pool, *target.component);
   }
   if (const std::optional<ConnectionKeys>& keys = policy_.connections) {
     pool_ = &ConnectionPool::of(host_, *keys, target.component->name(), target);

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "models/common/calls/choice.h"
+#include "models/common/client/callee.h"
+#include "models/common/client/idle_end.h"
 #include "sim/net/call.h"
 
 namespace napkin::components {
@@ -22,7 +24,10 @@ ShardedCallee* counting_store(Component& callee) {
 
 bool OpenConnections::are_needed(const ConnectionKeys& keys, const Component& callee) {
   const auto* const store = dynamic_cast<const ShardedCallee*>(&callee);
-  return keys.are_real() || (store != nullptr && store->binds_connections());
+  const auto* const served = dynamic_cast<const Callee*>(&callee);
+  return keys.are_real() ||
+         (keys.minimum > 0 && served != nullptr && served->client_keys()->server_idle) ||
+         (store != nullptr && store->binds_connections());
 }
 
 OpenConnections::OpenConnections(Host& host,
@@ -112,6 +117,22 @@ Task<Reply> OpenConnections::call(Request request, Time end, const Endpoint*& tr
           callee_, status, status == Status::kTimeout ? TraceRef{} : request.trace);
     }
     const bool was_open = use.connection_->number <= newest;
+    const std::optional<Duration> idle_max =
+        learner_ == nullptr ? std::nullopt : learner_->keys().server_idle;
+    if (idle_max && was_open && use.connection_->calls == 1 && !keys_.is_multiplexed())
+        [[unlikely]] {
+      const Host& server = use.connection_->port->host();
+      // Leaving without give_back ends only this connection.
+      const IdleEnd other =
+          meet_idle_end(host(), server, now() - use.connection_->idle_since, *idle_max);
+      if (other == IdleEnd::kClosing) {
+        co_await host().sleep(round_trip_between(host(), server));
+        co_return host().failure_of(callee_, Status::kReset, request.trace);
+      }
+      if (other == IdleEnd::kClosed) {
+        continue;
+      }
+    }
     Reply reply;
     if (binds_calls_) {
       Endpoint& server = use.connection_->port->server();

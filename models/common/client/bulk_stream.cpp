@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/common/client/link_between.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/machine.h"
@@ -23,13 +24,6 @@ constexpr double kTripsInRound = 50;
 /// Without an answer, the sender asks so many times, and then gives the connection up.
 constexpr std::size_t kQuestionsMax = 30;
 constexpr Duration kAskEvery = 1s;
-
-const LinkOptions& link_between(const Host& from, const Host& to) {
-  const auto& near = from.region().options();
-  return &from.region() != &to.region() ? from.region().line_to(to.region().id()).options
-         : from.zone() == to.zone()     ? near.same_zone
-                                        : near.same_city;
-}
 
 /// Bytes per second at the narrowest place of the way.
 double rate_between(const Host& from, const Host& to) {

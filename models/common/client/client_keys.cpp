@@ -7,6 +7,8 @@ namespace napkin::components {
 namespace {
 
 void declare_calls(Declaration<ClientKeys>& keys) {
+  keys.text("like", &ClientKeys::like)
+      .help("a library that sets these keys, such as ioredis; see napkin list products");
   keys.duration("timeout", &ClientKeys::timeout)
       .more_than("0s")
       .role(KeyRole::kTimeout)
@@ -21,12 +23,9 @@ void declare_calls(Declaration<ClientKeys>& keys) {
       .help("a step ends its call when its own caller gives up; default: false");
   keys.duration("linger", &ClientKeys::linger)
       .help("how long a call waits for further ones, which then leave with it; default: 0s");
-  keys.count("connections", &ClientKeys::connections)
-      .at_least(1)
-      .at_most(1'000'000)
+  keys.key("connections", &ClientKeys::connections, connections_value())
       .help(
-          "pool of each calling server, for its calls without a pool of their own; further calls "
-          "wait until their deadline; default: no limit");
+          "pool of each calling server, for its calls without a pool of their own; default: none");
 }
 
 void declare_choice(Declaration<ClientKeys>& keys) {
@@ -189,6 +188,8 @@ ClientKeys ClientKeys::over(const ClientKeys& base) const {
   fill(&ClientKeys::unreachable_after, &ClientKeys::linger, &ClientKeys::keep_alive);
   fill(&ClientKeys::silent_for, &ClientKeys::connections, &ClientKeys::bytes_max);
   fill(&ClientKeys::streams);
+  fill(&ClientKeys::like);
+  fill(&ClientKeys::server_idle);
   return keys;
 }
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "models/common/client/connection_keys.h"
 #include "models/common/client/retry_keys.h"
 #include "sim/schema/declaration.h"
 
@@ -48,7 +49,7 @@ struct ClientKeys {
   std::optional<RetryKeys> retry{};
   std::optional<bool> cancels{};
   std::optional<Duration> linger{};
-  std::optional<std::int64_t> connections{};
+  std::optional<ConnectionKeys> connections{};
   std::optional<Learns> learns{};
   std::optional<Duration> learns_after{};
   std::optional<std::string> balance{};
@@ -66,8 +67,11 @@ struct ClientKeys {
   std::optional<Duration> unreachable_after{};
   std::optional<std::int64_t> bytes_max{};  ///< set by a kind: a larger request is not sent
   std::optional<bool> streams{};            ///< set by a kind: `timeout` limits only the silence
-  bool counts_connecting = true;            ///< set by a balancer
-  Node node{};                              ///< in the scenario
+  std::optional<Duration>
+      server_idle{};  ///< set by a kind: a server closes a connection that is idle for this long
+  std::optional<std::string> like{};  ///< the loader has filled in its values
+  bool counts_connecting = true;      ///< set by a balancer
+  Node node{};                        ///< in the scenario
 
   /// These keys, and those of `base` where they are missing.
   [[nodiscard]] ClientKeys over(const ClientKeys& base) const;

@@ -68,7 +68,9 @@ FleetClient::FleetClient(const Setup& setup, const Balancing& balancing)
       by_number_(keys().balance == "by_number"),
       is_of_balancer_(setup.health.has_value()),
       weights_(balancing.weights),
-      fail_open_below_(balancing.fail_open_below) {}
+      fail_open_below_(balancing.fail_open_below),
+      load_max_(balancing.load_max),
+      backups_(balancing.backups) {}
 
 FleetClient::~FleetClient() = default;
 
@@ -186,6 +188,20 @@ void FleetClient::update_rotation(Time now) {
     backends_[index].available = is_in_use_[index] && !is_left_out;
   }
   available_ = fails_open ? in_use_ : tries_ejected_ ? checked : healthy;
+  if (backups_ > 0 && !tries_ejected_) [[unlikely]] {
+    hold_back_backups();
+  }
+}
+
+void FleetClient::hold_back_backups() {
+  const auto first = std::span(backends_).first(std::min(first_instances_, backends_.size()));
+  const auto backups = first.last(std::min(backups_, first.size()));
+  const auto ready =
+      static_cast<std::size_t>(std::ranges::count(backups, true, &algorithms::Backend::available));
+  if (ready < available_) {
+    available_ -= ready;
+    std::ranges::for_each(backups, [](algorithms::Backend& one) { one.available = false; });
+  }
 }
 
 Endpoint* FleetClient::choose(const Request& request, const Endpoint* avoid, Time now) {
@@ -254,8 +270,23 @@ Endpoint* FleetClient::choose_again(Endpoint& instance) {
   return &instance;
 }
 
-/// Chooses among the available backends.
+/// Chooses among the available backends that have room.
 Endpoint* FleetClient::pick(const Request& request, Time now) {
+  if (load_max_ == 0) [[likely]] {
+    return pick_any(request, now);
+  }
+  std::vector<algorithms::Backend*> full;
+  for (algorithms::Backend& backend : backends_) {
+    if (backend.in_flight >= load_max_ && std::exchange(backend.available, false)) {
+      full.push_back(&backend);
+    }
+  }
+  Endpoint* const chosen = pick_any(request, now);
+  std::ranges::for_each(full, [](algorithms::Backend* one) { one->available = true; });
+  return chosen;
+}
+
+Endpoint* FleetClient::pick_any(const Request& request, Time now) {
   std::optional<std::size_t> chosen;
   if (by_number_) {
     const std::size_t named = request.key % backends_.size();

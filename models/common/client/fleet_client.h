@@ -20,6 +20,9 @@ class FleetClient : public Client {
     const std::vector<std::int64_t>& weights;
     RandomStream& random;
     double fail_open_below = 0;  ///< all instances get requests if a smaller share is healthy
+    std::uint32_t load_max = 0;  ///< an instance with so many requests gets no more; 0: no limit
+    std::size_t backups =
+        0;  ///< the last of the first instances; they wait until all others are out
   };
 
   FleetClient(const Setup& setup, const Balancing& balancing);
@@ -31,6 +34,9 @@ class FleetClient : public Client {
   /// False until it has started.
   [[nodiscard]] bool is_started() const { return balancer_ != nullptr; }
 
+  /// The instances in its rotation, including full ones.
+  [[nodiscard]] std::size_t available() const { return available_; }
+
   /// Never chooses one of `tried`.
   Endpoint* choose_untried(const Request& request, std::span<Endpoint* const> tried);
   /// Chooses `instance`, also if it is ejected.
@@ -38,6 +44,8 @@ class FleetClient : public Client {
 
  protected:
   void release(const Endpoint& chosen, std::optional<Duration> latency) final;
+
+  [[nodiscard]] std::size_t known_servers() const final { return backends_.size(); }
 
   /// The requests that the balancing algorithm counts at this instance.
   [[nodiscard]] std::uint32_t& load_of(const Endpoint& instance) {
@@ -51,15 +59,15 @@ class FleetClient : public Client {
   void forget_servers() final;
   void learn_from_check(const Endpoint& server, bool is_up) final;
 
-  [[nodiscard]] std::size_t known_servers() const final { return backends_.size(); }
-
   /// The time up to which it knows the changes of the roster.
   [[nodiscard]] Time horizon(Time now) const;
   void follow(Time now);
   void set_in_use(std::size_t index, bool is_in_use);
   void update_rotation(Time now);
   void take_own_turn();
+  void hold_back_backups();
   Endpoint* pick(const Request& request, Time now);
+  Endpoint* pick_any(const Request& request, Time now);
 
   std::unique_ptr<algorithms::Balancer> balancer_;
   std::vector<algorithms::Backend> backends_;  // by the index of the endpoint
@@ -76,6 +84,9 @@ class FleetClient : public Client {
   std::vector<bool> is_in_use_;
   const std::vector<std::int64_t>& weights_;
   double fail_open_below_;
+  std::uint32_t load_max_;
+  std::size_t backups_;
+  std::size_t first_instances_ = component().endpoints().size();
   Time renewed_{0};               // the list, at the start or after a failure
   bool is_independent_ = false;   // it stands for users who do not know of each other
   std::uint64_t turns_left_ = 0;  // until its round robin starts elsewhere; 0: never

@@ -20,8 +20,8 @@ constexpr std::uint32_t bit(std::size_t member) {
 CallerView::CallerView(std::size_t shards, std::size_t members, ServerHealth& health)
     : count_(static_cast<std::uint32_t>(members)), shards_(shards), members_(&health) {}
 
-void CallerView::add_shard() {
-  shards_.emplace_back();
+void CallerView::add_shard(std::size_t primary) {
+  shards_.push_back({.primary = static_cast<std::uint32_t>(primary)});
 }
 
 void CallerView::Shard::follow(std::uint32_t member, bool accepts) {

@@ -30,7 +30,7 @@ class CallerView {
 
   [[nodiscard]] std::size_t shards() const { return shards_.size(); }
 
-  void add_shard();
+  void add_shard(std::size_t primary = 0);
 
   /// The member for a call to the primary.
   [[nodiscard]] std::size_t choose_primary(std::size_t shard, Time now);

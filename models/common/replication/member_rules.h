@@ -36,6 +36,7 @@ struct MemberRules {
   bool forwards = false;   ///< with Raft: followers pass requests on to the leader
   double start_bytes = 0;  ///< of the data of all shards that exists from the start
   double copy_rate = 0;    ///< bytes per second of a full copy to one member; 0: no limit
+  std::optional<Duration> statement_timeout{};
   /// The bytes by which the data of a member has grown. Empty: those of its log.
   std::function<std::uint64_t(const structures::Structure&)> added_bytes{};
 

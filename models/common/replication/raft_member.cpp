@@ -96,7 +96,9 @@ Task<Reply> RaftMember::handle(const Request& request, Packet& packet) {
 }
 
 Task<Reply> RaftMember::serve_here(const Request& request, Packet& packet) {
-  return rules_.of(request.operation).changes ? serve(request, packet) : execute(request, packet);
+  return rules_.of(request.operation).changes || rules_.statement_timeout
+             ? serve(request, packet)
+             : execute(request, packet);
 }
 
 Reply RaftMember::redirection() const {
@@ -121,14 +123,21 @@ Task<Reply> RaftMember::read(const Request& request) {
   Reply reply =
       structure_ ? perform(*structure_, command_of(request)) : Reply{.value = log_.applied.records};
   report_limit(host(), structure_ ? structure_->reached_limit() : "");
+  if (rules_.statement_timeout) [[unlikely]] {
+    co_return co_await work_in_time(request, work_of(request), std::move(reply));
+  }
   co_return co_await work_then_reply(
       host(), work_of(request), request.trace, std::move(reply), request.priority);
 }
 
 Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   const Duration work = work_of(request) + work_to_ship(addresses_.members.size() - 1);
-  const ServiceOutcome outcome = co_await host().work(work, request.trace, request.priority);
-  if (outcome != ServiceOutcome::kServed) {
+  if (rules_.statement_timeout) [[unlikely]] {
+    if (const Reply done = co_await work_in_time(request, work, {}); !done.ok()) {
+      co_return done;
+    }
+  } else if (co_await host().work(work, request.trace, request.priority) !=
+             ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
   if (gate_ != nullptr && !gate_->is_open(request, true)) {  // keys have moved meanwhile

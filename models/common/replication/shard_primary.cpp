@@ -80,6 +80,9 @@ Task<Reply> ShardMember::read(const Request& request) {
   Reply reply =
       data_ ? perform(data_->structure(), command_of(request)) : Reply{.value = position.records};
   report_limit(host(), data_ ? data_->structure().reached_limit() : "");
+  if (rules_.statement_timeout) [[unlikely]] {
+    return work_in_time(request, work_of(request), std::move(reply));
+  }
   return work_then_reply(
       host(), work_of(request), request.trace, std::move(reply), request.priority);
 }
@@ -103,8 +106,12 @@ ShardMember::Position ShardMember::show_committed() {
 Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   const Duration work =
       work_of(request) + work_to_ship(static_cast<std::size_t>(std::popcount(connected_)));
-  const ServiceOutcome outcome = co_await host().work(work, request.trace, request.priority);
-  if (outcome != ServiceOutcome::kServed) {
+  if (rules_.statement_timeout) [[unlikely]] {
+    if (const Reply done = co_await work_in_time(request, work, {}); !done.ok()) {
+      co_return done;
+    }
+  } else if (co_await host().work(work, request.trace, request.priority) !=
+             ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
   if (gate_ != nullptr && !gate_->is_open(request, true)) {  // keys have moved meanwhile

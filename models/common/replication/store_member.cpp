@@ -34,6 +34,10 @@ StoreMember::StoreMember(Host& host,
       random_(host.region().seed(), address(), "commands") {}
 
 Task<Reply> StoreMember::serve(const Request& request, Packet& packet) {
+  if (rules_.statement_timeout && rules_.of(request.operation).number != structures::kSetData)
+      [[unlikely]] {
+    return serve_in_time(request, packet);
+  }
   if (connections_ != nullptr && packet.caller().owner() != host().owner()) [[unlikely]] {
     return serve_connected(request, packet);
   }
@@ -50,7 +54,7 @@ Task<Reply> StoreMember::serve_connected(const Request& request, Packet& packet)
   co_return co_await serve_admitted(request, packet);
 }
 
-inline Task<Reply> StoreMember::serve_admitted(const Request& request, Packet& packet) {
+Task<Reply> StoreMember::serve_admitted(const Request& request, Packet& packet) {
   const bool is_for_each = has_keys(request) && rules_.separates_keys;
   return gate_ == nullptr || is_for_each ||
                  gate_->is_open(request, rules_.of(request.operation).changes)

@@ -182,6 +182,10 @@ class StoreMember : public KeyedServer {
   [[nodiscard]] Duration work_of(const Request& request);
   /// The CPU time of a primary to send one record to this number of replicas.
   [[nodiscard]] Duration work_to_ship(std::size_t replicas);
+
+  /// With statement_timeout: does the work of a query, or fails at the end of its time.
+  [[nodiscard]] Task<Reply> work_in_time(const Request& request, Duration work, Reply reply);
+  [[nodiscard]] Task<Reply> serve_in_time(Request request, Packet& packet);
   [[nodiscard]] structures::Command command_of(const Request& request);
 
   /// The size of the record of a change.

@@ -8,6 +8,7 @@
 #include "models/common/resharding/key_moves.h"
 #include "models/common/sharded_store/sharded_store.h"
 #include "sim/base/ranges.h"
+#include "sim/net/turns.h"
 
 namespace napkin::components {
 
@@ -86,9 +87,12 @@ class ShardedStore::ShardClient final : public Client {
 
   [[nodiscard]] const Region& chooser() const { return entrance(host().region()); }
 
+  /// Before its first call, a process asks DNS or the control group for the primary. The members of
+  /// a Raft group tell it themselves.
   void add_shards(std::size_t shard) {
     while (view_.shards() <= shard) {
-      view_.add_shard();
+      Turns::take();
+      view_.add_shard(store_.uses_raft() ? 0 : store_.primary(view_.shards()).number());
     }
   }
 

@@ -50,6 +50,8 @@ void declare(Declaration<ConsumerKeys>& keys) {
       .at_most(1000000)
       .otherwise("5")
       .help("maximum deliveries of a message; after that it is a dead letter");
+  keys.key("dead_letters", &ConsumerKeys::dead_letters, values::call_reference())
+      .help("the queue that then gets it, such as failed.publish; default: it is only counted");
   keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
       .otherwise("1s")
       .help(

@@ -129,6 +129,7 @@ Task<void> MessageQueue::Broker::deliver(Partition& partition,
       partition.log.bury(consumer, delivery, now);
       share_progress(partition);
       ++counts_.dead;
+      queue_.send_dead_letter(host(), consumer, delivery.message.request);
       record_decision(host().region(), DecisionType::kDeadLetter, host());
       co_return;
     }
@@ -147,6 +148,7 @@ void MessageQueue::Broker::put_back(Partition& partition,
     host().tasks().spawn(wake_later(partition, consumer));
   } else {
     ++counts_.dead;
+    queue_.send_dead_letter(host(), consumer, delivery.message.request);
     share_progress(partition);
     queue_.book_.record().note([&late = queue_.late_batches_[consumer]] { late.on_done(1); });
     record_decision(host().region(), DecisionType::kDeadLetter, host());

@@ -256,6 +256,9 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     }
     if (is_answer(reply.status) || attempt == keys().attempts) {
       positions_[partition].dead += is_answer(reply.status) ? 0 : 1;
+      if (!is_answer(reply.status)) {
+        queue_.send_dead_letter(host(), consumer_, message.request);
+      }
       if (!has_left_) {  // else another member will do it again
         queue_.book_.finish(partition, message, consumer_, reply.status, host().kernel().now());
       }

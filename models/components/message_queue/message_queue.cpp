@@ -11,6 +11,7 @@
 #include "sim/base/ranges.h"
 #include "sim/component/disk_keys.h"
 #include "sim/component/simulator_limit.h"
+#include "sim/net/call.h"
 #include "sim/net/world.h"
 
 namespace napkin::components {
@@ -36,6 +37,15 @@ std::vector<QueueLayout::Site> sites_of(const ComponentContext& context) {
                      return QueueLayout::Site{static_cast<std::uint32_t>(one->id()),
                                               one->options().zones};
                    });
+}
+
+void add_dead_letters(const MessageQueue::Options& options, Profile::Operation& publish) {
+  for (const ConsumerKeys& consumer : options.consumers) {
+    if (consumer.dead_letters) {
+      publish.calls.push_back(
+          {.to = *consumer.dead_letters, .times = 0, .certain = false, .is_awaited = false});
+    }
+  }
 }
 
 }  // namespace
@@ -95,6 +105,7 @@ Profile MessageQueue::profile(const Options& options) {
     publish.precision = Profile::Precision::kLowerBound;  // a failed message is delivered again
     profile.measured_in_background.push_back(consumer.call.operation);
   }
+  add_dead_letters(options, publish);
   profile.operations = {std::move(publish)};
   DiskKeys{.disk = options.disk, .flush = {}, .credits = {}}.add_to(profile);
   profile.memory_needs.push_back({"partitions",
@@ -242,6 +253,17 @@ Directory MessageQueue::seen_from(const Region& region, const Directory& directo
              ? directory
              : directory.seen_from(
                    {.group = name().substr(0, name().rfind('.') + 1), .region = region.name()});
+}
+
+void MessageQueue::send_dead_letter(Host& from, std::size_t consumer, Request message) const {
+  if (const std::optional<CallReference>& to = options_.consumers[consumer].dead_letters;
+      to && directory_) {
+    const CallTarget target = seen_from(from.region(), *directory_).resolve(*to);
+    message.operation = target.operation;
+    message.trace = {};
+    message.content = message.content.holds<RequestNumber>() ? Content() : message.content;
+    post(from, *target.component, message);
+  }
 }
 
 void MessageQueue::connect(const Directory& directory) {

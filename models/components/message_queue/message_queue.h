@@ -32,6 +32,7 @@ struct ConsumerKeys {
   std::int64_t workers = 1;
   bool in_order = true;
   std::int64_t attempts = 1;
+  std::optional<CallReference> dead_letters;
   Duration retry_delay{0};  ///< kNever: see waits_for_timeout()
 
   std::optional<std::int64_t> bytes;
@@ -199,6 +200,8 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::uint64_t first_id = 0;  ///< different for each region
     std::vector<std::unique_ptr<Member>> list{};
   };
+
+  void send_dead_letter(Host& from, std::size_t consumer, Request message) const;
 
   /// The partition that a publisher chooses at this time.
   [[nodiscard]] std::uint32_t partition_of(std::uint64_t key,

@@ -30,6 +30,7 @@ void PushService::Server::lose(const std::function<bool(std::uint64_t user)>& is
   }
   std::erase_if(users_, is_lost);
   connections -= std::ssize(lost);
+  half_closed += host().paused() ? std::ssize(lost) : 0;
   service_.send_back(lost, unnoticed);
 }
 

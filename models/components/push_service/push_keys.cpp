@@ -71,6 +71,10 @@ void declare(Declaration<PushService::Options>& keys) {
       .help(
           "how devices connect; check: their heartbeats, by default every 5s with 3 failures; "
           "timeout of a handshake: 5s; retry: their back-off, by default 1s; views: 7");
+  keys.key("through", &Options::through, values::call_reference())
+      .help(
+          "the balancer through which devices connect, such as front.connect; default: an ideal "
+          "one");
   keys.include(&Options::host);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);

@@ -73,7 +73,7 @@ void PushService::find_ways() {
     Devices& devices = devices_.emplace_back();
     devices.way = std::make_unique<PushConnect>(
         phones,
-        CallTarget{has_name ? name->server : peers_.front(), connect_},
+        through_.value_or(CallTarget{has_name ? name->server : peers_.front(), connect_}),
         *device_keys_,
         options_.reconnect_after,
         random("devices of " + users->name()));

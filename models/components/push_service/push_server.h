@@ -28,8 +28,9 @@ class PushService::Server final : public KeyedServer, private HostListener {
   void drain(Duration time);
 
   std::int64_t connections = 0;
-  std::int64_t dialled = 0;  ///< attempts to connect that have no result yet
-  std::int64_t wasted = 0;   ///< pushes to users who were offline
+  std::int64_t half_closed = 0;  ///< connections whose devices have left while it hung
+  std::int64_t dialled = 0;      ///< attempts to connect that have no result yet
+  std::int64_t wasted = 0;       ///< pushes to users who were offline
 
  private:
   Task<Reply> push(const Request& request, Time awaited_until);

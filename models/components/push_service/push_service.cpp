@@ -93,6 +93,10 @@ Profile PushService::profile(const Options& options) {
   if (options.on_connect) {
     profile.operations[1].calls = {{*options.on_connect, 1, false}};
   }
+  if (options.through) {  // a device without its connection dials again
+    profile.operations[2].calls = {
+        {.to = *options.through, .times = 0, .certain = false, .is_awaited = false}};
+  }
   profile.connection_bytes = connected * static_cast<double>(options.connection_bytes);
   profile.memory_needs.push_back({"connected", connected * kConnectionBytes});
   return profile;
@@ -142,10 +146,19 @@ void PushService::connect(const Directory& directory) {
   if (options_.on_connect) {
     on_connect_ = directory.resolve(*options_.on_connect);
   }
+  if (options_.through) {
+    through_ = directory.resolve(*options_.through);
+  }
   const Population* const population = deliver_.component->population();
   users_ = population == nullptr ? std::vector{deliver_.component}
                                  : directory.seen_from({}).find_all(population->name);
   supervise_first_replicas();
+}
+
+std::int64_t PushService::connections_at(std::size_t instance) const {
+  Server& server = *servers_[instance];
+  server.half_closed = server.host().paused() ? server.half_closed : 0;
+  return server.connections + server.half_closed;
 }
 
 void PushService::start() {

@@ -7,6 +7,7 @@
 #include <vector>  // vector
 
 #include "models/common/calls/reached_by_name.h"
+#include "models/common/client/lasting_connections.h"
 #include "models/common/servers/host_keys.h"
 #include "models/common/servers/life/replica_set.h"
 #include "models/components/push_service/connection_map.h"
@@ -29,7 +30,7 @@ namespace napkin::components {
 ///
 /// Services in several regions that one name leads to are peers: they share their users, who
 /// connect through the name. A push to a user of another region is passed on to that region.
-class PushService final : public ReplicaSet, public ReachedByName {
+class PushService final : public ReplicaSet, public ReachedByName, public LastingConnections {
  public:
   static constexpr std::string_view kKind = "push_service";
   static constexpr std::string_view kSynonyms = "websocket websockets socket sockets sse";
@@ -41,6 +42,7 @@ class PushService final : public ReplicaSet, public ReachedByName {
     std::int64_t connection_bytes = 0;
     CallReference deliver;
     std::optional<CallReference> on_connect;
+    std::optional<CallReference> through;
     bool long_polling = false;
     std::optional<Duration> idle_after;
     Law push;
@@ -56,6 +58,12 @@ class PushService final : public ReplicaSet, public ReachedByName {
 
   PushService(const ComponentContext& context, const Options& options);
   ~PushService() override;
+
+  [[nodiscard]] bool is_balanced(std::string_view operation) const override {
+    return options_.through && operation == "connect";
+  }
+
+  [[nodiscard]] std::int64_t connections_at(std::size_t instance) const override;
 
   void connect(const Directory& directory) override;
   void start() override;
@@ -128,6 +136,7 @@ class PushService final : public ReplicaSet, public ReachedByName {
   OperationId relay_{};  // a push from a peer
   CallTarget deliver_;
   std::optional<CallTarget> on_connect_;
+  std::optional<CallTarget> through_;
   ConnectionMap connections_{0, 0};
   std::vector<std::unique_ptr<Server>> servers_;
   std::unique_ptr<IdleCheck> idle_check_;

@@ -5,6 +5,9 @@
 namespace napkin::components {
 
 void declare_connections(Declaration<SqlOptions>& keys) {
+  keys.duration("statement_timeout", &SqlOptions::statement_timeout)
+      .more_than("0s")
+      .help("a server ends a query that has waited and worked for this long; default: never");
   keys.count("max_connections", &SqlOptions::max_connections)
       .at_least(1)
       .at_most("1M")

@@ -42,6 +42,7 @@ struct SqlOptions {
   std::optional<EngineKeys> engine;  ///< without one, all rows are in memory
   std::optional<BackupKeys> backup;
   std::optional<double> copy_rate;  ///< bits per second
+  std::optional<Duration> statement_timeout;
   HostKeys host;
   StoreRegionKeys regions;
   std::optional<std::int64_t> max_connections;

@@ -76,6 +76,7 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
                 .flaw = options.flaw,
                 .start_bytes = start_bytes_of(tables_of(options)),
                 .copy_rate = options.copy_rate.value_or(0) / 8,
+                .statement_timeout = options.statement_timeout,
                 .added_bytes =
                     [](const auto& data) {
                       return dynamic_cast<const Tables&>(data).added_bytes();
@@ -100,101 +101,19 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
   return store;
 }
 
-void check_options(const SqlOptions& options, const KeyPlaces& places) {
-  options.regions.check(options.replication, places);
-  const std::optional<ClientKeys>& client = options.replication.client;
-  if (client && client->entry && options.read_from == SqlOptions::ReadFrom::kReplicas) {
-    places.error_at(client->node.at("entry"),
-                    "expected either entry or read_from: replicas, found both",
-                    "remove entry");
-  }
-  if (options.rows && !options.tables.empty()) {
-    places.error("rows", "expected either rows or tables, found both", "write rows in each table");
-  }
-  if (options.shard_by == "range" && keys_of(options) == 0) {
-    places.error("shard_by",
-                 "expected rows, which range divides, found none",
-                 "write rows: 10M, or another shard_by");
-  }
+/// For the forecast: a query works at most until the server ends it.
+Law within_timeout(const Law& work, const SqlOptions& options) {
+  const auto most = static_cast<double>(options.statement_timeout.value_or(kNever).count());
+  return work.mean() > most ? Law::constant(most) : work;
 }
 
 }  // namespace
-
-void declare(Declaration<Sql::Options>& keys) {
-  using Options = Sql::Options;
-  keys.about("A relational database: shards, each with a primary and its replicas");
-  keys.count("shards", &Options::shards)
-      .scales_as(Scaling::kInstances)
-      .at_least(1)
-      .at_most(10000)
-      .otherwise("1")
-      .role(KeyRole::kShards)
-      .help("number of shards; the key of a row decides");
-  keys.key("shard_by", &Options::shard_by, shard_by_value_with_ranges())
-      .otherwise("modulo")
-      .role(KeyRole::kPlacement)
-      .help(
-          "algorithm that chooses the shard of a key; range: equal parts of the rows at the start, "
-          "so that neighbours stay together; directory: a table with 16,384 groups of keys");
-  keys.count("virtual_nodes", &Options::virtual_nodes)
-      .at_least(1)
-      .at_most(10000)
-      .otherwise("128")
-      .acts_with("shard_by", {"ring"})
-      .help("with shard_by ring: points of each shard on the ring");
-  keys.count("rows", &Options::rows)
-      .scales_as(Scaling::kAmount)
-      .help(
-          "rows that exist from the start: all numbers below this one; with it, rows have content, "
-          "and can move to other shards; default: the simulation covers only the log");
-  keys.bytes("row_bytes", &Options::row_bytes)
-      .acts_with("rows")
-      .at_most("4095MiB")
-      .otherwise("300B")
-      .role(KeyRole::kRowBytes)
-      .help("size of a row: in replies, in the log and in copies");
-  keys.include(&Options::replication);
-  keys.included("replicas").unless("regions");
-  keys.included("log_length").acts_with("rows or tables").except_with("replication", "raft");
-  keys.include(&Options::regions);
-  keys.choice<Options::ReadFrom>(
-          "read_from",
-          &Options::read_from,
-          {{"primary", Options::ReadFrom::kPrimary}, {"replicas", Options::ReadFrom::kReplicas}})
-      .otherwise("primary")
-      .acts_unless("replicas", {"1"})
-      .help(
-          "which servers answer reads; promise of primary: a row is linearizable until a "
-          "fail-over, with semi_sync and sync also after it; promise of replicas: a read returns "
-          "some earlier write");
-  keys.law("read", &Options::read).otherwise("{exponential: 2ms}").help("CPU time of a read");
-  keys.law("write", &Options::write)
-      .otherwise("{exponential: 4ms}")
-      .help(
-          "CPU time of a write or transaction on the primary; without disk and flush, it includes "
-          "the log flush");
-  keys.law("apply", &Options::apply)
-      .otherwise("{exponential: 1ms}")
-      .acts_unless("replicas", {"1"})
-      .help("CPU time to apply a write on a replica");
-  declare_locks(keys);
-  keys.map_of("tables", &Options::tables, values::object<TableKeys>())
-      .help(
-          "tables with rows that have values and versions; the operations of the second and "
-          "further "
-          "tables end with the name of the table, such as read_orders; default: see rows");
-  declare_storage(keys);
-  declare_copy_rate(keys);
-  declare_connections(keys);
-  keys.include(&Options::host);
-  keys.check(check_options);
-}
 
 Profile Sql::profile(const Options& options) {
   const bool from_replicas =
       options.read_from == Options::ReadFrom::kReplicas && options.replication.replicas > 1;
   const std::vector<Profile::Work> write =
-      works_of_change(options.write, options.apply, options.replication);
+      works_of_change(within_timeout(options.write, options), options.apply, options.replication);
   Profile profile = ShardedStore::profile(options.host, options.shards, options.replication);
   profile.shards = options.shards;
   if (options.max_connections) {
@@ -215,7 +134,8 @@ Profile Sql::profile(const Options& options) {
   if (std::vector<std::string>& roles = profile.instance_steps.front().roles; !roles.empty()) {
     roles = ControlGroup::roles(static_cast<std::size_t>(options.regions.control_hosts()));
   }
-  const std::vector<Profile::Work> read{{options.read, 1, from_replicas ? kReplicas : 0}};
+  const std::vector<Profile::Work> read{
+      {within_timeout(options.read, options), 1, from_replicas ? kReplicas : 0}};
   const TableList tables = tables_of(options);
   for (const SqlOperation& operation : operations_of(options)) {
     const bool inserts =

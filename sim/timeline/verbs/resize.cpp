@@ -13,8 +13,14 @@ void declare(Declaration<InstanceCount>& keys) {
       .at_least(1)
       .at_most(10000)
       .help("number of replicas");
+  keys.count("instances", &InstanceCount::instances)
+      .at_least(1)
+      .at_most(10000)
+      .help("another name for either");
   keys.check([](const InstanceCount& given, const KeyPlaces& places) {
-    if (given.nodes.has_value() == given.replicas.has_value()) {
+    if (int{given.nodes.has_value()} + int{given.replicas.has_value()} +
+            int{given.instances.has_value()} !=
+        1) {
       places.error("nodes", "expected either nodes or replicas", "write one of them");
     }
   });
@@ -33,7 +39,7 @@ void ResizeVerb::check(const Node& given, TimelineCheck& check) {
           part->plan.profile.plan_move
               ? "a store gets further replicas only in one region, without Raft, and up to 16"
               : "");
-    } else if (own != name) {
+    } else if (own != name && !change().instances.instances) {
       check.error(given,
                   fmt::format("{} has {}, not {}", part->name, own, name),
                   fmt::format("write {}", own));
@@ -51,7 +57,7 @@ void ResizeVerb::check_new_replicas(const Node& given,
         fmt::format(
             "{} ({}) cannot change its number of instances in this way", part.name, part.kind),
         "add replicas with at alone; to take one away, kill it");
-  } else if (!change().instances.replicas) {
+  } else if (change().instances.nodes) {
     check.error(given, part.name + " has replicas, not nodes", "write replicas");
   } else if (change().instances.count() > most) {
     check.error(given, fmt::format("a shard of {} has room for {} more replicas", part.name, most));

@@ -11,8 +11,11 @@ namespace napkin {
 struct InstanceCount {
   std::optional<std::int64_t> nodes;
   std::optional<std::int64_t> replicas;
+  std::optional<std::int64_t> instances;  ///< stands for either
 
-  [[nodiscard]] std::int64_t count() const { return nodes ? *nodes : replicas.value_or(0); }
+  [[nodiscard]] std::int64_t count() const {
+    return nodes ? *nodes : replicas.value_or(instances.value_or(0));
+  }
 };
 
 void declare(Declaration<InstanceCount>& keys);

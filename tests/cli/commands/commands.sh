@@ -19,11 +19,11 @@ told kinds.txt list kinds
 told overview.txt help --all
 kinds=$(awk '/^  [a-z]/ {print $1}' kinds.txt)
 [ "$(wc -w <<<"$kinds")" -ge 10 ] || fail "there are few kinds: $kinds"
-for product in $(awk '/^  [a-z]/ && $2 == "product:" {print $1}' overview.txt); do
+for product in $(awk '/^  [a-z]/ && $2 ~ /^(product|library):/ {print $1}' overview.txt); do
   told help.txt help "$product"
   grep -q 'Basis:' help.txt || fail "napkin help $product has no value with a basis"
 done
-for topic in $kinds $(awk '/^  [a-z]/ && $2 != "product:" {print $1}' overview.txt); do
+for topic in $kinds $(awk '/^  [a-z]/ && $2 !~ /^(product|library):/ {print $1}' overview.txt); do
   told help.txt help "$topic"
   grep -q '^Example ' help.txt || fail "napkin help $topic has no example"
   sed -n '/^# yaml-language-server/,$p' help.txt | cmp - "$source/scenarios/help/$topic.yaml" ||

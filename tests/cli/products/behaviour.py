@@ -44,7 +44,7 @@ class Behaviour(unittest.TestCase):
 
     def test_drills(self) -> None:
         paths = sorted(HERE.glob("drills/*.yaml"))
-        self.assertEqual(len(paths), 24)
+        self.assertEqual(len(paths), 29)
         for path in paths:
             self.expect_verdict(path, "missed" if path.stem in DISAGREEING else "met")
 

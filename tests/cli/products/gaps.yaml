@@ -64,7 +64,7 @@ gaps:
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
   envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}
   etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
-  haproxy: {redispatch: web_dies, Above maxconn: few_requests}
+  haproxy: {redispatch: web_dies, global maxconn: few_requests}
   kafka:
     silent consumer: worker_hangs
     controlled way: server_restarts

@@ -44,7 +44,7 @@ cases:
                   web: {on: {tell: [{for_each: 5, steps: [{call: it.push, bytes: 10kB}]}]}}}
     callee_hung: {of: push, phones: {kind: service, on: {show: [{work: 1ms}]}}, it: {deliver: phones.show},
                   timeline: [{at: 2s, pause: phones}]}
-    hung: {of: push, timeline: [{at: 2s, pause: "it[0]"}]}
+    hung and without through: {of: push, timeline: [{at: 2s, pause: "it[0]"}]}
     rate > 10k/s: {of: mobile_push, users: {arrivals: {constant: 11k/s}}, run: {duration: 1s}}
   queue:
     scaled and without like: {of: queue, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}

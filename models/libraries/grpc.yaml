@@ -1,0 +1,65 @@
+title: gRPC for Node.js (grpc-js 1.14)
+kind: client
+about: >-
+  A channel with the default policy pick_first, which sends all calls over one connection to one server. A call has no
+  time limit and no retries until you configure them.
+synonyms: [grpc_js]
+structures: [service, balancer]
+values:
+  - key: client.timeout
+    value: 1d
+    basis: documented
+    source: grpc-js 1.14, client-interceptors.ts
+    note: An attempt has no time limit. The deadline of a call covers all attempts.
+  - key: client.connections.multiplex
+    value: true
+    basis: assumed
+    note: Calls share a connection of HTTP/2.
+  - key: client.connections.max
+    value: 1
+    setting: loadBalancingPolicy = pick_first
+    basis: assumed
+    note: Each calling instance has one channel.
+  - key: client.connections.timeout
+    value: 1d
+    basis: assumed
+    note: Only its deadline limits how long a call waits for the connection.
+  - key: client.retry?.after
+    value: [refused, reset, unavailable]
+    setting: retryPolicy.retryableStatusCodes
+    basis: assumed
+    note: The usual policy names only UNAVAILABLE.
+  - key: client.retry?.jitter
+    value: none
+    basis: documented
+    source: grpc-js 1.14, retrying-call.ts
+    note: gRPC varies each wait by 20%, which keeps its mean.
+settings:
+  - {name: methodConfig.timeout, key: client.deadline, unit: s, example: 0.5s}
+  - {name: retryPolicy.maxAttempts, key: client.retry.retries, plus: -1, example: 3}
+  - {name: retryPolicy.initialBackoff, key: client.retry.base, unit: s, example: 0.2s}
+  - {name: retryPolicy.maxBackoff, key: client.retry.cap, unit: s, example: 1s}
+  - {name: retryPolicy.backoffMultiplier, key: client.retry.multiplier, example: 1.5}
+  - {name: loadBalancingPolicy, key: client.connections.multiplex,
+     means: {pick_first: keep, round_robin: "false"}, example: round_robin}
+  - {name: loadBalancingPolicy, key: client.connections.max,
+     means: {pick_first: keep, round_robin: 1M}, example: round_robin}
+  - {name: grpc.max_connection_age_ms, key: client.connections.max_age, unit: ms, example: 30000}
+not_modelled: [waitForReady, hedgingPolicy, retryThrottling, retryPolicy.retryableStatusCodes, grpc.enable_retries,
+               grpc.keepalive_time_ms, grpc.keepalive_timeout_ms, grpc.keepalive_permit_without_calls,
+               grpc.initial_reconnect_backoff_ms, grpc.max_reconnect_backoff_ms, grpc.max_concurrent_streams,
+               grpc.max_receive_message_length, grpc.client_idle_timeout_ms, grpc.dns_min_time_between_resolutions_ms]
+gaps:
+  - what: >-
+      Callers return to a server within a second. gRPC waits 1.6 times as long after each failed connection, up to 120
+      s.
+    when: [came_back]
+  - what: >-
+      Connections spread over the servers, and callers know of new ones at once. pick_first takes the first address that
+      works, and gRPC resolves a name again only after it loses a connection.
+    when: [added, busy_cores]
+  - what: >-
+      A deadline always travels on to further calls. In grpc-js, the handler must pass its own call as their parent.
+    when: [busy_cores, callee_hung]
+  - what: retryPolicy.maxAttempts may exceed five. By default, gRPC makes no more attempts than that.
+    when: [refused and with client.retry]

@@ -1,0 +1,112 @@
+title: ioredis 5.11
+kind: client
+about: >-
+  A Redis client for Node.js. While a server is down, commands wait in a queue instead of failing. They have no time
+  limit unless you set commandTimeout.
+synonyms: [io_redis]
+structures: [cache, sql]
+values:
+  - key: client.timeout
+    value: 1d
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+    note: An attempt has no time limit. commandTimeout covers all attempts, so it is a deadline.
+  - key: client.retry.after
+    for: [redis_cluster]
+    value: [refused, reset, unavailable]
+    basis: documented
+    source: ioredis 5.11, cluster/index.js
+    note: A closed connection and CLUSTERDOWN cause a retry, but a timeout does not.
+  - key: client.retry.after
+    value: [refused, reset, unavailable]
+    setting: enableOfflineQueue
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+    note: Queued and unanswered commands are sent when a new connection is ready.
+  - key: client.retry.retries
+    for: [redis_cluster]
+    value: 16
+    setting: maxRedirections
+    basis: documented
+    source: ioredis 5.11, ClusterOptions.js
+  - key: client.retry.retries
+    value: 20
+    setting: maxRetriesPerRequest
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.retry.backoff
+    for: [redis_cluster]
+    value: fixed
+    basis: documented
+    source: ioredis 5.11, cluster/index.js
+  - key: client.retry.backoff
+    value: incremental
+    setting: retryStrategy
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.retry.base
+    for: [redis_cluster]
+    value: 100ms
+    setting: retryDelayOnFailover
+    basis: documented
+    source: ioredis 5.11, ClusterOptions.js
+    note: retryDelayOnClusterDown has the same default.
+  - key: client.retry.base
+    value: 50ms
+    setting: retryStrategy
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.retry.increment
+    for: [redis_cluster]
+    value: null
+    basis: documented
+    source: ioredis 5.11, cluster/index.js
+    note: All waits have the same length.
+  - key: client.retry.increment
+    value: 50ms
+    setting: retryStrategy
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.retry.cap
+    for: [redis_cluster]
+    value: null
+    basis: documented
+    source: ioredis 5.11, cluster/index.js
+  - key: client.retry.cap
+    value: 2s
+    setting: retryStrategy
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.retry.jitter
+    value: none
+    basis: documented
+    source: ioredis 5.11, RedisOptions.js
+  - key: client.silent_for
+    for: [redis_sentinel]
+    value: 925s
+    basis: assumed
+    note: Without failoverDetector, the client stays with a silent primary until TCP on Linux gives up.
+settings:
+  - {name: commandTimeout, key: client.deadline, unit: ms, example: 500}
+  - {name: maxRetriesPerRequest, key: client.retry.retries,
+     for: [redis, redis_sentinel], means: {"null": "1000"}, example: 3}
+  - {name: maxRedirections, key: client.retry.retries, for: [redis_cluster], example: 32}
+  - {name: retryDelayOnFailover, key: client.retry.base, unit: ms, for: [redis_cluster], example: 500}
+  - {name: enableOfflineQueue, key: client.retry.retries,
+     for: [redis, redis_sentinel], means: {"false": "0", "true": keep}, example: false}
+  - {name: scaleReads, key: read_from, for: [redis_cluster], means: {master: primary, slave: replicas}, example: slave}
+not_modelled: [connectTimeout, socketTimeout, keepAlive, retryStrategy, reconnectOnError, autoResendUnfulfilledCommands,
+               enableReadyCheck, enableAutoPipelining, lazyConnect, failoverDetector, sentinelRetryStrategy,
+               clusterRetryStrategy, retryDelayOnClusterDown, retryDelayOnTryAgain, retryDelayOnMoved,
+               slotsRefreshInterval, slotsRefreshTimeout]
+gaps:
+  - what: >-
+      Each command has its own retries. Outside a cluster, ioredis counts them for the connection, so all waiting
+      commands fail together, and new ones may wait up to 2 s after the server is back.
+    when: [refused]
+  - what: >-
+      In a cluster, callers leave a silent node after one timeout. ioredis stays until it reads the slots again, as it
+      does after MOVED or CLUSTERDOWN from another node.
+    when: [hung, unreachable]
+  - what: A command is not sent after commandTimeout. ioredis keeps it in its queue, so it may still run later.
+    when: [came_back, promoted]

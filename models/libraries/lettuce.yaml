@@ -1,0 +1,81 @@
+title: Lettuce 7.0
+kind: client
+about: >-
+  A Redis client for Java. While a server is down, commands wait for up to 60 s. A timeout does not close the
+  connection, so the client stays with a silent server.
+synonyms: [lettuce_core, spring_data_redis]
+structures: [cache, sql]
+values:
+  - key: client.timeout
+    value: 1d
+    basis: documented
+    source: Lettuce 7.0, ClientOptions.java
+    note: The time limit applies to the whole command, not to an attempt.
+  - key: client.deadline
+    value: 60s
+    setting: RedisURI.timeout
+    basis: documented
+    source: Lettuce 7.0, RedisURI.java
+  - key: client.retry.after
+    for: [redis_cluster]
+    value: [refused, reset]
+    basis: assumed
+    note: An error reply, such as CLUSTERDOWN, goes to the application.
+  - key: client.retry.after
+    value: [refused, reset, unavailable]
+    setting: disconnectedBehavior
+    basis: documented
+    source: Lettuce 7.0, DefaultEndpoint.java
+    note: Commands wait until the client has a connection to the primary again.
+  - key: client.retry.retries
+    value: 1000
+    setting: autoReconnect
+    basis: documented
+    source: Lettuce 7.0, ClientOptions.java
+    note: There is no limit. The deadline ends the retries long before this number.
+  - key: client.retry.backoff
+    value: exponential
+    setting: reconnectDelay
+    basis: documented
+    source: Lettuce 7.0, DefaultClientResources.java
+  - key: client.retry.base
+    value: 1ms
+    setting: reconnectDelay
+    basis: documented
+    source: Lettuce 7.0, Delay.java
+  - key: client.retry.cap
+    value: 30s
+    setting: reconnectDelay
+    basis: documented
+    source: Lettuce 7.0, Delay.java
+  - key: client.retry.jitter
+    value: none
+    basis: documented
+    source: Lettuce 7.0, Delay.java
+  - key: client.silent_for
+    for: [redis_cluster, redis_sentinel]
+    value: 925s
+    basis: assumed
+    note: The client keeps its connection until TCP on Linux gives up.
+settings:
+  - {name: RedisURI.timeout, key: client.deadline, example: 2s}
+  - {name: commandTimeout, key: client.deadline, unit: ms, example: 500}
+  - {name: spring.data.redis.timeout, key: client.deadline, unit: ms, example: 500}
+  - {name: disconnectedBehavior, key: client.retry.retries,
+     means: {REJECT_COMMANDS: "0", ACCEPT_COMMANDS: keep, DEFAULT: keep}, example: REJECT_COMMANDS}
+  - {name: readFrom, key: read_from, for: [redis_cluster, redis_sentinel],
+     means: {UPSTREAM: primary, MASTER: primary, REPLICA_PREFERRED: replicas}, example: REPLICA_PREFERRED}
+not_modelled: [autoReconnect, reconnectDelay, connectTimeout, keepAlive, tcpUserTimeout, requestQueueSize, maxRedirects,
+               enablePeriodicRefresh, refreshPeriod, enableAllAdaptiveRefreshTriggers, adaptiveRefreshTriggersTimeout,
+               pingBeforeActivateConnection]
+gaps:
+  - what: >-
+      Each command has its own retries. Lettuce has one back-off for the connection, so new commands may wait up to 30 s
+      after the server is back.
+    when: [refused]
+  - what: >-
+      Callers find a new primary as soon as the old one refuses. In a cluster, Lettuce 7 reads the topology at most
+      every 5 s. By default, Lettuce 6 never reads it again.
+    when: [promoted]
+  - what: Waiting commands need no memory. The queue of Lettuce has no limit by default, and can fill the heap.
+    when: [hung and rate > 1k/s, unreachable and rate > 1k/s, refused and rate > 1k/s]

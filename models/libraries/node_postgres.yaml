@@ -1,0 +1,60 @@
+title: node-postgres 8.23
+kind: client
+about: >-
+  The Pool of the package pg for Node.js. It has up to ten connections, and repeats no query. By default, neither a
+  query nor the wait for a connection has a time limit.
+synonyms: [pg_pool, node_pg]
+structures: [sql]
+values:
+  - key: client.timeout
+    value: 1d
+    setting: query_timeout
+    basis: documented
+    source: pg 8.23, defaults.js
+    note: There is no limit. This setting ends only the wait, whereas statement_timeout ends the query on the server.
+  - key: client.retry
+    value: null
+    basis: documented
+    source: pg-pool 3.14, index.js
+    note: Each failure goes to the application.
+  - key: client.connections.max
+    value: 10
+    setting: max
+    basis: documented
+    source: pg-pool 3.14, index.js
+  - key: client.connections.min
+    value: 0
+    setting: min
+    basis: documented
+    source: pg-pool 3.14, index.js
+  - key: client.connections.timeout
+    value: 1d
+    setting: connectionTimeoutMillis
+    basis: documented
+    source: pg-pool 3.14, index.js
+    note: There is no limit.
+  - key: client.connections.idle_timeout
+    value: 10s
+    setting: idleTimeoutMillis
+    basis: documented
+    source: pg-pool 3.14, index.js
+settings:
+  - {name: max, key: client.connections.max, example: 20}
+  - {name: min, key: client.connections.min, example: 2}
+  - {name: connectionTimeoutMillis, key: client.connections.timeout, unit: ms, means: {"0": 1d}, example: 2000}
+  - {name: idleTimeoutMillis, key: client.connections.idle_timeout, unit: ms, means: {"0": 1d}, example: 30000}
+  - {name: maxLifetimeSeconds, key: client.connections.max_age, unit: s, means: {"0": 1d}, example: 60}
+  - {name: query_timeout, key: client.timeout, unit: ms, means: {"0": 1d, "false": 1d}, example: 1000}
+  - {name: statement_timeout, key: statement_timeout, unit: ms, means: {"0": keep, "false": keep}, example: 1000}
+not_modelled: [lock_timeout, idle_in_transaction_session_timeout, maxUses, keepAlive, keepAliveInitialDelayMillis,
+               allowExitOnIdle, ssl]
+gaps:
+  - what: >-
+      Callers find a new primary by trying the servers. node-postgres knows one address, so DNS or a proxy must lead
+      there. Write that delay as discovery_takes.
+    when: [promoted]
+  - what: >-
+      A caller survives the loss of an idle connection. A real process exits, unless its pool has a listener for errors.
+    when: [refused, came_back]
+  - what: The pool opens min connections at the start. The real one opens them on demand, and then keeps them.
+    harmless: The server has more open connections than a real one.

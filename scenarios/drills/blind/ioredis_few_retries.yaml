@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../napkin.schema.json
+napkin: 1
+name: ioredis with few retries, Redis is killed
+about: >-
+  Redis 7.0 without persistence, and ioredis 5.11 with maxRetriesPerRequest 3. Each request sets a key. Users wait
+  longer than the server is dead.
+components:
+  users: {kind: clients, arrivals: {constant: 30/s}, calls: web.page, timeout: 15s}
+  web: {kind: service, on: {page: [{call: objects.put}]}}
+  objects: {kind: cache, like: redis, client: {like: ioredis, maxRetriesPerRequest: 3}}
+run: {seed: 1, duration: 30s}
+timeline:
+  - {at: 10s, kill: "objects[0]", for: 10s}
+# These lines only name the counts. predictions.csv has their first values, and runs.csv the real ones.
+expect:
+  - failed(page) >= 0

@@ -1,0 +1,22 @@
+// Settings that a scenario writes by the names of a product or a library, such as commandTimeout.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/yaml/diagnostic.h"
+#include "sim/yaml/node.h"
+
+namespace napkin {
+
+struct Translation {
+  std::string component;
+  std::string text;  ///< "commandTimeout: 500 is client.deadline: 500ms"
+};
+
+/// The component with the keys of napkin in their place. One that is not modelled gets a warning.
+[[nodiscard]] Node with_translated_settings(const NodeEntry& component,
+                                            Diagnostics& diagnostics,
+                                            std::vector<Translation>& translations);
+
+}  // namespace napkin

@@ -1,0 +1,85 @@
+"""own_settings.py NAPKIN: products and libraries take their settings by their own names and units."""
+import functools
+import subprocess
+import tempfile
+import unittest
+
+from product_runs import NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, scenario_with
+
+LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
+SERVERS = {"ioredis": "redis", "lettuce": "redis", "node_postgres": "postgresql", "hikaricp": "postgresql",
+           "go_http": "nginx", "grpc": "envoy"}
+NEEDS = {"mysql": {"replicas": 3}, "patroni": {"replicas": 3}}
+
+
+def with_library(name, settings, product=None, **others):
+    return scenario_with(product or SERVERS[name], {"it": {"client": {"like": name, **settings}}, **others})
+
+
+def complaints(scenario, *options):
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(scenario)
+        file.flush()
+        return subprocess.run([NAPKIN, "validate", file.name, *options], text=True, capture_output=True, timeout=60,
+                              check=False).stderr
+
+
+@functools.cache
+def values_of(scenario, *options):
+    return sorted(line.split("#")[0].strip().replace('"', "")
+                  for line in output_of(scenario, "explain", *options).splitlines() if not line.startswith("#"))
+
+
+def each_owner():
+    for name, product in PRODUCTS.items():
+        yield name, product, lambda settings, _, name=name: scenario_with(name, {"it": NEEDS.get(name, {}) | settings})
+    for name, library in LIBRARIES.items():
+        yield name, library, lambda settings, server, name=name: with_library(name, settings, server)
+
+
+class OwnSettings(unittest.TestCase):
+    def test_each_setting_changes_a_key(self):
+        for name, owner, scenario in each_owner():
+            for setting in owner.get("settings", []):
+                with self.subTest(name=name, setting=setting["name"]):
+                    server = setting.get("for", [None])[0]
+                    self.assertNotEqual(values_of(scenario({setting["name"]: setting["example"]}, server)),
+                                        values_of(scenario({}, server)))
+
+    def test_the_others_get_a_warning(self):
+        for name, owner, scenario in each_owner():
+            text = complaints(scenario(dict.fromkeys(owner.get("not_modelled", []), 1), None))
+            self.assertEqual(text.count("napkin does not model it"), len(owner.get("not_modelled", [])), name)
+            self.assertNotIn("error:", text)
+
+    def test_explain_shows_the_translation_and_runs_alike(self):
+        self.assertIn("commandTimeout: 500 is client.deadline: 500ms",
+                      output_of(with_library("ioredis", {"commandTimeout": 500}), "explain", "it"))
+        for name in LIBRARIES:
+            scenario = with_library(name, {}, timeline=[{"at": "1s", "kill": "it", "for": "1s"}])
+            self.assertEqual(complaints(scenario), "", name)
+            self.assertEqual(result_of(output_of(scenario, "explain"))["fingerprint"],
+                             result_of(scenario)["fingerprint"], name)
+
+    def test_set_wins_by_either_name(self):
+        for written, override in ({"commandTimeout": 500}, "deadline=70ms"), ({"deadline": "1s"}, "commandTimeout=70"):
+            self.assertIn("deadline: 70ms", values_of(with_library("ioredis", written), "--set=it.client." + override))
+        kafka = scenario_with("kafka", {"it": {"max.poll.records": 5}})
+        self.assertIn("max_poll_records: 7", values_of(kafka, "--set=it.max.poll.records=7"))
+
+    def test_mistakes(self):
+        for scenario, words in ((with_library("ioredis", {"commandTimeout": 5, "deadline": "1s"}), "overrides it"),
+                                (with_library("ioredis", {"maxRedirections": 5}), "without like: redis_cluster"),
+                                (with_library("ioredis", {"commandTimeout": "soon"}), "expected a duration"),
+                                (with_library("hikaricp", {}, "redis"), "one of: ioredis, lettuce")):
+            self.assertIn(words, complaints(scenario))
+
+    def test_an_answer_about_a_fault_names_the_library(self):
+        fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}
+        self.assertIn("Assumed client of it: redis-py", output_of(scenario_with("redis", fault), "run"))
+        self.assertIn("Assumed client of it: ioredis", output_of(with_library("ioredis", {}, **fault), "run"))
+        self.assertIn("gap in the model of ioredis", " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
+        self.assertNotIn("Assumed client", output_of(scenario_with("redis", {}), "run"))
+
+
+unittest.main()
