@@ -5,6 +5,7 @@ about: >-
   time limit and no retries until you configure them.
 synonyms: [grpc_js]
 structures: [service, balancer]
+checked_by: scenarios/drills/blind/grpc_kill.yaml
 values:
   - key: client.timeout
     value: 1d

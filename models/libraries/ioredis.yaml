@@ -5,6 +5,7 @@ about: >-
   limit unless you set commandTimeout.
 synonyms: [io_redis]
 structures: [cache, sql]
+checked_by: scenarios/drills/blind/ioredis_*.yaml
 values:
   - key: client.timeout
     value: 1d

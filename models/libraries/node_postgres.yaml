@@ -5,6 +5,7 @@ about: >-
   query nor the wait for a connection has a time limit.
 synonyms: [pg_pool, node_pg]
 structures: [sql]
+checked_by: scenarios/drills/blind/pg_*.yaml
 values:
   - key: client.timeout
     value: 1d

@@ -107,6 +107,10 @@ gaps:
     when: [retried]
   - what: Requests above the limit are rejected. Above the global maxconn, HAProxy lets them wait.
     when: [busy_requests]
+  - what: >-
+      A backup takes requests from the queue. In a drill, HAProxy 2.6 gave it none while the queue was never empty, so all
+      requests failed.
+    when: [callee_refused and busy_max_requests and with backups]
   - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.
 settings:

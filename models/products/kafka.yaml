@@ -192,7 +192,7 @@ gaps:
     harmless: That is the default.
 settings:
   - {name: num.partitions, key: partitions, example: 12}
-  - {name: default.replication.factor, key: replicas, example: 3}
+  - {name: default.replication.factor, key: replicas, example: 2}
   - {name: min.insync.replicas, key: in_sync_min, example: 2}
   - {name: broker.session.timeout.ms, key: fail_over_after, unit: ms, example: 6000}
   - {name: replica.lag.time.max.ms, key: lag_max, unit: ms, example: 15000}

@@ -123,7 +123,7 @@ settings:
   - {name: maxclients, key: requests, example: 1000}
   - {name: cluster-node-timeout, key: fail_over_after, unit: ms, example: 5000}
   - {name: cluster-require-full-coverage, key: needs_all_shards, means: {"yes": "true", "no": "false"}, example: "no"}
-  - {name: cluster-replicas, key: replicas, plus: 1, example: 1}
+  - {name: cluster-replicas, key: replicas, plus: 1, example: 2}
 not_modelled: [io-threads, appendonly, appendfsync, save, tcp-keepalive, client-output-buffer-limit, maxmemory,
                maxmemory-policy, min-replicas-to-write, min-replicas-max-lag, repl-backlog-size,
                repl-diskless-sync-delay, cluster-allow-reads-when-down, cluster-replica-validity-factor,

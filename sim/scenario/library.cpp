@@ -65,8 +65,9 @@ void check_library(const Node& component, Diagnostics& diagnostics) {
   }
   diagnostics.error(
       like,
-      fmt::format(
-          "napkin has no library {} for calls to the kind {}", quote(like.text()), quote(kind)),
+      fmt::format("like has no effect: napkin has no library {} for calls to the kind {}",
+                  quote(like.text()),
+                  quote(kind)),
       fitting.empty() ? "a library belongs to the called component; napkin list products shows all"
                       : fmt::format("one of: {}", fmt::join(fitting, ", ")));
 }

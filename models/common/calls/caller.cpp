@@ -74,10 +74,8 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.throttle) {
     throttle_.emplace(policy_.throttle->options);
   }
-  // Each user has a driver of their own, so no pool limits them together. With a library, they
-  // stand for one process.
   if (const std::optional<ConnectionKeys>& pool = client_.keys->connections;
-      pool && !policy_.connections && (host.options().in_data_centre || client_.keys->like)) {
+      pool && !policy_.connections) {
     policy_.connections = pool_of_client(*pool, *target.component);
   }
   if (const std::optional<ConnectionKeys>& keys = policy_.connections) {

@@ -24,8 +24,7 @@ void declare_calls(Declaration<ClientKeys>& keys) {
   keys.duration("linger", &ClientKeys::linger)
       .help("how long a call waits for further ones, which then leave with it; default: 0s");
   keys.key("connections", &ClientKeys::connections, connections_value())
-      .help(
-          "pool of each calling server, for its calls without a pool of their own; default: none");
+      .help("pool of each calling host, for its calls without a pool of their own; default: none");
 }
 
 void declare_choice(Declaration<ClientKeys>& keys) {

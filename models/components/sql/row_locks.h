@@ -28,7 +28,7 @@ class RowLocks final : public HostResource, public WriteGuard {
     bool locks_all = false;
   };
 
-  RowLocks(Host& host, Store store) : host_(host), store_(std::move(store)) {}
+  RowLocks(Host& host, Store store) : host_(host), store_(store) {}
 
   [[nodiscard]] Task<Reply> guarded(const Request& request, Task<Reply> write) override;
 

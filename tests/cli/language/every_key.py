@@ -125,6 +125,7 @@ class Example:
         name, (parent, _, key) = f"{self.kind}.{path}", path.rpartition(".")
         message = re.compile(rf"\b{key} has no effect")
         if any(re.search(pattern, name) for pattern in REFUSED):
+            message = re.compile(rf"\b({'|'.join(map(re.escape, path.split('.')[-2:]))}) has no effect")  # or its map
             runs = [self.run([NO_FAULT, f"components.NAME.{path}={value}"], "1") for value in values[:3]]
             if any(run.result for run in runs) or not any(message.search(run.messages) for run in runs):
                 raise Failure(f"is not refused by name, although key_circumstances.py says so\n{runs[0].messages}")
@@ -158,7 +159,8 @@ def is_tried_elsewhere(kind, path):
     if path in ("like", "region", "regions", "machine", "belongs_to"):  # all kinds have them
         return kind != ("balancer" if path == "like" else "service")
     # Each kind chooses its servers itself, but all share the code of a call.
-    if kind not in ("service", "clients") and re.search(r"\.client\.|^client\.(cancels|retry\.(?!retries))", path):
+    of_a_call = r"\.client\.|^client\.(cancels|retry\.(?!retries)|connections\.(?!max$))"
+    if kind not in ("service", "clients") and re.search(of_a_call, path):
         return True
     # All structures share one implementation of their servers.
     is_structure = "persist" in definitions[f"kind_{kind}"]["properties"]

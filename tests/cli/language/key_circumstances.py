@@ -58,6 +58,7 @@ REFUSED = [
     r"^(?!service|clients)\w+\.client\.learns",
     r"^(?!service|clients|balancer|key_value)\w+\.client\.balance",
     r"^(?!clients|sql|counters)\w+\.client\.entry",
+    r"^(?!(service|balancer|cache|sql)\.)\w+\.client\.like",
     r"^channel_service\.client\.next_server", r"^push_service\.client\.(linger|connections)",
     r"^clients\.client\.cancels",
     r"^controller\.scale_down\.up_to", r"^queue\.publisher\.retry\.conflicts", r"^service\.liveness\.successes"]
@@ -98,6 +99,12 @@ LIKELY_FAULTS = {
 # Settings that make a key valid, or that create circumstances which the example lacks. If they have a timeline, the
 # test tries no other one.
 CIRCUMSTANCES = {
+    r"\.client\.connections\.min": ["PARENT.open=5ms"],
+    r"^push_service\.through": ["components.front={kind: balancer, to: [NAME.connect]}", *FEW_DEVICES, SERVER_DIES],
+    r"\.dead_letters": ["components.failed={kind: queue, consumers: [{call: workers.process}]}", "PARENT.attempts=1",
+                        "components.workers.on.process=[{fail: unavailable}]"],
+    r"^balancer\.idle_timeout": ["components.web.idle_timeout=10ms"],
+    r"^service\.idle_timeout": ["components.USERS.connections={idle_timeout: 1min}"],
     r"^cdn\.streams": [".timeout=500ms", "components.pictures.bandwidth=1Mbps"],
     r"^push_service\.connection_bytes": [".users=1M", ".connected=1M", ".replicas=1"],
     r"^queue\.bytes_max": ["components.buyers.bytes=500kB"],

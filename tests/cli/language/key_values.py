@@ -9,6 +9,9 @@ BY_TYPE = {
 
 # Values to try first, for keys whose type gives none that fits. The first pattern that matches KIND.KEY counts.
 BY_KEY = {
+    r"\.client\.like$": ["grpc", "ioredis", "hikaricp"],
+    r"^push_service\.through$": ["front.connect"],
+    r"\.dead_letters$": ["failed.publish"],
     r"\.cpu_limit$": ["10m"],
     r"\.cores_max$": ["2"],
     r"\.election_jitter$": ["20%"],

@@ -102,7 +102,8 @@ class Runs(unittest.TestCase):
 
     def test_the_default_between_zones_is_named(self):
         self.assertIn("between zones is a default", screen(ORDERS, "run", "db.read=100us"))
-        self.assertNotIn("is a default", screen(ORDERS, "run", "db.read=100us", "regions.east.between_zones.latency=2ms"))
+        self.assertNotIn("is a default",
+                         screen(ORDERS, "run", "db.read=100us", "regions.east.between_zones.latency=2ms"))
 
 
 class AddedReplicas(unittest.TestCase):
@@ -129,8 +130,9 @@ class AddedReplicas(unittest.TestCase):
                 self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
 
     def test_readers_avoid_a_replica_without_its_data(self):
-        self.assertEqual(["met"], verdicts(ORDERS, *self.SMALL, "db.read_from=replicas", "expect=[failed(read) < 5]",
-                                           'timeline=[{at: 2s, kill: "db.shard[0].node[1]", disk_lost: true, for: 1s}]'))
+        self.assertEqual(["met"], verdicts(
+            ORDERS, *self.SMALL, "db.read_from=replicas", "expect=[failed(read) < 5]",
+            'timeline=[{at: 2s, kill: "db.shard[0].node[1]", disk_lost: true, for: 1s}]'))
 
     def test_what_cannot_work_is_refused(self):
         for settings in ((f"timeline=[{ADD}]", "db.replication=raft"),

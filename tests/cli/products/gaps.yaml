@@ -1,5 +1,7 @@
 # Changes of the systems in systems.yaml.
 cases:
+  small_backup: {it: {max_requests: 1, queue_timeout: 100ms, backups: 1}, web: {replicas: 2},
+                 timeline: [{at: 1s, kill: "web[0]"}]}
   busy: {it: {cores: 1}, timeline: [{at: 1s, slow: it, speed: 0.02%}]}
   slow: {timeline: [{at: 1s, slow: "it[1]", speed: 10%}]}
   few_requests: {it: {requests: 1}, timeline: [{at: 1s, slow: it, speed: 0.01%}]}
@@ -64,7 +66,8 @@ gaps:
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
   envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}
   etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
-  haproxy: {redispatch: web_dies, global maxconn: few_requests}
+  haproxy: {A backup: small_backup,
+            redispatch: web_dies, global maxconn: few_requests}
   kafka:
     silent consumer: worker_hangs
     controlled way: server_restarts

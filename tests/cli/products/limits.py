@@ -54,7 +54,8 @@ class Limits(unittest.TestCase):
         changes = {"users": {"arrivals": {"constant": "1/min"}, "bytes": "1GB"}, "it": {"bandwidth": "10MB/s"},
                    "duration": "30min"}
         self.assertEqual(value_of("s3", "error_rate(put) < 1%", changes), 0)
-        self.assertEqual(value_of("s3", "error_rate(put) < 1%", changes | {"timeline": [{"at": "0s", "pause": "it"}]}), 1)
+        self.assertEqual(value_of("s3", "error_rate(put) < 1%",
+                                  changes | {"timeline": [{"at": "0s", "pause": "it"}]}), 1)
 
     def test_an_edge_does_not_keep_the_refusal_of_a_limiter(self) -> None:
         changes = {"users": {"users": 20, "arrivals": {"constant": "100/s"}}, "it": {"origin": "gate.page"},

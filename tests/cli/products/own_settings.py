@@ -9,7 +9,7 @@ from product_runs import NAPKIN, PRODUCTS, SOURCE, load, output_of, result_of, s
 LIBRARIES = {path.stem: load(path.read_text(encoding="utf-8")) for path in sorted(SOURCE.glob("models/libraries/*"))}
 SERVERS = {"ioredis": "redis", "lettuce": "redis", "node_postgres": "postgresql", "hikaricp": "postgresql",
            "go_http": "nginx", "grpc": "envoy"}
-NEEDS = {"mysql": {"replicas": 3}, "patroni": {"replicas": 3}}
+NEEDS = {"envoy": {"eject_for": "5s"}, "mysql": {"replicas": 3}, "patroni": {"replicas": 3}}
 
 
 def with_library(name, settings, product=None, **others):
@@ -78,7 +78,8 @@ class OwnSettings(unittest.TestCase):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}
         self.assertIn("Assumed client of it: redis-py", output_of(scenario_with("redis", fault), "run"))
         self.assertIn("Assumed client of it: ioredis", output_of(with_library("ioredis", {}, **fault), "run"))
-        self.assertIn("gap in the model of ioredis", " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
+        self.assertIn("gap in the model of ioredis",
+                      " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
         self.assertNotIn("Assumed client", output_of(scenario_with("redis", {}), "run"))
 
 

@@ -126,7 +126,8 @@ class Weaknesses(unittest.TestCase):
             best = found["remedies"][0]
             self.assertEqual((keys_of([best]), best["extra_dollars_per_month"]), (["proxy.eject_for"], 0))
             self.assertRegex(best["settings"][0], "^memory=")
-            self.assertEqual(napkin(EJECTED, "--set", best["settings"][0], "--seed", "9", command="check").returncode, 0)
+            self.assertEqual(napkin(EJECTED, "--set", best["settings"][0], "--seed", "9",
+                                    command="check").returncode, 0)
 
     def test_fix_has_the_same_remedy_and_tells_it_at_once(self):
         done = napkin(EJECTED, "--fix", command="plan")
@@ -144,7 +145,8 @@ class Weaknesses(unittest.TestCase):
             self.assertEqual(keys_of(found["remedies"])[0], "web.on.get[0].connections.max")
 
     def test_a_pool_knows_what_its_holders_wait_for(self):
-        self.assertIn("pay requests held pool while they waited for fraud", " ".join(napkin(SHARED_POOL).stdout.split()))
+        self.assertIn("pay requests held pool while they waited for fraud",
+                      " ".join(napkin(SHARED_POOL).stdout.split()))
 
     def test_a_fault_that_interrupts_an_overload_is_not_its_cause(self):
         text = " ".join(napkin(ALWAYS_OVERLOADED, command="run").stdout.split())
