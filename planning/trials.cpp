@@ -342,7 +342,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   RunResult result = options_.runner.run(scenario, effort, steering);
   for (const std::string& client : result.assumed_clients) {
-    add_note(client);
+    add_note("Assumed client: " + client);
   }
   const double load = requests_of_users(scenario.plan);
   highest_load_ = std::max(highest_load_, load);

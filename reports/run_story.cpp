@@ -79,10 +79,7 @@ class StoryTeller {
           result_.replications > 1 && !story.empty()
               ? fmt::format("This is the first of {} runs.", result_.replications)
               : "",
-          losses_text(),
-          result_.assumed_clients.empty()
-              ? ""
-              : fmt::format("{}.", fmt::join(result_.assumed_clients, ". "))}) {
+          losses_text()}) {
       if (!text.empty()) {
         story.push_back({.text = text});
       }

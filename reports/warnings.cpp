@@ -52,34 +52,7 @@ void add_lasting_draws(const RunResult& result, std::vector<Warning>& warnings) 
   }
 }
 
-}  // namespace
-
-std::vector<Warning> length_warnings(const RunResult& result) {
-  std::vector<Warning> warnings;
-  add_warm_up(result, warnings);
-  for (const std::string& shortage : result.too_short) {
-    warnings.push_back({"TOO SHORT for " + one_line(shortage) + "."});
-  }
-  add_lasting_draws(result, warnings);
-  return warnings;
-}
-
-/// An objective that needs a longer run says so itself. A draw that lasts can only turn a verdict
-/// whose value is within a factor of two of its limit.
-std::vector<Warning> verdict_warnings(const RunResult& result) {
-  const auto is_close = [](const ExpectationResult& objective) {
-    const double used = used_of_limit(objective).value_or(0);
-    return objective.lowest && used > 0.5 && used < 2;
-  };
-  std::vector<Warning> warnings = component_warnings(result);
-  add_warm_up(result, warnings);
-  if (!result.claims.empty() || std::ranges::any_of(result.expectations, is_close)) {
-    add_lasting_draws(result, warnings);
-  }
-  return warnings;
-}
-
-std::vector<std::string> first_warnings(const RunResult& result, const std::string& details) {
+std::vector<std::string> with_caveats_joined(const RunResult& result, const std::string& details) {
   std::vector<std::string> own;
   std::vector<const ModelCaveat*> caveats;
   for (const std::string& warning : result.warnings) {
@@ -110,6 +83,42 @@ std::vector<std::string> first_warnings(const RunResult& result, const std::stri
                         fmt::join(unchecked, " or "));
   }
   return napkin::joined(std::move(own), {text});
+}
+
+}  // namespace
+
+std::vector<Warning> length_warnings(const RunResult& result) {
+  std::vector<Warning> warnings;
+  add_warm_up(result, warnings);
+  for (const std::string& shortage : result.too_short) {
+    warnings.push_back({"TOO SHORT for " + one_line(shortage) + "."});
+  }
+  add_lasting_draws(result, warnings);
+  return warnings;
+}
+
+/// An objective that needs a longer run says so itself. A draw that lasts can only turn a verdict
+/// whose value is within a factor of two of its limit.
+std::vector<Warning> verdict_warnings(const RunResult& result) {
+  const auto is_close = [](const ExpectationResult& objective) {
+    const double used = used_of_limit(objective).value_or(0);
+    return objective.lowest && used > 0.5 && used < 2;
+  };
+  std::vector<Warning> warnings = component_warnings(result);
+  add_warm_up(result, warnings);
+  if (!result.claims.empty() || std::ranges::any_of(result.expectations, is_close)) {
+    add_lasting_draws(result, warnings);
+  }
+  return warnings;
+}
+
+std::vector<std::string> first_warnings(const RunResult& result, const std::string& details) {
+  std::vector<std::string> all = with_caveats_joined(result, details);
+  if (!result.assumed_clients.empty()) {
+    std::string& last = all.empty() ? all.emplace_back() : all.back().append(" ");
+    last += fmt::format("Assumed client: {}.", fmt::join(result.assumed_clients, "; "));
+  }
+  return all;
 }
 
 std::vector<Warning> component_warnings(const RunResult& result) {

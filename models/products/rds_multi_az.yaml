@@ -5,7 +5,7 @@ about: >-
   s in all. Amazon publishes only this total, so its parts are assumed.
 synonyms: [rds]
 priced_as: {machines: db., storage: db.storage, free_between_zones: replication}
-client: libpq 15 or the C library of MySQL, with the DNS name of the instance
+client: libpq 15, or the C library of MySQL, with the DNS name of the instance
 values:
   - key: replicas
     value: 2

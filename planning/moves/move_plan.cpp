@@ -30,7 +30,6 @@ class MovePlanning {
   }
 
   void run(const PriceBook& prices) {
-    report_.quiet = runs_.quiet();
     report_.follows_curve = load_.lowest() < kClearlyLower;
     const std::optional<DataMove>& first = runs_.first();
     if (!first) {
@@ -45,9 +44,12 @@ class MovePlanning {
     for (const CopyStream& stream : seen->streams) {
       report_.lead = std::max(report_.lead, to_seconds(stream.began - runs_.start()));
     }
-    const CopyTrial written = trial_of(report_.stretches.copy, {});
+    const MoveDuration took = duration_of(*seen, {});
+    set_calendar(took);
+    CopyTrial written = trial_of(report_.stretches.copy, {});
+    written.duration = took;
     report_.written = written;
-    judge_objectives(written);
+    judge_objectives();
     add_cost(prices, written);
     if (report_.bytes > 0) {
       find_fastest(written);
@@ -77,7 +79,7 @@ class MovePlanning {
     runs_.follow(scenario, end, [&](const RunResult& seen) -> std::optional<Duration> {
       const DataMove* const move = runs_.move_in(seen);
       if (seen.duration <= end) {
-        all = {.copy = seen};
+        all = {.before = runs_.quiet(), .copy = seen};
       } else if (has_switched) {
         all.after = seen;
         return std::nullopt;
@@ -132,8 +134,9 @@ class MovePlanning {
     CopyTrial trial{.verdict = Verdict::kMet};
     for (std::size_t index = 0; index < written_.plan.expectations.size(); ++index) {
       const ExpectationResult& one = run.expectations.at(index);
-      if (!is_on_end_state(written_.plan.expectations[index]) && one.verdict != Verdict::kMet &&
-          trial.verdict != Verdict::kMissed) {
+      if (!is_on_end_state(written_.plan.expectations[index]) &&
+          report_.calendar.meets_copy(written_.plan.expectations[index].measure) &&
+          one.verdict != Verdict::kMet && trial.verdict != Verdict::kMissed) {
         trial.verdict = one.verdict;
         trial.unmet = one;
       }
@@ -152,19 +155,22 @@ class MovePlanning {
     trial.is_held_back = move->is_held_back();
     trial.write_load = move->write_load();
     trial.busiest = busiest_during(run, report_.move.component, *move);
-    trial.duration = settings.empty() || trial.verdict == Verdict::kMet
+    trial.duration = !settings.empty() && trial.verdict == Verdict::kMet
                          ? duration_of(*move, settings)
                          : MoveDuration{};
     return trial;
   }
 
-  void judge_objectives(const CopyTrial& written) {
+  void set_calendar(const MoveDuration& took) {
     const double start = to_seconds(report_.move.at);
-    const double switched = start + report_.seconds_with(written);
+    const double switched = start + report_.seconds_with({.duration = took});
     report_.calendar = {start,
                         switched,
                         switched + to_seconds(report_.move.plan.keep),
                         to_seconds(written_.plan.keys.run.duration)};
+  }
+
+  void judge_objectives() {
     for (std::size_t index = 0; index < written_.plan.expectations.size(); ++index) {
       report_.objectives.push_back(judge_over_move(
           written_.plan.expectations[index], index, report_.stretches, report_.calendar));

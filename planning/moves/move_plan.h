@@ -31,7 +31,6 @@ struct MoveReport {
   double bytes = 0;
   double lead = 0;  ///< seconds until the first data flows
   std::optional<Duration> write_pause{};
-  RunResult quiet{};
   MoveStretches stretches{};
   MoveCalendar calendar{};
   bool follows_curve = false;

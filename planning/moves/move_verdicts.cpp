@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "planning/faults/trial_window.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
 
@@ -62,10 +63,16 @@ ExpectationResult with_growth(const Measure& measure,
 
 }  // namespace
 
+bool MoveCalendar::meets_copy(const Measure& measure) const {
+  return to_seconds(measure.window.start.value_or(Time{0})) < switched &&
+         to_seconds(measure.window.end.value_or(kTimeMax)) > start;
+}
+
 bool is_on_end_state(const Expectation& objective) {
   const MeasureInfo& info = objective.measure.info;
-  return info.pooling == Pooling::kLatest &&
-         (info.rule <= LevelRule::kOutcome || objective.comparison == Comparison::kEqual);
+  return covers_outage(objective.measure) ||
+         (info.pooling == Pooling::kLatest &&
+          (info.rule <= LevelRule::kOutcome || objective.comparison == Comparison::kEqual));
 }
 
 ExpectationResult judge_over_move(const Expectation& objective,
@@ -78,6 +85,9 @@ ExpectationResult judge_over_move(const Expectation& objective,
       (std::isfinite(calendar.switched) ? calendar.switched : end) - calendar.start;
   ExpectationResult worst =
       with_growth(measure, stretches.copy.expectations.at(index), stretches.copy, seconds);
+  if (end <= calendar.start) {
+    return stretches.before.expectations.at(index);
+  }
   if (is_on_end_state(objective)) {
     if (end >= calendar.ended && !stretches.after) {
       worst.verdict = Verdict::kInconclusive;
@@ -87,6 +97,12 @@ ExpectationResult judge_over_move(const Expectation& objective,
            : end >= calendar.switched && !stretches.cut_over.empty()
                ? stretches.cut_over.back().expectations.at(index)
                : worst;
+  }
+  if (!calendar.meets_copy(measure) && stretches.after) {
+    return stretches.after->expectations.at(index);
+  }
+  if (measure.window.end && end < calendar.switched) {
+    return worst;
   }
   const auto add = [&](const RunResult& run) {
     worst = urgency_of(run.expectations.at(index)) > urgency_of(worst) ? run.expectations[index]

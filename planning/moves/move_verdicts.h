@@ -9,10 +9,12 @@
 
 namespace napkin::planning {
 
-/// True for an objective on the state at the end of its window, such as `moving(db) == 0%`.
+/// True for an objective on the state at the end of its window, such as `moving(db) == 0%`, or on a
+/// count that adds up until then.
 [[nodiscard]] bool is_on_end_state(const Expectation& objective);
 
 struct MoveStretches {
+  RunResult before{};
   RunResult copy{};
   std::vector<RunResult> cut_over{};  ///< from the end of the copy until the writes have switched
   std::optional<RunResult> after{};
@@ -24,6 +26,9 @@ struct MoveCalendar {
   double switched = 0;
   double ended = 0;
   double run_end = 0;
+
+  /// True if the window of an objective has a part of the time until the cut-over.
+  [[nodiscard]] bool meets_copy(const Measure& measure) const;
 };
 
 /// `index` is the place of the objective in the stretches.

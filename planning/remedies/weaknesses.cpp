@@ -26,6 +26,9 @@ constexpr std::uint64_t kEventsForMore = 60'000'000;
 constexpr std::size_t kGivensTried = 10;
 constexpr std::size_t kGivensNamed = 3;
 
+/// The weight of a written value on the path of the victims.
+constexpr double kChosenAndNear = 2;
+
 class CureSearch {
  public:
   CureSearch(VariantRuns& runs,
@@ -45,8 +48,9 @@ class CureSearch {
                      missed) {}
 
   void run() {
-    try_changes(kPossibleWeight, HUGE_VAL);
+    try_changes(kChosenAndNear, HUGE_VAL);
     try_far_steps();
+    try_changes(kPossibleWeight, kChosenAndNear);
     if (!open_goals().empty() && has_time()) {
       keep(experiments_.combine(open_goals()));
     }
@@ -87,8 +91,6 @@ class CureSearch {
 
   /// A setting may act only beyond a threshold, as a timeout does.
   void try_far_steps() {
-    constexpr double kChosenAndNear =
-        2;  // the weight of a written value on the path of the victims
     for (const Remedy& remedy : suspects_) {
       const auto has_it = [&remedy](const Cure& one) {
         return one.changes.front().remedy.key == remedy.key;

@@ -22,7 +22,9 @@ MeasureName shown_latency(const planning::MoveReport& report) {
       return objective.measure;
     }
   }
-  return {.target = report.quiet.operations.empty() ? "" : report.quiet.operations.front().name};
+  return {.target = report.stretches.before.operations.empty()
+                        ? ""
+                        : report.stretches.before.operations.front().name};
 }
 
 std::string latency_in(const RunResult* run, const MeasureName& shown) {
@@ -85,7 +87,7 @@ Table phase_table(const planning::MoveReport& report) {
                    {failures_in(run)},
                    {name == "cut-over" ? "writes to the moving rows wait" : ""}});
   };
-  add("before", "", &report.quiet);
+  add("before", "", &report.stretches.before);
   for (const MovePhase& phase : phases_of(report)) {
     add(phase.name,
         std::isfinite(phase.seconds) ? clock_text(phase.seconds) : "never ends",

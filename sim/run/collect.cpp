@@ -323,6 +323,12 @@ RunResult collect(const ScenarioPlan& plan,
     if (const std::string draw = component->lasting_draw(); !draw.empty()) {
       add_once(result.lasting_draws, draw);
     }
+    if (std::ranges::any_of(world.regions(), [&component](const auto& region) {
+          return region->decisions().has_path(component.get(), "bound_connections");
+        })) {
+      result.lasting_draws.push_back("which instances of " + component->name() +
+                                     " the open connections stay with");
+    }
   }
   add_calls(plan, result.components);
   collect_clues(plan, components, world, result);

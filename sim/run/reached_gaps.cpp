@@ -247,11 +247,10 @@ void warn_of_gaps(const ScenarioPlan& plan,
     const bool has_client =
         product != nullptr && product->kind == own.kind && !product->client.empty();
     if ((library != nullptr || has_client) && paths.depend_on(part)) {
-      const std::string text = fmt::format("Assumed client of {}: {}",
-                                           plan.common_name(own),
-                                           library != nullptr ? library->title : product->client);
-      add_once(result.assumed_clients, text);
-      add_once(result.assumptions, text);
+      const std::string& client = library != nullptr ? library->title : product->client;
+      add_once(result.assumed_clients, client.substr(0, client.find(',')));
+      add_once(result.assumptions,
+               fmt::format("callers of {} use {}", plan.common_name(own), client));
     }
   }
 }

@@ -75,7 +75,9 @@ double DataMove::rate() const {
 
 bool DataMove::is_held_back() const {
   constexpr double kNearly = 0.9;
-  return rate() > 0 && (wanted_rate == 0 || rate() < kNearly * wanted_rate);
+  constexpr double kTellingSeconds = 3;  // a shorter copy is mostly its start
+  return rate() > 0 && (wanted_rate == 0 ||
+                        (rate() < kNearly * wanted_rate && bytes() > kTellingSeconds * rate()));
 }
 
 double DataMove::write_load() const {

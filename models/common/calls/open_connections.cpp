@@ -63,6 +63,9 @@ OpenConnections::OpenConnections(Host& host,
   if (binds_calls_ && learner_ != nullptr) {
     learner_->on_ejection([this](const Endpoint& server) { leave(server); });
   }
+  if (binds_calls_ && callee_.endpoints().size() > 1 && (kept() > 0 || keys.idle_timeout > 0s)) {
+    host.region().decisions().add_path(&callee_, "bound_connections");
+  }
   host.add_listener(*this);
   host.run_in_background([this] { return maintain(); });
 }

@@ -51,7 +51,7 @@ class Declarations:
         self.definitions = definitions_of(napkin)
         self.kinds = self.definitions["kind"]["properties"]["kind"]["enum"]
         self.called = [kind for kind in self.kinds if kind not in NOT_CALLED]
-        self.products = dict(re.findall(r"^  (\w+) +(\w+):", self.output("list", "products"), re.MULTILINE))
+        self.products = dict(re.findall(r"(?m)^  (\w+) +(?!client)(\w+):", self.output("list", "products")))
         step = self.resolved(self.resolved(self.keys_of("service")["on"])["additionalProperties"])["items"]
         behind = self.resolved(self.keys_of("cache")["behind"])["properties"]
         self.call_policy = {key: schema for key, schema in self.resolved(step)["properties"].items()

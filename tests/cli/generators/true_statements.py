@@ -2,7 +2,8 @@
 
 Each system gets two more tiers, and busy web servers. With ten seeds, at least 88% of the 95% intervals must contain
 the value of the other nine, and the intervals of each system are also judged alone. No system is exempt: one with an
-autoscaler gets replications, and one whose intervals are withheld must have them in a run of four times the size.
+autoscaler or open connections gets replications, and one whose intervals are withheld must have them in a run of four
+times the size.
 The outage of `plan --survive` must be that of a plain run with the same fault.
 """
 
@@ -11,6 +12,7 @@ import concurrent.futures
 import json
 import os
 import pathlib
+import re
 import statistics
 import subprocess
 import sys
@@ -35,8 +37,9 @@ WITHHELD_SHARE_MAX = 0.05  # of all reported intervals
 LARGER_BY = 4
 LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
 UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
-# The decisions of an autoscaler last for a whole run, so only replications can show their effect.
-AUTOSCALED_REPLICATIONS = 10
+# The decisions of an autoscaler, and the servers of open connections, last for a whole run. Only replications can show
+# their effect, and the answer of one run says so.
+LASTING_DRAW_REPLICATIONS = 10
 WARM_UP_SECONDS, MEASURED_SECONDS = 10, 60
 RETRY = "get.retry={retries: 100, base: 200ms, cap: 2s}"
 PLAIN_SECONDS = 250
@@ -75,6 +78,17 @@ def is_healthy(result):
         one["requests"]["completed"] > 0 and not one["requests"]["failed"] for one in result["operations"])
 
 
+def keeps_connections(system):
+    return re.search(r'"connections": {[^}]*("idle_timeout"|"multiplex": true)', json.dumps(system))
+
+
+def stays_healthy(file, system):
+    """Open connections may crowd on one server, which a single run need not show."""
+    return is_healthy(answer("run", file, options=["--max-events", "200k"])) and (
+        not keeps_connections(system) or
+        is_healthy(answer("run", file, f"run.replications={LASTING_DRAW_REPLICATIONS * LARGER_BY}")))
+
+
 class Intervals:
     """The estimates of one measure by one estimator, one for each seed."""
 
@@ -111,10 +125,11 @@ def intervals_of(file, size):
 
 
 def interval_mistakes(file, system, counts):
-    is_autoscaled = any(part["kind"] == "controller" for part in system["components"].values())
+    draws_once = keeps_connections(system) or any(
+        part["kind"] == "controller" for part in system["components"].values())
     mistakes = []
     for times in (1, LARGER_BY):
-        size = (f"run.replications={AUTOSCALED_REPLICATIONS * times}" if is_autoscaled else
+        size = (f"run.replications={LASTING_DRAW_REPLICATIONS * times}" if draws_once else
                 f"run.duration={WARM_UP_SECONDS + MEASURED_SECONDS * times}s")
         series = intervals_of(file, size)
         is_last = times == LARGER_BY or not any(one.lacks_intervals for one in series if one.estimator == "reports")
@@ -179,7 +194,7 @@ def outcome_of(seed):
         for attempt in range(100):
             draw = TieredDraw(declared, f"{seed} {attempt}", seed + attempt // 10)
             system = write_valid({file: draw}, declared).get(file)
-            if system and is_healthy(answer("run", file, options=["--max-events", "200k"])):
+            if system and stays_healthy(file, system):
                 break
             counts["systems", "discarded"] += 1
         else:

@@ -185,6 +185,11 @@ class Plans(unittest.TestCase):
                         "expect=[p90(read) < 200ms]")
         self.assertEqual(plan["verdict"], "missed")
 
+    def test_an_objective_is_judged_in_the_phase_of_its_window(self):  # only the old shards are too busy
+        plan = document(ORDERS, "plan --move", "db.write=28ms", "timeline[0].with.shards=8", "run.duration=3h",
+                        'expect=["p90(read, 1min..2min) < 20ms", "p90(read, after 2h) < 20ms", duplicated(db) == 0]')
+        self.assertEqual([one["verdict"] for one in plan["objectives"]], ["missed", "met", "met"])
+
     def test_without_a_move(self):
         self.assertIn("napkin help reshard", napkin(ORDERS, "plan --move", "timeline=[]").stderr)
 

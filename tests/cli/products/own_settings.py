@@ -76,11 +76,11 @@ class OwnSettings(unittest.TestCase):
 
     def test_an_answer_about_a_fault_names_the_library(self):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}
-        self.assertIn("Assumed client of it: redis-py", output_of(scenario_with("redis", fault), "run"))
-        self.assertIn("Assumed client of it: ioredis", output_of(with_library("ioredis", {}, **fault), "run"))
+        self.assertRegex(output_of(scenario_with("redis", fault), "run"), r"Assumed\sclient:\sredis-py")
+        self.assertRegex(output_of(with_library("ioredis", {}, **fault), "run"), r"Assumed\sclient:\sioredis")
         self.assertIn("gap in the model of ioredis",
                       " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
-        self.assertNotIn("Assumed client", output_of(scenario_with("redis", {}), "run"))
+        self.assertNotIn("Assumed", output_of(scenario_with("redis", {}), "run"))
 
 
 unittest.main()

@@ -87,6 +87,11 @@ class Protections(unittest.TestCase):
             self.assertIn("make its idle_timeout longer", run(late))
             self.assertEqual(value(early, "failed(get)"), 0)
 
+    def test_intervals_say_that_they_leave_out_the_servers_of_open_connections(self):
+        for settings, is_named in (["web.client.like=grpc"], True), ([], False):
+            assumptions = json.loads(run(PROXY, "users.calls=web.get", *settings))["assumptions"]
+            self.assertEqual("the open connections stay with" in " ".join(assumptions), is_named)
+
     def test_a_new_instance_asks_for_the_primary(self):
         self.assertEqual(value(NEW_POD, "failed(get, after 200s)"), 0)
 
