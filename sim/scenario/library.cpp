@@ -8,6 +8,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
