@@ -16,7 +16,9 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/model/traffic.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/library.h"
 #include "sim/scenario/with_products.h"
 #include "sim/schema/vocabulary.h"
 
@@ -72,6 +74,27 @@ std::string with_own_keys(const ScenarioPlan& plan, std::string_view path) {
   return own;
 }
 
+/// The pool of a product limits only servers. A written one would limit users too, so it becomes a
+/// comment if users call the component.
+void comment_pools_of_products(const ScenarioPlan& plan, std::vector<ExplainedLine>& lines) {
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const Node pool = part.node.at("client").at("connections");
+    if (!pool || pool.mark().origin() != Origin::kProduct || library_of(part.node) != nullptr) {
+      continue;
+    }
+    const Traffic traffic(plan);
+    const bool has_users = std::ranges::any_of(traffic.sources(), [&](const Traffic::Source& one) {
+      return traffic.operations()[one.callee].part == &part;
+    });
+    for (ExplainedLine& line : lines) {
+      if (has_users && line.path.starts_with(part.path + ".client.connections") &&
+          !line.text.starts_with('#')) {
+        line.text.insert(0, "# ");
+      }
+    }
+  }
+}
+
 int explain_scenario(const ExplainArguments& arguments) {
   const LoadedScenario scenario = load(arguments.scenario);
   const Node root = with_removals(scenario.tree.root,
@@ -87,6 +110,7 @@ int explain_scenario(const ExplainArguments& arguments) {
       return line.origin == "default" && line.path.ends_with(".timeout");
     });
   }
+  comment_pools_of_products(scenario.plan, lines);
   const std::string path = with_own_keys(scenario.plan, arguments.path);
   std::vector<ExplainedLine> wanted = lines_at(lines, path);
   if (wanted.empty()) {

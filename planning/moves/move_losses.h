@@ -1,4 +1,4 @@
-// What the death of a server in the middle of a copy does to the move.
+// Trials that kill a server during a copy, and watch whether the move goes on.
 #pragma once
 
 #include <cstdint>

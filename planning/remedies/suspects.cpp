@@ -217,7 +217,7 @@ void add_capacity_suspect(const SystemModel& model,
   }
 }
 
-/// What the first screen advises gets the first run.
+/// The advice of the first screen gets the first run.
 void add_advised(const SystemModel& model, const std::string& advice, std::vector<Remedy>& all) {
   const std::size_t sign = advice.find('=');
   if (sign == std::string::npos) {

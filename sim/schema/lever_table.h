@@ -1,4 +1,4 @@
-// What each key is to an experiment. models/levers.txt has the table, and explains its columns.
+// The class of each key: setting, capacity or given. models/levers.txt has the table.
 #pragma once
 
 #include <cstdint>

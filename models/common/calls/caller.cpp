@@ -74,8 +74,11 @@ Caller::Caller(Host& host, CallTarget target, const PolicyKeys& policy, RandomSt
   if (policy_.throttle) {
     throttle_.emplace(policy_.throttle->options);
   }
+  // Each user has a driver of their own, so the pool of a product does not limit them together.
   if (const std::optional<ConnectionKeys>& pool = client_.keys->connections;
-      pool && !policy_.connections) {
+      pool && !policy_.connections &&
+      (host.options().in_data_centre || client_.keys->like ||
+       pool->node.mark().origin() != Origin::kProduct)) {
     policy_.connections = pool_of_client(*pool, *target.component);
   }
   if (const std::optional<ConnectionKeys>& keys = policy_.connections) {

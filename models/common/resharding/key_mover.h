@@ -84,7 +84,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
   /// Why a copy has made no progress for a while, for reports; empty if all have.
   [[nodiscard]] std::string stall() const;
 
-  /// What it has copied of a flow of this map, for reports. `owner` is the primary that sends it.
+  /// The progress of one flow, for reports. `owner` is the primary that sends it.
   [[nodiscard]] CopyStream stream_of(const ShardMap& map,
                                      const KeyFlow& flow,
                                      const KeyMover& owner) const;

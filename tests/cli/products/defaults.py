@@ -51,6 +51,7 @@ ONLY_WITHOUT_RAFT = {
 OTHER_USES: dict[str, Tree] = {
     "envoy": {"it": {"check": {}, "retry": {}}},
     "kubernetes_hpa": {"it": {"scale_up": {}}},
+    "mongodb": {"users": {"calls": "web.page"}, "web": {"on": {"page": [{"call": "it.write"}]}}},
     "mysql": {"it": {"replication": "semi_sync", "fail_over_after": "9s"}},
     "patroni": {"it": {"replication": "semi_sync"}},
     "postgresql": {"it": {"replication": "semi_sync"}},

@@ -92,6 +92,11 @@ class Protections(unittest.TestCase):
             assumptions = json.loads(run(PROXY, "users.calls=web.get", *settings))["assumptions"]
             self.assertEqual("the open connections stay with" in " ".join(assumptions), is_named)
 
+    def test_users_share_a_written_pool_but_not_that_of_a_product(self):
+        direct = "components.db={like: mongodb, cores: 256, read: 400ms}", "users.arrivals.constant=400/s"
+        for written, count in ((), 4000), (("db.maxPoolSize=100",), 2500):
+            self.assertAlmostEqual(value(QUERIES, "completed(read, 10s..20s)", *direct, *written), count, delta=110)
+
     def test_a_new_instance_asks_for_the_primary(self):
         self.assertEqual(value(NEW_POD, "failed(get, after 200s)"), 0)
 
