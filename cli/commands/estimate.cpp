@@ -5,6 +5,7 @@
 
 #include "cli/command.h"
 #include "cli/price_arguments.h"
+#include "cli/process/deadline.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/scenario_arguments.h"
@@ -66,21 +67,33 @@ TreeRewrite as_peak_round(std::shared_ptr<const questions::Question>& question) 
   };
 }
 
+int estimate_by_judge(const EstimateArguments& arguments,
+                      const ScenarioPlan& peak,
+                      const std::shared_ptr<const questions::Question>& question) {
+  planning::Runner runner = runner_of(arguments.scenario, {.threads = 1, .quiet = true}, false);
+  runner.go_on = command_goes_on;
+  const planning::DesignVerdict verdict = planning::judge_design(
+      {.answer = request_of(arguments.scenario),
+       .question = question,
+       .runner = std::move(runner),
+       .prices =
+           read_prices(arguments.prices.empty() ? question->prices.string() : arguments.prices),
+       .threads = threads_of(arguments.how),
+       .round = question->rounds[planning::peak_round_of(*question).value()].first});
+  if (Interrupt::signal() != 0) {
+    return Interrupt::exit_status();
+  }
+  print_estimate(arguments, planning::estimate_answer(peak, verdict), verdict.bill);
+  return verdict.rounds.front().loads.empty() ? kStopped : kMet;
+}
+
 int estimate(const EstimateArguments& arguments) {
   std::shared_ptr<const questions::Question> question;
   const LoadedScenario scenario = load_as(
       arguments.scenario, arguments.run ? questions::as_first_round() : as_peak_round(question));
   if (question) {
     print_warnings(scenario.plan);
-    const LoadedScenario fleet = load_as(
-        arguments.scenario, questions::as_answer_in({.question = question, .is_for_bill = true}));
-    const planning::RealEstimate real = planning::estimate_answer(
-        scenario.plan,
-        fleet.plan,
-        *question,
-        read_prices(arguments.prices.empty() ? question->prices.string() : arguments.prices));
-    print_estimate(arguments, real.sections, real.bill);
-    return kMet;
+    return estimate_by_judge(arguments, scenario.plan, question);
   }
   const PriceBook prices = read_prices(arguments.prices);
   print_warnings(scenario.plan);
@@ -113,7 +126,8 @@ Command estimate_command() {
                   .run = [arguments] { return estimate(*arguments); },
                   .footer =
                       "The workload of the scenario gives rates, bandwidth and storage. Its\n"
-                      "components give the load, the first limit and the machines."};
+                      "components give the load, the first limit and the machines. An answer\n"
+                      "to a question gets the figures of its judge, from a few short runs."};
   add_scenario_options(command, arguments->scenario);
   command.add("--run", &arguments->run, "Also simulate, and show the measured values");
   command.add("--json", &arguments->json, "Print JSON instead of tables");

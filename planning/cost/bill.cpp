@@ -1,7 +1,6 @@
 #include "planning/cost/bill.h"
 
 #include <algorithm>
-#include <cmath>
 #include <string_view>
 #include <utility>
 
@@ -10,13 +9,12 @@
 
 #include "planning/changing_load.h"
 #include "planning/cost/cold_caches.h"
-#include "planning/cost/fleet_bill.h"
+#include "planning/cost/fixed_bill.h"
 #include "planning/cost/later_fleet.h"
 #include "planning/cost/paid_storage.h"
 #include "planning/cost/use_charges.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/component/machines.h"
 
 namespace napkin::planning {
 
@@ -45,17 +43,11 @@ class BillWriter {
     const std::vector<std::string> cold = month_.run == nullptr
                                               ? std::vector<std::string>()
                                               : settle_caches(load_, *month_.run, use_.usage);
-    add_machines();
+    add_machine_lines(plan_, load_, nullptr, sheet_);
     add_storage();
     add_use_charges(use_, sheet_);
     if (!bill_.lines.empty()) {
-      const std::string list =
-          prices_.name().empty() ? "list prices" : "the prices of " + prices_.name();
-      bill_.lines.push_back({"total",
-                             "",
-                             bill_.dollars * bill_.currency.per_dollar,
-                             bill_.currency.unit(),
-                             fmt::format("a month at {}, without tax", list)});
+      sheet_.add_total();
       bill_.remarks = joined(std::move(bill_.remarks), cold);
       add_later_fleet();
       add_free_volumes();
@@ -65,45 +57,8 @@ class BillWriter {
   }
 
  private:
-  void add_machines() {
-    const FleetBill fleet = fleet_bill(plan_, load_, prices_);
-    bill_.machine_dollars = fleet.dollars;
-    bill_.without_price = fleet.without_price;
-    bill_.may_save = fleet.may_save;
-    if (!fleet.unknown_sizes.empty()) {
-      bill_.remarks.push_back(
-          fmt::format("The machines of {} are a guess: only a run of the month's load shows how "
-                      "the controller follows it.",
-                      fmt::join(fleet.unknown_sizes, ", ")));
-    }
-    for (const auto& [machine, count] : fleet.entries) {
-      if (!machine.type.empty()) {
-        add_once(bill_.items, machine.type);
-      }
-      const bool is_shared = plan_.find_part(machine.name)->kind == Machines::kKind;
-      sheet_.add({machine.name, is_shared ? "" : machine.name},
-                 "machines",
-                 count * machine.dollars_per_hour * kHoursPerMonth,
-                 fmt::format("{} {} × {} an hour × {}h",
-                             reports::shortest(std::round(100 * count) / 100),
-                             machine.type.empty() ? "machines" : machine.type,
-                             sheet_.price_text(machine.dollars_per_hour),
-                             kHoursPerMonth));
-    }
-  }
-
   void add_stored(const PaidStorage& paid) {
-    const double each = sheet_.price(paid.item, paid.bytes);
-    const double dollars = paid.bytes * static_cast<double>(paid.times) / kGibibyte * each;
-    bill_.storage_dollars +=
-        sheet_.add({paid.subject, paid.holder},
-                   "storage",
-                   dollars,
-                   fmt::format("{}{} × {} a GiB ({})",
-                               paid.times > 1 ? fmt::format("{} × ", paid.times) : "",
-                               amount(paid.bytes, "B"),
-                               sheet_.price_text(each, 3),
-                               paid.item));
+    const double dollars = add_storage_line(paid, sheet_);
     if (const auto later = later_.find(paid.holder); later != later_.end()) {
       const ComponentModel& holder = *model_.find(paid.holder);
       const auto [before, after] = paid.is_of_instances

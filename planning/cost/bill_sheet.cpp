@@ -20,6 +20,16 @@ double BillSheet::add(BillSubject subject, std::string name, double dollars, std
   return dollars;
 }
 
+void BillSheet::add_total() {
+  const std::string list =
+      prices_.name().empty() ? "list prices" : "the prices of " + prices_.name();
+  bill_.lines.push_back({"total",
+                         "",
+                         bill_.dollars * bill_.currency.per_dollar,
+                         bill_.currency.unit(),
+                         "a month at " + list + ", without tax"});
+}
+
 double BillSheet::price(std::string_view item, double bytes) {
   add_once(bill_.items, std::string(item));
   return prices_.dollars(item, bytes / kGibibyte);

@@ -29,8 +29,13 @@ class BillSheet {
 
   [[nodiscard]] Bill& bill() { return bill_; }
 
+  [[nodiscard]] const PriceBook& prices() const { return prices_; }
+
   /// Returns `dollars`.
   double add(BillSubject subject, std::string name, double dollars, std::string formula);
+
+  /// Adds the last line.
+  void add_total();
 
   /// The price of a unit, for a month that uses `bytes`.
   double price(std::string_view item, double bytes = 0);

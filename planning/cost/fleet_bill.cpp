@@ -37,8 +37,14 @@ double hosts_of(const ScenarioPlan::Part& part) {
 
 FleetBill fleet_bill(const ScenarioPlan& plan,
                      const planning::MonthlyLoad& load,
-                     const PriceBook& prices) {
-  const FleetCost fleet = fleet_cost(plan, prices);
+                     const PriceBook& prices,
+                     const PaidParts& is_paid) {
+  const auto is_free = [&](const std::string& name) {
+    return is_paid && !is_paid(*plan.find_part(name));
+  };
+  FleetCost fleet = fleet_cost(plan, prices);
+  std::erase_if(fleet.machines, [&](const MachineCost& one) { return is_free(one.name); });
+  std::erase_if(fleet.without_price, is_free);
   FleetBill bill;
   for (const MachineCost& machine : fleet.machines) {
     const auto [count, least, is_known] =

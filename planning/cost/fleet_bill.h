@@ -1,6 +1,7 @@
 // The machine hours of a fleet, and the limits of machines that a run does not enforce.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +12,9 @@
 #include "sim/stats/run_result.h"
 
 namespace napkin {
+
+/// True for a part whose machines belong in a bill. An empty function stands for all parts.
+using PaidParts = std::function<bool(const ScenarioPlan::Part&)>;
 
 /// The monthly cost of the machines.
 struct FleetBill {
@@ -28,7 +32,8 @@ struct FleetBill {
 
 [[nodiscard]] FleetBill fleet_bill(const ScenarioPlan& plan,
                                    const planning::MonthlyLoad& load,
-                                   const PriceBook& prices);
+                                   const PriceBook& prices,
+                                   const PaidParts& is_paid = nullptr);
 
 /// A machine that cannot carry its components, although a run does not notice that.
 struct MachineMisfit {

@@ -65,6 +65,35 @@ EstimateSection moves_section(const ScenarioPlan& plan) {
   return section;
 }
 
+EstimateSection load_section(const Traffic& traffic) {
+  std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
+  std::erase_if(loads, [](const ForecastLoad& one) {
+    return one.requests_per_second >= Traffic::kEndless;  // a note names the reason
+  });
+  ResourceForecasts others = forecast_resources(traffic);
+  std::vector<EstimateLine> lines =
+      joined(load_lines(loads), resource_lines(traffic.plan(), others.known));
+  RequestMix mix(traffic);
+  for (const ForecastLoad& load : loads) {
+    const std::vector<ResourceForecast> busier = busier_instances(traffic, mix, load);
+    for (EstimateLine& line : resource_lines(traffic.plan(), busier)) {
+      line.component = load.part->name;
+      line.resource = "cores";
+      lines.push_back(std::move(line));
+    }
+    others.known = joined(std::move(others.known), busier);
+  }
+  EstimateSection section{
+      "Load", std::move(lines), {first_limit(traffic, loads, others.known), missing_load(traffic)}};
+  if (!others.unknown.empty()) {
+    section.notes.push_back(
+        fmt::format("Only a run shows the load of {}, which may be full earlier.",
+                    fmt::join(others.unknown, ", ")));
+  }
+  std::erase(section.notes, "");
+  return section;
+}
+
 EstimateSection peak_section(const ScenarioPlan& plan) {
   EstimateSection section = load_section(traffic_at_peak(plan));
   std::vector<std::string> curves;
@@ -108,35 +137,6 @@ void add_simulated(const RunResult& result, std::vector<EstimateSection>& sectio
 
 std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario) {
   return estimate_of(scenario, monthly_bill(scenario, {}));
-}
-
-EstimateSection load_section(const Traffic& traffic) {
-  std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
-  std::erase_if(loads, [](const ForecastLoad& one) {
-    return one.requests_per_second >= Traffic::kEndless;  // a note names the reason
-  });
-  ResourceForecasts others = forecast_resources(traffic);
-  std::vector<EstimateLine> lines =
-      joined(load_lines(loads), resource_lines(traffic.plan(), others.known));
-  RequestMix mix(traffic);
-  for (const ForecastLoad& load : loads) {
-    const std::vector<ResourceForecast> busier = busier_instances(traffic, mix, load);
-    for (EstimateLine& line : resource_lines(traffic.plan(), busier)) {
-      line.component = load.part->name;
-      line.resource = "cores";
-      lines.push_back(std::move(line));
-    }
-    others.known = joined(std::move(others.known), busier);
-  }
-  EstimateSection section{
-      "Load", std::move(lines), {first_limit(traffic, loads, others.known), missing_load(traffic)}};
-  if (!others.unknown.empty()) {
-    section.notes.push_back(
-        fmt::format("Only a run shows the load of {}, which may be full earlier.",
-                    fmt::join(others.unknown, ", ")));
-  }
-  std::erase(section.notes, "");
-  return section;
 }
 
 std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const Bill& bill) {

@@ -24,9 +24,6 @@ struct EstimateSection {
 [[nodiscard]] std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario,
                                                        const Bill& bill);
 
-/// The utilisation of each part with this traffic.
-[[nodiscard]] EstimateSection load_section(const Traffic& traffic);
-
 /// Adds the measured values below the last line about each operation and component.
 void add_simulated(const RunResult& result, std::vector<EstimateSection>& sections);
 

@@ -51,7 +51,7 @@ std::string indented(const std::string& text, std::size_t width) {
 
 std::string budget_brief(const DesignVerdict& verdict) {
   const std::optional<double>& par = verdict.question->par;
-  return price_text(verdict, verdict.cost.dollars_per_month()) + " a month" +
+  return price_text(verdict, verdict.bill.dollars) + " a month" +
          (par ? "; par is " + price_text(verdict, *par) : "");
 }
 
@@ -160,8 +160,7 @@ Json round_json(const JudgedAnswer& answer,
 }
 
 std::string cost_text(const DesignVerdict& verdict) {
-  return verdict.cost.without_price.empty() ? price_text(verdict, verdict.cost.dollars_per_month())
-                                            : "unknown";
+  return verdict.bill.without_price.empty() ? price_text(verdict, verdict.bill.dollars) : "unknown";
 }
 
 std::vector<std::string> open_rounds(const DesignVerdict& verdict) {
@@ -203,7 +202,7 @@ Json judge_json(const JudgedAnswer& answer) {
     return Json::Object{{"file", answer.file}, {"error", answer.error}};
   }
   const DesignVerdict& verdict = *answer.verdict;
-  const double rate = verdict.currency.per_dollar;
+  const double rate = verdict.bill.currency.per_dollar;
   const std::optional<double>& par = verdict.question->par;
   return Json::Object{
       {"file", answer.file},
@@ -211,8 +210,7 @@ Json judge_json(const JudgedAnswer& answer) {
       {"verdict", to_string(verdict.verdict())},
       {"passed", std::uint64_t{verdict.passed()}},
       {"seed", verdict.seed},
-      {"cost",
-       verdict.cost.without_price.empty() ? Json(verdict.cost.dollars_per_month() * rate) : Json()},
+      {"cost", verdict.bill.without_price.empty() ? Json(verdict.bill.dollars * rate) : Json()},
       {"budget", verdict.question->budget * rate},
       {"par", par ? Json(*par * rate) : Json()},
       {"edition", std::int64_t{verdict.question->edition}},
@@ -221,7 +219,7 @@ Json judge_json(const JudgedAnswer& answer) {
                  [](const auto& grade) -> Json {
                    return Json::Object{{"name", grade.first}, {"verdict", to_string(grade.second)}};
                  })},
-      {"currency", verdict.currency.code},
+      {"currency", verdict.bill.currency.code},
       {"rounds", collected(verdict.rounds, [&](const JudgedRound& round) {
          return round_json(answer, verdict, round);
        })}};
@@ -276,8 +274,8 @@ std::string class_csv(std::span<const JudgedAnswer> answers) {
     } else {
       csv.text(verdict->question->name).text(to_string(verdict->verdict()));
       csv.number(static_cast<std::int64_t>(verdict->passed()));
-      const double cents = 100 * verdict->cost.dollars_per_month() * verdict->currency.per_dollar;
-      verdict->cost.without_price.empty() ? csv.decimal(std::llround(cents), 2) : csv.nothing();
+      const double cents = 100 * verdict->bill.dollars * verdict->bill.currency.per_dollar;
+      verdict->bill.without_price.empty() ? csv.decimal(std::llround(cents), 2) : csv.nothing();
     }
     csv.text(answer.error);
     for (const std::string_view name : rounds) {

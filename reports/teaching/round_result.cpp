@@ -48,7 +48,9 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
   std::vector<ExpectationResult> rules;
   if (!round.loads.empty()) {
     rules = load_objectives(round, verdict.question->real.value().busy);
-    result.bottleneck.reset();
+    if (result.overloads.empty()) {
+      result.bottleneck.reset();
+    }
     result.warnings.emplace_back(
         "The \"real\" figures are calculated for the size of the story. All others show the run, "
         "which has only a part of that load");
@@ -56,13 +58,13 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
     const planning::RealStore& store = verdict.stores.front();
     rules = {
         at_most("the data on a server of " + store.component, store.bytes_each(), store.room, "B")};
-  } else if (round.verdict == Verdict::kMissed &&
-             find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) ==
-                 nullptr) {
-    rules = {at_most("broken rules of the round", 1, 0, "")};
-    result.warnings.insert(result.warnings.begin(), round_text(verdict, round));
   }
   result.expectations = joined(std::move(result.expectations), rules);
+  if (round.verdict == Verdict::kMissed &&
+      find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) == nullptr) {
+    result.expectations.push_back(at_most("broken rules of the round", 1, 0, ""));
+    result.warnings.insert(result.warnings.begin(), round_text(verdict, round));
+  }
   return result;
 }
 

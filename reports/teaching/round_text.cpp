@@ -24,27 +24,38 @@ using planning::DesignVerdict;
 using planning::JudgedRound;
 using planning::RoundFlaw;
 
+std::string item_name(const planning::EstimateLine& line) {
+  return (line.name == "storage" ? "the disks of " : "") + line.subject;
+}
+
+std::string item_price(const DesignVerdict& verdict, const planning::EstimateLine& line) {
+  return price_text(verdict, line.value / verdict.bill.currency.per_dollar);
+}
+
+/// The lines of the bill before its total.
+std::vector<planning::EstimateLine> items_of(const DesignVerdict& verdict) {
+  return {verdict.bill.lines.begin(), verdict.bill.lines.end() - 1};
+}
+
 std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) {
-  const auto& cost = verdict.cost;
-  if (!cost.without_price.empty()) {
+  const planning::Bill& bill = verdict.bill;
+  if (!bill.without_price.empty()) {
     return fmt::format("The price list has no machine for {}. Use more servers with fewer cores.",
-                       fmt::join(cost.without_price, " and "));
+                       fmt::join(bill.without_price, " and "));
   }
   std::string text = fmt::format("The machines {}cost {} a month; the budget is {}.",
                                  verdict.stores.empty() ? "" : "and disks ",
-                                 price_text(verdict, cost.dollars_per_month()),
+                                 price_text(verdict, bill.dollars),
                                  price_text(verdict, verdict.question->budget));
   if (round.verdict == Verdict::kMet) {
     return text;
   }
-  const MachineCost& most =
-      *std::ranges::max_element(cost.machines, {}, &MachineCost::dollars_per_month);
-  return fmt::format("{} The largest item is {}: {} × {} for {}.",
+  const auto most = std::ranges::max(items_of(verdict), {}, &planning::EstimateLine::value);
+  return fmt::format("{} The largest item is {}: {} = {}.",
                      text,
-                     most.name,
-                     most.count,
-                     most.type,
-                     price_text(verdict, most.dollars_per_month()));
+                     item_name(most),
+                     most.formula,
+                     item_price(verdict, most));
 }
 
 /// A checker describes its first wrong answer in a warning, which begins with its name.
@@ -204,11 +215,11 @@ std::vector<std::string> hints_before_experiment(const DesignVerdict& verdict,
     }
     return round.hints;
   }
-  const auto item = [&verdict](const MachineCost& machine) {
-    return fmt::format("{} {}", machine.name, price_text(verdict, machine.dollars_per_month()));
+  const auto item = [&verdict](const planning::EstimateLine& line) {
+    return item_name(line) + " " + item_price(verdict, line);
   };
   return {fmt::format("The bill has these items: {}.",
-                      fmt::join(collected(verdict.cost.machines, item), ", ")),
+                      fmt::join(collected(items_of(verdict), item), ", ")),
           "A component without cores has 4 in each server. Machines have 1, 2, 4, 8 or more cores.",
           verdict.question->real
               ? "The report of the peak lists the loads at the real size. Shrink the idle parts."
@@ -237,8 +248,9 @@ std::string mending_text(const DesignVerdict& verdict, const JudgedRound& round)
 }  // namespace
 
 std::string price_text(const DesignVerdict& verdict, double dollars) {
-  const double amount = std::ceil(dollars * verdict.currency.per_dollar - 1e-6);
-  return verdict.currency.with_unit(grouped(static_cast<std::uint64_t>(std::max(amount, 0.0))));
+  const double amount = std::ceil(dollars * verdict.bill.currency.per_dollar - 1e-6);
+  return verdict.bill.currency.with_unit(
+      grouped(static_cast<std::uint64_t>(std::max(amount, 0.0))));
 }
 
 std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {

@@ -68,8 +68,15 @@ void read_into(CompiledScenario& loaded,
     root = request.experiment->applied_to(root, diagnostics);
   }
   loaded.plan = plan_further(loaded.tree, diagnostics);
-  if (check && diagnostics.empty()) {
-    check(loaded.plan, diagnostics);
+  const std::vector<KeyChange> changes =
+      check && diagnostics.empty() ? check(loaded.plan, diagnostics) : std::vector<KeyChange>();
+  if (!changes.empty() && diagnostics.empty()) {
+    for (const KeyChange& change : changes) {
+      root = apply_setting(root, change, {}, diagnostics);
+    }
+    std::vector<Diagnostic> warnings = std::move(loaded.plan.warnings);
+    loaded.plan = plan_further(loaded.tree, diagnostics);
+    loaded.plan.warnings = std::move(warnings);
   }
 }
 

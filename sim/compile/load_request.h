@@ -17,8 +17,9 @@
 
 namespace napkin {
 
-/// Adds the mistakes and the warnings of a plan that has no other mistakes.
-using PlanCheck = std::function<void(ScenarioPlan&, Diagnostics&)>;
+/// Adds the mistakes and the warnings of a plan that has no other mistakes. If it returns changes,
+/// the loader applies them and plans again; the warnings stay those of the first plan.
+using PlanCheck = std::function<std::vector<KeyChange>(ScenarioPlan&, Diagnostics&)>;
 
 /// Turns a file of another form, such as the answer to a question, into a scenario. Leaves `root`
 /// absent after a mistake. Returns a check for the plan of this scenario, or an empty function.

@@ -13,7 +13,7 @@ TreeRewrite without_timeline_entry(std::size_t entry) {
     root = Node::map(joined(without(root, {"timeline"}).entries(),
                             {{"timeline", timeline.mark(), Node::list(entries, timeline.mark())}}),
                      root.mark());
-    return [](ScenarioPlan&, Diagnostics&) {};
+    return nullptr;
   };
 }
 

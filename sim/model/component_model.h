@@ -34,6 +34,12 @@ struct CallModel {
   [[nodiscard]] bool may_storm() const { return retries.value > 0 && !budget.value; }
 };
 
+/// The ends of a uniform distribution.
+struct DrawnRange {
+  double low = 0;
+  double high = 0;
+};
+
 struct ComponentModel {
   const ScenarioPlan::Part* part = nullptr;
   std::string key{};  ///< of its entry: "web", "groups.cell.components.web", "machines.small"
@@ -42,6 +48,10 @@ struct ComponentModel {
   /// All resources besides the cores, also those of single calls.
   std::vector<Fact<const Profile::Limit*>> limits{};
   std::vector<Fact<Duration>> delays{};  ///< the written times, except the lifetimes of data
+  /// The written lifetimes of data and pauses of steps; without a value if they are no constants.
+  std::vector<Fact<std::optional<Duration>>> lifetimes{};
+  std::vector<Fact<std::optional<Duration>>> pauses{};
+  std::vector<Fact<DrawnRange>> draws{};  ///< the plain numbers that it draws; the key is of `high`
   /// The longest time after which it sends requests to a failed server again, or its callers do so
   /// to one of its own.
   Duration avoidance{0};

@@ -109,6 +109,7 @@ class FactReader {
     if (keys != nullptr && node.is_map()) {
       return read_map(node, *keys, path);
     }
+    add_draw(node.at("uniform"), info, path);
     PartNames names;
     // The parameters of a distribution have the unit of its values.
     const ValueInfo& inner = info.element ? *info.element : info;
@@ -129,6 +130,17 @@ class FactReader {
       names.push_back(callee->second);
     }
     return names;
+  }
+
+  void add_draw(const Node& uniform, const ValueInfo& info, const std::string& path) {
+    if (!uniform || (info.unit != QuantityKind::kNumber && info.unit != QuantityKind::kCount)) {
+      return;
+    }
+    const Parsed<Quantity> low = parse_quantity(uniform.at("low").text(), QuantityKind::kNumber);
+    const Parsed<Quantity> high = parse_quantity(uniform.at("high").text(), QuantityKind::kNumber);
+    if (low && high) {
+      model_.draws.push_back({{low->value, high->value}, path + ".uniform.high", true});
+    }
   }
 
   /// Also notes the sizes and the written keys of the component itself.
@@ -216,9 +228,22 @@ class FactReader {
         std::max(model_.detection, Law::to_duration(check * largest(KeyRole::kChecksToFail)));
   }
 
+  static void add_time(const KeyInMap& key, std::vector<Fact<std::optional<Duration>>>& times) {
+    if (key.written) {
+      const Parsed<Quantity> time = key.quantity();
+      times.push_back(key.fact(time ? std::optional(Duration{time->whole}) : std::nullopt));
+    }
+  }
+
   void add_fact(const KeyInMap& key) {
     const std::optional<Fact<double>> number = key.number();
     switch (key.info->role) {
+      case KeyRole::kLifetime:
+        add_time(key, model_.lifetimes);
+        break;
+      case KeyRole::kPause:
+        add_time(key, model_.pauses);
+        break;
       case KeyRole::kMemory:
         if (number) {
           model_.buffers.push_back(*number);

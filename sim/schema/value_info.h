@@ -88,6 +88,7 @@ enum class KeyRole : std::uint8_t {
   kRetries,      ///< the attempts after the first one
   kRetryBudget,  ///< the most retries, as a share of the first attempts
   kLifetime,     ///< how long data is kept; it delays no recovery
+  kPause,        ///< a time for which the steps of a request rest by their own choice
   kMemory,       ///< bytes that a cache or a buffer takes in each instance
   kMemoryLimit,  ///< bytes of a whole instance, with its caches and buffers
   kCopies,       ///< instances that have each piece of data: a number, or one for each region

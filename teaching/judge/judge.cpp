@@ -7,7 +7,6 @@
 
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
-#include "teaching/judge/real_estimate.h"
 #include "teaching/judge/round_verdict.h"
 #include "teaching/questions/answer_loading.h"
 #include "teaching/questions/design_rules.h"
@@ -36,6 +35,7 @@ class DesignJudge {
         question_(*request.question),
         fleet_(load({.question = request.question, .is_for_bill = true})),
         model_(fleet_.plan),
+        machines_(fleet_cost(fleet_.plan, request.prices)),
         runs_(question_.rounds.size()) {
     for (std::size_t round = 0; round < runs_.size(); ++round) {
       scenarios_.push_back(load(round, {}));
@@ -51,8 +51,6 @@ class DesignJudge {
   DesignVerdict judge() {
     const ScenarioPlan& plan = scenarios_.front().plan;
     DesignVerdict verdict{.question = request_.question,
-                          .cost = cost_of_design(fleet_.plan, question_, request_.prices),
-                          .currency = request_.prices.currency(),
                           .seed = plan.keys.run.seed,
                           .budget = plan.keys.run.budget,
                           .warnings = plan.warnings};
@@ -60,16 +58,17 @@ class DesignJudge {
     if (const RunResult* const day = healthy()) {
       verdict.stores = real_stores(model_, question_, *day);
       if (question_.real) {
-        add_room(SystemModel(plan), verdict.cost, *question_.real, verdict.stores);
+        add_room(SystemModel(plan), machines_, *question_.real, verdict.stores);
       }
     }
     verdict.rounds = judged_rounds(verdict);
-    for (const RealStore& store : verdict.stores) {
-      verdict.cost.machines.push_back(cost_of_disks(store, request_.prices));
+    verdict.bill = bill_of_design(fleet_.plan, question_, request_.prices, verdict.stores);
+    if (has_data() && healthy() == nullptr) {
+      verdict.bill.left_out.emplace_back("disks, because a run was stopped");
     }
     if (is_wanted(questions::kBudgetRound)) {
-      const bool fits = verdict.cost.without_price.empty() &&
-                        verdict.cost.dollars_per_month() <= question_.budget;
+      const bool fits =
+          verdict.bill.without_price.empty() && verdict.bill.dollars <= question_.budget;
       verdict.rounds.push_back({.name = std::string(questions::kBudgetRound),
                                 .title = "The budget",
                                 .verdict = fits ? Verdict::kMet : Verdict::kMissed,
@@ -117,8 +116,9 @@ class DesignJudge {
     judge_round(runs_[index], round);
     round.lacks_victim = keys.lose && round.fault.target.empty();
     const bool is_open = round.verdict != Verdict::kMissed && round.flaw != RoundFlaw::kStopped;
-    if (const auto& real = question_.real; real && is_open && keys.times) {
-      add_real_loads(index, verdict.cost, round);
+    if (const auto& real = question_.real;
+        real && keys.times && round.flaw != RoundFlaw::kStopped) {
+      add_real_loads(index, round);
     } else if (real && real->data && is_open && keys.is_after_years &&
                (!keep_all(verdict.stores) ||
                 verdict.stores.front().bytes_each() > verdict.stores.front().room)) {
@@ -126,7 +126,7 @@ class DesignJudge {
     } else if (real && is_open && (keys.lose || keys.timeline)) {
       add_full_queues(index, round);
     }
-    if (!round.loads.empty() && round.loads.front().busy > question_.real.value().busy) {
+    if (is_open && !round.loads.empty() && round.loads.front().busy > question_.real.value().busy) {
       decide(round, RoundFlaw::kRealLoad);
       round.view = round.loads.front().component;
     }
@@ -156,20 +156,21 @@ class DesignJudge {
     }
   }
 
-  void add_real_loads(std::size_t index, const FleetCost& cost, JudgedRound& round) const {
+  void add_real_loads(std::size_t index, JudgedRound& round) const {
     const questions::Round& keys = question_.rounds[index].second;
     double per_second = 0;
     for (const OperationResult& operation : round.result->operations) {
       per_second += operation.in_background ? 0 : round.result->per_second(operation.tally.arrived);
     }
     if (!keys.is_hot) {
-      round.caches = real_hit_ratios(model_, cost, question_, per_second * keys.times.value_or(1));
+      round.caches =
+          real_hit_ratios(model_, machines_, question_, per_second * keys.times.value_or(1));
     }
     questions::RoundRequest variant{request_.question, index};
     std::vector<std::shared_ptr<const RunResult>> results;
     for (std::size_t cold = 0; cold <= round.caches.size(); ++cold) {
       if (cold > 0) {
-        variant.cold_caches.push_back(round.caches[cold - 1].name);
+        variant.cold_caches.push_back(round.caches[cold - 1].ttl_key);
       }
       // Each replication may have its hot key on another server, so their mean would hide it.
       results.push_back(
@@ -177,13 +178,15 @@ class DesignJudge {
               ? round.result
               : std::make_shared<RunResult>(request_.runner.run(load(variant), 0, {})));
       if (!results.back()->complete) {
-        round.result = results.back();
-        decide(round, RoundFlaw::kStopped);
+        if (round.verdict != Verdict::kMissed) {
+          round.result = results.back();
+          decide(round, RoundFlaw::kStopped);
+        }
         return;
       }
     }
     round.loads = joined(real_loads(model_, question_, keys, round.caches, results),
-                         real_connections(model_, cost, question_));
+                         real_connections(model_, machines_, question_));
     sort_loads(round.loads);
   }
 
@@ -283,6 +286,7 @@ class DesignJudge {
   const questions::Question& question_;
   CompiledScenario fleet_;  // as the answer states it
   SystemModel model_;
+  FleetCost machines_;
   std::vector<CompiledScenario> scenarios_;  // by round, without losses
   std::vector<std::vector<RoundRun>> runs_;  // by round
 };
@@ -298,6 +302,17 @@ Verdict DesignVerdict::verdict() const {
     return Verdict::kMissed;
   }
   return passed() == rounds.size() ? Verdict::kMet : Verdict::kInconclusive;
+}
+
+std::optional<std::size_t> peak_round_of(const questions::Question& question) {
+  std::optional<std::size_t> peak;
+  for (std::size_t round = 0; question.real && round < question.rounds.size(); ++round) {
+    if (const auto& [name, keys] = question.rounds[round];
+        keys.times && (!peak || name == "peak")) {
+      peak = round;
+    }
+  }
+  return peak;
 }
 
 DesignVerdict judge_design(const JudgeRequest& request) {

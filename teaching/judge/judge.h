@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/cost/fleet_cost.h"
+#include "planning/cost/bill.h"
 #include "planning/runner.h"
 #include "teaching/judge/real_data.h"
 #include "teaching/judge/real_load.h"
@@ -66,8 +66,7 @@ struct JudgedRound {
 struct DesignVerdict {
   std::shared_ptr<const questions::Question> question{};
   std::vector<JudgedRound> rounds{};
-  FleetCost cost{};  ///< of the design with its disks, without the components of the question
-  Currency currency{};
+  Bill bill{};  ///< of the design with its disks, without the components of the question
   std::uint64_t seed = 0;
   BudgetKeys budget{};                 ///< of each run
   std::vector<Diagnostic> warnings{};  ///< about the answer
@@ -87,6 +86,10 @@ struct JudgeRequest {
   int threads = 1;
   std::string round{};  ///< the only one to judge; empty: all. Requires: the question has it
 };
+
+/// The round `peak`, or else the first one with the whole fleet; nothing if the question has no
+/// real size.
+[[nodiscard]] std::optional<std::size_t> peak_round_of(const questions::Question& question);
 
 /// The verdict does not depend on the number of threads. Throws ScenarioError before the first run
 /// if the answer or a round has a mistake.

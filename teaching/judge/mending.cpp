@@ -69,7 +69,7 @@ class MendingSearch {
     });
     return {.settings = found,
             .variants = static_cast<std::size_t>(variants),
-            .dollars = found.empty() ? 0 : judged(found, "").value().cost.dollars_per_month()};
+            .dollars = found.empty() ? 0 : judged(found, "").value().bill.dollars};
   }
 
  private:
@@ -219,9 +219,8 @@ class MendingSearch {
       value = halves ? std::ceil(value / 2) : std::floor(std::min(value - 1, 0.98 * value));
       Changes cut{fmt::format("{}={:.0f}", size.key, value)};
       try {
-        const FleetCost cost = cost_of_design(fleet_with(cut).plan, question_, request_.prices);
-        if (cost.without_price.empty() &&
-            cost.dollars_per_month() + other_dollars <= question_.budget) {
+        const Bill bill = bill_of_design(fleet_with(cut).plan, question_, request_.prices, {});
+        if (bill.without_price.empty() && bill.dollars + other_dollars <= question_.budget) {
           return cut;
         }
       } catch (const ScenarioError&) {
@@ -235,14 +234,14 @@ class MendingSearch {
   Changes save() {
     const CompiledScenario fleet = fleet_with({});
     const SystemModel model(fleet.plan);
-    FleetCost cost = cost_of_design(fleet.plan, question_, request_.prices);
-    const double disks =
-        judged({}, name_).value().cost.dollars_per_month() - cost.dollars_per_month();
-    std::ranges::sort(cost.machines, {}, [](const MachineCost& one) {
-      return std::pair(-one.dollars_per_month(), one.name);
-    });
-    for (const MachineCost& paid : cost.machines) {
-      const ComponentModel& component = *model.find(paid.name);
+    const Bill& bill = judged({}, name_).value().bill;
+    const double disks = bill.storage_dollars;
+    std::vector<EstimateLine> machines = bill.lines;
+    std::erase_if(machines, [](const EstimateLine& one) { return one.name != "machines"; });
+    std::ranges::sort(
+        machines, {}, [](const EstimateLine& one) { return std::pair(-one.value, one.subject); });
+    for (const EstimateLine& paid : machines) {
+      const ComponentModel& component = *model.find(paid.subject);
       std::vector<Changes> cuts;
       if (!component.sizes.empty()) {
         cuts.push_back(cut_to_budget(component.sizes.front(), false, disks));

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 
 #include "planning/changing_load.h"
+#include "planning/cost/fixed_bill.h"
 #include "sim/base/ranges.h"
 #include "sim/component/price_list.h"
 #include "teaching/questions/design_rules.h"
@@ -34,24 +34,28 @@ double records_written(const ComponentResult& store, const questions::KindRules&
   return count;
 }
 
-using RecordShare = std::function<double(
-    const ComponentModel&, const questions::KindRules&, const questions::RecordKeys&)>;
+}  // namespace
 
-std::vector<RealStore> stores_by(const SystemModel& fleet,
-                                 const questions::Question& question,
-                                 const RecordShare& share_of) {
+std::vector<RealStore> real_stores(const SystemModel& fleet,
+                                   const questions::Question& question,
+                                   const RunResult& healthy) {
   if (!question.real || !question.real->data) {
     return {};
   }
   const questions::RecordKeys& data = *question.real->data;
   const auto record_bytes = static_cast<double>(question.real->bytes);
+  const OperationResult* const made = find_in(healthy.operations, data.of, &OperationResult::name);
+  const double records = made == nullptr ? 0 : static_cast<double>(made->tally.completed);
 
   std::vector<RealStore> stores;
   for (const ComponentModel& component : fleet.components()) {
-    if (!questions::is_in_design(*component.part, question)) {
+    const ComponentResult* const part =
+        find_in(healthy.components, component.name(), &ComponentResult::name);
+    if (part == nullptr || !questions::is_in_design(*component.part, question)) {
       continue;
     }
-    const double share = share_of(component, *question.find_kind(component.part->kind), data);
+    const double share =
+        records_written(*part, *question.find_kind(component.part->kind)) / std::max(records, 1.0);
     RealStore store{.component = component.name(),
                     .share = share < kNearlyAll ? share : 1,
                     .servers = component.instances};
@@ -70,43 +74,6 @@ std::vector<RealStore> stores_by(const SystemModel& fleet,
   std::ranges::sort(
       stores, {}, [](const RealStore& one) { return std::pair(-one.bytes_each(), one.component); });
   return stores;
-}
-
-}  // namespace
-
-std::vector<RealStore> real_stores(const SystemModel& fleet,
-                                   const questions::Question& question,
-                                   const RunResult& healthy) {
-  return stores_by(
-      fleet, question, [&](const auto& component, const auto& rules, const auto& data) {
-        const OperationResult* const made =
-            find_in(healthy.operations, data.of, &OperationResult::name);
-        const double records = made == nullptr ? 0 : static_cast<double>(made->tally.completed);
-        const ComponentResult* const part =
-            find_in(healthy.components, component.name(), &ComponentResult::name);
-        return part == nullptr ? 0 : records_written(*part, rules) / std::max(records, 1.0);
-      });
-}
-
-std::vector<RealStore> real_stores(const SystemModel& fleet,
-                                   const questions::Question& question,
-                                   const Traffic& traffic) {
-  const std::vector<Traffic::Operation>& operations = traffic.operations();
-  const auto callees = collected(operations, [](const Traffic::Operation& one) {
-    return collected(one.callees, &Traffic::Callee::operation);
-  });
-  std::vector<bool> is_seen(operations.size());
-  std::vector<std::size_t> reached;
-  for (const Traffic::Source& source : traffic.sources()) {
-    add_depth_first(callees, source.callee, is_seen, reached);
-  }
-  return stores_by(fleet, question, [&](const auto& component, const auto& rules, const auto&) {
-    const auto writes = [&](std::size_t index) {
-      return operations[index].part->name == component.name() &&
-             keeps_record(operations[index].profile->name, rules);
-    };
-    return std::ranges::any_of(reached, writes) ? 1.0 : 0.0;
-  });
 }
 
 double share_of_records(const ScenarioPlan& plan, const questions::Question& question) {
@@ -140,24 +107,22 @@ void add_room(const SystemModel& products,
   });
 }
 
-FleetCost cost_of_design(const ScenarioPlan& fleet,
-                         const questions::Question& question,
-                         const PriceBook& prices) {
-  const auto is_given = [&](const std::string& name) {
-    return !questions::is_in_design(*fleet.find_part(name), question);
+Bill bill_of_design(const ScenarioPlan& fleet,
+                    const questions::Question& question,
+                    const PriceBook& prices,
+                    const std::vector<RealStore>& stores) {
+  const auto disks_of = [](const RealStore& store) {
+    return PaidStorage{.subject = store.component,
+                       .bytes = store.bytes_each(),
+                       .times = store.servers,
+                       .item = std::string(ProductPrice{}.storage),
+                       .holder = store.component};
   };
-  FleetCost cost = fleet_cost(fleet, prices);
-  std::erase_if(cost.machines, [&](const MachineCost& one) { return is_given(one.name); });
-  std::erase_if(cost.without_price, is_given);
-  return cost;
-}
-
-MachineCost cost_of_disks(const RealStore& store, const PriceBook& prices) {
-  return {.name = "the disks of " + store.component,
-          .count = store.servers,
-          .type = "disk",
-          .dollars_per_hour =
-              store.bytes_each() / 0x1p30 * prices.dollars("block.storage") / kHoursPerMonth};
+  return fixed_bill(
+      fleet,
+      prices,
+      [&](const ScenarioPlan::Part& part) { return questions::is_in_design(part, question); },
+      collected(stores, disks_of));
 }
 
 bool keep_all(const std::vector<RealStore>& stores) {

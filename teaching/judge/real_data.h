@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "planning/cost/bill.h"
 #include "planning/cost/fleet_cost.h"
-#include "sim/model/traffic.h"
 #include "sim/stats/run_result.h"
 #include "teaching/questions/design_facts.h"
 
@@ -29,11 +29,6 @@ struct RealStore {
                                                  const questions::Question& question,
                                                  const RunResult& healthy);
 
-/// The same without a run: each store that a step writes to gets all records.
-[[nodiscard]] std::vector<RealStore> real_stores(const SystemModel& fleet,
-                                                 const questions::Question& question,
-                                                 const Traffic& traffic);
-
 /// Gives each store the room of its servers, and puts the fullest first. `products` is a model of
 /// the design that still names its products.
 void add_room(const SystemModel& products,
@@ -49,12 +44,11 @@ void add_room(const SystemModel& products,
 /// The memory of a machine of this component; infinite if it has none.
 [[nodiscard]] double memory_of(const FleetCost& cost, const std::string& component);
 
-/// The machines of a design, without the components of its question.
-[[nodiscard]] FleetCost cost_of_design(const ScenarioPlan& fleet,
-                                       const questions::Question& question,
-                                       const PriceBook& prices);
-
-[[nodiscard]] MachineCost cost_of_disks(const RealStore& store, const PriceBook& prices);
+/// The machines of a design, without the components of its question, and the disks of its stores.
+[[nodiscard]] Bill bill_of_design(const ScenarioPlan& fleet,
+                                  const questions::Question& question,
+                                  const PriceBook& prices,
+                                  const std::vector<RealStore>& stores);
 
 /// True if the stores together have all records.
 [[nodiscard]] bool keep_all(const std::vector<RealStore>& stores);

@@ -1,104 +1,102 @@
 #include "teaching/judge/real_estimate.h"
 
-#include <algorithm>
-#include <utility>
+#include <cmath>
+#include <string>
 
 #include <fmt/format.h>
 
-#include "planning/changing_load.h"
-#include "sim/base/ranges.h"
-#include "teaching/judge/real_data.h"
+#include "sim/base/numbers.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::planning {
 
 namespace {
 
-/// A design meets a rush by turning requests away, or with a queue. Only a run shows how many
-/// reach its stores.
-void bound_stores_in_a_rush(const SystemModel& model, EstimateSection& load) {
-  const auto has_rush = [](const LoadShape* shape) {
-    return std::ranges::any_of(shape->spikes, [](const auto& one) { return one.times > 1; });
-  };
-  if (std::ranges::none_of(model.loads(), has_rush)) {
-    return;
+void add_lines_of(const RealLoad& load,
+                  const ScenarioPlan::Part& part,
+                  double times,
+                  std::vector<EstimateLine>& lines) {
+  const std::string subject = load.resource == "cores" ? part.name
+                              : load.resource == "log" ? "the log of " + part.name
+                                                       : part.name + "." + load.resource;
+  const std::string formula =
+      load.is_room ? "for the users who are online"
+                   : fmt::format("{} × {} in a run{}",
+                                 reports::with_prefix(times),
+                                 amount(load.busy / times, "ratio"),
+                                 load.is_concentrated ? ", on its busiest server" : "");
+  lines.push_back({subject, "busy", load.busy, "ratio", formula, part.name, load.resource});
+  if (const auto& servers = part.plan.profile.servers;
+      load.resource == "cores" && !servers.empty()) {
+    const std::int64_t cores = ForecastLoad{.part = &part, .servers = &servers.front()}.cores();
+    lines.push_back(
+        {subject,
+         "cores needed",
+         std::ceil(load.busy * static_cast<double>(cores) / kAdvisedUse),
+         "",
+         fmt::format(
+             "{} × {} / {}", cores, amount(load.busy, "ratio"), reports::percent(kAdvisedUse)),
+         part.name,
+         load.resource});
   }
-  for (EstimateLine& line : load.lines) {
-    const ComponentModel* const part = model.find(line.component);
-    if (part != nullptr && part->is_database &&
-        (line.resource == "cores" || line.resource == "log")) {
-      line.name += " at most";
+}
+
+EstimateSection real_load_section(const ScenarioPlan& peak, const DesignVerdict& verdict) {
+  constexpr double kWorthALine = 0.01;
+  const questions::Question& question = *verdict.question;
+  const double times = question.rounds[peak_round_of(question).value()].second.times.value_or(1);
+  const JudgedRound& round = verdict.rounds.front();
+  if (round.loads.empty()) {
+    return {"Load", {}, {"A run was stopped, so the loads are unknown."}};
+  }
+  EstimateSection section{"Load", {}};
+  for (const ScenarioPlan::Part& part : peak.parts) {
+    for (const RealLoad& load : round.loads) {
+      if (load.component == part.name && (load.resource == "cores" || load.busy >= kWorthALine)) {
+        add_lines_of(load, part, times, section.lines);
+      }
     }
   }
+  section.notes.push_back(fmt::format(
+      "These are the judge's loads in the round \"{}\" at the real size; the limit is {}.",
+      round.title,
+      reports::percent(question.real.value().busy)));
+  for (const CacheHits& cache : round.caches) {
+    section.notes.push_back(
+        fmt::format("They include the misses of {}, which hits at most {:.0f}%.",
+                    cache.name,
+                    std::ceil(100 * cache.ratio)));
+  }
+  if (round.verdict == Verdict::kMissed && round.flaw != RoundFlaw::kRealLoad) {
+    section.notes.emplace_back(
+        "The design already fails the small run, so work may be missing; napkin judge says why.");
+  }
+  return section;
 }
 
 }  // namespace
 
-std::optional<std::size_t> peak_round_of(const questions::Question& question) {
-  std::optional<std::size_t> peak;
-  for (std::size_t round = 0; question.real && round < question.rounds.size(); ++round) {
-    if (const auto& [name, keys] = question.rounds[round];
-        keys.times && (!peak || name == "peak")) {
-      peak = round;
-    }
-  }
-  return peak;
-}
-
-RealEstimate estimate_answer(const ScenarioPlan& peak,
-                             const ScenarioPlan& fleet,
-                             const questions::Question& question,
-                             const PriceBook& prices) {
-  const questions::Round& round = question.rounds[peak_round_of(question).value()].second;
-  const Traffic traffic = traffic_between(
-      peak, peak.keys.run.warm_up.length, peak.keys.run.duration, round.times.value_or(1));
-  EstimateSection load{
-      "Load",
-      load_section(traffic).lines,
-      {fmt::format(
-          "These are the means of the round \"{}\" at the real size. Only napkin judge "
-          "sees misses, calls with several keys, retries, refusals and hot keys, so its loads "
-          "can be far higher.",
-          round.title)}};
-
-  bound_stores_in_a_rush(SystemModel(peak), load);
-
-  const FleetCost cost = cost_of_design(fleet, question, prices);
-  Bill bill{.currency = prices.currency(), .without_price = cost.without_price};
-  const auto add =
-      [&bill](const std::string& subject, const char* name, double dollars, std::string formula) {
-        bill.lines.push_back({subject,
-                              name,
-                              dollars * bill.currency.per_dollar,
-                              bill.currency.unit(),
-                              std::move(formula),
-                              subject});
-        return dollars;
-      };
-  for (const MachineCost& one : cost.machines) {
-    bill.machine_dollars += add(one.name,
-                                "machines",
-                                one.dollars_per_month(),
-                                fmt::format("{} {} × {}h", one.count, one.type, kHoursPerMonth));
-  }
-  EstimateSection storage{"Storage", {}, {"Each store that a step writes to gets all records."}};
-  for (const RealStore& store : real_stores(SystemModel(fleet), question, traffic)) {
-    const std::string disks =
-        fmt::format("{} × {}", store.servers, amount(store.bytes_each(), "B"));
+std::vector<EstimateSection> estimate_answer(const ScenarioPlan& peak,
+                                             const DesignVerdict& verdict) {
+  EstimateSection storage{"Storage", {}};
+  for (const RealStore& store : verdict.stores) {
     storage.lines.push_back(
-        {store.component, "stored", store.bytes, "B", disks + ", all copies", store.component});
-    bill.storage_dollars +=
-        add(store.component, "storage", cost_of_disks(store, prices).dollars_per_month(), disks);
+        {store.component,
+         "stored",
+         store.bytes,
+         "B",
+         fmt::format("{} × {}, all copies", store.servers, amount(store.bytes_each(), "B")),
+         store.component});
   }
-  bill.dollars = add("total",
-                     "",
-                     bill.fixed_dollars(),
-                     "a month; the budget is " +
-                         amount(question.budget * bill.currency.per_dollar, bill.currency.unit()));
-  bill.lines.back().component.clear();
-  std::vector<EstimateSection> sections{
-      load, storage, {"Monthly cost", bill.lines, notes_of(bill)}};
-  std::erase_if(sections, [](const EstimateSection& one) { return one.lines.empty(); });
-  return {std::move(sections), std::move(bill)};
+  const Bill& bill = verdict.bill;
+  EstimateSection cost{"Monthly cost", bill.lines, notes_of(bill)};
+  cost.lines.back().formula =
+      "a month; the budget is " +
+      amount(verdict.question->budget * bill.currency.per_dollar, bill.currency.unit());
+  std::vector<EstimateSection> sections{real_load_section(peak, verdict), storage, cost};
+  std::erase_if(sections,
+                [](const EstimateSection& one) { return one.lines.empty() && one.notes.empty(); });
+  return sections;
 }
 
 }  // namespace napkin::planning

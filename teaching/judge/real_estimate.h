@@ -1,28 +1,15 @@
-// Load, storage and price of an answer at the size of its story, by arithmetic alone.
+// The judge's load, storage and price of an answer, as the lines of an estimate.
 #pragma once
 
-#include <cstddef>
-#include <optional>
 #include <vector>
 
 #include "planning/estimate/estimate.h"
-#include "teaching/questions/question.h"
+#include "teaching/judge/judge.h"
 
 namespace napkin::planning {
 
-/// The round `peak`, or else the first one with the whole fleet; nothing if the question has no
-/// real size.
-[[nodiscard]] std::optional<std::size_t> peak_round_of(const questions::Question& question);
-
-struct RealEstimate {
-  std::vector<EstimateSection> sections;
-  Bill bill;
-};
-
-/// `peak` is the answer in its peak round, and `fleet` the answer for its bill.
-[[nodiscard]] RealEstimate estimate_answer(const ScenarioPlan& peak,
-                                           const ScenarioPlan& fleet,
-                                           const questions::Question& question,
-                                           const PriceBook& prices);
+/// `peak` is the answer in the round of `peak_round_of`. Requires: `verdict` has only this round.
+[[nodiscard]] std::vector<EstimateSection> estimate_answer(const ScenarioPlan& peak,
+                                                           const DesignVerdict& verdict);
 
 }  // namespace napkin::planning

@@ -9,13 +9,14 @@
 #include <vector>
 
 #include "planning/cost/fleet_cost.h"
-#include "sim/stats/run_result.h"
+#include "planning/estimate/scaled_load.h"
 #include "teaching/questions/design_facts.h"
 
 namespace napkin::planning {
 
 struct CacheHits {
   std::string name;
+  std::string ttl_key;
   double ratio = 0;
 };
 
@@ -25,15 +26,6 @@ struct CacheHits {
                                                      const FleetCost& cost,
                                                      const questions::Question& question,
                                                      double per_second);
-
-/// A resource at the real size.
-struct RealLoad {
-  std::string component;
-  std::string resource;
-  double busy = 0;               ///< may exceed 1
-  bool is_concentrated = false;  ///< a few of the servers do the work
-  bool is_room = false;          ///< it fills up, as memory does
-};
 
 /// The busiest first. In `runs[i]`, the first i caches are cold, so there is one run more than
 /// there are caches.

@@ -12,7 +12,7 @@
 #include "sim/scenario/bases.h"
 #include "sim/spec/scenario_keys.h"
 #include "teaching/questions/design_rules.h"
-#include "teaching/questions/design_variants.h"
+#include "teaching/questions/own_names.h"
 
 namespace napkin::questions {
 
@@ -88,8 +88,7 @@ class RoundWriter {
     for (const NodeEntry& entry : own.entries()) {
       if (given_.find(entry.key) == nullptr) {
         const Node ruled = with_rules(entry.value, question_, diagnostics_);
-        entries.push_back(
-            {entry.key, entry.mark, with_least_work(entry.key, for_round(entry.key, ruled))});
+        entries.push_back({entry.key, entry.mark, with_least_work(entry.key, for_round(ruled))});
       }
     }
     return Node::map(std::move(entries), own.mark());
@@ -103,20 +102,11 @@ class RoundWriter {
     Node work;
   };
 
-  [[nodiscard]] Node for_round(const std::string& name, const Node& component) const {
-    if (!question_.real || !component.is_map()) {
-      return component;
-    }
-    if (request_.is_for_bill) {
-      return without(component, {"like"});
-    }
-    if (round_.times) {
-      return with_cold_caches(name, component, request_.cold_caches);
-    }
-    return with_small_fleet(
-        round_.is_after_years
-            ? with_crowded_ranges(with_short_timers(component), request_.share_of_records)
-            : component);
+  /// The budget pays for ordinary machines, whichever product runs on them.
+  [[nodiscard]] Node for_round(const Node& component) const {
+    return question_.real && request_.is_for_bill && component.is_map()
+               ? without(component, {"like"})
+               : component;
   }
 
   void refuse_section(const NodeEntry& entry) const {

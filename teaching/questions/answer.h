@@ -14,8 +14,10 @@ struct RoundRequest {
   std::shared_ptr<const Question> question;  ///< instead of the one that the answer names
   std::size_t round = 0;                     ///< an index of its rounds
   bool is_for_bill = false;                  ///< the whole fleet, on ordinary machines
-  std::vector<std::string> cold_caches{};    ///< see `with_cold_caches`
-  double share_of_records = 1;               ///< see `with_crowded_ranges`
+  std::vector<std::string> cold_caches{};    ///< the keys of their `ttl`; they forget at once
+  /// A run makes only this share of the story's records. After all years, the ranges of random ids
+  /// shrink to it, so that a new id is as likely to be taken as in the story.
+  double share_of_records = 1;
 };
 
 /// The edition that an answer names, or 1.

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "teaching/questions/design_rules.h"
+#include "teaching/questions/design_variants.h"
 
 namespace napkin::questions {
 
@@ -22,19 +23,20 @@ PlanCheck join_with_round(Node& root,
   if (!round.question) {
     return nullptr;
   }
-  return [question = round.question, overrides, mark = root ? root.mark() : Mark{}](
-             ScenarioPlan& plan, Diagnostics& mistakes) {
-    check_design(plan, *question, mistakes);
+  return [round, overrides, mark = root ? root.mark() : Mark{}](ScenarioPlan& plan,
+                                                                Diagnostics& mistakes) {
+    check_design(plan, *round.question, mistakes);
     if (overrides == Overrides::kAll && mistakes.empty()) {
       plan.warnings.push_back(
           {mark,
            1,
-           question->real
+           round.question->real
                ? "this answer runs only the first round of its question, with a part of its load "
                  "and fleet; napkin judge runs all"
                : "this answer runs only the first round of its question; napkin judge runs all",
            {}});
     }
+    return changes_for_round(plan, round);
   };
 }
 

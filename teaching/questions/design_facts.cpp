@@ -86,6 +86,7 @@ std::vector<DesignCache> caches_of(const ComponentModel& component,
     caches.push_back(one_server_of(component.name(), node, real, memory_bytes));
     caches.back().objects *= servers / copies;
     caches.back().share = 1 / copies;
+    caches.back().ttl_key = component.key + ".ttl";
   }
   const Node holds = node.at("holds");
   for (const NodeEntry& held : holds.entries()) {
@@ -93,6 +94,7 @@ std::vector<DesignCache> caches_of(const ComponentModel& component,
       caches.push_back(
           one_server_of(component.name() + "." + held.key, held.value, real, memory_bytes));
       caches.back().share = 1 / servers;
+      caches.back().ttl_key = component.key + ".holds." + held.key + ".ttl";
     }
   }
   return caches;

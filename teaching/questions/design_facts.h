@@ -16,6 +16,7 @@ struct DesignCache {
   double objects = 0;  ///< different ones that a request can find
   double share = 1;    ///< of all requests, which fill one copy of it
   std::optional<double> ttl_seconds{};
+  std::string ttl_key{};  ///< a path for `--set`
 };
 
 /// The component itself, or those that it holds. `memory_bytes` are those of its machine. Requires:

@@ -16,6 +16,7 @@ std::vector<Violation> check_typed_model(const SourceFile& file) {
                                 R"(|(\.|->)(node|root)\b(?!\()|keys\.(components|params)\b)");
   const bool reasons =
       file.path() == "cli/commands/graph.cpp" ||
+      file.path() == "teaching/questions/design_variants.cpp" ||
       std::ranges::any_of(kReasoners, [&file](auto one) { return file.below(one); });
   std::vector<Violation> found;
   for (std::size_t index = 0; reasons && index < file.code().size(); ++index) {

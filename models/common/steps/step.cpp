@@ -101,6 +101,7 @@ void declare_actions(Declaration<Step>& keys) {
       .help("CPU time on this server, such as 3ms, {exponential: 3ms} or bytes / 800Mbps");
   keys.key("wait", &Step::wait, values::number_key(QuantityKind::kDuration))
       .at_least("0s")
+      .role(KeyRole::kPause)
       .help("delay that uses no core");
   keys.key("call", &Step::call, values::call_reference())
       .help("call an operation and wait for its reply, such as threads.read");

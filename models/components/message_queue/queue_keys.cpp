@@ -196,6 +196,7 @@ void declare(Declaration<MessageQueue::Options>& keys) {
       .help("when a partition is full: reject the new message, or drop the oldest");
   keys.duration("retention", &Options::retention)
       .more_than("0s")
+      .role(KeyRole::kLifetime)
       .help("how long a message may wait; default: forever");
 
   declare_crashes(keys);

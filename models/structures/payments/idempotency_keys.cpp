@@ -88,6 +88,7 @@ void declare(Declaration<IdempotencyKeys::Options>& keys) {
       .help("time after which a retry may run, although the first attempt has not completed");
   keys.duration("retention", &Options::retention)
       .otherwise("1d")
+      .role(KeyRole::kLifetime)
       .help("how long a key is kept; a later retry runs again");
 }
 

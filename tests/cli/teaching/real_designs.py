@@ -1,4 +1,4 @@
-"""real_designs.py NAPKIN reference|ideas|all QUESTION SEED...
+"""real_designs.py NAPKIN reference|ideas|all|hints QUESTION SEED...
 
 In edition 2, the reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
@@ -7,6 +7,7 @@ A change with `round: all` is another right design, which must pass each round.
 reference: only the reference.
 ideas:     also the changes that name one round.
 all:       also the other right designs.
+hints:     the report of each lost round says so, and the last hint mends each design that differs in one value.
 """
 import json
 import re
@@ -18,7 +19,7 @@ from pathlib import Path
 import yaml
 
 NAPKIN, MODE, QUESTION = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
-assert MODE in ("reference", "ideas", "all"), MODE
+assert MODE in ("reference", "ideas", "all", "hints"), MODE
 
 
 def napkin(*words):
@@ -31,11 +32,45 @@ def judge(file, *options):
     return json.loads(napkin("judge", file, "--csv", "table.csv", "--json", "-j1", *options))[0]
 
 
-def mistakes(seed):
+def values_in(node):
+    """The values that a change sets; None stands for a list or a removal."""
+    if isinstance(node, yaml.MappingNode):
+        return [value for _, inner in node.value for value in values_in(inner)]
+    return [node.value if isinstance(node, yaml.ScalarNode) and node.value != "null" else None]
+
+
+def lost_rounds(*options):
+    return {one["name"] for one in judge("design.yaml", *options)["rounds"] if one["verdict"] != "met"}
+
+
+def mistakes_of_hints(case, seed):
+    name, about = case["round"].value, case["about"].value
+    values = values_in(case["change"]) if "change" in case else []
+    is_mendable = len(values) == 1 and None not in values
+    judged = json.loads(napkin("judge", "design.yaml", "--seed", seed, "--round", name, "--json", "-j1",
+                               "--out", "reports", "--force", *(["--hint=20"] if is_mendable else [])))
+    if name != "budget" and not Path(folder, "reports", name, "summary.txt").read_text("utf-8").startswith("MISSED"):
+        yield f"{about}: the report does not say MISSED"
+    if is_mendable:
+        hint = judged["rounds"][0]["hints"][-1]
+        print(f"{about}: {hint}", flush=True)
+        found = re.match("With (.*), the design wins", hint)
+        settings = [f"--set={one}" for one in found[1].split(" and ")] if found else []
+        lost = lost_rounds("--seed", seed, *settings) if found else {name}
+        if name in lost or (lost and not lost <= lost_rounds("--seed", seed)):
+            yield f"{about}: {hint}"
+
+
+def mistakes_of_reference(seed):
     verdict = judge("reference.yaml", "--seed", seed)
     assert verdict["edition"] == 2 and len(verdict["grades"]) == 4, verdict
     assert 0.9 * verdict["par"] < verdict["cost"] <= verdict["par"] < verdict["budget"], verdict
     yield from (f"the reference, {one['name']}: {one['text']}" for one in verdict["rounds"] if one["verdict"] != "met")
+
+
+def mistakes(seed):
+    if MODE != "hints":
+        yield from mistakes_of_reference(seed)
     # As nodes, the changes keep words such as `on`, which YAML 1.1 would read as true.
     cases = yaml.compose((Path(__file__).parent / "real_size" / f"{QUESTION}.yaml").read_text(encoding="utf-8"))
     for node in cases.value:
@@ -46,6 +81,9 @@ def mistakes(seed):
         design = yaml.compose("extends: reference.yaml")
         design.value += case["change"].value if "change" in case else []
         Path(folder, "design.yaml").write_text(yaml.serialize(design), encoding="utf-8")
+        if MODE == "hints":
+            yield from mistakes_of_hints(case, seed) if case["verdict"].value == "missed" else []
+            continue
         only = [] if is_whole else ["--round", case["round"].value]
         rounds = judge("design.yaml", "--seed", seed, *only)["rounds"]
         found = next((one for one in rounds if one["verdict"] != "met"), rounds[0])

@@ -80,11 +80,22 @@ class RealSize(unittest.TestCase):
     def test_the_estimate_has_the_real_load_and_the_bill_of_the_judge(self):
         estimate = json.loads(self.napkin(0, ANSWER, "estimate", "--json"))
         lines = {(one["subject"], one["name"]): one["value"] for one in estimate["lines"]}
-        self.assertAlmostEqual(lines["web", "busy"], 10_000 * 0.001 / 20)
+        self.assertEqual({name: lines[name, "busy"] for name in ("web", "rows")}, self.cores(self.round(0, "peak")))
+        self.assertEqual(lines["web", "cores needed"], 15)  # 10 busy cores at 70%
         self.assertEqual(lines["rows", "stored"], 10e9 * 1000 * 2)
         judged = json.loads(self.napkin(0, ANSWER, "judge", "--round", "budget", "--json"))
         self.assertAlmostEqual(estimate["bill"]["total"], judged["cost"])
         self.assertIsNone(judged["rounds"][0]["lines"][0]["moment_ns"])
+
+    def test_the_estimate_counts_misses_and_says_what_it_cannot_know(self):
+        answer = ANSWER.replace("rows.read", "near.get") + "  near: {kind: cache, ttl: 1s, behind: {call: rows.read}}"
+        lines = json.loads(self.napkin(0, answer, "estimate", "--json"))["lines"]
+        self.assertEqual(self.cores({"real_loads": [{**one, "busy": one["value"]} for one in lines
+                                                    if one["name"] == "busy"]}),
+                         self.cores(self.round(0, "peak", answer)))
+        self.assertIn("already fails", self.napkin(0, ANSWER.replace("value: note", "value: 1"), "estimate"))
+        self.assertRegex(self.napkin(4, ANSWER, "estimate", "--max-events", "100"),
+                         "(?s)loads are unknown.*Not in the bill: disks")
 
     def test_the_lines_of_an_estimate_name_their_component(self):
         def owners(lines):
@@ -177,6 +188,13 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
         for product in ("mysql", "postgresql", "patroni", "rds_multi_az", "mongodb", "redis_sentinel", "redis_cluster"):
             with self.subTest(product):
                 self.round(0, "day", ANSWER.replace("mysql, shards: 5, replicas: 2, replication: semi_sync", product))
+
+    def test_each_queue_is_accepted(self):
+        answer = ANSWER.replace("save: [", "note: [{work: 1us}]\n      save: [{call: jobs.publish}, ")
+        for product in ("kafka", "rabbitmq", "nats", "sqs"):
+            with self.subTest(product):
+                queue = f"  jobs: {{kind: queue, like: {product}, consumers: [{{call: web.note}}]}}"
+                self.round(0, "day", answer + queue)
 
     def test_names_do_not_collide(self):
         self.round(0, "day", ANSWER.replace("web", "readers").replace("rows", "save"))
