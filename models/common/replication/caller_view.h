@@ -35,6 +35,10 @@ class CallerView {
   /// The member for a call to the primary.
   [[nodiscard]] std::size_t choose_primary(std::size_t shard, Time now);
 
+  /// The caller avoids the known primary, so no failure of it will lead to the next one. From now
+  /// on, `choose_primary` also tries the other members.
+  void on_primary_avoided(std::size_t shard) { shards_[shard].is_silent = true; }
+
   /// The member that the caller takes for the primary.
   [[nodiscard]] std::size_t known_primary(std::size_t shard) const {
     return shards_[shard].primary;

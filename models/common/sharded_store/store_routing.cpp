@@ -105,9 +105,15 @@ class ShardedStore::ShardClient final : public Client {
     const std::size_t first = shared_.routing.below(shards);
     Endpoint* last = nullptr;
     for (std::size_t step = 0; step < shards; ++step) {
-      Endpoint& server = choose_in((first + step) % shards, request, now);
-      if (&server != avoid && !health().avoids(server.index(), now)) {
+      const std::size_t shard = (first + step) % shards;
+      Endpoint& server = choose_in(shard, request, now);
+      const bool is_avoided = health().avoids(server.index(), now);
+      if (&server != avoid && !is_avoided) {
         return &server;
+      }
+      if (is_avoided && members_ > 1 && shards > 1 &&
+          server.index() % members_ == view_.known_primary(shard)) {
+        view_.on_primary_avoided(shard);
       }
       last = last == nullptr || last == avoid ? &server : last;
     }

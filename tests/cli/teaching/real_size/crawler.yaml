@@ -27,6 +27,7 @@
             - {call: done.add}
       done: {kind: members, replicas: 2, cores: 1}
       turns: {kind: limits, limit: 1, per: 550ms, replicas: 2, cores: 1}
+- {about: A frontier with shards, round: all, verdict: met, change: {components: {frontier: {shards: 2}}}}
 - about: A site gets no rest
   round: manners
   verdict: missed
