@@ -159,7 +159,18 @@ class RunSigns {
   std::vector<std::string> awaited_;        // the keys of the resources for which they waited
 };
 
-Remedy remedy_of(const Lever& lever, const LeverMove& move) {
+/// A time that is longer than the run never ends in it, as with a timeout that is switched off.
+/// Returns the factor that shortens such a setting to a part of the run; for others, 1.
+double factor_into_run(const Lever& lever, const LeverMove& move, Duration run) {
+  constexpr double kPartOfRun = 0.125;  // the large step then leaves a second of a minute
+  const Parsed<Quantity> time = parse_quantity(lever.text(), QuantityKind::kDuration);
+  return lever.unit == QuantityKind::kDuration && move.key_class == KeyClass::kSetting && time &&
+                 Duration(time->whole) > run
+             ? kPartOfRun * static_cast<double>(run.count()) / time->value
+             : 1;
+}
+
+Remedy remedy_of(const Lever& lever, const LeverMove& move, Duration run) {
   using Way = LeverMove::Way;
   const bool is_scaled = move.way == Way::kMore || move.way == Way::kLess;
   Remedy remedy{.path = move.value == "null" ? lever.key : lever.name(),
@@ -177,8 +188,9 @@ Remedy remedy_of(const Lever& lever, const LeverMove& move) {
     return remedy;
   }
   constexpr double kLargeStep = 8;
+  const double start = factor_into_run(lever, move, run);
   for (const double times : {1.25, 1.5, 2.0, 3.0, 4.0, 6.0, kLargeStep, 16.0, 32.0, 64.0, 256.0}) {
-    const std::string value = lever.scaled(move.way == Way::kMore ? times : 1 / times);
+    const std::string value = lever.scaled(move.way == Way::kMore ? times : start / times);
     if (!value.empty() && find_in(remedy.values, value) == nullptr) {
       add_once(times <= kLargeStep ? remedy.values : remedy.further, value);
     }
@@ -251,7 +263,7 @@ std::vector<Remedy> suspects_for(const ScenarioPlan& plan,
   std::vector<Remedy> all;
   for (const Lever& lever : levers_of(model)) {
     for (const LeverMove& move : lever.moves) {
-      if (Remedy remedy = remedy_of(lever, move); !remedy.values.empty()) {
+      if (Remedy remedy = remedy_of(lever, move, result.duration); !remedy.values.empty()) {
         remedy.weight = signs.weight_of(lever, move);
         all.push_back(std::move(remedy));
       }

@@ -131,7 +131,7 @@ class CureSearch {
     }
     // A given may also act only beyond a threshold.
     for (const Remedy* const remedy : useless) {
-      if (found_.givens.empty() && !open_goals().empty() && has_time()) {
+      if (found_.givens.empty() && is_worth_a_run(*remedy)) {
         if (std::optional<Cure> cure = experiments_.try_alone(*remedy, true)) {
           found_.givens.push_back(std::move(*cure));
         }

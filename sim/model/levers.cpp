@@ -12,8 +12,8 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
-#include "sim/model/part_product.h"
 #include "sim/model/text_position.h"
+#include "sim/scenario/library.h"
 #include "sim/spec/part_owner.h"
 #include "sim/yaml/loader.h"
 #include "sim/yaml/yaml_text.h"
@@ -100,7 +100,9 @@ class LeverFinder {
   };
 
   LeverFinder(const ComponentModel& component, std::vector<Lever>& found)
-      : component_(component), found_(found) {}
+      : component_(component),
+        product_(product_with_library(component.part->node)),
+        found_(found) {}
 
   void read_map(const Node& map, const DeclarationInfo& declaration, Spot spot) {
     const std::string& call = map.at("call").text();
@@ -197,21 +199,38 @@ class LeverFinder {
   }
 
   [[nodiscard]] std::string word_for(const std::string& declared) const {
-    const Product* const product = product_of(*component_.part);
-    for (std::size_t index = 0; product != nullptr && index < product->values.size(); ++index) {
-      std::string key = "." + product->values[index].key;
+    for (const ProductValue& value : product_.values) {
+      std::string key = "." + value.key;
       std::erase_if(key,
                     [](char letter) { return letter == '[' || letter == ']' || letter == '?'; });
       if (key == declared) {
-        return product->values[index].setting;
+        return value.setting;
       }
     }
     return "";
   }
 
   const ComponentModel& component_;
+  Product product_;
   std::vector<Lever>& found_;
 };
+
+/// True for the default timeout of a call whose callees give their clients another one.
+bool is_overruled(const SystemModel& model, const Lever& lever) {
+  const ComponentModel& caller = *model.find(lever.component);
+  const auto call = std::ranges::find_if(caller.calls, [&lever](const CallModel& one) {
+    return one.timeout && !one.timeout->is_written && one.timeout->key == lever.key;
+  });
+  const auto has_timeout = [&model](const std::string& callee) {
+    return static_cast<bool>(model.find(callee)->part->node.at("client").at("timeout"));
+  };
+  if (call == caller.calls.end() || call->callees.empty()) {
+    return false;
+  }
+  // The further callees of a step are those of the steps inside it.
+  return lever.callee.empty() ? caller.load && std::ranges::all_of(call->callees, has_timeout)
+                              : has_timeout(call->callees.front());
+}
 
 /// The distances, and the lengths of the faults.
 void add_surroundings(const Node& root, std::vector<Lever>& found) {
@@ -297,6 +316,7 @@ std::vector<Lever> levers_of(const SystemModel& model) {
       }
     }
   }
+  std::erase_if(found, [&model](const Lever& one) { return is_overruled(model, one); });
   add_surroundings(model.plan().root, found);
   name_parameters(model.plan().root, found);
   return found;

@@ -102,6 +102,23 @@ timeline: [{at: 0s, slow: web, speed: 99%}]
 run: {duration: 30s}
 expect: [p50(get) < 40ms]
 """
+NO_TIMEOUT = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, timeout: 5s, calls: web.get}
+  web: {kind: service, on: {get: [{call: db.read, ignore_failure: true}]}}
+  db: {kind: sql, like: postgresql, client: {like: hikaricp, maximumPoolSize: 90}}
+timeline: [{at: 10s, pause: db, for: 4s}]
+run: {duration: 40s}
+expect: [p99(get) < 1500ms]
+"""
+FAR_TOO_SLOW = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, timeout: 9s, calls: web.get}
+  web: {kind: service, on: {get: [{call: api.get, timeout: 100ms}]}}
+  api: {kind: service, on: {get: [{wait: 3s}]}}
+run: {duration: 30s}
+expect: [error_rate(get) < 1%]
+"""
 
 
 def napkin(text, *arguments, command="why"):
@@ -167,6 +184,16 @@ class Weaknesses(unittest.TestCase):
     def test_any_measure_gets_a_weakness_in_the_words_of_its_product(self):
         for found in explained(TWICE):
             self.assertEqual(found["remedies"][0]["changes"][0]["product_setting"], "VisibilityTimeout")
+
+    def test_the_timeout_of_a_library_replaces_the_default_of_its_calls(self):
+        for found in explained(NO_TIMEOUT):
+            self.assertNotIn("web.on.get[0].timeout", keys_of(found["remedies"]))
+            self.assertIn("socketTimeout", [one["changes"][0]["product_setting"] for one in found["remedies"]])
+
+    def test_a_given_far_beyond_a_threshold_is_named_beside_a_cure(self):
+        for found in explained(FAR_TOO_SLOW):
+            self.assertEqual(keys_of(found["remedies"])[0], "web.on.get[0].timeout")
+            self.assertEqual(keys_of(found["givens"]), ["api.on.get[0].wait"])
 
     def test_a_cure_that_ends_the_harm_ranks_above_one_that_thins_it(self):
         for found in explained(NO_REPLICA):
