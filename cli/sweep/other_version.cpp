@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <fstream>
 #include <mutex>
+#include <sstream>
 #include <vector>
 
 #include <fmt/format.h>
@@ -12,6 +14,7 @@
 #include "cli/sweep/sweep_report.h"
 #include "reports/files/atomic_file.h"
 #include "sim/base/parallel.h"
+#include "sim/base/printable.h"
 
 namespace napkin::cli {
 
@@ -34,22 +37,27 @@ bool repeats_row(const SweepRow& before, const SweepRow& now) {
   return before.verdict == now.verdict && std::ranges::all_of(before.measures, is_repeated);
 }
 
-[[noreturn]] void refuse_to_mix(const std::filesystem::path& file,
-                                const std::filesystem::path& folder,
-                                const std::string& reason) {
-  std::string unused;
-  for (int number = 2; unused.empty(); ++number) {
-    const std::string name = fmt::format("{}-{}", (folder / "").parent_path().string(), number);
+/// "out-2" for "out": a name that no sweep has.
+std::string unused_name(const std::filesystem::path& folder) {
+  for (int number = 2;; ++number) {
+    std::string name = fmt::format("{}-{}", (folder / "").parent_path().string(), number);
     if (!std::filesystem::exists(name) && !std::filesystem::exists(name + ".journal")) {
-      unused = name;
+      return name;
     }
   }
-  throw reports::FileError(
-      file,
-      fmt::format("another version of napkin {}. The old points are kept, and napkin merge reads "
-                  "them. To continue in a new folder, use --out {}",
-                  reason,
-                  unused));
+}
+
+/// Copies the points of another version to a journal beside the sweep.
+void keep_old_points(const std::filesystem::path& file, const std::filesystem::path& folder) {
+  std::ifstream in(file, std::ios::binary);
+  std::ostringstream bytes;
+  if (!(bytes << in.rdbuf())) {
+    throw reports::FileError(file, "cannot be read");
+  }
+  const std::string copy = unused_name(folder) + ".journal";
+  reports::write_file_atomically(copy, bytes.str());
+  fmt::print(
+      stderr, "napkin: the old points are kept in {}; napkin merge reads them\n", printable(copy));
 }
 
 /// Adds the points of `stored` to `lines`, as this version computes them. Returns a point whose
@@ -109,7 +117,11 @@ std::optional<SweepLines> adopt_other_version(const std::filesystem::path& folde
   }
   if (field_of_header(stored.header, "axes") != field_of_header(lines.header, "axes") ||
       (!stored.rows.empty() && stored.rows.rbegin()->first >= header.grid.size())) {
-    refuse_to_mix(file, folder, "wrote this sweep, with another grid");
+    throw reports::FileError(
+        file,
+        "another version of napkin wrote this sweep, with another grid. The old points are kept, "
+        "and napkin merge reads them. To continue in a new folder, use --out " +
+            unused_name(folder));
   }
   fmt::print(stderr,
              "napkin: another version began this sweep; checking its {} points\n",
@@ -119,7 +131,14 @@ std::optional<SweepLines> adopt_other_version(const std::filesystem::path& folde
     return std::nullopt;
   }
   if (different) {
-    refuse_to_mix(file, folder, fmt::format("computed other numbers for point {}", *different));
+    fmt::print(stderr,
+               "napkin: it computed other numbers for point {}, so all points run again\n",
+               *different);
+    for (const std::filesystem::path& old : {journal, folder / kSweepFile}) {
+      if (std::filesystem::exists(old)) {
+        keep_old_points(old, folder);
+      }
+    }
   }
   return lines;
 }

@@ -1,7 +1,7 @@
 // Sweeps that another version of napkin began.
 //
 // A version number does not tell whether a scenario gives other numbers now. So the stored points
-// are computed again, and the sweep continues only if all of them are equal.
+// are computed again. If one differs, the old points are kept in a file of their own.
 #pragma once
 
 #include <cstddef>
@@ -21,8 +21,8 @@ namespace napkin::cli {
 using RunPoint = std::function<std::string(std::size_t point, int threads)>;
 
 /// The points that another version left in `folder` or in its journal, as this version writes them.
-/// Nothing if there are no such points, or after a signal. Throws FileError if the grid or the
-/// numbers differ. Changes no file.
+/// Nothing if there are no such points, or after a signal. Throws FileError if the grid differs.
+/// Changes no existing file.
 [[nodiscard]] std::optional<SweepLines> adopt_other_version(const std::filesystem::path& folder,
                                                             const SweepHeader& header,
                                                             const RunPoint& run,

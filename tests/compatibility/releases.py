@@ -201,17 +201,15 @@ class Sweeps(InFolder):
         self.ends(0, *SWEEP, "--shard", "2/2", "--out", "new")
         self.assertIn("another version", self.ends(2, "merge", SECOND / "part1", "new").stderr)
 
-    def test_stored_journal_is_continued_or_kept(self):
+    def test_stored_journal_is_continued(self):
         self.ends(0, *SWEEP, "--out", "whole")
         for journal in sorted(HERE.glob("releases/*/half.journal")):
             name = journal.parent.name
-            copy = shutil.copy(journal, self.folder / f"{name}.journal")
-            done = run(PROGRAM, *SWEEP, "--out", name, "--resume", folder=self.folder)
-            if done.returncode == 0:
-                self.assertEqual(*(lines_of(self.folder / one / "sweep.jsonl") for one in (name, "whole")))
-            else:
-                self.assertIn("computed other numbers", done.stderr)
-                self.assertEqual(copy.read_bytes(), journal.read_bytes())
+            shutil.copy(journal, self.folder / f"{name}.journal")
+            done = self.ends(0, *SWEEP, "--out", name, "--resume")
+            self.assertEqual(*(lines_of(self.folder / one / "sweep.jsonl") for one in (name, "whole")))
+            if "computed other numbers" in done.stderr:
+                self.assertEqual((self.folder / f"{name}-2.journal").read_bytes(), journal.read_bytes())
 
     def test_equal_numbers_continue(self):
         self.write("half.journal", self.as_of_older_version("whole")[:3])
@@ -221,13 +219,14 @@ class Sweeps(InFolder):
     def test_other_numbers_are_neither_mixed_nor_deleted(self):
         lines = self.as_of_older_version("old")[:4]
         lines[2]["measures"][0]["value"] += 1
-        for name in ("old/sweep.jsonl", "old.journal"):
+        whole = lines_of(self.folder / "old/sweep.jsonl")
+        for name, kept in (("old/sweep.jsonl", "old-2.journal"), ("old.journal", "old-3.journal")):
             before = self.write(name, lines)
-            done = self.ends(2, *SWEEP, "--out", "old", "--resume", "--force")
+            done = self.ends(0, *SWEEP, "--out", "old", "--resume", "--force")
             self.assertIn("computed other numbers for point 1", done.stderr)
-            self.assertIn("--out old-2", done.stderr)
-            self.assertEqual((self.folder / name).read_bytes(), before)
-        self.ends(0, *SWEEP, "--out", "old-2", "--resume")
+            self.assertIn(kept, done.stderr)
+            self.assertEqual((self.folder / kept).read_bytes(), before)
+            self.assertEqual(lines_of(self.folder / "old/sweep.jsonl"), whole)
 
 
 class Trust(InFolder):
