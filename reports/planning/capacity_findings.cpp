@@ -15,6 +15,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -235,6 +236,43 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
                      answer.parameter.text(answer.parameter.round(next->full_at)));
 }
 
+/// The load at which the busiest part has the advised use, if the answer leaves it busier. It lies
+/// between the nearest runs, because the use behind a cache is not proportional to the load.
+std::optional<double> advised_load(const CapacityReport& report) {
+  const CapacityAnswer& answer = report.answer;
+  if (answer.limits().empty() || answer.limits().front().busy <= kAdvisedUse) {
+    return std::nullopt;
+  }
+  double calm_load = 0;
+  double calm_use = 0;
+  for (const auto& [load, trial] : answer.trials) {
+    const PartLimit* const part =
+        find_in(trial.limits, answer.limits().front().name(), &PartLimit::name);
+    if (part != nullptr && part->busy > kAdvisedUse) {
+      const double advised = answer.parameter.round(
+          calm_load + (load - calm_load) * (kAdvisedUse - calm_use) / (part->busy - calm_use));
+      return advised < load_with_reserve(report).value_or(0) ? std::optional(advised)
+                                                             : std::nullopt;
+    }
+    if (part != nullptr) {
+      calm_load = load;
+      calm_use = part->busy;
+    }
+  }
+  return std::nullopt;
+}
+
+std::string advised_load_text(const CapacityReport& report) {
+  const std::optional<double> load = advised_load(report);
+  return load ? fmt::format(
+                    "Plan with about {}, where {} is {} busy. Above that, the predicted "
+                    "latency of real servers was mostly off by more than 50%.",
+                    report.answer.parameter.text(*load),
+                    report.answer.limits().front().name(),
+                    whole_percent(kAdvisedUse))
+              : "";
+}
+
 /// Writes the largest load.
 AnswerText load_text(const CapacityAnswer& answer) {
   return [&parameter = answer.parameter](double load) {
@@ -315,6 +353,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
     answer.say(why_not_text(first->second.shortfall));
   }
   answer.say(bottleneck_text(found));
+  answer.say(advised_load_text(report));
   answer.add(limits_table(found));
   const auto points = collected(found.trials, [](const auto& one) { return one.second.point; });
   answer.add(latency_charts(points,
@@ -352,7 +391,8 @@ Json json_of(const CapacityReport& report) {
                         {"name", limit.name()}};
   });
   Json::Object units{{"busy", "ratio"}, {"forecast", "ratio"}};
-  for (const char* const name : {"asked",
+  for (const char* const name : {"advised_load",
+                                 "asked",
                                  "full_at",
                                  "highest",
                                  "holds",
@@ -368,7 +408,8 @@ Json json_of(const CapacityReport& report) {
                         {"measures", measures_json(one.second.point.row, units)},
                         {"verdict", to_string(one.second.judged.verdict)}};
   });
-  Json::Object document{{"asked", report.wanted},
+  Json::Object document{{"advised_load", advised_load(report)},
+                        {"asked", report.wanted},
                         {"breaks_first", breaks_first_text(answer)},
                         {"complete", report.stop_reason.empty()},
                         {"highest", report.too_high()},

@@ -9,11 +9,12 @@ answer = json.load(open("out"))
 assert 145 < answer["load"] < 175, answer["load"]
 assert answer["lowest"] <= 163 <= answer["highest"] * 1.02, answer
 assert answer["parts"][0]["name"] == "web" and 185 < answer["parts"][0]["full_at"] < 215
+assert 133 < answer["advised_load"] < 147, answer  # 70% of 200/s
 PYTHON
 cp out first
 ends 0 plan queue.yaml --max load --json --effort 500000 -j 1 && cmp out first || fail "the answer depends on the number of threads"
 ends 0 plan queue.yaml --max load --effort 200000 && says '^Handles 1[4-7][0-9]/s .*; you asked for 100/s: [4-7][0-9]% to spare' &&
-  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web'
+  says 'mean(page) < 25ms breaks first' && says 'The bottleneck is web' && says '^Plan with about 1[34][0-9]/s'
 ends 1 plan queue.yaml --max load --for load=300/s --effort 0 && says 'you asked for 300/s: [45][0-9]% too much'
 
 # One core takes up to 160/s, so 300/s need two. A core of the price list costs $0.0408 an hour.
