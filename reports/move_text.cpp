@@ -129,8 +129,7 @@ std::string outrun_text(MoveKind kind, double write_load) {
                      100 * write_load,
                      kind == MoveKind::kResharding
                          ? "the rate of the copy"
-                         : "the speed at which the replica gets and applies them; measure apply, "
-                           "whose default is far too long for PostgreSQL");
+                         : "the speed at which the replica gets and applies them; measure apply");
 }
 
 std::vector<StoryLine> move_lines(const RunResult& result) {

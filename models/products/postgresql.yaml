@@ -39,6 +39,13 @@ values:
     basis: measured
     source: CPU time of the WAL sender of PostgreSQL 15 for each commit of pgbench, at 400 commits per second
     note: At 100 commits per second, the time was 120 us.
+  - key: apply
+    value: 70us
+    basis: measured
+    source: scripts/real_drills/standby_copy.py
+    note: >-
+      A standby started and replayed 18,000 updates of one row each in 1.3 s. Large transactions, many indexes and
+      pages that are not in memory take longer.
 keeps:
   - keys: [locks]
     why: An update locks its row until the commit. Only the scenario knows which writes are inserts.

@@ -235,8 +235,8 @@ Findings findings_of(const MoveReport& report) {
   if (report.move.plan.kind == MoveKind::kReplicaCopy &&
       10 * written.duration.catch_up > written.duration.copy) {
     answer.note(
-        "The catch-up depends on apply, the time of a replica for one write. PostgreSQL needs far "
-        "less than its default.");
+        "The catch-up depends on apply, the time of a replica for one write. Measure it for your "
+        "database.");
   }
   answer.note(
       report.left_out == 0
