@@ -69,7 +69,7 @@ std::vector<std::string> victim_story(const RunResult& result, const Cause& caus
   }
   const Victim& victim = *cause.victim;
   const VictimStop& stop = cause.stop;
-  std::vector<std::string> lines{fmt::format("At {}, one {} request set out: {}.",
+  std::vector<std::string> lines{fmt::format("At {}, one {} request started: {}.",
                                              moment_text(victim.start),
                                              victim.operation,
                                              route_to(result, victim, stop))};

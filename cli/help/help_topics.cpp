@@ -163,7 +163,8 @@ std::string swarm_topic_text() {
           kWidth) +
       "\n\n" +
       wrap(
-          "With --recovery, faults of every kind hit any part, or one host or zone dies for good "
+          "With --recovery, faults of every kind hit any part, or one host or zone dies "
+          "permanently "
           "if the system is redundant against that. In the last fifth of the run, each flow, error "
           "count and level must be as in a run without faults. If not, both runs are repeated up "
           "to 64 times as long. The keys stay as they are written.",

@@ -7,8 +7,8 @@ gaps:
   - what: >-
       `cancels` does not notice a caller that leaves before its timeout, as after a crash or a faster hedged request.
     harmless: So the servers do more work than real ones.
-  - what: A balancer has no limit and no queue for each instance, and no budget for its retries.
-    harmless: These would protect the instances.
+  - what: A balancer has no budget for its retries.
+    harmless: It would protect the instances.
   - what: Where the key decides, `retry`, `eject`, `check` and `weights` have no effect.
     harmless: Only the owner of a key could answer anyway.
   - what: A DNS lookup takes no time and never fails.

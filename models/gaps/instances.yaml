@@ -8,7 +8,7 @@ gaps:
     harmless: Both would save requests. Write the time of that probe into `delay`.
   - what: A start needs no CPU time, and never fails. A deployment changes no steps.
     harmless: The time of a start is an input, and so is each fault.
-  - what: New replicas also start in a zone that is down. Real ones need room in another zone.
+  - what: The new replicas of a deployment also start in a zone that is down. Real ones need room in another zone.
     kinds: [service, push_service]
     when: [rolled_out and lost_power]
   - what: A garbage collector has one kind of pause, no concurrent work, and no effect on `memory`.

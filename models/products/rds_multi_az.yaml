@@ -1,7 +1,7 @@
 title: Amazon RDS, Multi-AZ DB instance (one standby)
 kind: sql
 about: >-
-  A primary and a synchronous standby in another zone. A fail-over changes a DNS record, and typically takes 60 to 120
+  A primary and a synchronous standby in another zone. A failover changes a DNS record, and typically takes 60 to 120
   s in all. Amazon publishes only this total, so its parts are assumed.
 synonyms: [rds]
 priced_as: {machines: db., storage: db.storage, free_between_zones: replication}
@@ -24,7 +24,7 @@ values:
   - key: control
     value: provider
     basis: assumed
-    note: Amazon decides on a fail-over, so two zones are enough.
+    note: Amazon decides on a failover, so two zones are enough.
   - key: acknowledge_timeout
     value: 15s
     basis: assumed
@@ -63,13 +63,13 @@ keeps:
   - keys: [log_length]
     why: The length depends on the disk space for the log.
   - keys: [client.next_server, client.eject_for, client.timeouts, client.probe]
-    why: A fail-over ends all connections, and new ones follow the DNS name after discovery_takes.
+    why: A failover ends all connections, and new ones follow the DNS name after discovery_takes.
   - keys: [client.timeout, client.deadline]
     why: The library has no time limit of its own. The timeout of a call stands for that of the application.
   - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
     why: By default, the library sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
-  - what: Large transactions make a real fail-over or restart longer, and RDS replaces a dead server by itself.
+  - what: Large transactions make a real failover or restart longer, and RDS replaces a dead server by itself.
     when: [promoted, continued_alone, led_after_restart]
   - what: The limit of connections depends on the instance class. Write it as max_connections.
     when: [busy_cores]

@@ -1,6 +1,6 @@
 title: Redis Cluster 7.0
 kind: sql
-about: Redis with 16,384 slots on several primaries, most of which must agree on a fail-over.
+about: Redis with 16,384 slots on several primaries, most of which must agree on a failover.
 priced_as: {machines: cache., free_between_zones: replication}
 client: RedisCluster of redis-py 4.3
 checked_by: scenarios/drills/redis_cluster_*.yaml

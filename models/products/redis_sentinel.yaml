@@ -102,7 +102,7 @@ gaps:
       earlier.
     when: [stepped_down]
   - what: >-
-      A fail-over begins as soon as it can. After a split vote or a failed attempt, real Sentinels wait for twice
+      A failover begins as soon as it can. After a split vote or a failed attempt, real Sentinels wait for twice
       failover-timeout.
     when: [promoted]
   - what: >-

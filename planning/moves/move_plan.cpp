@@ -293,7 +293,7 @@ MoveReport plan_move(Trials& trials, const std::string& target, const PriceBook&
     diagnostics.error(plan.keys.timeline.empty()
                           ? Mark{std::make_shared<Source>(Source{"--move", {}, Origin::kSetting})}
                           : plan.keys.timeline.front().mark(),
-                      "expected a move of data in the timeline, found none",
+                      "the timeline moves no data, or its store has no rows to move",
                       "give a store its rows, and reshard it or add servers; a ring needs "
                       "topology: control_group; see napkin help reshard");
   }

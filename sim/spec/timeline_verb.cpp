@@ -42,7 +42,8 @@ void join_keys(std::vector<KeyInfo>& joined,
       known->optional = !key.default_text;
       known->help = "with " + owner + help;
     } else if (known->help.ends_with(help)) {
-      known->help.insert(known->help.size() - help.size(), " and " + owner);
+      const bool is_named = known->goes_with.back() == owner;  // several kinds have one action
+      known->help.insert(known->help.size() - help.size(), is_named ? "" : " and " + owner);
     } else {
       known->help += "; with " + owner + help;
     }

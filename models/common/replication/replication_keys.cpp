@@ -26,7 +26,7 @@ void declare_heartbeats(Declaration<ReplicationKeys>& keys) {
       .except_with("needs_all_shards", "true")
       .help(
           "heartbeats wait for a free core, as in a program with one thread; so a long command can "
-          "cause a fail-over");
+          "cause a failover");
 }
 
 void declare_fail_over(Declaration<ReplicationKeys>& keys) {
@@ -66,7 +66,7 @@ void declare_fail_over(Declaration<ReplicationKeys>& keys) {
           "empty_primary", &Keys::replaces_empty_primary, {{"replaced", true}, {"stays", false}})
       .otherwise("replaced")
       .help(
-          "a primary that returns without its data before a fail-over; replaced: a replica is "
+          "a primary that returns without its data before a failover; replaced: a replica is "
           "promoted at once; stays: the replicas drop their data");
   keys.boolean("needs_all_shards", &Keys::needs_all_shards)
       .otherwise("false")
@@ -146,7 +146,7 @@ void check_times(const ReplicationKeys& keys, const KeyPlaces& places) {
 
 }  // namespace
 
-/// Without fail-overs, heartbeats only tell a restarted member its role.
+/// Without failovers, heartbeats only tell a restarted member its role.
 HeartbeatTimes ReplicationKeys::heartbeat_times() const {
   HeartbeatTimes times(fails_over() ? fail_over_after : 5s);
   times.period = heartbeat_every.value_or(times.period);
@@ -189,7 +189,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .acts_unless("replicas", {"1"})
       .help(
           "how long a write waits for replicas, dead or silent; then semi_sync succeeds without "
-          "them, and sync fails; never: it waits forever, also after a fail-over; promise of more "
+          "them, and sync fails; never: it waits forever, also after a failover; promise of more "
           "than twice fail_over_after: one fault at a time loses no write");
   keys.law("ship", &Keys::ship)
       .help("CPU time of a primary to send a change to one replica; default: none");

@@ -51,7 +51,7 @@ void declare(Declaration<StoreRegionKeys>& keys) {
       .acts_unless("replicas", {"1"})
       .acts_unless("replication", {"raft"})
       .help(
-          "who decides a fail-over; with regions: hosts of the control group in each region, such "
+          "who decides a failover; with regions: hosts of the control group in each region, such "
           "as {east: 1, west: 2}; provider: hosts outside all zones and regions; primaries: most "
           "primaries must agree, as in Redis Cluster; default: three hosts beside the first three "
           "servers");

@@ -130,7 +130,7 @@ void ShardedStore::add_notes(const StoreMember& member, InstanceResult& instance
   };
   const std::int64_t fail_overs = control_ ? control_->record(member.shard()).fail_overs : 0;
   if (fail_overs > 0 && &member == &primary(member.shard())) {
-    note("promoted to primary", fmt::format("{} fail-overs of its shard", fail_overs));
+    note("promoted to primary", fmt::format("{} failovers of its shard", fail_overs));
   }
   const Time now = kernel().now();
   if (member.alone().first) {

@@ -75,7 +75,7 @@ void declare(Declaration<Sql::Options>& keys) {
       .acts_unless("replicas", {"1"})
       .help(
           "which servers answer reads; promise of primary: a row is linearizable until a "
-          "fail-over, with semi_sync and sync also after it; promise of replicas: a read returns "
+          "failover, with semi_sync and sync also after it; promise of replicas: a read returns "
           "some earlier write");
   keys.law("read", &Options::read).otherwise("{exponential: 2ms}").help("CPU time of a read");
   keys.law("write", &Options::write)

@@ -39,7 +39,7 @@ TEST(SqlFailOver, ADeadAPausedAndAnIsolatedPrimaryAreReplaced) {
     EXPECT_EQ(failures(outcome, 10s, 30s), 0) << fault;
     EXPECT_EQ(outcome.value("lost(db)"), 0) << fault;
     EXPECT_THAT(outcome.instance("db.shard[0].node[1]").notes,
-                testing::Contains(HasSubstr("promoted to primary (1 fail-overs")))
+                testing::Contains(HasSubstr("promoted to primary (1 failovers")))
         << fault;
   }
 }
@@ -80,7 +80,7 @@ TEST(SqlFailOver, AnOldPrimaryRemovesRecordsThatNoOtherNodeHas) {
                                        {at: 20.005s, kill: "db.shard[0].node[1]"}])");
   EXPECT_NEAR(outcome.value("lost(db)"), 189, 2);
   EXPECT_THAT(outcome.instance("db.shard[0].node[0]").notes,
-              testing::Contains(HasSubstr("2 fail-overs")));
+              testing::Contains(HasSubstr("2 failovers")));
 }
 
 TEST(SqlFailOver, AReplicaIsInAnotherZoneThanItsPrimary) {

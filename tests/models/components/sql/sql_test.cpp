@@ -217,7 +217,7 @@ TEST(Sql, AnOldPrimaryComesBackAsAReplicaWithItsLog) {
                                      "{at: 12.005s, kill: \"db.shard[0].node[1]\"}]");
   EXPECT_EQ(outcome.value("lost(db)"), 0);
   EXPECT_THAT(outcome.instance("db.shard[0].node[0]").notes,
-              testing::Contains(HasSubstr("2 fail-overs")));
+              testing::Contains(HasSubstr("2 failovers")));
   EXPECT_EQ(outcome.operation("write").failures.total(16s, 20s), 0);
 }
 
