@@ -135,6 +135,7 @@ expect:
   - "error_rate(lacks_forbidden, 13s..20s) == 0%"
   - hit_ratio(cache) > 25%
   - hit_ratio(people.browser) > 5%
+  - "rate(api.search, 30s..60s) > {search.peak / 2}"        # people send the query that they have typed
 
 claims:
   - {says: "10M people cause 48,000 requests a second at the peak", from: rule of thumb,

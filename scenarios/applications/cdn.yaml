@@ -102,6 +102,8 @@ expect:
   - cost(all) > $95                                              # the $104 of the estimate
   - cost(origin) > $2
   - cost(origin) < $8                                            # also while the CDN is down
+  - cost(popular) > $10                                          # the CDN sends the popular videos
+  - "rate(origin.get, 31s..39s) > 200/s"                         # all 289 starts a second, while it is down
 
 claims:
   - {says: a CDN for popular videos only saves money, from: "rule of thumb; at most $75 by the estimate",

@@ -107,6 +107,8 @@ expect:
   - rate(dns.resolve) < {threads * 1/s}                 # fewer than pages
   - repeated(frontier) < {2 * threads}                  # mostly pages that the dead crawler had taken
   - changed(frontier) > {8 * threads}                   # revisits that found a new text
+  - rate(storage.put) > {threads * 0.5/s}               # most pages have a new text, and are kept
+  - rate(dns.resolve) > {threads * 0.125/s}             # each new host needs an address
 
 claims:
   - {says: a billion pages a month are 400 a second, from: rule of thumb, estimate: page average, value: 400/s}

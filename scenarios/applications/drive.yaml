@@ -182,12 +182,16 @@ expect:
   - items(offline) == 0                                 # each device has fetched all changes
   - error_rate(compare) == 0%
   - added(old) == 0
+  - rate(offline.add) > {2/s * scale}                   # people save 4 changes a second; each is listed,
+  - rate(devices.told) > {5/s * (scale + 1)}            # told to 2 devices (in the team, to 10),
+  - rate(storage.get) > {2/s * scale}                   # and downloaded
+  - mean(open) > 10ms                                   # a device at least asks for the newest version
 
 claims:
   - {says: 10M people save 480 files a second at the peak, from: rule of thumb, estimate: upload at peak, value: 480/s}
   - {says: 50M people need 500 PB, from: rule of thumb, estimate: all users stored, value: 500PB}
   - {says: a changed block is stored once for all devices of all people, from: "rule of thumb; the saves of people and team in 100 s",
-     measure: completed(blocks.upload), value: "{(4.8 * scale + 1) * 100}"}
+     measure: completed(blocks.upload), value: "{480 * scale + 100}"}
 
 fails_without:
   sending only changed blocks: ['components.devices.on.change[1].steps[2].for_each_of=mine']

@@ -114,6 +114,8 @@ expect:
   - bookings(mailboxes) == 3014
   - items(tracking) == 12074                        # at least once: 3,014 e-mails, and 3,020 on each other channel
   - completed(templates.read) == 8                  # once for each channel and server
+  - completed(apple.send) >= 3020                   # each push notification reaches its provider
+  - completed(google.send) >= 3020
 
 claims:
   - {says: a failed provider does not affect the other channels, from: "rule of thumb; the limit is ours",

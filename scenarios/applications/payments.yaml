@@ -151,6 +151,7 @@ expect:                                             # after these faults; a cras
   - differences(charges, before 33s) == 0           # each charge is in the books, with its amount
   - completed(audit.states) == 1                    # each charged payment is funded
   - completed(audit.seller) == 10                   # each seller got what the dashboard shows
+  - rate(books.post, before 20s) > 50/s             # payments are booked at once, not only by the reconciliation
 
 claims:
   - {says: reconciliation finds and repairs payments that are not in the books, from: rule of thumb,

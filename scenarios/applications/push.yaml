@@ -125,6 +125,7 @@ expect:
   - rate(polls.connect) < 500/s
   - p99(sockets.connect) < 10ms
   - queue_max(sockets) < 10
+  - completed(vendor.notify) > 0                        # for users without a connection
 
 claims:
   - {says: a phone that polls every ten seconds gets a message after five, from: rule of thumb,

@@ -96,6 +96,8 @@ expect:
   - p99(temporary) < 20ms
   - error_rate(shorten) == 0%
   - hit_ratio(popular, 2s..3s) > 70%
+  - rate(known.add) > {shorten.average / 4}              # most URLs are new, and are remembered
+  - rate(clicks.add) > {click.average / 10}              # clicks that reach the service and find a link are counted
 
 claims:
   - {says: "100M URLs a day are 1,160 a second", from: rule of thumb, estimate: shorten average, value: 1160/s}

@@ -143,6 +143,8 @@ expect:
   - added(with_gaps) == 0                                   # and with all of its parts
   - jobs_failed(jobs) == 3                                  # the damaged ones
   - error_rate(describe) < 1%
+  - completed(metadata.write) > 0                           # finished videos are listed
+  - rate(metadata.read) > 1/s                               # about half of the 10 viewers a second miss the cache
 
 claims:
   - {says: 5M users upload 150 TB a day, from: rule of thumb, estimate: upload stored a day, value: 150TB}

@@ -38,3 +38,6 @@ expect:
   - p99(view, 5s..15s) < 40ms
   - error_rate(order, 20s..30s) < 1%
   - lost(rows) == 0
+  - rate(rows.read) > 0/s                                      # the goods that the cache lacks
+  - rate(rows.write) > {load * 1%}                             # 5% are orders, which are stored
+  - rate(worker.ship) > {load * 1%}                            # and shipped

@@ -90,3 +90,5 @@ expect:
   - "rate(edge.front.east, 80s..90s) > {load / 2}"            # its users are back
   - "rate(sql.inboxes.shard[{6 * servers - 1}], 80s..90s) > 50/s"   # the last new shard has its share
   - moving(sql.inboxes, before 45s) == 0%
+  - "rate(cache.profiles.get, 12s..18s) > {load}"             # each message needs a profile
+  - "rate(media.pictures.get, 12s..18s) > {5 * load * 3%}"    # 4% of the peak are photos, which their readers fetch
