@@ -1,6 +1,6 @@
 // Takes the pictures of the manual: node pictures.mjs FOLDER OUTPUT NAME...
-// FOLDER has the results that scripts/pages writes. Writes OUTPUT/NAME.webp for each name, and the animation
-// OUTPUT/failover.webp.
+// FOLDER has the results that scripts/pages writes. Writes OUTPUT/NAME.webp for each name, the animation
+// OUTPUT/failover.webp, and OUTPUT/plan.webp from FOLDER/plan.html.
 import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -24,12 +24,17 @@ for (const name of names) {
   execFileSync('cwebp', ['-quiet', '-q', '75', path, '-o', join(output, `${name}.webp`)]);
 }
 
+await page.setViewportSize({width: 1000, height: 740});
+await page.goto(pathToFileURL(join(folder, 'plan.html')).href);
+await page.screenshot({path: join(folder, 'plan.png'),
+  clip: {x: 20, y: 0, width: 960, height: await bottomOf('table') + 8}});
+execFileSync('cwebp', ['-quiet', '-q', '75', join(folder, 'plan.png'), '-o', join(output, 'plan.webp')]);
+
 // Each moment with the milliseconds for which it is shown. The primary dies at 10 s, and returns at 25 s.
 const {decisions} = JSON.parse(readFileSync(join(folder, 'failover/result.json')));
 const promoted = decisions.find(decision => decision.type === 'promoted').time_ns / 1e9;
 const MOMENTS = [[7, 600], [8, 300], [9, 300], [10, 1500], [11, 400], [12, 400], [promoted, 2500], [15, 500],
   [18, 400], [21, 400], [25, 1200], [28, 1200]];
-await page.setViewportSize({width: 1000, height: 740});
 await open('failover');
 const frames = [];
 for (const [time, delay] of MOMENTS) {
