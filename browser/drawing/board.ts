@@ -254,6 +254,21 @@ export class Board {
     delete work.shifts;
   }
 
+  /** Call this before a move, to make it one step to undo. */
+  notePlaces(): void {
+    const {work, editor} = this.desk;
+    const copy = () => structuredClone({places: work.places, shifts: work.shifts});
+    let other = copy();
+    editor.noteStep(() => {
+      const present = copy();
+      Object.assign(work, other);
+      other = present;
+      this.desk.save();
+      this.draw();
+      this.display.reveal();
+    });
+  }
+
   shift({id}: Box, by: Point): void {
     this.keepPlaces();
     const places = this.desk.work.places!;
@@ -263,8 +278,10 @@ export class Board {
 
   /** Gives the places back to dagre, and folds the groups of a large design. */
   tidy(): void {
-    delete this.desk.work.shifts;
-    delete this.desk.work.places;
+    const {work} = this.desk;
+    if (work.places ?? work.shifts) this.notePlaces();
+    delete work.shifts;
+    delete work.places;
     this.desk.save();
     this.unfolded.clear();
     this.arrange();

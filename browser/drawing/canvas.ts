@@ -189,6 +189,7 @@ export class Canvas {
   private pull({subject, x, y}: Dragging): void {
     this.isDragging ||= Math.hypot(x - subject.x, y - subject.y) > CLICK_PIXELS;
     if (!this.isDragging) return;
+    if (!subject.isPort && !subject.last) this.board.notePlaces();
     const last = subject.last ?? subject;
     this.isFitted = false;
     if (subject.isPort) this.band.setAttribute('d', `M${subject.x} ${subject.y}L${x} ${y}`);
@@ -224,6 +225,7 @@ export class Canvas {
       this.board.remove(box.parts[0]);
     } else if (event.key in STEPS) {
       this.isFitted = false;
+      if (!event.repeat) this.board.notePlaces();
       this.board.shift(box, STEPS[event.key]);
       this.board.desk.save();
     } else {

@@ -1,11 +1,13 @@
 // The editor of the scenario: CodeMirror with YAML, completion, explanations and the mistakes that napkin reports.
 import {acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap} from '@codemirror/autocomplete';
-import {defaultKeymap, history, historyField, historyKeymap, indentWithTab, isolateHistory} from '@codemirror/commands';
+import {
+  defaultKeymap, history, historyField, historyKeymap, indentWithTab, invertedEffects, isolateHistory,
+} from '@codemirror/commands';
 import {yamlLanguage} from '@codemirror/lang-yaml';
 import {HighlightStyle, bracketMatching, indentService, syntaxHighlighting} from '@codemirror/language';
 import {lintGutter, nextDiagnostic, setDiagnostics} from '@codemirror/lint';
 import {searchKeymap} from '@codemirror/search';
-import {EditorState} from '@codemirror/state';
+import {ChangeSet, EditorState, StateEffect} from '@codemirror/state';
 import type {Extension, Text} from '@codemirror/state';
 import {
   Decoration, EditorView, MatchDecorator, ViewPlugin, drawSelection, highlightActiveLine, highlightActiveLineGutter,
@@ -70,6 +72,15 @@ const indentation = indentService.of((context, position) => {
   return /^[\w.]+: /.test(rest) ? key : spaces.length;
 });
 
+/** A step of the history outside the text. Its function undoes it, and redoes it when called again. */
+const outerStep = StateEffect.define<() => void>();
+const outerSteps = [
+  invertedEffects.of(({effects}) => effects.filter(effect => effect.is(outerStep))),
+  EditorView.updateListener.of(({transactions}) => transactions
+    .filter(one => one.isUserEvent('undo') || one.isUserEvent('redo'))
+    .flatMap(({effects}) => effects).forEach(effect => effect.is(outerStep) && effect.value())),
+];
+
 export function rangeOf(doc: Text, {line, column, length}: Mistake): {from: number, to: number} {
   const {from, text} = doc.line(Math.min(Math.max(line, 1), doc.lines));
   const bytes = new TextEncoder().encode(text);
@@ -89,6 +100,8 @@ export class Editor {
   question?: Question;
   onEdit = () => {};
   onMove = () => {};
+  /** The steps to undo or redo may have changed. */
+  onHistory = () => {};
 
   constructor(parent: HTMLElement) {
     this.view = new EditorView({parent});
@@ -100,7 +113,11 @@ export class Editor {
 
   /** The text with the cursor and the steps to undo, for `load`. */
   get state(): unknown {
-    return this.view.state.toJSON({history: historyField});
+    const state = this.view.state.toJSON({history: historyField});
+    // An outer step cannot be saved, and would come back as a step that does nothing.
+    const inText = (steps: {changes?: unknown}[]) =>
+      steps.filter(({changes}) => !changes || !ChangeSet.fromJSON(changes).empty);
+    return {...state, history: {done: inText(state.history.done), undone: inText(state.history.undone)}};
   }
 
   load(text: string, state?: unknown): void {
@@ -137,6 +154,11 @@ export class Editor {
       annotations: isolateHistory.of('full')});
   }
 
+  /** Notes a change outside the text as one step to undo. Both undo and redo call `swap`. */
+  noteStep(swap: () => void): void {
+    this.view.dispatch({effects: outerStep.of(swap), annotations: isolateHistory.of('full')});
+  }
+
   reveal(anchor: number, head = anchor): void {
     this.view.dispatch({selection: {anchor, head}, effects: EditorView.scrollIntoView(anchor, {y: 'start'})});
   }
@@ -158,7 +180,7 @@ export class Editor {
     return [
       lineNumbers(), lintGutter(), highlightActiveLine(), highlightActiveLineGutter(), drawSelection(), history(),
       EditorView.lineWrapping, indentation, yamlLanguage, syntaxHighlighting(colours), quantities, bracketMatching(),
-      hangingLines, closeBrackets(), tooltips({position: 'fixed'}),
+      hangingLines, outerSteps, closeBrackets(), tooltips({position: 'fixed'}),
       autocompletion({
         icons: false, override: [context =>
           this.vocabulary ? complete({...this.vocabulary, question: this.question}, context) : null]}),
@@ -175,6 +197,7 @@ export class Editor {
       EditorView.updateListener.of(update => {
         if (update.docChanged) this.onEdit();
         if (update.docChanged || update.selectionSet) this.onMove();
+        this.onHistory();
       }),
     ];
   }

@@ -66,15 +66,18 @@ function keepEditorFrame(desk: Desk, onHelp: OnHelp): void {
   onClick('undo', () => undo(editor.view));
   onClick('redo', () => redo(editor.view));
   onClick('reset', () => editor.replace(desk.work.original));
+  editor.onHistory = () => {
+    // A disabled button would lose the focus.
+    byId('undo').ariaDisabled = String(undoDepth(editor.view.state) === 0);
+    byId('redo').ariaDisabled = String(redoDepth(editor.view.state) === 0);
+  };
   desk.on('open', () => byId('explained').replaceChildren());
   desk.on('edit', () => {
     document.title = `${titleOf(desk.work)} · napkin`;
     byId('title').textContent = titleOf(desk.work);
     byId('file').textContent = desk.fileName;
     byId('changed').hidden = !isChanged(desk.work);
-    // A disabled button would lose the focus.
-    byId('undo').ariaDisabled = String(undoDepth(editor.view.state) === 0);
-    byId('redo').ariaDisabled = String(redoDepth(editor.view.state) === 0);
+    editor.onHistory();
     byId('reset').ariaDisabled = String(!isChanged(desk.work));
   });
   let pause: number | undefined;

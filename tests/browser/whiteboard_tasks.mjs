@@ -94,6 +94,29 @@ task('a dropped box stays at its point, also in a link, and says what it needs',
   assert.deepEqual(await placesOf(user), places);
 });
 
+task('undo and redo take moves and edits in their order', async user => {
+  await user.beginWith(SMALL);
+  const states = [await placesOf(user)];
+  for (const act of [
+    () => user.box('web').locator('.title')
+      .dragTo(user.page.locator('#canvas'), {targetPosition: {x: 900, y: 120}, steps: 3}),
+    () => user.drop('cache', 500, 420), () => user.box('front').press('ArrowUp'), () => user.click('Tidy'),
+  ]) {
+    await act();
+    assert.notDeepEqual(await placesOf(user), states.at(-1));
+    states.push(await placesOf(user));
+  }
+  for (const [button, expected] of [['Undo', states.toReversed()], ['Redo', states]]) {
+    for (const places of expected.slice(1)) {
+      await user.click(button);
+      assert.deepEqual(await placesOf(user), places, button);
+    }
+  }
+  await user.reload();  // only the steps of the text are saved
+  await user.click('Undo');
+  assert.equal(await user.text(), SMALL);
+});
+
 task('a box that was moved in an earlier release keeps its distance', async (user, another) => {
   const xOf = async (one, shifts) => {
     const work = {id: 'own/a', name: 'own/a', origin: 'new', text: SMALL, original: SMALL, seed: '', lesson: '',
