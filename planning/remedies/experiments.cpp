@@ -40,6 +40,9 @@ bool overshoots(const Observation& before, const Observation& after, std::size_t
 double excess_over(const ExpectationResult& objective) {
   constexpr double kFailed = 1e4;  // worse than any slow answer
   constexpr double kUnknown = 1e7;
+  if (objective.failed && objective.verdict == Verdict::kInconclusive) {
+    return kFailed;  // so few requests fail that the objective may hold
+  }
   if (objective.failed || !objective.value) {
     return objective.verdict == Verdict::kMet
                ? 0
@@ -92,6 +95,21 @@ bool Experiments::has_unconfirmed(std::size_t goal) const {
   return find_in(unconfirmed_, goal) != nullptr;
 }
 
+std::optional<Remedy> Experiments::best_help(std::size_t goal) {
+  constexpr double kHarmAfterClearHelp = 0.5;  // no other seed confirms it
+  std::optional<Remedy> best;
+  double least = kHarmAfterClearHelp * base_.excess[goal];
+  for (const Remedy& remedy : helpers_) {
+    if (Cure cure{.changes = {{remedy, ""}}};
+        !remedy.weakens && take_large_step(cure) && screen(cure).excess[goal] < least &&
+        screen(cure).excess[goal] > 1 && side_effects(*base_.run, *screen(cure).run).empty()) {
+      least = screen(cure).excess[goal];
+      best = remedy;
+    }
+  }
+  return best;
+}
+
 const Observation& Experiments::screen(const Cure& cure) {
   const std::vector<std::string> settings = cure.settings();
   auto known = seen_.find(settings);
@@ -125,6 +143,13 @@ double Experiments::harm(const Observation& seen, const Goals& goals) {
   return product;
 }
 
+/// True if a missed objective holds or was overshot, whatever happens to the others.
+bool Experiments::has_gone_far_enough(const Observation& seen) const {
+  return !seen.excess.empty() && std::ranges::any_of(missed_, [&](std::size_t goal) {
+    return seen.excess[goal] <= 1 || overshoots(base_, seen, goal);
+  });
+}
+
 /// Gives the last change its largest value that can run. False if there is none.
 bool Experiments::take_large_step(Cure& cure) {
   Cure::Change& change = cure.changes.back();
@@ -156,13 +181,15 @@ std::optional<Cure> Experiments::try_alone(const Remedy& remedy, bool goes_far) 
     others.push_back(remedy.values[remedy.values.size() / 3]);
     others.push_back(remedy.further.empty() ? others.back() : remedy.further.back());
   }
-  if (std::ranges::any_of(missed_, [&](std::size_t goal) {
-        return large.excess[goal] <= 1 || overshoots(base_, large, goal);
-      })) {
-    others = remedy.values;  // the right value lies between two objectives, or two misses of one
-  }
   for (const std::string& value : others) {
-    cure.changes[0].value = turned_in(screen(cure)).empty() ? value : cure.changes[0].value;
+    cure.changes[0].value = has_gone_far_enough(screen(cure)) ? cure.changes[0].value : value;
+  }
+  if (has_gone_far_enough(screen(cure))) {
+    // The right value may lie between two objectives, or between two misses of one.
+    const bool is_far = find_in(remedy.further, cure.changes[0].value) != nullptr;
+    for (const std::string& value : is_far ? remedy.further : remedy.values) {
+      cure.changes[0].value = turned_in(screen(cure)).empty() ? value : cure.changes[0].value;
+    }
   }
   cure.turned = turned_in(screen(cure));
   if (helps && !goes_far && remedy.key_class != KeyClass::kGiven) {
@@ -241,7 +268,11 @@ bool Experiments::add_best_change(Cure& cure, const Goals& goals) {
       continue;
     }
     const double left = harm(screen(larger), goals);
-    if (left < least || (!best && remedy.is_of_cause && !present.run->overloads.empty())) {
+    const bool is_as_good_and_free = best && left == least &&
+                                     remedy.key_class == KeyClass::kSetting &&
+                                     best->changes.back().remedy.key_class == KeyClass::kCapacity;
+    if (left < least || is_as_good_and_free ||
+        (!best && remedy.is_of_cause && !present.run->overloads.empty())) {
       least = std::min(least, left);
       best = std::move(larger);
     }

@@ -84,10 +84,15 @@ class Experiments {
   /// True if a change worked with the first random numbers, and other ones did not confirm it.
   [[nodiscard]] bool has_unconfirmed(std::size_t goal) const;
 
+  /// Of the changes that were not enough alone, the one that leaves least of a miss. Nothing if
+  /// none halves it. Needs no further run.
+  [[nodiscard]] std::optional<Remedy> best_help(std::size_t goal);
+
  private:
   const Observation& screen(const Cure& cure);
   [[nodiscard]] Goals turned_in(const Observation& seen) const;
   [[nodiscard]] static double harm(const Observation& seen, const Goals& goals);
+  [[nodiscard]] bool has_gone_far_enough(const Observation& seen) const;
   [[nodiscard]] bool take_large_step(Cure& cure);
   [[nodiscard]] bool add_best_change(Cure& cure, const Goals& goals);
   void moderate(Cure& cure, std::size_t index);

@@ -173,16 +173,17 @@ double factor_into_run(const Lever& lever, const LeverMove& move, Duration run) 
 Remedy remedy_of(const Lever& lever, const LeverMove& move, Duration run) {
   using Way = LeverMove::Way;
   const bool is_scaled = move.way == Way::kMore || move.way == Way::kLess;
-  Remedy remedy{.path = move.value == "null" ? lever.key : lever.name(),
-                .values = {},
-                .relieves = lever.callee.empty() ? lever.component : "calls to " + lever.callee,
-                .has_price = lever.unit != QuantityKind::kBandwidth,
-                .key_class = move.key_class,
-                .key = lever.key,
-                .present = lever.text(),
-                .word = lever.word,
-                .risk = std::string(move.risk),
-                .weakens = move.weakens};
+  Remedy remedy{
+      .path = move.value == "null" ? lever.key : lever.name(),
+      .values = {},
+      .relieves = lever.callee.empty() ? lever.component : "calls to " + lever.callee,
+      .has_price = lever.unit != QuantityKind::kBandwidth || move.key_class == KeyClass::kSetting,
+      .key_class = move.key_class,
+      .key = lever.key,
+      .present = lever.text(),
+      .word = lever.word,
+      .risk = std::string(move.risk),
+      .weakens = move.weakens};
   if (!is_scaled) {
     remedy.values = {std::string(move.value)};
     return remedy;

@@ -59,6 +59,11 @@ class CureSearch {
     std::ranges::copy_if(missed_, std::back_inserter(found_.unconfirmed), [this](std::size_t goal) {
       return experiments_.has_unconfirmed(goal);
     });
+    for (const std::size_t goal : missed_) {
+      if (std::optional<Remedy> help = experiments_.best_help(goal)) {
+        found_.helps.emplace(goal, std::move(*help));
+      }
+    }
   }
 
  private:

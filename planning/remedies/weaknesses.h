@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,7 @@ struct Weaknesses {
   std::vector<Cure> givens{};              ///< they would turn an objective, but are no advice
   std::vector<Cliff> cliffs{};             ///< the nearest first
   std::vector<std::size_t> unconfirmed{};  ///< objectives that a change turned only with one seed
+  std::map<std::size_t, Remedy> helps{};   ///< by objective: the best change that is not enough
   std::size_t tried = 0;        ///< changes of settings and capacities; for cliffs, givens
   std::size_t untried = 0;      ///< for lack of time
   std::size_t close_calls = 0;  ///< givens after whose change an objective is undecided

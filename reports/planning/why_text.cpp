@@ -120,6 +120,12 @@ std::string no_cure_text(const planning::WhyReport& report, std::size_t objectiv
   if (find_in(found.unconfirmed, objective) != nullptr) {
     return "No remedy is certain: one worked with this seed, and other seeds did not confirm it.";
   }
+  if (const auto help = found.helps.find(objective);
+      help != found.helps.end() && found.untried == 0) {
+    return fmt::format("None of {} changes is enough. The largest weakness: {}.",
+                       found.tried,
+                       weakness_text(help->second));
+  }
   return found.untried > 0
              ? fmt::format("None of the {} likeliest changes is enough; {} others were not tried.",
                            found.tried,

@@ -61,7 +61,11 @@ Node scaled_node(const Lever& lever, const Node& node, double factor, bool is_ro
   if (base <= 0 || (!lever.value.is_scalar() && is_digit(node.text().back()))) {
     return node;
   }
-  double value = round_to_digits(is_round ? nearest_round_value(base * factor) : base * factor, 3);
+  // A bandwidth that is written in bytes stays so.
+  const bool is_in_bytes = lever.unit == QuantityKind::kBandwidth && node.text().ends_with("B/s");
+  const double unit = is_in_bytes ? 8 : 1;
+  const double exact = base * factor / unit;
+  double value = unit * round_to_digits(is_round ? nearest_round_value(exact) : exact, 3);
   if (lever.unit == QuantityKind::kCount || lever.unit == QuantityKind::kBytes ||
       lever.unit == QuantityKind::kDuration) {
     value = factor < 1 ? std::floor(value + 1e-6) : std::ceil(value - 1e-6);
@@ -69,7 +73,11 @@ Node scaled_node(const Lever& lever, const Node& node, double factor, bool is_ro
   value = std::clamp(value,
                      lever.lower ? lever.lower->limit.value : 0,
                      lever.upper ? lever.upper->limit.value : 1e18);
-  return value == old->value ? node : Node::scalar(format_quantity(lever.unit, value), node.mark());
+  return value == old->value
+             ? node
+             : Node::scalar(is_in_bytes ? reports::decimal_bytes(value / unit) + "/s"
+                                        : format_quantity(lever.unit, value),
+                            node.mark());
 }
 
 /// A scalar keeps the place of its `"{name}"`, and a map that of the parameter.
@@ -97,6 +105,7 @@ class LeverFinder {
     std::string key;
     std::string declared{};  // the same without names and indices
     std::string callee{};
+    std::string held_kind{};  // inside a held structure, where `declared` begins anew
   };
 
   LeverFinder(const ComponentModel& component, std::vector<Lever>& found)
@@ -113,7 +122,8 @@ class LeverFinder {
       const NodeEntry* const entry = info.find_in(map);
       const Spot inner{spot.key + "." + (entry == nullptr ? info.name : entry->key),
                        spot.declared + "." + info.name,
-                       spot.callee};
+                       spot.callee,
+                       spot.held_kind};
       if (!why_inert(info, declaration, map).empty() ||
           (entry != nullptr && is_from_regions(entry->value))) {
         continue;
@@ -156,30 +166,36 @@ class LeverFinder {
         : info.type == ValueType::kObject ? &info.nested()
                                           : nullptr;
     if (keys != nullptr && node.is_map()) {
-      read_map(node, *keys, spot);
+      const bool is_held = spot.declared == ".holds";
+      read_map(
+          node, *keys, is_held ? Spot{.key = spot.key, .held_kind = node.at("kind").text()} : spot);
     } else if (info.element) {
       for (const NodeEntry& entry : node.entries()) {
-        read_value(entry.value, *info.element, {spot.key + "." + entry.key, spot.declared});
+        read_value(entry.value,
+                   *info.element,
+                   {spot.key + "." + entry.key, spot.declared, "", spot.held_kind});
       }
       for (std::size_t index = 0; index < node.items().size(); ++index) {
         read_value(node.items()[index],
                    *info.element,
-                   {fmt::format("{}[{}]", spot.key, index), spot.declared});
+                   {fmt::format("{}[{}]", spot.key, index), spot.declared, "", spot.held_kind});
       }
     }
   }
 
   /// Only a row with the whole path can add a key to a map that is absent itself.
   void add(const Node& value, const ValueInfo& info, const Spot& spot, bool has_map) {
-    Lever lever{.component = component_.name(),
-                .key = spot.key,
-                .callee = spot.callee,
-                .origin = value ? value.mark().origin() : Origin::kDefault,
-                .value = value,
-                .unit = info.unit,
-                .lower = info.lower,
-                .upper = info.upper,
-                .moves = moves_of_key(component_.part->kind, spot.declared)};
+    Lever lever{
+        .component = component_.name(),
+        .key = spot.key,
+        .callee = spot.callee,
+        .origin = value ? value.mark().origin() : Origin::kDefault,
+        .value = value,
+        .unit = info.unit,
+        .lower = info.lower,
+        .upper = info.upper,
+        .moves = moves_of_key(spot.held_kind.empty() ? component_.part->kind : spot.held_kind,
+                              spot.declared)};
     if (lever.moves.empty() && has_a_unit(info.unit)) {
       lever.moves = {{.way = Way::kLess}};
     }
@@ -230,6 +246,30 @@ bool is_overruled(const SystemModel& model, const Lever& lever) {
   // The further callees of a step are those of the steps inside it.
   return lever.callee.empty() ? caller.load && std::ranges::all_of(call->callees, has_timeout)
                               : has_timeout(call->callees.front());
+}
+
+/// The keys of the timeline's actions, such as the rate of a resharding.
+void add_actions(const SystemModel& model, std::vector<Lever>& found) {
+  const Node timeline = model.plan().root.at("timeline");
+  for (std::size_t index = 0; index < timeline.items().size(); ++index) {
+    const Node& entry = timeline.items()[index];
+    const std::string order = entry.at("do").text();
+    const std::string target = order.substr(0, order.rfind('.'));
+    const auto owner = std::ranges::find_if(model.components(), [&](const ComponentModel& one) {
+      return one.name() == target || model.plan().common_name(*one.part) == target;
+    });
+    if (owner == model.components().end()) {
+      continue;
+    }
+    for (const PartAction& action : ComponentKinds::find(owner->part->kind)->actions()) {
+      if (order.ends_with("." + action.name)) {
+        LeverFinder(*owner, found)
+            .read_map(entry.at("with") ? entry.at("with") : Node::map({}, entry.mark()),
+                      action.keys(),
+                      {fmt::format("timeline[{}].with", index), "." + action.name});
+      }
+    }
+  }
 }
 
 /// The distances, and the lengths of the faults.
@@ -317,6 +357,7 @@ std::vector<Lever> levers_of(const SystemModel& model) {
     }
   }
   std::erase_if(found, [&model](const Lever& one) { return is_overruled(model, one); });
+  add_actions(model, found);
   add_surroundings(model.plan().root, found);
   name_parameters(model.plan().root, found);
   return found;

@@ -193,8 +193,11 @@ void add_declared_paths(const DeclarationInfo& declaration,
 TEST(SpoiledKeys, EachRowOfTheTableHasADeclaredKey) {
   std::vector<const char*> used;
   for (const ComponentKind* const kind : ComponentKinds::all()) {
-    std::vector<std::string> paths{".holds.capacity"};  // the keys of `holds` depend on their kind
+    std::vector<std::string> paths;
     add_declared_paths(kind->keys(), "", paths);
+    for (const PartAction& action : kind->actions()) {
+      add_declared_paths(action.keys(), "." + action.name, paths);
+    }
     for (const std::string& path : paths) {
       for (const LeverMove& move : moves_of_key(kind->name, path)) {
         add_once(used, move.key.data());

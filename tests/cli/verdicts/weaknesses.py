@@ -119,6 +119,39 @@ components:
 run: {duration: 30s}
 expect: [error_rate(get) < 1%]
 """
+SLOW_COPY = """
+components:
+  users: {kind: clients, arrivals: {poisson: 30/s}, key: {uniform: {low: 0, high: 1k}}, calls: db.write}
+  db: {kind: sql, rows: 1k, row_bytes: 20kB}
+timeline: [{at: 2s, do: db.reshard, with: {shards: 2, copy: 200kB/s, step: 1s, keep: 2s}}]
+run: {duration: 30s}
+expect: [moving(db) == 0%]
+"""
+LATE_HEDGE = """
+components:
+  users: {kind: clients, arrivals: {poisson: 200/s}, calls: web.get}
+  web: {kind: service, on: {get: [{call: api.get, hedge_after: 900ms}]}}
+  api: {kind: service, replicas: 3, on: {get: [{wait: {p50: 5ms, p99: 150ms}}]}}
+run: {duration: 20s}
+expect: [p99(get) < 100ms, arrival_rate(api) < 235/s]
+"""
+ONLY_A_PART = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, timeout: 9s, calls: web.get}
+  web: {kind: service, cores: 1, on: {get: [{work: 45ms}]}}
+run: {duration: 60s}
+expect: [p90(get) < 40ms]
+"""
+TWO_IN_A_ZONE = """
+regions: {eu: {zones: 3}}
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: web.buy}
+  web: {kind: service, replicas: 1, on: {buy: [{call: db.write}]}}
+  db: {kind: sql, replicas: 2, fail_over_after: 3s}
+timeline: [{at: 5s, kill: "eu.zone[0]"}]
+run: {duration: 20s}
+expect: [p90(buy) < 200ms]
+"""
 
 
 def napkin(text, *arguments, command="why"):
@@ -195,6 +228,18 @@ class Weaknesses(unittest.TestCase):
             self.assertEqual(keys_of(found["remedies"])[0], "web.on.get[0].timeout")
             self.assertEqual(keys_of(found["givens"]), ["api.on.get[0].wait"])
 
+    def test_the_keys_of_an_action_are_settings_too(self):
+        for found in explained(SLOW_COPY):
+            self.assertRegex(found["remedies"][0]["settings"][0], r"^timeline\[0\].with.copy=[\d.]+[kM]B/s$")
+            self.assertEqual(found["remedies"][0]["extra_dollars_per_month"], 0)
+
+    def test_a_far_value_may_lie_between_two_objectives(self):
+        for found in explained(LATE_HEDGE):
+            self.assertEqual(keys_of(found["remedies"])[0], "web.on.get[0].hedge_after")
+
+    def test_a_change_that_helps_is_named_although_it_is_not_enough(self):
+        self.assertRegex(" ".join(napkin(ONLY_A_PART).stdout.split()), "largest weakness: web.(cores|replicas) is 1")
+
     def test_a_cure_that_ends_the_harm_ranks_above_one_that_thins_it(self):
         for found in explained(NO_REPLICA):
             cures = {keys_of([one])[0]: one["gives_up"] for one in found["remedies"]}
@@ -205,6 +250,10 @@ class Weaknesses(unittest.TestCase):
         for found in explained(TWO_POOLS):
             self.assertCountEqual(keys_of(found["remedies"][:1]),
                                   [f"{name}.on.get[0].connections.max" for name in ("web", "api")])
+
+    def test_a_change_that_leaves_an_objective_undecided_is_a_step_to_a_cure(self):
+        for found in explained(TWO_IN_A_ZONE):
+            self.assertCountEqual(keys_of(found["remedies"][:1]), ["web.replicas", "db.fail_over_after"])
 
     def test_it_withdraws_a_fault_whose_removal_changes_nothing(self):
         for found in explained(SLOW_ANYWAY):
