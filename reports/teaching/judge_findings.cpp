@@ -147,6 +147,7 @@ Json round_json(const JudgedAnswer& answer,
                  [](const planning::CacheHits& cache) -> Json {
                    return Json::Object{{"cache", cache.name}, {"ratio", cache.ratio}};
                  })},
+      {"events", round.events},
       {"runs", std::uint64_t{round.runs}},
       {"runs_lost", std::uint64_t{round.runs_lost}},
       {"fault", round.fault.target.empty() ? Json() : Json(round.fault.target)},

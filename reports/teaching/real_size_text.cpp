@@ -32,6 +32,9 @@ std::string real_load_text(const planning::DesignVerdict& verdict,
   }
   std::string text =
       fmt::format("At the real size, {}; the limit is {:.0f}%.", fmt::join(full, "; "), 100 * most);
+  if (round.loads.front().resource == "log") {
+    text += " A replica applies its log of writes on one core.";
+  }
   for (const planning::CacheHits& cache : round.caches) {
     text += fmt::format(" With the story's keys, {} hits at most {:.0f}%.",
                         cache.name,
@@ -90,9 +93,7 @@ std::vector<std::string> real_size_hints(const planning::DesignVerdict& verdict,
                     load.component,
                     load.resource,
                     std::ceil(10 * load.busy / real.busy) / 10,
-                    load.resource == "log"
-                        ? " A replica applies its log on one core, so only shards add capacity."
-                        : "")};
+                    load.resource == "log" ? " Only shards add capacity to a log." : "")};
   }
   if (!planning::keep_all(verdict.stores)) {
     return {

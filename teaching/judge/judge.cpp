@@ -177,6 +177,7 @@ class DesignJudge {
           cold == 0 && round.result->replications == 1
               ? round.result
               : std::make_shared<RunResult>(request_.runner.run(load(variant), 0, {})));
+      round.events += results.back() == round.result ? 0 : results.back()->events;
       if (!results.back()->complete) {
         if (round.verdict != Verdict::kMissed) {
           round.result = results.back();

@@ -47,6 +47,7 @@ struct JudgedRound {
   RoundFlaw flaw = RoundFlaw::kStopped;
   std::size_t runs = 0;
   std::size_t runs_lost = 0;
+  std::uint64_t events = 0;  ///< of all its runs
   /// The run that shows the verdict: the first lost one, else the closest. Null for the budget, and
   /// if no run began.
   std::shared_ptr<const RunResult> result{};

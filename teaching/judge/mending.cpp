@@ -19,8 +19,10 @@ namespace {
 
 using Changes = std::vector<std::string>;
 
-/// A candidate waits for the hint, so only the likeliest changes get a run.
+/// A candidate waits for the hint. So after the likeliest changes, others get a run only until the
+/// search has taken so many events.
 constexpr std::size_t kChangesTried = 10;
+constexpr std::uint64_t kEventsOfHint = 30'000'000;
 
 /// Above 1 if the round is lost. All passed rounds are alike, because the judge has a fixed seed
 /// and needs no margin.
@@ -81,7 +83,9 @@ class MendingSearch {
       variant.answer.settings = joined(std::move(variant.answer.settings), changes);
       variant.round = round;
       try {
-        known->second = judge_design(variant);
+        for (const JudgedRound& one : known->second.emplace(judge_design(variant)).rounds) {
+          events_ += one.events;
+        }
       } catch (const ScenarioError&) {
         known->second.reset();
       }
@@ -99,6 +103,26 @@ class MendingSearch {
                ? Observation{{excess_of_round(*verdict, round_in(*verdict))},
                              round_in(*verdict).result}
                : Observation();
+  }
+
+  /// Any change shuffles the random numbers of a run, so two other seeds must not miss the
+  /// objectives either. A load at the real size hardly depends on them.
+  bool is_no_luck(const Changes& changes) {
+    const auto is_of_size = [this](const DesignVerdict& verdict) {
+      return round_in(verdict).flaw == RoundFlaw::kRealLoad ||
+             round_in(verdict).flaw == RoundFlaw::kRealData;
+    };
+    const DesignVerdict& lost = judged({}, name_).value();
+    JudgeRequest variant = request_;
+    variant.answer.settings = joined(std::move(variant.answer.settings), changes);
+    variant.round = name_;
+    return is_of_size(lost) ||
+           std::ranges::all_of(std::vector{lost.seed ^ 2U, lost.seed ^ 4U},
+                               [&](std::uint64_t seed) {
+                                 variant.answer.seed = std::to_string(seed);
+                                 const DesignVerdict other = judge_design(variant);
+                                 return other.verdict() != Verdict::kMissed || is_of_size(other);
+                               });
   }
 
   /// A follow-up has no budget.
@@ -189,7 +213,6 @@ class MendingSearch {
       return one.key_class == KeyClass::kGiven || part == nullptr ||
              !questions::is_in_design(*part, question_);
     });
-    remedies.resize(std::min(remedies.size(), kChangesTried));
     return remedies;
   }
 
@@ -200,11 +223,17 @@ class MendingSearch {
     }
     Experiments experiments(
         {[this](const Changes& one) { return screen(one); },
-         [this](const Changes& one) { return loses_no_round(one) ? screen(one) : Observation(); },
+         [this](const Changes& one) {
+           return is_no_luck(one) && loses_no_round(one) ? screen(one) : Observation();
+         },
          [this](const Changes& one, const RunResult&) { return suspects(one); }},
         base,
         {0});
+    std::size_t tried = 0;
     for (const Remedy& remedy : suspects({})) {
+      if (++tried > kChangesTried && events_ > kEventsOfHint) {
+        break;
+      }
       if (const std::optional<Cure> cure = experiments.try_alone(remedy)) {
         return cure->settings();
       }
@@ -262,6 +291,7 @@ class MendingSearch {
   JudgeRequest request_;
   const questions::Question& question_;
   std::string name_;  // of the round
+  std::uint64_t events_ = 0;
   std::map<std::pair<Changes, std::string>, std::optional<DesignVerdict>> seen_;
 };
 

@@ -19,12 +19,11 @@ void add_lines_of(const RealLoad& load,
   const std::string subject = load.resource == "cores" ? part.name
                               : load.resource == "log" ? "the log of " + part.name
                                                        : part.name + "." + load.resource;
-  const std::string formula =
-      load.is_room ? "for the users who are online"
-                   : fmt::format("{} × {} in a run{}",
-                                 reports::with_prefix(times),
-                                 amount(load.busy / times, "ratio"),
-                                 load.is_concentrated ? ", on its busiest server" : "");
+  const std::string formula = load.is_room ? "for the users who are online"
+                                           : fmt::format("{} × {} in a run{}",
+                                                         reports::with_prefix(times),
+                                                         amount(load.busy / times, "ratio"),
+                                                         load.is_concentrated ? ", unevenly" : "");
   lines.push_back({subject, "busy", load.busy, "ratio", formula, part.name, load.resource});
   if (const auto& servers = part.plan.profile.servers;
       load.resource == "cores" && !servers.empty()) {
@@ -61,6 +60,10 @@ EstimateSection real_load_section(const ScenarioPlan& peak, const DesignVerdict&
       "These are the judge's loads in the round \"{}\" at the real size; the limit is {}.",
       round.title,
       reports::percent(question.real.value().busy)));
+  section.notes.emplace_back(
+      round.result->steady
+          ? "Other rounds may need more."
+          : "They are means of the round: its rush needs far more, and other rounds may too.");
   for (const CacheHits& cache : round.caches) {
     section.notes.push_back(
         fmt::format("They include the misses of {}, which hits at most {:.0f}%.",

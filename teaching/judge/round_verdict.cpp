@@ -136,6 +136,9 @@ void judge_round(const std::vector<RoundRun>& runs, JudgedRound& round) {
   round.runs = runs.size();
   round.runs_lost = static_cast<std::size_t>(
       std::ranges::count(verdicts, Verdict::kMissed, &RunVerdict::verdict));
+  for (const RoundRun& one : runs) {
+    round.events += one.result ? one.result->events : 0;
+  }
   round.result = run.result;
   round.fault = run.fault;
   if (decisive->objective != nullptr) {
