@@ -184,6 +184,10 @@ reports::Findings recording_findings(const RecordingComparison& result) {
   if (result.verdict == Verdict::kMet && result.after.capacity < result.peak) {
     answer.note("The peak is above the capacity. This check judges only the change.");
   }
+  if (result.capacity && !result.unknown_waits.empty()) {
+    answer.note(fmt::format("The capacities are upper bounds: the facts lack the places of {}.",
+                            fmt::join(result.unknown_waits, " and ")));
+  }
   for (const auto& [roots, reason] : {std::pair(&result.gone, "only the older recording has it"),
                                       {&result.added, "it is new"},
                                       {&result.rare, "it has too few traces"}}) {
@@ -251,6 +255,7 @@ void add_recording_json(const RecordingComparison& result, Json& document) {
           {"events", result.effort.events},
           {"peak", result.peak},
           {"traces", result.traces},
+          {"unknown_waits", result.unknown_waits},
           {"traces_needed", result.verdict == Verdict::kInconclusive ? result.traces_needed : 0}});
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "import/traces/facts_file.h"
+#include "import/traces/open_waits.h"
 #include "planning/capacity/capacity.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -196,10 +197,41 @@ void judge_capacity(const RecordingPair& pair, RecordingComparison& result) {
     result.capacity_verdict = Verdict::kMissed;
   } else if (ratio.lowest > kCapacityPassesAbove) {
     result.capacity_verdict = Verdict::kMet;
+    // The fitted tails of two models differ by chance, so the demand alone may be nearer the truth.
+    if (is_finite && 1 / demand.highest > kCapacityPassesAbove) {
+      result.capacity = {value,
+                         std::min(ratio.lowest, 1 / demand.highest),
+                         std::max(ratio.highest, 1 / demand.lowest)};
+    }
   } else {
     need_traces(result,
                 ratio.value - ratio.lowest,
                 std::max(value - kCapacityPassesAbove, kCapacityFailsBelow - value));
+  }
+}
+
+/// A model gives a wait with unknown places no limit, so its capacity ignores more demand there.
+/// Such a change cannot pass, unless the places that the traces show are enough for it.
+void doubt_open_waits(const RecordingPair& pair,
+                      const TracedSystem& now,
+                      RecordingComparison& result) {
+  const double needed = kCapacityPassesAbove * result.before.capacity.value_or(0);
+  for (const OpenWait& wait :
+       open_waits(now.requests, now.facts, now.model, rate_of(now.requests, now.facts))) {
+    const std::string& name = now.requests.components[wait.component].name;
+    const Ratio demand = pair.demand(name);
+    if (wait.enough_for < result.after.capacity.value_or(0)) {
+      result.unknown_waits.push_back(name);
+    }
+    if (result.capacity_verdict != Verdict::kMissed && wait.enough_for < needed &&
+        demand.lowest > 1 && demand.highest > 1 / kCapacityPassesAbove) {
+      result.capacity.reset();
+      result.capacity_verdict = Verdict::kInconclusive;
+      result.obstacles.push_back(
+          fmt::format("requests now spend more time in {0}, and the facts lack how many can wait "
+                      "there at once, as {0}: {{places: NUMBER or none}}",
+                      name));
+    }
   }
 }
 
@@ -271,6 +303,9 @@ RecordingComparison compare_recordings(const ImportOptions& before,
   judge_latencies(pair, result);
   if (result.stop_reason.empty()) {
     judge_capacity(pair, result);
+  }
+  if (result.before.capacity) {
+    doubt_open_waits(pair, now, result);
   }
   result.verdict = whole_verdict(pair, result);
   return result;

@@ -40,10 +40,11 @@ struct RecordingComparison {
   std::optional<double> common_slowdown{};
   std::vector<SpanName> gone{};
   std::vector<SpanName> added{};
-  std::vector<SpanName> rare{};          ///< with too few traces for a latency
-  double traces = 0;                     ///< of the smaller recording
-  double traces_needed = 0;              ///< 0 if more traces would not decide
-  std::vector<std::string> obstacles{};  ///< why there is no capacity, one clause each
+  std::vector<SpanName> rare{};              ///< with too few traces for a latency
+  double traces = 0;                         ///< of the smaller recording
+  double traces_needed = 0;                  ///< 0 if more traces would not decide
+  std::vector<std::string> obstacles{};      ///< why there is no capacity, one clause each
+  std::vector<std::string> unknown_waits{};  ///< components that may be full below the capacity
   std::string stop_reason{};
   planning::SearchEffort effort{};
 };

@@ -146,13 +146,18 @@ def is_cause(change: dict[str, Any], truth: Truth) -> bool:
             and (change["kind"] == "cpu" or any(word in change["name"].upper() for word in words)))
 
 
-def compare(napkin: pathlib.Path, seed: int, folder: pathlib.Path) -> str:
+def compare(napkin: pathlib.Path, seed: int, folder: pathlib.Path, *options: str) -> str:
     """Returns the verdict; a regression that fails for another cause is `misnamed`."""
     truth = record(seed, folder)
-    done = subprocess.run([napkin, "compare", "before.json", "after.json", "--facts-before=before.yaml",
+    done = subprocess.run([napkin, "compare", "before.json", "after.json", "--facts-before=before.yaml", *options,
                            "--facts-after=after.yaml", f"--peak={0.7 * truth.capacity:.1f}/s", "--json", "-q", "-j1"],
                           cwd=folder, capture_output=True, text=True, timeout=600, check=False)
     assert done.returncode in (0, 1, 3), done.stdout + done.stderr
+    if done.returncode == 3 and "payments: {places:" in done.stdout and not options:
+        print(f"{seed:3} asks for the places of payments, and gets them", flush=True)
+        places = Planted((seed + 2) // 3).places
+        (folder / "places.yaml").write_text(json.dumps({"components": {"payments": {"places": places}}}))
+        return compare(napkin, seed, folder, "--facts=places.yaml")
     (folder / "answer.json").write_text(done.stdout)
     answer: dict[str, Any] = json.loads(done.stdout)
     found = answer["recordings"]
