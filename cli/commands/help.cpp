@@ -9,6 +9,7 @@
 
 #include "cli/command.h"
 #include "cli/help/help_topics.h"
+#include "cli/help/known_systems.h"
 #include "cli/help/main_things.h"
 #include "cli/process/exit_status.h"
 #include "sim/base/nearest_name.h"
@@ -42,6 +43,7 @@ std::string overview(const std::vector<HelpTopic>& topics, bool all) {
   return text + (all ? "" : "\nData structures, special kinds and products: napkin help --all.") +
          "\nThe core language on one page: napkin help --brief.\n"
          "A word that you know from elsewhere: napkin help readinessProbe.\n"
+         "A well-known design: napkin help whatsapp, or napkin help systems.\n"
          "For a command: napkin COMMAND --help. For measures and scenarios: napkin list.\n";
 }
 
@@ -72,7 +74,10 @@ int help(const HelpArguments& arguments) {
     fmt::print("{}", kBriefHelp);
     return kMet;
   }
-  const std::string meanings = help_on_word(word);
+  std::string meanings = help_on_word(word);
+  if (const std::string systems = help_on_systems(word); !systems.empty()) {
+    meanings += (meanings.empty() ? "" : "\n") + systems;
+  }
   const std::vector<HelpTopic> topics = help_topics();
   if (word.empty()) {
     std::fputs(overview(topics, arguments.all).c_str(), stdout);

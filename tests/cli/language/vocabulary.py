@@ -103,11 +103,24 @@ def main_things_come_first():
     brief = napkin("help", "--brief").stdout
     assert max(map(len, brief.splitlines())) <= 80
     assert napkin("check", "s.yaml", text=brief[brief.rindex("\nnapkin: 1"):]).returncode == 0
+    for product in re.findall(r"^  (\w+) ", napkin("list", "products").stdout, re.M):
+        assert re.search(rf"\b{product}\b", brief), product
+
+
+def systems_are_found_by_their_usual_names():
+    for words, command in (("WhatsApp", "--question chat"), ("news feed", "--from applications/feed"),
+                           ("url-shortener", "learn applications/shortener"), ("youtube", "--from applications/cdn")):
+        assert command + "\n" in napkin("help", words).stdout, words
+    assert napkin("help", "news shortener").returncode == 2
+    listed = napkin("learn").stdout.split()
+    lessons = re.findall(r"napkin learn (\S+)", napkin("help", "systems").stdout)
+    assert len(lessons) > 10 and set(lessons) <= set(listed), set(lessons) - set(listed)
 
 
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(name)
     each_word_is_accepted_or_names_its_key()
+    systems_are_found_by_their_usual_names()
     the_last_value_wins_under_either_name()
     the_table_agrees_with_the_keys()
     main_things_come_first()
