@@ -74,7 +74,7 @@ std::string_view words_for(TimeCause cause) {
                                                 "work of",
                                                 "network",
                                                 "retries at",
-                                                "time-outs of",
+                                                "timeouts of",
                                                 "delays at",
                                                 "unexplained at"};
   return kTexts[static_cast<std::size_t>(cause)];

@@ -149,8 +149,9 @@ std::string unsure_text(const RunResult& result, const Cause& cause) {
   std::vector<std::string> clauses;
   clauses.reserve(cause.others.size());
   for (const Cause& other : cause.others) {
-    clauses.push_back(cause_clause(result, other) +
-                      (other.share > 0 ? " (" + whole_percent(other.share) + ")" : ""));
+    add_once(clauses,
+             cause_clause(result, other) +
+                 (other.share > 0 ? " (" + whole_percent(other.share) + ")" : ""));
   }
   std::string text;
   if (cause.victim && cause.victim->failure == kWrongAnswer) {

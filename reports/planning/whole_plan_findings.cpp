@@ -129,7 +129,8 @@ std::string promise_sentence(const WholePlan& plan) {
   });
 
   return fmt::format(
-      "Runs {} that each fleet carries its peak{}{}; over a month, {}.",
+      "Runs {} that each fleet carries its peak{}{}. Over a month with the assumed rates of "
+      "faults, {}.",
       std::ranges::any_of(plan.steps, [](const PlanStep& one) { return one.doubt.has_value(); })
           ? "suggest"
           : "confirm",
