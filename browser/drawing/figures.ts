@@ -1,4 +1,5 @@
-// The load, the storage and the price of each box, from `napkin estimate`.
+// The load, the storage and the price of each box, from `napkin estimate`. For a scenario, this is quick arithmetic.
+// For an answer with a real size, it runs the judge's peak round, which takes seconds.
 import {percent, withUnit} from '../report/units.ts';
 import {resourceInWords} from '../report/words.ts';
 import type {Desk} from '../workplace/desk.ts';
@@ -29,11 +30,20 @@ interface Figure {
   formula: string;
 }
 
-const SECONDS_MAX = 30;
+const ARITHMETIC_SECONDS_MAX = 30;
+/** Longer than the pause before a validation, which thus comes first. */
+const RUNS_AFTER_MILLISECONDS = 700;
 
 /** "outbox.workers" is "outbox, workers". Other subjects are already words: "the replicas of rows". */
 function labelOf({subject, component, resource}: Line): string {
   return resource && subject === `${component}.${resource}` ? `${component}, ${resourceInWords(resource)}` : subject;
+}
+
+function pause(milliseconds: number, signal: AbortSignal): Promise<unknown> {
+  return new Promise(resolve => {
+    setTimeout(resolve, milliseconds);
+    signal.addEventListener('abort', resolve);
+  });
 }
 
 export class Figures {
@@ -42,27 +52,28 @@ export class Figures {
   /** How to read the loads. */
   remark = '';
   private loads: Figure[] = [];
-  /** Loads of which the arithmetic knows only an upper bound. */
-  private bounds: Figure[] = [];
   private stored: Figure[] = [];
   private bill = {items: [] as Figure[], currency: 'USD', text: ''};
   private design!: Design;
   private version = '';
   private isRunning = false;
+  private runs?: AbortController;
 
-  constructor(private readonly desk: Desk, private readonly program: Program, private readonly onReady: () => void) {}
+  constructor(private readonly desk: Desk, private readonly program: Program, private readonly onReady: () => void) {
+    // Also while the drawing is hidden, and so asks for no new figures.
+    desk.on('edit', () => desk.version === this.version || this.runs?.abort());
+  }
 
   get summary(): string {
     return this.isPending ? 'Calculating …' : this.bill.text;
   }
 
   /** The busiest resource of some parts, the bytes of all their copies, and their price for a month. */
-  of(parts: Part[]): {busy?: number, bound?: number, stored: string, price: string} {
-    const [loads, bounds, ...sums] = [this.loads, this.bounds, this.stored, this.bill.items]
+  of(parts: Part[]): {busy?: number, stored: string, price: string} {
+    const [loads, ...sums] = [this.loads, this.stored, this.bill.items]
       .map(figures => figures.filter(({part}) => parts.some(({id}) => id === part)).map(({value}) => value));
     const [bytes, amount] = sums.map(values => values.reduce((sum, value) => sum + value, 0));
     return {busy: loads.length > 0 ? Math.max(...loads) : undefined, stored: bytes ? withUnit(bytes, 'B') : '',
-      bound: Math.max(...bounds) > Math.max(...loads) ? Math.max(...bounds) : undefined,
       price: amount ? this.priceOf(Math.round(amount) || amount) : ''};
   }
 
@@ -70,14 +81,13 @@ export class Figures {
     const lines = (figures: Figure[], result: (value: number) => string) =>
       figures.filter(({part}) => part === id).map(({formula, value}): [string, string] => [formula, result(value)]);
     return [...lines(this.loads, value => `${percent(value)} busy`),
-      ...lines(this.bounds, value => `at most ${percent(value)} busy`),
       ...lines(this.stored, value => `${withUnit(value, 'B')} stored`),
       ...lines(this.bill.items, value => `${this.priceOf(value)} a month`)];
   }
 
   clear(): void {
+    this.runs?.abort();
     this.loads = [];
-    this.bounds = [];
     this.stored = [];
     this.bill = {...this.bill, items: [], text: ''};
     this.remark = this.version = '';
@@ -115,16 +125,19 @@ export class Figures {
 
   private async calculate(version: string): Promise<void> {
     const {desk, design: {question}} = this;
-    const outcome = await this.program.run(desk.command(['estimate', desk.fileName, '--json']),
-      {signal: AbortSignal.timeout(SECONDS_MAX * 1000)});
-    if (!this.isCurrent(version)) return;
+    this.runs = question.real ? new AbortController() : undefined;
+    // Outdated arithmetic may finish, because that is cheaper than a new worker. Runs have the budgets of the judge.
+    const signal = this.runs?.signal ?? AbortSignal.timeout(ARITHMETIC_SECONDS_MAX * 1000);
+    if (this.runs) await pause(RUNS_AFTER_MILLISECONDS, signal);
+    const outcome = await this.program.run(desk.command(['estimate', desk.fileName, '--json']), {signal});
+    if (!this.isCurrent(version) || this.runs?.signal.aborted) return;
     if (!outcome?.output.startsWith('{')) return this.clear();
     const {lines, bill} = JSON.parse(outcome.output) as Estimate;
-    [this.loads, this.bounds, this.stored] = ['busy', 'busy at most', 'stored'].map(wanted =>
+    [this.loads, this.stored] = ['busy', 'stored'].map(wanted =>
       lines.filter(({name, value}) => name === wanted && value).map(line =>
         ({part: this.partOf(line.component), value: line.value!, formula: `${labelOf(line)}: ${line.formula}`})));
     this.remark = this.loads.length === 0 ? ''
-      : question.real ? 'Loads are estimates for the peak.' : 'Loads are lower bounds.';
+      : question.real ? "Loads are the judge's, at the peak." : 'Loads are lower bounds.';
     this.isPending = false;
     const budget = question.real && textIn(question.budget).replace(/(?<=^\$\d+)(?=\d{3}$)/, ',');
     this.bill = {currency: bill.currency,

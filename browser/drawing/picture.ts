@@ -29,6 +29,8 @@ const LABEL_LETTERS = 14;
 
 const heatOf = (busy = 0) => busy > FULL ? 'full' : busy > WARM ? 'warm' : 'calm';
 const shareText = (busy: number) => busy >= 10 ? `${Math.round(busy)}×` : loadText(busy);
+/** The judge rounds up, so that a load above its limit never looks allowed. */
+const judgedText = (busy: number) => shareText(Math.ceil(100 * busy) / 100);
 const isOwn = ({design}: Board, {parts}: Box, component: string) => parts.includes(design.partInResult(component)!);
 
 /** "10 shards × 2", as far as the text has plain numbers. */
@@ -53,19 +55,18 @@ function captionOf(design: Design, {parts, isGroup}: Box): string {
 
 /** What the estimate says about a box. */
 function estimated(board: Board, box: Box): {state: State, body: ComponentChild} {
-  const {busy, bound, price, stored} = board.figures.of(box.parts);
-  const level = bound ?? busy;
+  const {busy, price, stored} = board.figures.of(box.parts);
   const isTall = box.height >= ONE_ROW_HEIGHT;
   const bar = {x: INSET, y: BARS_TOP, height: 10, rx: 2};
   const track = box.width - 2 * INSET;
-  const heat = heatOf(busy);  // an upper bound proves no overload
+  const heat = heatOf(busy);
+  const textOf = board.design.question.real ? judgedText : shareText;
   return {
-    state: {heat, health: '', status: '',
-      load: isTall && level !== undefined ? (bound ? '≤' : '') + shareText(level) : ''},
+    state: {heat, health: '', status: '', load: isTall && busy !== undefined ? textOf(busy) : ''},
     body: isTall && [h('text', {class: 'kind price', x: INSET, y: 59}, price),
       h('text', {'class': 'kind stored', 'x': box.width - INSET, 'y': 59, 'text-anchor': 'end'}, stored),
-      level !== undefined && [h('rect', {...bar, class: 'cell', width: track}),
-        h('rect', {...bar, class: `over ${heat}`, width: Math.max(3, Math.min(1, level) * track)})]],
+      busy !== undefined && [h('rect', {...bar, class: 'cell', width: track}),
+        h('rect', {...bar, class: `over ${heat}`, width: Math.max(3, Math.min(1, busy) * track)})]],
   };
 }
 
@@ -87,7 +88,7 @@ function played(board: Board, box: Box): {state: State, body: ComponentChild} | 
   const state = stateOf(components, moment);
   const real = run!.round?.real_loads?.filter(({component}) => isOwn(board, box, component))
     .map(({busy}) => busy) ?? [];
-  if (real.length > 0) Object.assign(state, {load: shareText(Math.max(...real)), heat: heatOf(Math.max(...real))});
+  if (real.length > 0) Object.assign(state, {load: judgedText(Math.max(...real)), heat: heatOf(Math.max(...real))});
   if (box.height < ONE_ROW_HEIGHT) return {state: {...state, load: '', status: ''}, body: null};
   const isOpen = board.opened.has(box.id);
   return {state, body: [isOpen ? openedView(components, moment) : cellsView(bandOf(components, box.width), moment),

@@ -27,7 +27,7 @@ async function ask({desk, jobs, mayRun}: Parts, activity: string, answer: Answer
   answer.show(outcome, version);
 }
 
-/** The estimate needs no run, so it follows the text. */
+/** The estimate follows the text. That of an answer takes seconds, so an edit ends it. */
 export function keepEstimate({desk, program, tabs}: Parts): void {
   let running = new AbortController();
   let pause: number | undefined;
@@ -44,6 +44,7 @@ export function keepEstimate({desk, program, tabs}: Parts): void {
   tabs.onShow('estimate', () => void calculate());
   desk.on('open', () => answer.clear());
   desk.on('edit', () => {
+    running.abort();
     clearTimeout(pause);
     pause = setTimeout(() => void calculate(), 350);
   });

@@ -103,12 +103,10 @@ task('the figures on the boxes of each reference design agree with the judge', a
     const prices = (await user.page.locator('.price').allTextContents()).map(text => Number(text.replace(/\D/g, '')));
     // Each box rounds its price to a dollar.
     assert.ok(Math.abs(prices.reduce((sum, one) => sum + one) - cost) <= prices.length, `${name}: ${prices}`);
-    // The arithmetic knows all work of the first service.
     const first = (await user.drawn('box'))[1];
-    const shown = parseFloat(await user.box(first).locator('.share').textContent()) / 100;
-    const ratio = shown / peak.real_loads.find(one => one.component === first).busy;
-    // For 2,000 requests with exponential work, 10% are three standard errors of the measured load.
-    assert.ok(Math.abs(ratio - 1) < 0.1, `${name}: ${ratio}`);
+    const shown = parseFloat(await user.box(first).locator('.share').textContent());
+    const busy = Math.max(...peak.real_loads.filter(one => one.component === first).map(one => one.busy));
+    assert.equal(shown, Math.ceil(100 * busy), name);
   }
 });
 
@@ -122,10 +120,48 @@ task('a box shows the bytes of all its copies, and a step has the names of the q
   assert.match(await user.text(), /\{call: links.write, key: key, value: code\}/);
 });
 
-task('an upper bound of a load is marked, and is no overload', async user => {
+task('a load that depends on the replies is that of the judge, and is no overload', async user => {
   await user.begin(/flash sale/i);
   await user.openReference();
-  await user.see('[data-box=orders].calm .share', /^≤1\d\d%$/);  // as if no article were sold out
+  await user.see('[data-box=orders].calm .share', /^\d\d%$/);  // above 100% if no article were sold out
+  await user.see('#legend', "Loads are the judge's");
+});
+
+/** Runs in the page: notes each estimate that a worker gets. The first one never answers. */
+function watchEstimates() {
+  const estimates = globalThis.estimates = [];
+  globalThis.Worker = class extends globalThis.Worker {
+    postMessage(order) {
+      this.isStuck = order.words[0] === 'estimate' && estimates.push('begun') === 1;
+      if (!this.isStuck) super.postMessage(order);
+    }
+
+    terminate() {
+      if (this.isStuck) estimates[0] = 'ended';
+      super.terminate();
+    }
+  };
+}
+
+task('a slow estimate blocks no verdict, an edit ends it, and the next one waits for a pause', async user => {
+  const {page} = user;
+  await page.addInitScript(watchEstimates);
+  await page.addInitScript(() => window === top && localStorage.setItem('napkin.view', 'text'));
+  await user.arrive();
+  await page.locator('#welcome').getByRole('button', {name: 'URL shortener'}).click();
+  await user.click('Drawing');
+  await page.waitForFunction(() => globalThis.estimates.length === 1);
+  assert.equal(await user.judge(), 'Missed');
+  await user.see('#total', 'Calculating');
+  await user.open('web');
+  await page.$eval('#inspector [aria-label=replicas]', async field => {
+    for (const value of [2, 3, 4]) {
+      Object.assign(field, {value}).dispatchEvent(new Event('change'));
+      await new Promise(resolve => setTimeout(resolve, 20));
+    }
+  });
+  await user.see('#total', 'a month');
+  assert.deepEqual(await page.evaluate(() => globalThis.estimates), ['ended', 'begun']);
 });
 
 task('a moved box keeps its place after a reload, and changes no text', async user => {
@@ -250,7 +286,7 @@ task('a lost round plays on the drawing', async user => {
   await user.page.getByLabel('Moment of the run').fill('5');
   await user.see('[data-box=web] .status', 'down');
   await user.see('.rate.failing', 'fail');
-  const sentence = user.page.locator('#told button', {hasText: 'set out'});
+  const sentence = user.page.locator('#told button', {hasText: 'request started'});
   await sentence.click();
   const moment = Number(await user.page.getByLabel('Moment of the run').inputValue());
   assert.ok(Math.abs(moment - (await sentence.textContent()).match(/^At ([\d.]+)s/)[1]) < 0.001, `at ${moment}s`);
