@@ -51,6 +51,11 @@ export class Playback {
 
   /** `design` is that of the present text. */
   load(showing: Showing, design: Design): void {
+    if (this.run?.isEarly && showing.result && showing.version === this.run.version) {
+      // The player goes on.
+      this.last = {...this.run, ...showing, isEarly: false};
+      return this.show(this.last);
+    }
     this.clear();
     const data = showing.version === this.desk.version ? dataIn(showing.report) : undefined;
     if (!data || data.duration === 0) return;

@@ -44,6 +44,8 @@ export class Judge {
   private pause?: number;
   private seconds = Infinity;
   private runs = 0;
+  /** The last run had objectives, so the next verdict may need many runs. */
+  private hasObjectives = false;
 
   constructor(private readonly parts: Parts) {
     this.replay = new Replay(byId('report'), parts.desk, 'Report of the run', () => void this.run());
@@ -86,7 +88,10 @@ export class Judge {
     const {version, work: {text}} = desk;
     if (!isQuiet) tabs.show('report');
     ++this.checks;
-    const outcome = await this.check(settings);
+    // Both commands must have the present text, which may change in the meantime.
+    const check = this.checkOf(settings);
+    const playsEarly = moment?.play && this.hasObjectives && currentView() !== 'text';
+    const outcome = !playsEarly || await this.playFirstRun(moment) ? await check() : null;
     --this.checks;
     if (!outcome) return;
     this.isLive = settings.length === 0 && parseFloat(outcome.seconds) < LIVE_SECONDS_MAX;
@@ -101,6 +106,7 @@ export class Judge {
       result && `fingerprint ${result.fingerprint}`,
       outcome.seconds].filter(Boolean).join(' · ')];
     jobs.say(...this.verdict);
+    this.hasObjectives = Boolean(result) && !judgesNothing;
     this.seconds = (result?.duration_ns ?? Infinity) / 1e9;
     this.replay.show({...outcome, errors: outcome.refusal?.errors ?? outcome.errors}, version, moment, {result});
     // Without one result, only the panel has the answer.
@@ -150,8 +156,18 @@ export class Judge {
     void this.run({moment: {view: this.moment.view, t: at, play: true}});
   }
 
+  /** Returns false if the run is stopped or replaced. The check that follows reports any failure. */
+  private async playFirstRun(moment: Moment): Promise<boolean> {
+    const {desk, desk: {version}, jobs} = this.parts;
+    const outcome = await jobs.run('Running',
+      desk.command(['run', desk.fileName, '--out=/out/run', '--set=run.replications=1']));
+    const report = Object.entries(outcome?.files ?? {}).find(([path]) => path.endsWith('report.html'))?.[1];
+    if (report) this.replay.showEarly(report, version, moment);
+    return outcome !== null;
+  }
+
   /** `napkin check` refuses a change that the task of a lesson does not allow. `napkin run` then tries it. */
-  private async check(settings: string[]): Promise<(Outcome & {seconds: string, refusal?: Outcome}) | null> {
+  private checkOf(settings: string[]): () => Promise<(Outcome & {seconds: string, refusal?: Outcome}) | null> {
     const {desk, jobs} = this.parts;
     const named = childOf(dataOf(desk.work.text), 'lesson');
     const lesson = desk.contents.lessons.find(({name}) => name === desk.work.lesson)?.name ?? named;
@@ -159,9 +175,11 @@ export class Judge {
     const options = [...settings, ...lesson === named ? [] : [`lesson=${String(lesson)}`]].map(one => `--set=${one}`);
     const [check, run] = ['check', 'run'].map(word =>
       desk.command([word, desk.fileName, '--out=/out/run', ...options]));
-    const checked = await jobs.run('Running', check);
-    if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
-    const tried = await jobs.run('Running', run);
-    return tried && {...tried, refusal: checked};
+    return async () => {
+      const checked = await jobs.run('Running', check);
+      if (checked?.status !== BAD_INPUT || lesson === undefined) return checked;
+      const tried = await jobs.run('Running', run);
+      return tried && {...tried, refusal: checked};
+    };
   }
 }

@@ -1,5 +1,6 @@
 // The report of a run in a panel, and the messages between the page and its replay.
 import {currentView} from '../drawing/views.ts';
+import {html} from '../report/dom.ts';
 import {Answer} from './answer.ts';
 import type {JudgedRound} from './contents.ts';
 import type {Desk} from './desk.ts';
@@ -30,6 +31,8 @@ export interface Showing {
   moment?: Moment;
   round?: JudgedRound;
   result?: Result;
+  /** Only the first run. The whole report follows, and has the same replay. */
+  isEarly?: boolean;
   /** Tells the report where the drawing is. */
   seek(t: number, isPlaying: boolean): void;
 }
@@ -57,12 +60,14 @@ export class Replay extends Answer {
     this.isReady = false;
     super.show(outcome, version);
     const plays = moment?.play && currentView() !== 'text';
-    this.onShow({report: this.frame?.srcdoc ?? '', version, moment: {...moment, play: plays}, ...more,
-      seek: (t, isPlaying) => {
-        if (currentView() === 'text') return;
-        this.moment = {t, view: this.wanted?.view};
-        if (!isPlaying) this.seek(this.moment);
-      }});
+    this.announce({report: this.frame?.srcdoc ?? '', version, moment: {...moment, play: plays}, ...more});
+  }
+
+  /** Gives the drawing a run that has no verdict yet. */
+  showEarly(report: string, version: string, moment: Moment): void {
+    this.wanted = moment;
+    this.clear(html('p', {}, 'The report appears here with the verdict.'));
+    this.announce({report, version, moment, isEarly: true});
   }
 
   seek(moment?: Moment): void {
@@ -72,6 +77,14 @@ export class Replay extends Answer {
     const picture = currentView() === 'text' || !this.isCurrent;
     this.tell({napkin: 'show', t: moment?.t, view: moment?.view, picture, scroll: picture && Boolean(moment),
       play: picture && Boolean(moment?.play)});
+  }
+
+  private announce(showing: Omit<Showing, 'seek'>): void {
+    this.onShow({...showing, seek: (t, isPlaying) => {
+      if (currentView() === 'text') return;
+      this.moment = {t, view: this.wanted?.view};
+      if (!isPlaying) this.seek(this.moment);
+    }});
   }
 
   private tell(message: object): void {

@@ -1,7 +1,7 @@
 // Two times in napkin.html; workplace_user.mjs describes the arguments.
-// From an edit in the drawing to the frame with its load, storage and price: the goal is 200 ms, but the task fails
-// only if an edit leaves the price as it was. From a click that kills a server to the frame that shows it dead: the
-// task fails above twice the time of the run.
+// From an edit in the drawing to the frame with its load, storage and price: the goal for a scenario is 200 ms, while
+// an answer waits for the judge's runs. The task fails only if an edit leaves the price as it was.
+// From a click that kills a server to the frame that shows it dead: the task fails above twice the time of one run.
 import assert from 'node:assert/strict';
 import {loadavg} from 'node:os';
 import {Drawer} from './drawing_user.mjs';
@@ -26,11 +26,11 @@ async function addReplica() {
 
 task('the figures follow each edit', async user => {
   await user.begin('empty sheet');
-  for (const name of ['shortener', 'feed', 'chat']) {
-    await user.choose(`answers/${name}`);
-    await user.openReference();
+  for (const name of ['first/three_tier', 'answers/shortener']) {
+    await user.choose(name);
+    if (name.startsWith('answers/')) await user.openReference();
     await user.see('#total', 'a month');
-    await user.box((await user.drawn('box'))[1]).click();
+    await user.open('web');
     const edits = [];
     for (const pause of PAUSES) {
       await user.page.waitForTimeout(pause);
@@ -48,14 +48,26 @@ task('the figures follow each edit', async user => {
 /** Runs in the page, while the menu of a server is open. */
 async function kill() {
   const find = selector => document.querySelector(selector);
+  let run;
+  const {prototype} = globalThis.Worker;
+  const {postMessage} = prototype;
+  prototype.postMessage = function (order) {
+    postMessage.call(this, order);
+    if (order.words[0] !== 'run') return;
+    prototype.postMessage = postMessage;
+    const [begun, receive] = [performance.now(), this.onmessage];
+    this.onmessage = event => {
+      run = (performance.now() - begun) / 1000;
+      receive(event);
+    };
+  };
   const start = performance.now();
   find('dialog.menu button').click();
   await new Promise(resolve => new globalThis.MutationObserver((_, observer) =>
     find('[data-box=web] .is-down') && resolve(observer.disconnect()))
     .observe(find('#canvas'), {attributes: true, childList: true, subtree: true}));
   await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
-  return {effect: (performance.now() - start) / 1000,
-    run: Number(find('#details').textContent.match(/([\d.]+) s$/)[1])};
+  return {effect: (performance.now() - start) / 1000, run};
 }
 
 task('a click shows its effect within twice the time of its run', async user => {
@@ -69,7 +81,7 @@ task('a click shows its effect within twice the time of its run', async user => 
     await user.after(() => user.click('Undo'));
   }
   const {effect, run} = clicks.sort((one, other) => one.effect / one.run - other.effect / other.run)[CLICKS >> 1];
-  console.log(`the effect after ${effect.toFixed(2)} s, the run in ${run} s; the machine's load is ${loadavg()[0]}`);
+  console.log(`the effect after ${effect.toFixed(2)} s, one run in ${run.toFixed(2)} s; the load is ${loadavg()[0]}`);
   assert.ok(effect <= 2 * run);
 });
 

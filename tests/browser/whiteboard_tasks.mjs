@@ -183,6 +183,33 @@ task('servers, zones, regions, shards and the load change by a click at the time
   }
 });
 
+/** Runs in the page: the next check waits until `release` is called. */
+function holdCheck() {
+  const {prototype} = globalThis.Worker;
+  const {postMessage} = prototype;
+  prototype.postMessage = function (order) {
+    if (order.words[0] !== 'check') return postMessage.call(this, order);
+    prototype.postMessage = postMessage;
+    globalThis.release = () => this.postMessage(order);
+  };
+}
+
+task('a click plays its first run before the verdict, which leaves the player where it is', async user => {
+  await user.beginWith(SMALL);
+  await user.page.evaluate(holdCheck);
+  await seek(user, 4);
+  await user.page.locator('#canvas [data-address="web[1]"]').click();
+  await user.click('Kill it');
+  await user.see('[data-box=web] .status', 'down');
+  await user.see('#status', 'Running');
+  await user.click('Pause');
+  await seek(user, 7);
+  await user.after(() => user.page.evaluate(() => globalThis.release()));
+  await user.see('#score', 'p99');
+  assert.equal(await now(user), 7);
+  await user.see('#player .main', 'Play');
+});
+
 task('an objective is set on the picture, marks its cause, and a click applies a remedy', async user => {
   await user.beginWith(SMALL.replace('100/s', '450/s').replace(/^expect.*\n/m, ''));
   await user.card('Objectives: 0');
