@@ -112,7 +112,7 @@ task('a question states its numbers, checks estimates, and judges as the native 
   await user.see('#entries', 'URL shortener');
   assert.deepEqual(await user.page.locator('.card').evaluateAll(cards => cards.map(card => card.dataset.name)),
     QUESTIONS.map(name => `answers/${name}`));
-  await user.page.locator('.card').first().click();
+  await user.page.click('.card[data-name="answers/shortener"]');
   await user.see('#question', '100M short links a day');
   assert.doesNotMatch(await user.page.textContent('body > main'), /11600/);
   const estimates = [['many', 'expected a rate'], ['100/s', 'times too low'], ['12,000', 'Right: it is 11600/s']];
