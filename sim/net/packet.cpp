@@ -45,7 +45,8 @@ void Packet::send(Destination to, CallId call, Waiting waiting) {
   Host* const host = to.server == nullptr ? nullptr : &to.server->host();
   receiver_ = host;
   Region& region = host == nullptr ? to.target->entrance(caller_.region()) : host->region();
-  if (TrafficBook* const book = caller_.region().traffic()) {
+  // A request that goes on after a refusal has one result, so it counts once.
+  if (TrafficBook* const book = caller_.region().traffic(); book != nullptr && refusals_ == 0) {
     ++book->of(caller_.owner(), host == nullptr ? to.callee() : host->owner()).sent;
   }
   transmit(caller_, region, host, request_.bytes);

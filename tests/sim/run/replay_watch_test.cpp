@@ -1,5 +1,6 @@
 #include "sim/run/watch/replay_watch.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <utility>
@@ -61,6 +62,22 @@ timeline:
   EXPECT_EQ(changes,
             decltype(changes)(
                 {{0s, kUp}, {1005ms, kDown}, {2005ms, kUp}, {3005ms, kCutOff}, {3006ms, kUp}}));
+}
+
+TEST(ReplayWatch, CountsARequestOnceThatSeveralServersRefuse) {
+  const RunResult result = run_for_replay(R"(
+components:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: rows.read}
+  rows: {kind: sql, replicas: 2, fail_over_after: 3s}
+run: {duration: 3s}
+timeline: [{at: 1005ms, kill: "rows.shard[0].primary"}]
+)",
+                                          true);
+  const auto& all = result.replay.traffic;
+  const auto calls = std::ranges::find(all, "users", &napkin::Replay::Traffic::caller);
+  ASSERT_NE(calls, all.end());
+  EXPECT_NEAR(static_cast<double>(calls->sent.back()), 300, 1);
+  EXPECT_NEAR(static_cast<double>(calls->failed.back()), 200, 1);
 }
 
 TEST(ReplayWatch, HasABoundedNumberOfFrames) {
