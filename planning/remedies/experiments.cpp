@@ -195,7 +195,15 @@ std::optional<Cure> Experiments::try_alone(const Remedy& remedy, bool goes_far) 
   if (helps && !goes_far && remedy.key_class != KeyClass::kGiven) {
     helpers_.push_back(remedy);
   }
-  return cure.turned.empty() ? std::nullopt : finish(cure);
+  std::optional<Cure> found = cure.turned.empty() ? std::nullopt : finish(cure);
+  if (!found && !cure.turned.empty() && !remedy.further.empty() &&
+      cure.changes[0].value == remedy.values.back()) {
+    // The large step was only just enough, and only for this seed.
+    cure.changes[0].value = remedy.further[remedy.further.size() / 2];
+    cure.turned = turned_in(screen(cure));
+    found = cure.turned.empty() ? std::nullopt : finish(cure);
+  }
+  return found;
 }
 
 /// Bisects the values below the present one of a change.
