@@ -8,6 +8,7 @@
 
 #include "reports/files/csv.h"
 #include "reports/objectives.h"
+#include "reports/teaching/round_result.h"
 #include "reports/teaching/round_text.h"
 #include "reports/text/sparkline.h"
 #include "reports/text/table.h"
@@ -191,8 +192,9 @@ std::string judge_text(const JudgedAnswer& answer, const SummaryOptions& options
   for (const JudgedRound& round : verdict.rounds) {
     text += round_lines(answer, verdict, round, options);
   }
-  if (const auto& result = verdict.rounds.front().result; result && verdict.rounds.size() == 1) {
-    text += "\n" + objectives_table(*result, result->expectations.size())
+  if (verdict.rounds.front().result && verdict.rounds.size() == 1) {
+    const RunResult result = result_of_round(verdict, verdict.rounds.front());
+    text += "\n" + objectives_table(result, result.expectations.size())
                        .render({.width = options.width, .indent = 2, .colour = options.colour});
   }
   return options.ascii ? drawn_in_ascii(text) : text;

@@ -57,7 +57,7 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
   } else if (round.flaw == planning::RoundFlaw::kRealData && planning::keep_all(verdict.stores)) {
     const planning::RealStore& store = verdict.stores.front();
     rules = {
-        at_most("the data on a server of " + store.component, store.bytes_each(), store.room, "B")};
+        at_most("real " + store.component + ".space", store.bytes_each() / store.room, 1, "ratio")};
   }
   result.expectations = joined(std::move(result.expectations), rules);
   if (round.verdict == Verdict::kMissed &&

@@ -82,7 +82,7 @@ rounds:
     times: 25
     expect: *healthy
     hints:
-      - More web servers do not help a database. It needs 1 ms for each read, and 2 ms for each write.
+      - Each tier needs cores of its own. A database needs 1 ms for each read, and 2 ms for each write.
       - Most views go to few pages, so a cache takes many reads off the database.
       - A cache takes no writes off it, and each replica applies all of them on one core. Shards share the writes.
   hot_key:

@@ -139,8 +139,8 @@ class MendingSearch {
     });
   }
 
-  /// The design with its whole fleet.
-  [[nodiscard]] CompiledScenario fleet_with(const Changes& changes) const {
+  /// For the bill, the design has its whole fleet, but does not name its products.
+  [[nodiscard]] CompiledScenario fleet_with(const Changes& changes, bool is_for_bill = true) const {
     const auto* const named =
         find_in(question_.rounds, name_, &questions::Named<questions::Round>::value_type::first);
     LoadRequest load = request_.answer;
@@ -148,7 +148,7 @@ class MendingSearch {
     load.rewrite = questions::as_answer_in(
         {.question = request_.question,
          .round = named == nullptr ? 0 : static_cast<std::size_t>(named - question_.rounds.data()),
-         .is_for_bill = true});
+         .is_for_bill = is_for_bill});
     return request_.runner.load(load);
   }
 
@@ -163,6 +163,10 @@ class MendingSearch {
     if (const auto count = parse_quantity(model.value_text(own), QuantityKind::kNumber);
         count && load.is_room) {
       remedies.push_back(larger(own, count->value, need));
+    }
+    if (const auto& copies = component.copies;
+        load.is_concentrated && !component.is_database && !copies.key.empty()) {
+      remedies.push_back(larger(copies.key, static_cast<double>(copies.value), need));
     }
     for (const Fact<double>& size : component.sizes) {
       remedies.push_back(larger(size.key, size.value, need));
@@ -208,10 +212,16 @@ class MendingSearch {
     for (Remedy& remedy : remedies) {
       remedy.path = remedy.key.empty() ? remedy.path : remedy.key;  // a parameter may be shared
     }
+    const CompiledScenario with_products = fleet_with(changes, false);
+    const SystemModel products(with_products.plan);
     std::erase_if(remedies, [&](const Remedy& one) {
-      const auto* const part = fleet.plan.find_part(one.path.substr(0, one.path.find('.')));
-      return one.key_class == KeyClass::kGiven || part == nullptr ||
-             !questions::is_in_design(*part, question_);
+      const auto may_change = [&](const ComponentModel& component) {
+        return one.path.starts_with(component.key + ".") &&
+               find_in(component.fixed_keys, one.path) == nullptr &&
+               questions::is_in_design(*component.part, question_);
+      };
+      return one.key_class == KeyClass::kGiven ||
+             std::ranges::none_of(products.components(), may_change);
     });
     return remedies;
   }

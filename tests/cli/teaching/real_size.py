@@ -178,10 +178,20 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
                 settings = re.findall(r"[\w.]+=\w+", judged["hints"][-1])
                 self.napkin(0, answer, "judge", *[f"--set={one}" for one in settings])
 
+    def test_the_last_hint_finds_a_component_with_the_name_of_a_section(self):
+        answer = ANSWER.replace("shards: 5", "shards: 2, cores: 8").replace("rows", "links")
+        self.assertIn("With components.links.shards=", self.round(1, "years", answer)["hints"][-1])
+
+    def test_no_hint_gives_redis_more_threads(self):
+        answer = ANSWER.replace("save: [", "save: [{call: sums.add, key: 0}, ")
+        lost = self.round(1, "peak", answer + "  sums: {kind: counters, like: redis}")
+        self.assertIn("found no setting", lost["hints"][-1])
+
     def test_the_report_of_a_round_that_is_lost_at_the_real_size_says_so(self):
         for name, old, new in (("peak", "replicas: 5", "replicas: 2"), ("years", "shards: 5", "shards: 2")):
             with self.subTest(name), tempfile.TemporaryDirectory() as out:
-                self.napkin(1, ANSWER.replace(old, new), "judge", "--round", name, "--out", out, "--force")
+                text = self.napkin(1, ANSWER.replace(old, new), "judge", "--round", name, "--out", out, "--force")
+                self.assertRegex(text, "real (web.cores|rows.space) <=")
                 self.assertRegex(Path(out, name, "summary.txt").read_text("utf-8"), "^MISSED")
 
     def test_each_product_is_accepted(self):
