@@ -183,13 +183,16 @@ std::vector<LoadStep> read_load_table(std::istream& input,
                                  "expected columns with the time and the duration of each request");
   }
   TimeColumn times(table, *time, {});
-  read_table_records(
+  const std::string warning = read_table_records(
       table, &times, [&, column = *value](const RequestRecord& record, const TableRow& row) {
         if (!record.duration && !record.is_dropped) {
           throw row.mistake(column, "expected a number of milliseconds");
         }
         periods.add(record);
       });
+  if (!warning.empty()) {
+    add_once(notes, fmt::format("In the load test, {}.", warning));
+  }
   return {};
 }
 

@@ -110,6 +110,8 @@ void ManifestReader::read(const Node& document, std::string kind) {
     note(document,
          fmt::format("the kind {} is left out; napkin reads Deployment, StatefulSet and Rollout",
                      quote(kind)));
+  } else if (kind.empty() && document.at("apiVersion")) {
+    note(document, "a document without a kind is left out");
   } else if (kind.empty()) {
     read_compose(document);
   } else {

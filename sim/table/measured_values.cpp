@@ -122,7 +122,7 @@ MeasuredValues read_measured_values(std::istream& input,
           .message = "the file has no values",
           .hint = skipped ? "a log gives only durations; in nginx, add rt=$request_time" : ""};
     }
-    measured.warning = skipped.value_or("");
+    measured.warning += skipped.value_or("");
     if (missing > 0) {
       measured.warning += fmt::format("{}rows without a value are left out; the file has {}",
                                       measured.warning.empty() ? "" : "; ",
@@ -145,7 +145,7 @@ MeasuredValues read_measured_values(std::istream& input,
   const std::size_t width = table.sample().front().width();
   const std::size_t first_column = table.first_column();
   const bool is_of_k6 = LoadToolColumns(table).are_of_k6();
-  read_table_records(table, nullptr, [&](const RequestRecord& record, const TableRow& row) {
+  const auto take = [&](const RequestRecord& record, const TableRow& row) {
     if (is_of_k6 && !record.duration) {
       return;
     }
@@ -160,7 +160,8 @@ MeasuredValues read_measured_values(std::istream& input,
     } else {
       add(read_value(table, row, column, kind, !measured.values.empty()), row.line);
     }
-  });
+  };
+  measured.warning = read_table_records(table, nullptr, take);
   return finish();
 }
 

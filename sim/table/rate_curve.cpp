@@ -310,6 +310,12 @@ RateCurve read_curve_table(std::istream& input, TableOptions options) {
   if (missing > 0 && curve.warning.empty()) {
     curve.warning = fmt::format("rows without a value are left out; the file has {}", missing);
   }
+  if (names && cells.meaning() == "/s") {
+    curve.warning += curve.warning.empty() ? "" : "; ";
+    curve.warning +=
+        "the rates of Locust are means over ten seconds, so short peaks are too low; "
+        "its Total Request Count is exact";
+  }
   return curve;
 }
 

@@ -202,12 +202,20 @@ class RequestTable {
       }
       times.emplace(table_, *index, options_);
     }
-    read_table_records(
+    std::size_t dropped = 0;
+    builder_.recording.warning = read_table_records(
         table_, times ? &*times : nullptr, [&](const RequestRecord& record, const TableRow& row) {
-          if (!record.is_dropped) {
+          if (record.is_dropped) {
+            ++dropped;
+          } else {
             add(row, times ? record.start : evenly_spaced(options_.rate.value_or(1)));
           }
         });
+    if (dropped > 0) {
+      builder_.recording.warning = fmt::format(
+          "iterations that k6 dropped are left out, so the load is too low; the file has {}",
+          dropped);
+    }
     return builder_.finish(!times || times->are_offsets(), times && times->may_be_rounded());
   }
 

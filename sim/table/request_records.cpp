@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/base/parse_number.h"
 #include "sim/base/text.h"
 #include "sim/table/access_log.h"
 #include "sim/table/json_tables.h"
@@ -179,15 +180,22 @@ std::optional<std::string> read_log_records(std::istream& input, const RecordTak
   return has_json ? read_json_log(input, filter) : std::nullopt;
 }
 
-void read_table_records(HeadedTable& table,
-                        TimeColumn* times,
-                        const std::function<void(const RequestRecord&, const TableRow&)>& take) {
+std::string read_table_records(
+    HeadedTable& table,
+    TimeColumn* times,
+    const std::function<void(const RequestRecord&, const TableRow&)>& take) {
   const LoadToolColumns tool(table);
+  const std::optional<std::size_t> samples =
+      tool.are_present() ? table.find("samplecount") : std::nullopt;
+  std::size_t batches = 0;
   bool has_failed_sum = false;  // an assertion fails only the sum, so its first part stands for it
   const auto give = [&](const TableRow& row) {
     if (tool.is_request(row)) {
       RequestRecord record = tool.record_of(row, times == nullptr ? 0 : times->read(row));
       record.has_failed = std::exchange(has_failed_sum, false) || record.has_failed;
+      if (samples && parse_number<double>(row.at(*samples)).value_or(1) > 1) {
+        ++batches;
+      }
       take(record, row);
     }
   };
@@ -207,6 +215,11 @@ void read_table_records(HeadedTable& table,
   if (!held.cells.empty()) {
     give(held);
   }
+  return batches == 0 ? ""
+                      : fmt::format(
+                            "rows with a SampleCount above 1 count as one request each, so the "
+                            "load and the times are wrong; the file has {}",
+                            batches);
 }
 
 std::string route_of(std::string_view address) {

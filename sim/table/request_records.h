@@ -20,10 +20,11 @@ namespace napkin {
                                                           const RecordTaker& take);
 
 /// Reads one record for each request of a table, and gives it with its row. Without `times`, the
-/// starts mean nothing. Throws TableMistake.
-void read_table_records(HeadedTable& table,
-                        TimeColumn* times,
-                        const std::function<void(const RequestRecord&, const TableRow&)>& take);
+/// starts mean nothing. Returns a warning, which may be empty. Throws TableMistake.
+[[nodiscard]] std::string read_table_records(
+    HeadedTable& table,
+    TimeColumn* times,
+    const std::function<void(const RequestRecord&, const TableRow&)>& take);
 
 /// `https://shop/items/17?size=2` gives `/items/:id`.
 [[nodiscard]] std::string route_of(std::string_view address);

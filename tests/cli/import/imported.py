@@ -402,6 +402,10 @@ class Manifests(Case):
         self.assertIn('b.yaml:2: the kind "deployment" is left out',
                       self.skeleton(workload(1), workload(2, name="api", kind="deployment")))
 
+    def test_a_document_without_a_kind_is_named(self):
+        autoscaler = "apiVersion: autoscaling/v2\nspec: {scaleTargetRef: {name: web}, maxReplicas: 9}\n"
+        self.assertIn("b.yaml:1: a document without a kind is left out", self.skeleton(workload(1), autoscaler))
+
     def test_a_document_may_begin_on_the_line_of_its_separator(self):
         self.skeleton("--- {services: {web: {scale: 4}}}\n")
         self.assertIn("replicas: 4  # a.yaml:1", self.read("x.yaml"))

@@ -106,6 +106,12 @@ class Requests(Case):
         self.assertEqual(self.arrived("j.csv", text), 400)
         self.assert_all_take(10, "j.csv", text)
 
+    def test_requests_without_a_row_of_their_own_get_a_warning(self) -> None:
+        batches = logs.JMETER.replace("\n", ",SampleCount\n") + logs.log("no_header.jtl", STEADY).replace("\n", ",5\n")
+        dropped = logs.log("k6.csv", STEADY) + f"dropped_iterations,{EPOCH * 1000 + 20_000},1,,,,,\n"
+        for warning, text in (("SampleCount above 1", batches), ("k6 dropped", dropped)):
+            self.assertIn(warning, self.napkin("run", self.scenario(f"trace: {self.write('r.csv', text)}")))
+
     def test_empirical_takes_the_name_of_a_plain_table(self) -> None:
         self.assert_all_take(7, "times.csv", "latency (ms)\n7\n7\n7\n")
 
@@ -126,6 +132,12 @@ class Curves(Case):
         """20/s for 21.5 s, with four standard deviations of the Poisson count."""
         for full in (True, False):
             self.assertAlmostEqual(self.arrived("h.csv", logs.locust_history([(20, 0)], full), "curve"), 430, delta=83)
+
+    def test_smoothed_rates_of_locust_get_a_warning(self) -> None:
+        history = logs.locust_history([(20, 0)])
+        for text in (history, history.replace("Total Request Count", "Other")):
+            answer = self.napkin("run", self.scenario(f"curve: {self.write('h.csv', text)}"))
+            self.assertEqual("short peaks are too low" in answer, text != history)
 
     def test_warnings_and_errors_of_prometheus_are_shown(self) -> None:
         data = {"resultType": "matrix", "result": [{"metric": {}, "values": [[EPOCH, "5"], [EPOCH + 20, "5"]]}]}
