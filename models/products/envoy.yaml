@@ -17,7 +17,7 @@ values:
     source: "Envoy source, Filter::onDestroy of the router"
   - key: requests
     value: 1024
-    setting: max_requests
+    setting: circuit_breakers.max_requests
     basis: documented
     source: "Envoy API, circuit_breaker.proto"
   - key: next_server

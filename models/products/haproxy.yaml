@@ -115,9 +115,10 @@ gaps:
     harmless: They are off by default.
 settings:
   - {name: balance, key: balance,
-     means: {roundrobin: weighted, leastconn: least_connections, source: ip_hash, uri: url_hash}, example: leastconn}
+     means: {roundrobin: weighted, leastconn: least_connections, source: ip_hash, uri: url_hash,
+             random: power_of_two_choices}, example: leastconn}
   - {name: maxconn, key: max_requests, means: {"0": keep}, example: 8}
-  - {name: timeout queue, key: queue_timeout, unit: ms, example: 2s}
+  - {name: timeout queue, key: queue_timeout, unit: ms, means: {"0": keep}, example: 2s}
   - {name: timeout server, key: timeout, unit: ms, means: {"0": 1d}, example: 30s}
   - {name: timeout connect, key: connect_timeout, unit: ms, means: {"0": 1d}, example: 2s}
   - {name: timeout check, key: check.timeout, unit: ms, example: 500}

@@ -71,7 +71,9 @@ settings:
   - {name: ttl, key: fail_over_after, unit: s, example: 60}
   - {name: loop_wait, key: heartbeat_every, unit: s, example: 5}
   - {name: retry_timeout, key: demote_after, unit: s, example: 5}
-  - {name: synchronous_mode, key: replication, means: {"true": semi_sync, "false": keep}, example: true}
-  - {name: synchronous_mode_strict, key: acknowledge_timeout, means: {"true": never, "false": keep}, example: true}
+  - {name: synchronous_mode, key: replication,
+     means: {"true": semi_sync, "on": semi_sync, "false": keep, "off": keep}, example: true}
+  - {name: synchronous_mode_strict, key: acknowledge_timeout,
+     means: {"true": never, "on": never, "false": keep, "off": keep}, example: true}
   - {name: synchronous_node_count, key: acknowledgements, example: 2}
 not_modelled: [failsafe_mode, maximum_lag_on_failover, primary_start_timeout, use_pg_rewind]

@@ -90,10 +90,13 @@ values:
     basis: documented
     source: rabbit.app of RabbitMQ 3
   - key: consumers[].silent_for
-    value: 60s
-    setting: heartbeat
-    basis: assumed
-    note: The broker closes a connection after about one heartbeat timeout, and its messages return.
+    value: 150s
+    setting: 2.5 times heartbeat
+    basis: documented
+    source: RabbitMQ source, rabbit_heartbeat.erl
+    note: >-
+      The broker closes a silent connection after two to three heartbeat timeouts of 60 s, and its messages return.
+      For another heartbeat, write 2.5 times its value here.
 keeps:
   - keys: [metadata_every]
     why: Its users add no partitions.
@@ -144,6 +147,5 @@ settings:
   - {name: delivery-limit, key: "consumers[].attempts", plus: 1, means: {"-1": keep}, example: 5}
   - {name: message-ttl, key: retention, unit: ms, example: 60000}
   - {name: max_message_size, key: bytes_max, unit: B, example: 1048576}
-  - {name: heartbeat, key: "consumers[].silent_for", unit: s, means: {"0": 1d}, example: 10}
 not_modelled: [prefetch_count, max-length, max-length-bytes, x-overflow, dead-letter-exchange, vm_memory_high_watermark,
-               disk_free_limit, cluster_partition_handling, net_ticktime]
+               disk_free_limit, cluster_partition_handling, net_ticktime, heartbeat]

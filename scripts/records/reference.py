@@ -20,7 +20,7 @@ def block(text: str) -> str:
 
 
 def names_in(listing: str) -> list[str]:
-    names = re.findall(r"^  ([a-z_]+) {2,}\S", listing, re.M)
+    names = re.findall(r"^  ([a-z_][a-z0-9_]*) {2,}\S", listing, re.M)
     if not names:
         raise RenewError(f"expected a list of names, found:\n{listing}")
     return list(dict.fromkeys(names))

@@ -14,6 +14,7 @@
 #include "sim/compile/places.h"
 #include "sim/compile/reference_checks.h"
 #include "sim/compile/region_spread.h"
+#include "sim/compile/replaced_times.h"
 #include "sim/compile/written_component.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
@@ -219,7 +220,9 @@ class PartReader {
       Diagnostics mistakes;
       read(ReadContext(mistakes, context_.names));
       const std::size_t before = extent_of(part.node).nodes;
-      part.node = without_refused_values(part.node, joined(mistakes.sorted(), mistakes.warnings()));
+      const std::vector<Diagnostic> refusals = joined(mistakes.sorted(), mistakes.warnings());
+      warn_of_replaced_times(part.node, refusals, diagnostics());
+      part.node = without_refused_values(part.node, refusals);
       has_shrunk = extent_of(part.node).nodes < before;
     }
     read(context_);

@@ -8,8 +8,10 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/scenario/library.h"
 #include "sim/scenario/places.h"
 #include "sim/yaml/yaml_text.h"
@@ -43,15 +45,28 @@ std::optional<NodeEntry> take_setting(Node& map, const std::string& name) {
   return found;
 }
 
+/// The files of Redis and NATS count kb, mb and gb in powers of 1024.
+Node with_binary_unit(const Node& size) {
+  const std::string text = lower_case(size.text());
+  for (const std::string_view prefix : {"K", "M", "G"}) {
+    if (text.ends_with(lower_case(prefix) + "b")) {
+      return Node::scalar(fmt::format("{}{}iB", text.substr(0, text.size() - 2), prefix),
+                          size.mark());
+    }
+  }
+  return size;
+}
+
 /// Absent if it changes nothing.
 Node translated_value(const OwnSetting& setting, const Node& value) {
-  if (const Node meant =
-          value.is_scalar() || value.is_null() ? setting.means.at(value.text()) : Node()) {
+  const Parsed<Quantity> duration = parse_quantity(value.text(), QuantityKind::kDuration);
+  const std::string word = duration && duration->whole == 0 ? "0" : value.text();
+  if (const Node meant = value.is_scalar() || value.is_null() ? setting.means.at(word) : Node()) {
     return meant.text() == "keep" ? Node() : placed_at(meant, value.mark());
   }
   const std::string& text = value.text();
   if (text.empty() || text.find_first_not_of("0123456789.") != std::string::npos) {
-    return value;
+    return setting.unit == "B" && !value.computed() ? with_binary_unit(value) : value;
   }
   std::int32_t count = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
@@ -87,6 +102,9 @@ class SettingTranslator {
         apply(setting, entry->second, place + setting.name == setting.key);
       }
     }
+    for (const ProductValue& value : owner.values) {
+      complete_map(value);
+    }
     for (const auto& [name, entry] : written) {
       if (!used.contains(name)) {
         const std::vector<std::string>& needs =
@@ -105,6 +123,21 @@ class SettingTranslator {
   [[nodiscard]] const Node& result() const { return component_.value; }
 
  private:
+  /// A map of the scenario replaces that of the product, but a setting changes only one key of it.
+  void complete_map(const ProductValue& map) {
+    const std::string prefix = map.key + ".";
+    const auto is_inside = [&prefix](const std::string& key) { return key.starts_with(prefix); };
+    if (std::ranges::none_of(keys_, is_inside)) {
+      return;
+    }
+    for (const NodeEntry& entry : map.value.entries()) {
+      Node rest = component_.value;
+      if (!take_setting(rest, prefix + entry.key)) {
+        component_.value = put(component_.value, prefix + entry.key, entry, true);
+      }
+    }
+  }
+
   void apply(const OwnSetting& setting, const NodeEntry& entry, bool is_own_key) {
     const Node value = translated_value(setting, entry.value);
     if (!value && is_own_key) {

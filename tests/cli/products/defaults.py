@@ -8,7 +8,7 @@ import unittest
 from collections.abc import Iterator
 from typing import Any
 
-from product_runs import NAPKIN, PRODUCTS, Tree, load, output_of, scenario_with
+from product_runs import NAPKIN, PRODUCTS, SOURCE, Tree, load, output_of, scenario_with
 
 DEFINITIONS = json.loads(subprocess.check_output([NAPKIN, "schema"]))["definitions"]
 
@@ -111,6 +111,9 @@ class Defaults(unittest.TestCase):
                 self.assertEqual([path for path in paths if not any(covers(key, path) for key in known)], [])
                 self.assertEqual([key for key in decided if not any(covers(key, path) for path in paths)], [])
                 self.assertEqual(set(values) & set(listed(NOT_FOR_PRODUCTS)), set())
+
+    def test_each_product_has_a_page(self) -> None:
+        self.assertEqual([name for name in PRODUCTS if not (SOURCE / f"docs/reference/topics/{name}.md").exists()], [])
 
     def test_each_value_acts_in_a_usual_system(self) -> None:
         for name, product in PRODUCTS.items():

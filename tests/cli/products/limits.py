@@ -63,10 +63,10 @@ class Limits(unittest.TestCase):
         self.assertEqual(value_of("cloudfront", "error_rate(get, after 5s) < 1%", changes), 0)
 
     def test_rabbitmq_takes_the_messages_of_a_silent_consumer_back(self) -> None:
-        changes = {"duration": "3min", "it": {"consumers": [{"call": "web.page", "workers": 9}]},
+        changes = {"duration": "4min", "it": {"consumers": [{"call": "web.page", "workers": 9}]},
                    "web": {"on": {"page": [{"wait": "140ms"}]}},
                    "timeline": [{"at": "2s", "kill": "web[1]", "power_fails": True}]}
-        self.assertAlmostEqual(value_of("rabbitmq", "max(page) < 1h", changes) / 1e9, 65, delta=6)
+        self.assertAlmostEqual(value_of("rabbitmq", "max(page) < 1h", changes) / 1e9, 165, delta=16)
 
 
 class Space(unittest.TestCase):

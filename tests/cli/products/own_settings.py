@@ -26,8 +26,8 @@ def complaints(scenario, *options):
 
 @functools.cache
 def values_of(scenario, *options):
-    return sorted(line.split("#")[0].strip().replace('"', "")
-                  for line in output_of(scenario, "explain", *options).splitlines() if not line.startswith("#"))
+    lines = (line.split("#")[0].strip() for line in output_of(scenario, "explain", *options).splitlines())
+    return sorted(line.replace('"', "") for line in lines if line)
 
 
 def each_owner():
@@ -46,6 +46,18 @@ class OwnSettings(unittest.TestCase):
                     self.assertNotEqual(values_of(scenario({setting["name"]: setting["example"]}, server)),
                                         values_of(scenario({}, server)))
 
+    def test_a_setting_keeps_the_rest_of_a_map(self):
+        for name, default in (("s3", {"total_max_attempts": 5}), ("sqs", {"total_max_attempts": 5}),
+                              ("nats", {"RetryAttempts": 2}), ("cassandra", {"advanced.heartbeat.interval": "30s"})):
+            self.assertEqual(values_of(scenario_with(name, {"it": default})), values_of(scenario_with(name, {})), name)
+
+    def test_units_mean_what_they_do_in_the_product(self):
+        self.assertIn("idle_timeout: 1d", values_of(with_library("go_http", {"IdleConnTimeout": "0s"})))
+        for name, settings, line in (("envoy", {"RouteAction.timeout": "0s"}, "timeout: 1d"),
+                                     ("redis", {"maxmemory": "2gb"}, "memory: 2GiB"),
+                                     ("nats", {"max_payload": "8MB"}, "bytes_max: 8MiB")):
+            self.assertIn(line, values_of(scenario_with(name, {"it": settings})))
+
     def test_the_others_get_a_warning(self):
         for name, owner, scenario in each_owner():
             text = complaints(scenario(dict.fromkeys(owner.get("not_modelled", []), 1), None))
@@ -61,6 +73,12 @@ class OwnSettings(unittest.TestCase):
             self.assertEqual(result_of(output_of(scenario, "explain"))["fingerprint"],
                              result_of(scenario)["fingerprint"], name)
 
+    def test_words_mean_what_they_do_in_the_product(self):
+        for name, own, keys in (("haproxy", {"balance": "random"}, {"balance": "power_of_two_choices"}),
+                                ("haproxy", {"maxconn": 8, "timeout queue": 0}, {"maxconn": 8}),
+                                ("patroni", {"synchronous_mode": "on"}, {"replication": "semi_sync"})):
+            self.assertEqual(values_of(scenario_with(name, {"it": own})), values_of(scenario_with(name, {"it": keys})))
+
     def test_set_wins_by_either_name(self):
         for written, override in ({"commandTimeout": 500}, "deadline=70ms"), ({"deadline": "1s"}, "commandTimeout=70"):
             self.assertIn("deadline: 70ms", values_of(with_library("ioredis", written), "--set=it.client." + override))
@@ -73,6 +91,17 @@ class OwnSettings(unittest.TestCase):
                                 (with_library("ioredis", {"commandTimeout": "soon"}), "expected a duration"),
                                 (with_library("hikaricp", {}, "redis"), "one of: ioredis, lettuce")):
             self.assertIn(words, complaints(scenario))
+
+    def test_a_replaced_time_gets_a_warning(self):
+        for name, keys, words in (
+                ("patroni", {"ttl": 5}, "heartbeat_every: 10s (loop_wait) and demote_after: 10s (retry_timeout)"),
+                ("mongodb", {"fail_over_after": "2s"}, "heartbeat_every: 2s"),
+                ("kafka", {"retry.backoff.ms": 2000}, "publisher.retry.cap: 1s")):
+            self.assertIn(words, " ".join(complaints(scenario_with(name, {"it": keys})).split()))
+        for name, keys in (("patroni", {"ttl": 5, "loop_wait": 1, "retry_timeout": 2}),
+                           ("patroni", {"ttl": 5, "replicas": 1}), ("patroni", {"fail_over_after": "never"}),
+                           ("nats", {"brokers": 1})):
+            self.assertNotIn("conflict", complaints(scenario_with(name, {"it": keys})))
 
     def test_an_answer_about_a_fault_names_the_library(self):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}

@@ -288,7 +288,7 @@ components:
   users: {kind: clients, arrivals: {poisson: 200/s}, calls: lb.save, timeout: 2s}
   lb: {kind: balancer, like: envoy, to: [web.save], check: {every: 2s}}
   web: {kind: service, replicas: 4, on: {save: [{call: rows.write}]}}
-  rows: {kind: sql, like: rds_multi_az, shards: 4, fail_over_after: 3s, promotion_takes: 1s}
+  rows: {kind: sql, like: rds_multi_az, shards: 4, fail_over_after: 3s, demote_after: null, promotion_takes: 1s}
 run: {duration: 60s}
 timeline: [{at: 10s, kill: "web[0]", power_fails: true}, {at: 30s, kill: "rows.shard[1].primary"}]
 expect: [error_rate(save) < 50%]
