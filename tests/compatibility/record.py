@@ -1,4 +1,4 @@
-"""record.py NAME NAPKIN SOURCE COMPILER: stores the surface of a release, and files that its program writes.
+"""record.py NAME NAPKIN SOURCE COMPILER: stores the names that a release adds, and files that its program writes.
 
 NAPKIN is the program in its build folder, which also has the packages of Node.js in `node`. A fifth argument names
 another folder of these packages."""
@@ -34,10 +34,12 @@ def record_documents(napkin, release):
 
 def record(name, napkin, source, compiler, packages=None):
     release = HERE / "releases" / name
-    release.mkdir(parents=True)
+    earlier = list(release.parent.iterdir())
+    release.mkdir()
     lists = {"library": public_names(source, compiler), "scenarios": scenario_names(source), **surface(napkin)}
     for subject, names in lists.items():
-        (release / f"{subject}.txt").write_text("".join(f"{one}\n" for one in sorted(names)))
+        known = {line for one in earlier for line in (one / f"{subject}.txt").read_text().splitlines()}
+        (release / f"{subject}.txt").write_text("".join(f"{one}\n" for one in sorted(set(names) - known)))
     with tempfile.TemporaryDirectory() as folder:
         scratch = Path(folder)
         output(napkin, "run", HERE / "desk.yaml", "--out", "run", "-q", folder=scratch)

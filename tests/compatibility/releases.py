@@ -23,6 +23,7 @@ RENAMED = {"think": "think_time", "renew": "renew_on_read", "admit": "requests_m
 
 
 def stored(release, subject):
+    """A release may leave out the names of earlier ones."""
     return set((release / f"{subject}.txt").read_text().splitlines())
 
 
@@ -189,7 +190,7 @@ class Sweeps(InFolder):
         return (self.folder / name).read_bytes()
 
     def test_parts_and_journals_are_merged_with_all_values(self):
-        for release in (one for one in RELEASES if "sweep" in stored(one, "commands")):
+        for release in (one for one in RELEASES if one != FIRST):
             rows = lines_of(release / "part1/sweep.jsonl")[1:] + lines_of(release / "part2/sweep.jsonl")[1:]
             for first in ("part1", "half.journal", "half"):
                 self.ends(0, "merge", release / first, release / "part2", "--out", "all")
