@@ -23,6 +23,8 @@ using Changes = std::vector<std::string>;
 /// search has taken so many events.
 constexpr std::size_t kChangesTried = 10;
 constexpr std::uint64_t kEventsOfHint = 30'000'000;
+/// After these, the search only confirms a change that has already won the round.
+constexpr std::uint64_t kEventsMax = 2 * kEventsOfHint;
 
 /// Above 1 if the round is lost. All passed rounds are alike, because the judge has a fixed seed
 /// and needs no margin.
@@ -98,6 +100,9 @@ class MendingSearch {
   }
 
   Observation screen(const Changes& changes) {
+    if (events_ > kEventsMax && !seen_.contains(std::pair(changes, name_))) {
+      return {};
+    }
     const std::optional<DesignVerdict>& verdict = judged(changes, name_);
     return verdict && round_in(*verdict).result
                ? Observation{{excess_of_round(*verdict, round_in(*verdict))},
@@ -121,6 +126,7 @@ class MendingSearch {
                                [&](std::uint64_t seed) {
                                  variant.answer.seed = std::to_string(seed);
                                  const DesignVerdict other = judge_design(variant);
+                                 events_ += round_in(other).events;
                                  return other.verdict() != Verdict::kMissed || is_of_size(other);
                                });
   }

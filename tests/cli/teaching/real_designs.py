@@ -46,26 +46,25 @@ def lost_rounds(*options):
 def mistakes_of_hints(case, seed):
     name, about = case["round"].value, case["about"].value
     values = values_in(case["change"]) if "change" in case else []
-    wants_hint = None not in values
     judged = json.loads(napkin("judge", "design.yaml", "--seed", seed, "--round", name, "--json", "-j1",
-                               "--out", "reports", "--force", *(["--hint=20"] if wants_hint else [])))
+                               "--out", "reports", "--force", "--hint=20"))
     if name != "budget" and not Path(folder, "reports", name, "summary.txt").read_text("utf-8").startswith("MISSED"):
         yield f"{about}: the report does not say MISSED"
-    if wants_hint:
-        hint = judged["rounds"][0]["hints"][-1]
-        print(f"{about}: {hint}", flush=True)
-        found = re.match("With (.*), the design wins", hint)
-        if found:
-            options = ["--seed", seed, *(f"--set={one}" for one in found[1].split(" and "))]
-            rounds = {one["name"]: one["verdict"] for one in judge("design.yaml", *options)["rounds"]}
-            lost = {one for one, verdict in rounds.items() if verdict != "met"}
-            if name not in rounds:  # a follow-up, which has no budget
-                lost = (lost - {"budget"}) | lost_rounds(*options, "--round", name)
-            is_wrong = name in lost or (lost and not lost <= lost_rounds("--seed", seed))
-        else:
-            is_wrong = len(values) == 1 and judge("reference.yaml", "--seed", seed, "--round", name)["verdict"] == "met"
-        if is_wrong:
-            yield f"{about}: {hint}"
+    hint = judged["rounds"][0]["hints"][-1]
+    print(f"{about}: {hint}", flush=True)
+    found = re.match("With (.*), the design wins", hint)
+    if found:
+        options = ["--seed", seed, *(f"--set={one}" for one in found[1].split(" and "))]
+        rounds = {one["name"]: one["verdict"] for one in judge("design.yaml", *options)["rounds"]}
+        lost = {one for one, verdict in rounds.items() if verdict != "met"}
+        if name not in rounds:  # a follow-up, which has no budget
+            lost = (lost - {"budget"}) | lost_rounds(*options, "--round", name)
+        is_wrong = name in lost or (lost and not lost <= lost_rounds("--seed", seed))
+    else:
+        is_wrong = (len(values) == 1 and None not in values
+                    and judge("reference.yaml", "--seed", seed, "--round", name)["verdict"] == "met")
+    if is_wrong:
+        yield f"{about}: {hint}"
 
 
 def mistakes_of_reference(seed):
