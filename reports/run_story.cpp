@@ -185,10 +185,16 @@ class StoryTeller {
     const bool was_overloaded = std::ranges::any_of(result_.overloads, [&](const Overload& one) {
       return !one.cause && one.since < episode.since;
     });
-    const std::string over =
-        was_overloaded ? "the outage ended, but not the overload" : "service returned";
+    const auto over_after = [&](nanoseconds time) {
+      constexpr std::chrono::milliseconds kVisible{200};  // the times have one decimal
+      const nanoseconds delay = episode.until - time;
+      return fmt::format(", and {}{}{}",
+                         was_overloaded ? "the outage ended" : "service returned",
+                         delay < kVisible ? "" : " " + length_text(delay) + " later",
+                         was_overloaded ? ", but not the overload" : "");
+    };
     if (ends_with_event) {
-      add(*end, as_sentence(end_clause(*event) + ", and " + over));
+      add(*end, as_sentence(end_clause(*event) + over_after(*end)));
       return;
     }
     if (is_new && end) {
@@ -198,7 +204,8 @@ class StoryTeller {
       const ComponentDecision& decision = result_.decisions.at(*episode.ended_after);
       told_decisions_.emplace(decision.type, decision.component);
       const bool is_prompt = episode.until - decision.time <= kSameMoment;
-      add(decision.time, as_sentence(clause_of(decision) + (is_prompt ? ", and " + over : "")));
+      add(decision.time,
+          as_sentence(clause_of(decision) + (is_prompt ? over_after(decision.time) : "")));
       if (is_prompt) {
         return;
       }

@@ -57,6 +57,12 @@ TEST(RunStory, TellsAFailoverOnceAndByRoles) {
                   "25.0s|The old primary of rows came back."));
 }
 
+TEST(RunStory, SaysIfServiceReturnsAMomentAfterItsCause) {
+  RunResult result = run_with_a_failover();
+  result.episodes.front().until = milliseconds(13'700);
+  EXPECT_THAT(lines_of(result).at(1), testing::EndsWith("and service returned 700ms later."));
+}
+
 TEST(RunStory, NamesTheShardOnlyIfThereAreSeveral) {
   RunResult result = run_with_a_failover();
   result.components = {{.name = "rows", .instances = {{.address = "rows.shard[1].node[0]"}}}};
