@@ -156,7 +156,13 @@ Parsed<Quantity> evaluate(std::string_view text, const NameLookup& lookup) {
   if (!std::isfinite(*value) || (is_whole(kind) && std::abs(*value) > kWholeMax)) {
     return Mistake{"the result is out of range"};
   }
-  return make_quantity(kind, *value);
+  // 1400 * 1.1 must be a valid count, although 1.1 has no exact binary form.
+  constexpr double kRoundingError = 1e-15;
+  const double nearest = std::floor(*value + 0.5);
+  const bool is_integer =
+      kind == QuantityKind::kNumber &&
+      std::abs(*value - nearest) < std::min(kRoundingError * std::abs(nearest), 0.5);
+  return make_quantity(kind, is_integer ? nearest : *value);
 }
 
 }  // namespace napkin

@@ -44,6 +44,7 @@ TEST(Expression, CarriesUnits) {
   EXPECT_EQ(value("6ms / 2ms"), "3");
   EXPECT_EQ(value("$0.02 * 50"), "$1");
   EXPECT_EQ(value("20% * 100"), "20");
+  EXPECT_EQ(value("1400 * 1.1"), value("1540"));
 }
 
 struct Case {
