@@ -13,6 +13,7 @@
 #include "sim/base/ranges.h"
 #include "sim/model/forecast.h"
 #include "sim/spec/scenario_plan.h"
+#include "sim/stats/fullness.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin::planning {
@@ -254,6 +255,26 @@ Recovery find_recovery(Trials& trials,
 }
 
 }  // namespace
+
+std::optional<double> CapacityAnswer::advised_load() const {
+  if (limits().empty() || limits().front().busy <= kAdvisedUse) {
+    return std::nullopt;
+  }
+  double calm_load = 0;
+  double calm_use = 0;
+  for (const auto& [load, trial] : trials) {
+    const PartLimit* const part = find_in(trial.limits, limits().front().name(), &PartLimit::name);
+    if (part != nullptr && part->busy > kAdvisedUse) {
+      return parameter.round(calm_load + (load - calm_load) * (kAdvisedUse - calm_use) /
+                                             (part->busy - calm_use));
+    }
+    if (part != nullptr) {
+      calm_load = load;
+      calm_use = part->busy;
+    }
+  }
+  return std::nullopt;
+}
 
 const std::vector<PartLimit>& CapacityAnswer::limits() const {
   static const std::vector<PartLimit> kNone;

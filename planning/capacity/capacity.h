@@ -51,6 +51,10 @@ struct CapacityAnswer {
   /// The lowest load that is too high, with its run; null if there is none.
   [[nodiscard]] const std::pair<const double, CapacityTrial>* first_missed() const;
 
+  /// The load at which the bottleneck has the advised use, if the answer leaves it busier. It lies
+  /// between the nearest runs, because the use behind a cache is not proportional to the load.
+  [[nodiscard]] std::optional<double> advised_load() const;
+
   /// "1.18k/s".
   [[nodiscard]] std::string text(double load) const { return parameter.text(load); }
 };

@@ -236,30 +236,10 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
                      answer.parameter.text(answer.parameter.round(next->full_at)));
 }
 
-/// The load at which the busiest part has the advised use, if the answer leaves it busier. It lies
-/// between the nearest runs, because the use behind a cache is not proportional to the load.
+/// Nothing if the reserve asks for even less.
 std::optional<double> advised_load(const CapacityReport& report) {
-  const CapacityAnswer& answer = report.answer;
-  if (answer.limits().empty() || answer.limits().front().busy <= kAdvisedUse) {
-    return std::nullopt;
-  }
-  double calm_load = 0;
-  double calm_use = 0;
-  for (const auto& [load, trial] : answer.trials) {
-    const PartLimit* const part =
-        find_in(trial.limits, answer.limits().front().name(), &PartLimit::name);
-    if (part != nullptr && part->busy > kAdvisedUse) {
-      const double advised = answer.parameter.round(
-          calm_load + (load - calm_load) * (kAdvisedUse - calm_use) / (part->busy - calm_use));
-      return advised < load_with_reserve(report).value_or(0) ? std::optional(advised)
-                                                             : std::nullopt;
-    }
-    if (part != nullptr) {
-      calm_load = load;
-      calm_use = part->busy;
-    }
-  }
-  return std::nullopt;
+  const std::optional<double> advised = report.answer.advised_load();
+  return advised < load_with_reserve(report) ? advised : std::nullopt;
 }
 
 std::string advised_load_text(const CapacityReport& report) {
