@@ -117,8 +117,9 @@ class RateLimiter::Gate final : public Endpoint {
     }
     if (delay > Duration{0}) {
       const Time since = host().kernel().now();
-      co_await host().sleep(delay);
       static constexpr Holdup kByLimit{Holdup::Kind::kResource, "limit"};
+      host().mark(request.trace, kByLimit);
+      co_await host().sleep(delay);
       host().note(request.trace, kByLimit, since);
     }
     if (limiter_.behind_ == nullptr) {

@@ -48,6 +48,10 @@ void Attempt::end(Host& caller, CallId id, const Reply& reply, Time when) {
                         .ended_at = when,
                         .served = reply.served});
   }
+  if (WaitBook::has_tick(sent_, when)) [[unlikely]] {
+    const Target* const callee = to.server == nullptr ? to.callee() : to.server->host().owner();
+    region.waits().add(caller.owner(), callee, sent_, when);
+  }
   if (to.target != nullptr && to.server != nullptr) {
     to.target->on_outcome(caller, *to.server, reply, when - sent_);
   }

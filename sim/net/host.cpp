@@ -194,6 +194,15 @@ void Host::mark(const TraceRef& trace, const Holdup& holdup) {
   }
 }
 
+bool Host::mark_disk(const TraceRef& trace) {
+  const bool waits =
+      disk() != nullptr && disk()->station().jobs() > 0;  // a flush stands for all its writes
+  if (waits) {
+    mark(trace, kByDisk);
+  }
+  return waits;
+}
+
 void Host::note(const TraceRef& trace, const Job& job) {
   if (trace.trace == 0) {
     return;
@@ -211,6 +220,8 @@ void Host::note(const TraceRef& trace, const Job& job) {
       service = is_shorter ? Duration{static_cast<std::int64_t>(service_ns)} : spent;
     }
     waited = std::max(job.waited(), spent - service);
+  } else if (job.await_resume() != ServiceOutcome::kGaveUp) {
+    mark(trace, kByCores);
   }
   region_.spans().note(
       trace, {.cause = TimeCause::kWork, .since = job.arrived(), .until = now, .waited = waited});
@@ -223,6 +234,7 @@ void Host::blame(const Target* called, Status status) {
 }
 
 void Host::note_wait(const TraceRef& trace, const Target& callee, Time since) {
+  region_.waits().add(owner_, &callee, since, kernel().now());
   if (trace.trace != 0) {
     region_.spans().note(trace,
                          {.cause = TimeCause::kWaiting,

@@ -157,6 +157,9 @@ class alignas(64) Host {
   /// The request is refused now, or begins a wait that its caller may not outlast.
   void mark(const TraceRef& trace, const Holdup& holdup);
 
+  /// Marks a request that is about to use the disk, if others wait for it; else false.
+  bool mark_disk(const TraceRef& trace);
+
   /// The same for the wait for a call that another request has made.
   void note_wait(const TraceRef& trace, const Target& callee, Time since);
 

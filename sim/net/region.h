@@ -18,6 +18,7 @@
 #include "sim/net/one_way_book.h"
 #include "sim/net/span_log.h"
 #include "sim/net/tap.h"
+#include "sim/net/wait_book.h"
 #include "sim/stats/series.h"
 
 namespace napkin {
@@ -89,6 +90,8 @@ class Region {
   using Senders = std::map<std::tuple<const Target*, const Target*, OperationId>, CounterSeries>;
 
   [[nodiscard]] Senders& senders() { return senders_; }
+
+  [[nodiscard]] WaitBook& waits() { return waits_; }
 
   [[nodiscard]] OneWayBook& one_way() { return one_way_; }
 
@@ -162,6 +165,7 @@ class Region {
   Tap* tap_ = nullptr;
   DecisionLog decisions_;
   Senders senders_;
+  WaitBook waits_;
   std::vector<std::unique_ptr<Machine>> machines_;
   std::vector<std::unique_ptr<Host>> hosts_;
   TrafficBook* traffic_ = nullptr;

@@ -32,11 +32,17 @@ double level_since(const ResourceResult& resource, Time since) {
                      : resource.utilisation;
 }
 
-std::vector<LoadedResource> candidates_of(const RunResult& result) {
+/// When the last overload began; 0 without one.
+Time latest_onset(const RunResult& result) {
   Time since{0};
   for (const Overload& overload : result.overloads) {
     since = std::max(since, overload.since);
   }
+  return since;
+}
+
+std::vector<LoadedResource> candidates_of(const RunResult& result) {
+  const Time since = latest_onset(result);
   std::vector<LoadedResource> candidates;
   for (const ComponentResult& component : result.components) {
     const Overload* const overload =
@@ -67,11 +73,13 @@ const LoadedResource* root_of(const ScenarioPlan& plan,
                               const LoadedResource* symptom) {
   std::set<const LoadedResource*> visited{symptom};
   while (true) {
+    const std::set<std::string> awaited = components_awaited(
+        result, *symptom, {std::max(latest_onset(result), result.warm_up), result.duration});
     const LoadedResource* cause = nullptr;
     for (const LoadedResource& other : candidates) {
       if ((is_full(other.level) || other.overload != nullptr) && !visited.contains(&other) &&
           (cause == nullptr || other.level > cause->level) &&
-          waits_for(plan, result, *symptom, other)) {
+          has_waited_for(plan, result, *symptom, other, awaited)) {
         cause = &other;
       }
     }

@@ -31,6 +31,7 @@ inline constexpr Holdup kByNothing{};  ///< ends a mark
 inline constexpr Holdup kByCores{Holdup::Kind::kResource, "cores"};
 inline constexpr Holdup kByDisk{Holdup::Kind::kResource, "disk"};
 inline constexpr Holdup kByRequests{Holdup::Kind::kResource, "requests"};
+inline constexpr Holdup kByConnections{Holdup::Kind::kResource, "connections"};
 inline constexpr Holdup kByReplicas{Holdup::Kind::kReplicas};
 
 }  // namespace napkin

@@ -41,7 +41,7 @@ void note_guard(const Host& host, Scope scope) {
 
 /// The pool of a client. All calls of a host to the callee share it.
 ConnectionKeys pool_of_client(ConnectionKeys keys, const Component& callee) {
-  keys.name = keys.name.value_or("client_" + callee.name());
+  keys.name = pool_name(keys, callee.name());
   return keys;
 }
 
@@ -219,6 +219,7 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
     const Time since = kernel.now();
     co_await host_.sleep(*wait);
     host_.note(request.trace, TimeCause::kRetry, since);
+    host_.region().waits().add(host_.owner(), target_.component, since, kernel.now());
   }
 }
 

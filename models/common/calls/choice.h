@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/net/packet.h"
+#include "sim/net/traffic_book.h"
 
 namespace napkin::components {
 
@@ -45,6 +46,11 @@ class Choice {
     client_.on_outcome(caller_, asked, reply, now - std::exchange(since_, now));
     if (reply.is_refusal()) {
       server_ = client_.route_again(request_, caller_, asked, ++refusals_);
+      // A request that goes on has one result, so only its last message counts.
+      if (TrafficBook* const book = caller_.region().traffic();
+          book != nullptr && server_ != nullptr) {
+        --book->of(caller_.owner(), asked.host().owner()).sent;
+      }
     }
   }
 

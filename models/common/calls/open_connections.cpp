@@ -285,6 +285,9 @@ Task<Status> OpenConnections::take(
   if (now() > since) {
     host().note(request.trace, TimeCause::kWaiting, since);
   }
+  if (status == Status::kOverloaded) {
+    host().mark(request.trace, kByConnections);
+  }
   co_return status;
 }
 

@@ -23,9 +23,12 @@ class TiedServer::Port final : public Endpoint, private BusyListener {
       co_return Reply{};
     }
     while (!is_dropped(tied) && !has_free_core() && host().kernel().now() < request.deadline) {
+      if (host().kernel().now() == arrived) {
+        host().mark(request.trace, kByCores);
+      }
       co_await changed_.wait(host().tasks(), request.deadline);
     }
-    host().note(request.trace, TimeCause::kWaiting, arrived);
+    host().note(request.trace, kByCores, arrived);
     if (is_dropped(tied)) {
       co_return Reply::failed(Status::kRejected);
     }

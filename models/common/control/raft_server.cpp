@@ -234,16 +234,35 @@ void RaftServer::proceed(Raft::Messages messages) {
   }
 }
 
+RaftServer::TracedWait::TracedWait(RaftServer& server, const TraceRef& trace)
+    : host_(server.host_), trace_(trace), since_(host_.kernel().now()) {
+  if (trace.trace != 0 && server.is_saving_ && host_.mark_disk(trace)) {
+    saved_ = std::make_shared<Time>(since_);
+    server.disk_waits_.emplace_back(trace, saved_);
+  }
+}
+
+void RaftServer::end_waits(const DiskWaits& waits) {
+  for (const auto& [trace, time] : waits) {
+    if (time.use_count() > 1) {  // else the request has ended
+      host_.note(trace, kByDisk, std::exchange(*time, host_.kernel().now()));
+    }
+  }
+}
+
 /// Messages that arise during a flush wait for the next one.
 Task<void> RaftServer::send_saved() {
   while (!outbox_.empty()) {
     const Raft::Messages messages = std::exchange(outbox_, {});
+    const DiskWaits waits = std::exchange(disk_waits_, {});
     if (const std::uint64_t version = raft_->state_version(); saved_version_ != version) {
       co_await save();
       saved_version_ = version;
     }
+    end_waits(waits);
     send(messages);
   }
+  end_waits(std::exchange(disk_waits_, {}));
   is_saving_ = false;
 }
 

@@ -6,6 +6,7 @@
 #include <optional>  // optional
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>  // vector
 
 #include "models/algorithms/consensus/raft.h"
@@ -127,6 +128,22 @@ class RaftServer final : private HostListener {
   /// lead any more; the entry may still be committed later.
   [[nodiscard]] Task<bool> committed(Place place);
 
+  /// Traces the wait for an entry: first behind a flush of this server, and then for the replicas.
+  class TracedWait {
+   public:
+    /// Requires: the entry is proposed next.
+    TracedWait(RaftServer& server, const TraceRef& trace);
+
+    /// The entry is committed, or given up.
+    void end() const { host_.note(trace_, kByReplicas, saved_ ? *saved_ : since_); }
+
+   private:
+    Host& host_;
+    TraceRef trace_;
+    Time since_;
+    std::shared_ptr<Time> saved_;
+  };
+
   /// Awaitable: true if this server led the group when it was asked, and has applied everything
   /// that was committed until then. Without messages while its lease lasts.
   [[nodiscard]] Task<bool> confirm();
@@ -150,6 +167,10 @@ class RaftServer final : private HostListener {
   [[nodiscard]] Task<void> seek_admission();
   void admit(algorithms::NodeId candidate);
   void proceed(Raft::Messages messages);
+  /// Each time is the start of a wait for the disk, and becomes its end.
+  using DiskWaits = std::vector<std::pair<TraceRef, std::shared_ptr<Time>>>;
+
+  void end_waits(const DiskWaits& waits);
   [[nodiscard]] Task<void> send_saved();
   [[nodiscard]] Task<void> save();
   void apply();
@@ -196,6 +217,7 @@ class RaftServer final : private HostListener {
   Raft::Messages outbox_;    // wait until the state is on disk
   std::vector<Peer> peers_;  // by place
   BulkReceipt receipt_;
+  DiskWaits disk_waits_;  // for the next flush
   bool is_saving_ = false;
   std::uint64_t applied_ = 0;                // entries
   std::vector<algorithms::RaftRead> reads_;  // decided, and not yet noticed by confirm()

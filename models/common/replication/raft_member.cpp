@@ -148,6 +148,7 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   if (is_scattered(request)) {
     co_return Reply::failed(Status::kConflict);
   }
+  const RaftServer::TracedWait wait(raft_, request.trace);
   Reply result{.value = raft_.next_index()};
   waiting_.push_back({result.value, &result});  // a leader without other voters applies it at once
   const std::optional<RaftServer::Place> place = raft_.propose(
@@ -162,9 +163,8 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   } else {
     observer_.wrote(request, addresses_.shard, place->term, {place->index}, host().kernel().now());
   }
-  const Time since = host().kernel().now();
   const bool is_done = co_await raft_.committed(*place);
-  host().note(request.trace, kByReplicas, since);
+  wait.end();
   if (!is_done) {
     std::erase_if(waiting_, [&result](const Waiting& one) { return one.result == &result; });
     co_return Reply::failed(Status::kTimeout);  // in doubt
@@ -223,6 +223,7 @@ void RaftMember::reset() {
     structure_ = make_();
   }
   log_ = {};
+  has_lost_log_ = false;
   waiting_.clear();
   applied_at_.clear();
 }
@@ -267,11 +268,33 @@ void RaftMember::host_crashed(DiskFate disk) {
   if (disk == DiskFate::kLost) {
     structure_ = structure_ ? make_() : nullptr;
     lacks_data_ = start_bytes() > 0;
+    has_lost_log_ = true;
     note_path(host(), "lost_disk");
   }
   if (raft_.leader() == number_) {
     observer_.lost_primary(shard(), host().kernel().now());
   }
+}
+
+/// Without a leader, a member does not learn that its entries are committed, and applies none.
+std::uint64_t RaftMember::count_missing(const AcknowledgedWrites& writes) const {
+  MemberLog stored{};
+  if (has_lost_log_) {
+    return writes.missing_in(stored);
+  }
+  if (writes.missing_in(log_) == 0) {
+    return 0;
+  }
+  const auto& entries = raft_.algorithm().state().log;
+  std::uint64_t last = entries.last_index();
+  while (last >= entries.first_index() && entries.term_at(last) > writes.term()) {
+    --last;
+  }
+  if (entries.term_at(last) >= writes.term()) {
+    stored.begin_term(writes.term());
+    stored.end = {last};
+  }
+  return writes.missing_in(stored);
 }
 
 /// The last entries may include those of the protocol, which change nothing.

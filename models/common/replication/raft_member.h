@@ -68,6 +68,9 @@ class RaftMember final : public StoreMember,
   /// Read only by reports.
   [[nodiscard]] const RaftServer& raft() const { return raft_; }
 
+  /// The number of these writes that it has neither applied nor stored. Read only by reports.
+  [[nodiscard]] std::uint64_t count_missing(const AcknowledgedWrites& writes) const;
+
  private:
   struct Applied {
     std::uint64_t index = 0;
@@ -122,6 +125,7 @@ class RaftMember final : public StoreMember,
       unworked_;  // entries for the apply thread; each is empty if all data is in memory
   std::int64_t relayed_ = 0;
   bool lacks_data_ = false;
+  bool has_lost_log_ = false;  // the restart clears the old state
   RaftServer raft_;
   ForwardPort port_;
 };

@@ -145,6 +145,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   }
   if (host().disk() != nullptr) {
     const Time since = host().kernel().now();
+    host().mark_disk(request.trace);
     co_await log_.save(host(), bytes);
     host().note(request.trace, kByDisk, since);
     if (term_ != term) {

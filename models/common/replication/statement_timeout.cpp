@@ -54,6 +54,9 @@ Task<Reply> StoreMember::work_in_time(const Request& request, Duration work, Rep
   }
   Job job = host().work(work, request.priority);
   const QueryAlarm alarm(host(), job, request.deadline);
+  if (job.station().has_queue()) {
+    host().mark(request.trace, kByCores);
+  }
   const ServiceOutcome outcome = co_await job;
   if (outcome == ServiceOutcome::kGaveUp && work > rules_.statement_timeout) {
     host().note(request.trace, TimeCause::kWork, job.arrived());

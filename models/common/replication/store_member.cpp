@@ -47,7 +47,6 @@ Task<Reply> StoreMember::serve(const Request& request, Packet& packet) {
 Task<Reply> StoreMember::serve_connected(const Request& request, Packet& packet) {
   const ConnectionTable::Use connection(*connections_, packet.caller(), request);
   if (!connection.is_admitted()) {
-    static constexpr Holdup kByConnections{Holdup::Kind::kResource, "connections"};
     host().mark(request.trace, kByConnections);
     co_return Reply::failed(Status::kOverloaded);
   }
@@ -98,12 +97,14 @@ Task<Reply> StoreMember::execute_on_disk(const Request& request, Packet& packet)
                               .content = request.content};
   if (rules_.of(request.operation).changes) {
     const Time since = host().kernel().now();
+    host().mark_disk(request.trace);
     co_await storage_->change(std::move(command));
     host().note(request.trace, kByDisk, since);
     co_return co_await guarded_write(request, packet);
   }
   Reply reply = co_await read(request);
   const Time since = host().kernel().now();
+  host().mark_disk(request.trace);
   co_await storage_->read(std::move(command), reply);
   host().note(request.trace, kByDisk, since);
   co_return reply;

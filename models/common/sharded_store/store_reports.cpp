@@ -245,10 +245,21 @@ std::uint64_t ShardedStore::lost(std::size_t shard) const {
   for (std::size_t number = 0; log->end.records == 0 && number < replicas(); ++number) {
     log = &member(shard, number).log();  // its disk is lost
   }
+  const auto missing_in_all = [this, shard](const AcknowledgedWrites& writes) {
+    const auto& last = dynamic_cast<const RaftMember&>(primary(shard));
+    std::uint64_t least = last.count_missing(writes);
+    // A leader overwrites the entries that it lacks.
+    const bool has_leader = last.raft().leads();
+    for (std::size_t number = 0; !has_leader && number < replicas(); ++number) {
+      const auto& one = dynamic_cast<const RaftMember&>(member(shard, number));
+      least = std::min(least, one.count_missing(writes));
+    }
+    return least;
+  };
   std::uint64_t lost = 0;
   for (std::size_t number = 0; number < replicas(); ++number) {
     for (const AcknowledgedWrites& writes : member(shard, number).acknowledged()) {
-      lost += writes.missing_in(*log);
+      lost += uses_raft() && replicas() > 1 ? missing_in_all(writes) : writes.missing_in(*log);
     }
   }
   return lost;

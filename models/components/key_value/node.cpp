@@ -123,7 +123,7 @@ Task<Reply> KeyValueNode::store(const Request& request, StoredVersion stored) {
     co_return Reply::failed(Status::kOverloaded);
   }
   if (disk_.exists()) [[unlikely]] {
-    co_await disk_.write(request.key, request.bytes);
+    co_await disk_.write(request.key, request.bytes, request.trace);
   }
   keep({request.key, stored, request.bytes});
   setup_.observer.stored({.coordinator = coordinator_of(request.value),
@@ -156,7 +156,7 @@ Task<Reply> KeyValueNode::fetch(const Request& request, bool sends_value) {
     co_return Reply::failed(Status::kOverloaded);
   }
   if (disk_.exists()) [[unlikely]] {
-    co_await disk_.read(request.key);
+    co_await disk_.read(request.key, request.trace);
   }
   StoredVersion stored = copies_.find(request.key);
   const std::uint64_t each = stored.version == 0 ? 0 : copies_.bytes_of(request.key);

@@ -16,13 +16,18 @@ NodeDisk::NodeDisk(Host& host, const KeyValueOptions& options)
   }
 }
 
-Task<void> NodeDisk::read(std::uint64_t key) {
+Task<void> NodeDisk::read(std::uint64_t key, TraceRef trace) {
   if (engine_) {
+    const Time since = host_.kernel().now();
+    host_.mark_disk(trace);
     co_await engine_->read({.key = key}, 1);
+    host_.note(trace, kByDisk, since);
   }
 }
 
-Task<void> NodeDisk::write(std::uint64_t key, std::uint64_t bytes) {
+Task<void> NodeDisk::write(std::uint64_t key, std::uint64_t bytes, TraceRef trace) {
+  const Time since = host_.kernel().now();
+  host_.mark_disk(trace);
   if (engine_) {
     if (merges_) {
       co_await engine_->read({.key = key}, 1);
@@ -30,6 +35,7 @@ Task<void> NodeDisk::write(std::uint64_t key, std::uint64_t bytes) {
     co_await engine_->change({.key = key});
   }
   co_await host_.write_durably(bytes);
+  host_.note(trace, kByDisk, since);
 }
 
 }  // namespace napkin::components

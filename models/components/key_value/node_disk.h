@@ -19,10 +19,10 @@ class NodeDisk {
   [[nodiscard]] bool exists() const { return host_.disk() != nullptr; }
 
   /// Ends when the copy of a key is in memory. Requires: exists().
-  [[nodiscard]] Task<void> read(std::uint64_t key);
+  [[nodiscard]] Task<void> read(std::uint64_t key, TraceRef trace = {});
 
   /// Ends when a copy of this size is in the log, and the log is on the disk. Requires: exists().
-  [[nodiscard]] Task<void> write(std::uint64_t key, std::uint64_t bytes);
+  [[nodiscard]] Task<void> write(std::uint64_t key, std::uint64_t bytes, TraceRef trace = {});
 
   /// Null if the disk has only the log.
   [[nodiscard]] StorageEngine* engine() const { return engine_.get(); }

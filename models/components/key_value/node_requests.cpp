@@ -97,7 +97,7 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
       co_return Reply::failed(Status::kOverloaded);
     }
     if (disk_.exists()) {
-      co_await disk_.write(request.key, request.bytes);
+      co_await disk_.write(request.key, request.bytes, request.trace);
     }
     written = add_sibling(request);
   } else {
@@ -114,7 +114,7 @@ Task<Reply> KeyValueNode::put(const Request& request, Packet& packet) {
     const ServiceOutcome done = co_await host().work(cost, request.trace);
     if (done == ServiceOutcome::kServed) {
       if (disk_.exists()) [[unlikely]] {
-        co_await disk_.write(request.key, request.bytes);
+        co_await disk_.write(request.key, request.bytes, request.trace);
       }
       keep(copy);
       setup_.observer.stored(write.report(), number());

@@ -16,6 +16,7 @@ struct MessageQueue::Broker::Batch {
   Term term = 0;
   std::size_t consumer = 0;
   Time fetched{0};
+  Line line{};
   std::vector<PartitionLog::Delivery> deliveries{};
   std::size_t finished = 0;
   bool has_expired = false;
@@ -25,12 +26,14 @@ struct MessageQueue::Broker::Batch {
 /// Ends silently when another broker leads the partition.
 Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
+  Time busy_since = host().kernel().now();
   while (leads_in(partition, term)) {
     QueueWorker worker(workers(consumer));
     co_await take(worker, consumer, nullptr);
     if (pulls_[consumer]) {
       const bool asks = co_await pulls_[consumer]->is_present(worker, timeouts_[consumer]);
       if (!asks) {
+        busy_since = host().kernel().now();
         continue;
       }
     }
@@ -42,6 +45,7 @@ Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size
     batch->partition = &partition;
     batch->term = term;
     batch->consumer = consumer;
+    batch->line = {.busy_since = busy_since, .lacked_worker = true};
     batch->fetched = host().kernel().now();
     while (std::ssize(batch->deliveries) < *keys(consumer).batch) {
       std::optional<PartitionLog::Delivery> next = partition.log.receive(consumer, batch->fetched);
@@ -66,7 +70,7 @@ Task<void> MessageQueue::Broker::work_on(std::shared_ptr<Batch> batch, QueueWork
   Partition& partition = *batch->partition;
   for (PartitionLog::Delivery& delivery : batch->deliveries) {
     const Outcome outcome =
-        co_await attempt(partition, batch->term, batch->consumer, delivery, worker);
+        co_await attempt(partition, batch->term, batch->consumer, delivery, worker, batch->line);
     bool is_done = outcome == Outcome::kDone;
     if (outcome == Outcome::kLate) {
       is_done = co_await pulls_[batch->consumer]->await_late(worker, timeouts_[batch->consumer]);

@@ -167,6 +167,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   }
   if (options.flush_every == Duration::zero() && host().disk() != nullptr && !options.uses_raft()) {
     const Time since = host().kernel().now();
+    host().mark_disk(request.trace);
     co_await host().write_durably(request.bytes);  // before a consumer can have it
     host().note(request.trace, kByDisk, since);
   }

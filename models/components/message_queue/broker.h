@@ -68,6 +68,9 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   /// For reports: the largest number of messages that the other broker lacks in one of them.
   [[nodiscard]] std::int64_t lacking(const Broker& other) const;
 
+  /// Sets `is_kept` for each of its partitions that it leads, or whose first disk it still has.
+  void mark_kept(std::map<std::uint32_t, bool>& is_kept) const;
+
   /// The copy of a partition that the replay shows.
   struct ShownCopy {
     const Broker* broker = nullptr;
@@ -78,6 +81,9 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   /// Puts its own copies into `best`, by partition, unless a better copy is there.
   void offer_copies(std::map<std::uint32_t, ShownCopy>& best) const;
+
+  /// True if a Raft group has no leader, and too few members with a vote to elect one.
+  [[nodiscard]] static bool lacks_majority(const std::vector<Endpoint*>& group);
 
  private:
   using Term = std::uint64_t;
@@ -112,6 +118,12 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
     Signal committed;     // more in-sync replicas have the log, or the term has ended
     /// The publishers that wait for replicas, by the end of their messages.
     ProgressSignal publishers;
+  };
+
+  /// For traces: why the messages of one delivery process wait.
+  struct Line {
+    Time busy_since{0};          // without a pause
+    bool lacked_worker = false;  // for the present message
   };
 
   /// The messages of the control group and of other brokers.
@@ -163,14 +175,18 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   /// Starts a delivery process, unless enough of them run.
   void wake(Partition& partition, std::size_t consumer);
   Task<void> deliver_all(Partition& partition, std::size_t consumer);
-  Task<void> deliver(Partition& partition, std::size_t consumer, PartitionLog::Delivery delivery);
+  Task<void> deliver(Partition& partition,
+                     std::size_t consumer,
+                     PartitionLog::Delivery delivery,
+                     Line& line);
   [[nodiscard]] WorkerPlaces& workers(std::size_t consumer) const;
   Task<void> take(QueueWorker& worker, std::size_t consumer, const Endpoint* avoid);
   Task<Outcome> attempt(const Partition& partition,
                         Term term,
                         std::size_t consumer,
                         PartitionLog::Delivery& delivery,
-                        QueueWorker& worker);
+                        QueueWorker& worker,
+                        const Line& line);
   Task<void> await_late(Partition& partition,
                         Term term,
                         std::size_t consumer,
@@ -237,6 +253,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   std::vector<Duration> timeouts_;                    // by consumer
   std::map<std::uint32_t, Partition> partitions_;     // by number; none is ever removed
   std::vector<std::unique_ptr<Consensus>> raft_members_;
+  bool has_lost_disk_ = false;  // at any time of the run
   std::uint64_t starts_ = 0;
   Content decisions_;  // the latest ones of the control group
   Counts counts_;

@@ -62,6 +62,7 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
     co_return redirection();
   }
   const Time since = host().kernel().now();
+  const RaftServer::TracedWait wait(raft_, request.trace);
   MessageBook& book = broker_.queue_.book_;
   Proposal proposal{.place = {}, .message = broker_.message_of(request)};
   const std::uint64_t number = options().idempotent ? proposal.message.number : 0;
@@ -97,10 +98,22 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
   if (options().acknowledge != Acknowledge::kAll) {
     co_return Reply{};
   }
-  host().note(request.trace, kByReplicas, since);
+  wait.end();
   Reply reply = is_committed ? acknowledge() : redirection();
   reply.is_redirect = false;  // the next leader may have the message
   co_return reply;
+}
+
+bool MessageQueue::Broker::lacks_majority(const std::vector<Endpoint*>& group) {
+  std::size_t voters = 0;
+  for (const Endpoint* const member : group) {
+    const RaftServer& raft = dynamic_cast<const Consensus&>(*member).raft();
+    if (raft.leads()) {
+      return false;
+    }
+    voters += raft.has_vote() ? 1 : 0;
+  }
+  return 2 * voters <= group.size();
 }
 
 /// Requires: it leads.

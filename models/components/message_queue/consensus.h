@@ -28,6 +28,9 @@ class MessageQueue::Broker::Consensus final : public Endpoint, private RaftServe
   /// Rejects a call for the leader with a LeaderHint.
   [[nodiscard]] Reply redirection() const;
 
+  /// Read only by reports.
+  [[nodiscard]] const RaftServer& raft() const { return raft_; }
+
   std::optional<Reply> handle_at_once(const Request& request, const Packet&) override {
     return raft_.receive(request);
   }

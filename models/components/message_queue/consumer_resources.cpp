@@ -31,6 +31,11 @@ std::string consumer_resource(const std::string& name, std::size_t consumer) {
   return consumer == 0 ? name : fmt::format("{}_{}", name, consumer + 1);
 }
 
+ConsumerHoldups::ConsumerHoldups(std::size_t consumer)
+    : workers_name_(consumer_resource("workers", consumer)),
+      partition_name_(consumer_resource("partition", consumer)),
+      batch_time_name_(consumer_resource("batch_time", consumer)) {}
+
 void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources) const {
   Component::add_resources(now, resources);
   for (Region* const region : regions()) {
@@ -54,7 +59,7 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     state.waiting = std::max<std::int64_t>(state.waiting + owed, 0);
     state.arrived = state.served + owed;
     state.capacity = std::max(state.capacity, keys.usable_workers());
-    state.name = consumer_resource("workers", consumer);
+    state.name = holdups_[consumer].workers().resource;
     state.address = endpoints().front()->address();
     state.waits_for = keys.call.component;
     state.key = {.path = fmt::format("consumers[{}].{}", consumer, keys.key_of_workers()),
@@ -65,14 +70,14 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     if (const std::optional<Duration> limit = keys.batch_time()) {
       ResourceState& time =
           resources.emplace_back(late_batches_[consumer].state(now, owed, *limit));
-      time.name = consumer_resource("batch_time", consumer);
+      time.name = holdups_[consumer].batch_time().resource;
       time.address = state.address;
       time.key.path = fmt::format(
           "consumers[{}].{}", consumer, keys.group ? "group.max_poll_interval" : "timeout");
     }
     if (keys.in_order) {
       const std::vector<Duration>& times = delivering_[consumer];
-      state.name = consumer_resource("partition", consumer);
+      state.name = holdups_[consumer].partition().resource;
       state.capacity = 1;
       state.busy_ns = std::ranges::max(times).count();
       state.all_busy_ns = std::accumulate(times.begin(), times.end(), Duration{0}).count();

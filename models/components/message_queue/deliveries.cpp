@@ -65,11 +65,13 @@ void MessageQueue::Broker::wake(Partition& partition, std::size_t consumer) {
 /// Ends silently when another broker leads the partition.
 Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
+  Line line{host().kernel().now()};
   while (leads_in(partition, term)) {
     if (pulls_[consumer] && !pulls_[consumer]->has_instances()) {
       // The messages stay in the log, where they can expire.
       QueueWorker first(workers(consumer));
       co_await take(first, consumer, nullptr);
+      line.busy_since = host().kernel().now();
       continue;
     }
     expire(partition);
@@ -78,7 +80,7 @@ Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t c
       --partition.active[consumer];
       break;
     }
-    co_await deliver(partition, consumer, *delivery);
+    co_await deliver(partition, consumer, *delivery, line);
   }
 }
 
@@ -86,7 +88,8 @@ Task<void> MessageQueue::Broker::deliver_all(Partition& partition, std::size_t c
 /// the partition is delivered between its attempts.
 Task<void> MessageQueue::Broker::deliver(Partition& partition,
                                          std::size_t consumer,
-                                         PartitionLog::Delivery delivery) {
+                                         PartitionLog::Delivery delivery,
+                                         Line& line) {
   const ConsumerKeys& options = keys(consumer);
   const Term term = partition.term;
   for (std::int64_t number = 1;; ++number) {
@@ -95,14 +98,17 @@ Task<void> MessageQueue::Broker::deliver(Partition& partition,
     Time returns{0};  // if the attempt fails
 
     while (outcome == Outcome::kNotTaken) {
+      const Time asked = host().kernel().now();
+      line.busy_since = number > 1 ? asked : line.busy_since;
       co_await take(*worker, consumer, delivery.tried);
+      line.lacked_worker = !options.in_order || host().kernel().now() > asked;
       const bool is_done = leads_in(partition, term) && !partition.log.is_open(consumer, delivery);
       outcome = Outcome::kDone;
       returns = options.waits_for_timeout()
                     ? add_checked(host().kernel().now(), timeouts_[consumer])
                     : Time{0};
       if (!is_done) {
-        outcome = co_await attempt(partition, term, consumer, delivery, *worker);
+        outcome = co_await attempt(partition, term, consumer, delivery, *worker, line);
       }
     }
     if (outcome == Outcome::kLate) {
@@ -208,7 +214,8 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
                                                           Term term,
                                                           std::size_t consumer,
                                                           PartitionLog::Delivery& delivery,
-                                                          QueueWorker& worker) {
+                                                          QueueWorker& worker,
+                                                          const Line& line) {
   const Time began = host().kernel().now();
   ServiceOutcome outcome = ServiceOutcome::kRejected;
   while (outcome != ServiceOutcome::kServed) {
@@ -227,6 +234,15 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   request.bytes = keys(consumer).bytes_of(request);
   DeliveryTrace trace(queue_, consumer, host(), delivery.message);
   request.trace = trace.ref();
+  const ConsumerHoldups& holdups = queue_.holdups_[consumer];
+  if (keys(consumer).batch && queue_.late_batches_[consumer].are_late(began)) {
+    trace.note(host(), holdups.batch_time(), delivery.message.published);
+  } else if (began > line.busy_since) {
+    trace.note(
+        host(), line.lacked_worker ? holdups.workers() : holdups.partition(), line.busy_since);
+  } else if (host().cores().has_queue()) {
+    trace.note(host(), kByCores, began);
+  }
   Outcome result = Outcome::kFailed;
   if (pulls_[consumer]) {
     request.operation = callers_[consumer]->target().operation;

@@ -33,6 +33,11 @@ class DeliveryTrace {
 
   [[nodiscard]] const TraceRef& ref() const { return trace_; }
 
+  /// The message has waited for `holdup` until now, but not before `since`.
+  void note(Host& host, const Holdup& holdup, Time since) const {
+    host.note(trace_, holdup, std::max(since, published_));
+  }
+
   /// Without this call, the delivery is in no sample.
   void end(OperationId operation, Status status) {
     recorder_.close_trace(std::exchange(trace_, {}), operation, status, published_);

@@ -162,6 +162,7 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
 
 /// Reads a partition until the member stops or joins again.
 Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t round) {
+  bool has_paused = true;
   while (reads(round)) {
     ReadQuestion question{.partition = partition, .consumer = consumer_, .generation = generation_};
     if (const auto position = positions_.find(partition); position != positions_.end()) {
@@ -174,11 +175,17 @@ Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t rou
       question.from = position->second.next;
       question.terms = position->second.terms;
     }
+    const Time asked = host().kernel().now();
     const Reply reply =
         co_await ask_leader(partition, operations().read, Content::of(std::move(question)));
     if (reply.ok() && reads(round)) {
-      co_await handle_all(partition, round, reply);
+      const bool is_behind = std::ranges::any_of(
+          reply.content.as<ReadAnswer>().piece.messages,
+          [asked](const std::optional<Message>& one) { return one && one->published < asked; });
+      co_await handle_all(partition, round, reply, has_paused || !is_behind);
+      has_paused = false;
     } else {
+      has_paused = true;
       co_await host().sleep(kRetry);
     }
   }
@@ -187,13 +194,15 @@ Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t rou
 /// Hands the fetched messages to the instance, one after the other.
 Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
                                             std::uint64_t round,
-                                            Reply fetched) {
+                                            Reply fetched,
+                                            bool has_paused) {
   const auto& answer = fetched.content.as<ReadAnswer>();
   const auto [found, is_first] = positions_.try_emplace(partition);
   Position& position = found->second;
   position.next = answer.piece.from;
   position.committed = is_first ? position.next : std::min(position.committed, position.next);
   position.terms = answer.terms;
+  position.busy_since = has_paused ? host().kernel().now() : position.busy_since;
   if (polls()) {
     position.fetched = std::ranges::count_if(answer.piece.messages,
                                              [](const auto& one) { return one.has_value(); });
@@ -238,6 +247,7 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
   request.operation = target_.operation;
   request.bytes = keys().bytes_of(request);
   for (std::int64_t attempt = 1; polls() || reads(round); ++attempt) {
+    const Time asked = host().kernel().now();
     Lease worker = co_await workers_.check_out(host().tasks());
     if (!polls() && !reads(round)) {
       break;
@@ -246,6 +256,14 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     queue_.book_.taken(consumer_, queue_.book_.sent(partition, message, consumer_), began);
     DeliveryTrace trace(queue_, consumer_, host(), message);
     request.trace = trace.ref();
+    const ConsumerHoldups& holdups = queue_.holdups_[consumer_];
+    if (queue_.late_batches_[consumer_].are_late(began)) {
+      trace.note(host(), holdups.batch_time(), message.published);
+    } else if (const auto position = positions_.find(partition); position != positions_.end()) {
+      Time& since = position->second.busy_since;
+      since = attempt > 1 ? asked : since;
+      trace.note(host(), began > asked ? holdups.workers() : holdups.partition(), since);
+    }
     const Reply reply =
         co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;

@@ -76,6 +76,7 @@ class MessageQueue::Member final : private HostListener {
     algorithms::LeaderEpochs terms{};
     std::int64_t fetched = 0;  // messages that wait for a poll
     std::int64_t polled = 0;   // unfinished messages of the present batch
+    Time busy_since{0};        // for traces: since then, a message has always been in work
   };
 
   [[nodiscard]] Host& host() const { return instance_.host(); }
@@ -106,7 +107,10 @@ class MessageQueue::Member final : private HostListener {
   [[nodiscard]] Task<void> send_heartbeats();
   [[nodiscard]] Task<Reply> ask_leader(std::uint32_t partition, OperationId operation, Content);
   [[nodiscard]] Task<void> read(std::uint32_t partition, std::uint64_t round);
-  [[nodiscard]] Task<void> handle_all(std::uint32_t partition, std::uint64_t round, Reply fetched);
+  [[nodiscard]] Task<void> handle_all(std::uint32_t partition,
+                                      std::uint64_t round,
+                                      Reply fetched,
+                                      bool has_paused);
   [[nodiscard]] Task<bool> handle(std::uint32_t partition,
                                   std::uint64_t round,
                                   const Message& message);

@@ -20,6 +20,9 @@ class LateBatches {
   /// The resource is busy while batches are late again and again. `owed`: unfinished messages.
   [[nodiscard]] ResourceState state(Time now, std::int64_t owed, Duration limit) const;
 
+  /// True while that resource is busy.
+  [[nodiscard]] bool are_late(Time now) const { return running_ > 0 || now < expected_until_; }
+
   /// Nothing if no batch was late. `limit_key` and `size_key` set the limit and the size of a
   /// batch. `has_duplicates`: a message of the queue was delivered twice.
   [[nodiscard]] std::optional<std::string> warning(const std::string& consumer,

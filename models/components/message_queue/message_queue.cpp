@@ -142,6 +142,9 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
       order_{.brokers = layout_.brokers} {
   delivering_.assign(options.consumers.size(), std::vector<Duration>(layout_.partitions));
   late_batches_.resize(options.consumers.size());
+  while (holdups_.size() < options.consumers.size()) {
+    holdups_.emplace_back(holdups_.size());
+  }
   for (const auto& one : context.world.regions()) {
     add_region(*one);
   }

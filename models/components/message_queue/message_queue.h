@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
@@ -13,6 +14,7 @@
 #include "models/common/client/callee.h"
 #include "models/common/control/control_group.h"
 #include "models/common/servers/host_keys.h"
+#include "models/components/message_queue/consumer_holdups.h"
 #include "models/components/message_queue/group_control.h"
 #include "models/components/message_queue/late_batches.h"
 #include "models/components/message_queue/message_book.h"
@@ -269,6 +271,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   std::vector<bool> has_members_;  // by consumer
   // For reports, by consumer and partition: the time of deliveries, without the wait for a worker.
   std::vector<std::vector<Duration>> delivering_;
+  std::deque<ConsumerHoldups> holdups_;             // by consumer
   std::vector<LateBatches> late_batches_;           // by consumer
   std::map<Time, std::uint32_t> added_partitions_;  // their number from each time on
 };

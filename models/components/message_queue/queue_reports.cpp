@@ -1,11 +1,13 @@
 // The measures and warnings of a queue. This code reads all brokers, but decides nothing.
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
 #include "models/common/control/control_group.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
+#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -119,14 +121,30 @@ std::vector<Safeguard> MessageQueue::safeguards() const {
   return {{Safeguard::Against::kLostWrites, helps ? "acknowledge=all" : ""}};
 }
 
+void MessageQueue::Broker::mark_kept(std::map<std::uint32_t, bool>& is_kept) const {
+  for (const auto& [number, partition] : partitions_) {
+    bool& kept = is_kept[number];
+    kept = kept || !has_lost_disk_ || partition.followers.has_value();
+  }
+}
+
 void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
   Component::report_warnings(warnings);
   if (options_.has_provider) {
     warnings.push_back(control_->assumption());
   }
   std::int64_t unreplicated = 0;
+  std::map<std::uint32_t, bool> is_kept;
   for (const auto& broker : brokers_) {
     unreplicated += broker->counts().unreplicated;
+    broker->mark_kept(is_kept);
+  }
+  if (layout_.replicas > 1 &&
+      std::ranges::any_of(is_kept, [](const auto& one) { return !one.second; })) {
+    warnings.push_back(fmt::format(
+        "All copies of a partition of {0} have lost their disks; lost({0}) may be too low, because "
+        "it counts the messages only when the partition has a leader again",
+        name()));
   }
   if (unreplicated > 0) {
     warnings.push_back(
@@ -135,6 +153,14 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
                     name(),
                     unreplicated,
                     options_.in_sync_min));
+  }
+  if (std::ranges::any_of(raft_groups_, &Broker::lacks_majority)) {
+    warnings.push_back(fmt::format(
+        "{} {} {} of the {} copies of a partition, and a broker that has lost its disk has no vote",
+        name(),
+        kNoMajority,
+        layout_.replicas / 2 + 1,
+        layout_.replicas));
   }
   if (has_refused_resize_) {
     warnings.push_back(

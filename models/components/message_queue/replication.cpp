@@ -314,6 +314,7 @@ Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
 }
 
 void MessageQueue::Broker::host_crashed(DiskFate disk) {
+  has_lost_disk_ = has_lost_disk_ || disk == DiskFate::kLost;
   ++starts_;
   decisions_ = Content();
   for (auto& [number, partition] : partitions_) {

@@ -226,6 +226,9 @@ Task<ServiceOutcome> Stations::visit(const Kind& kind,
   if (place != nullptr) {
     *place = &job;
   }
+  if (job.station().has_queue()) {
+    host_.mark(trace, kByCores);
+  }
   const ServiceOutcome outcome = co_await job;
   if (place != nullptr) {
     *place = nullptr;

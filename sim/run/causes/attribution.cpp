@@ -1,7 +1,9 @@
 #include "sim/run/causes/attribution.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <utility>
 
 #include "sim/base/ranges.h"
 #include "sim/run/causes/thresholds.h"
@@ -33,6 +35,12 @@ const VictimStop* main_stop(const RunResult& result, const Victim& victim) {
     return std::tuple(stop.is_decisive, lost.at({stop.at.component, stop.cause}), stop.time);
   });
   return main == victim.stops.end() || !main->is_decisive ? nullptr : &*main;
+}
+
+/// True if the call was not sent: a policy has rejected it, or all servers were ejected.
+bool is_avoided(const VictimStop& stop) {
+  return stop.holdup == Holdup::Kind::kBreaker || stop.holdup == Holdup::Kind::kThrottle ||
+         (stop.failure == "unavailable" && stop.at.address.empty());
 }
 
 class Attributor {
@@ -68,7 +76,8 @@ class Attributor {
       one.event = recent_event(stop, {one.component});
       return;
     }
-    if (const std::optional<Contention> contention = contention_at(plan_, result_, stop)) {
+    if (const std::optional<Contention> contention =
+            contention_at(plan_, result_, reason_of(stop))) {
       explain_contention(one, stop, *contention);
       return;
     }
@@ -86,6 +95,38 @@ class Attributor {
   }
 
  private:
+  /// The longest time between two sampled victims of one cause.
+  [[nodiscard]] Duration gap_max() const {
+    return std::max<Duration>(kHarmBeginsWithin, result_.duration / kStretchesOfRun);
+  }
+
+  /// A caller avoids a callee because of earlier calls. Returns the last victim's call that reached
+  /// the callee, if the harm has gone on since then; otherwise `stop`.
+  [[nodiscard]] const VictimStop& reason_of(const VictimStop& stop) const {
+    if (!is_avoided(stop)) {
+      return stop;
+    }
+    std::multimap<Time, const VictimStop*, std::greater<>> earlier;
+    for (const Victim& victim : result_.victims) {
+      for (const VictimStop& other : victim.stops) {
+        if (other.at.component == stop.at.component && other.until <= stop.until &&
+            !other.failure.empty()) {
+          earlier.emplace(other.until, &other);
+        }
+      }
+    }
+    Time reached = stop.until;
+    for (const auto& [time, other] : earlier) {
+      if (std::exchange(reached, time) - time > gap_max()) {
+        break;
+      }
+      if (!is_avoided(*other)) {
+        return *other;
+      }
+    }
+    return stop;
+  }
+
   /// False if this component had victims nearly as often before the event.
   [[nodiscard]] bool begins_harm(const TimelineEvent& event, const VictimStop& stop) const {
     const bool is_first = std::ranges::none_of(result_.timeline, [&](const TimelineEvent& other) {
@@ -159,8 +200,7 @@ class Attributor {
       const Time end = std::max(end_of(result_, event), since_);
       return std::ranges::any_of(all_, [&](const Attribution& other) {
         return other.stop != nullptr && other.stop->until >= event.since &&
-               other.stop->since <=
-                   end + std::max<Duration>(kHarmBeginsWithin, result_.duration / kStretchesOfRun);
+               other.stop->since <= end + gap_max();
       });
     });
   }

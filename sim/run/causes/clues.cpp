@@ -70,6 +70,13 @@ void collect_clues(const ScenarioPlan& plan,
         samples[{indices[receiver], indices[sender], operation}].merge(sample);
       }
     }
+    for (const auto& [ends, time] : region->waits().waits()) {
+      const auto& [caller, callee] = ends;
+      if (caller != callee && indices.contains(caller) && indices.contains(callee)) {
+        result.components[indices[caller]].awaited[result.components[indices[callee]].name].merge(
+            time);
+      }
+    }
   }
   for (const auto& [ends, sample] : samples) {
     const auto& [receiver, sender, operation] = ends;

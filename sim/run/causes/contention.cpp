@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
-#include "sim/base/text.h"
 #include "sim/model/component_model.h"
 #include "sim/run/causes/advice.h"
 #include "sim/run/causes/thresholds.h"
@@ -52,52 +51,14 @@ CallEnd owner_of_holdup(const VictimStop& stop) {
 std::optional<LoadedResource> recorded_at(const RunResult& result, const VictimStop& stop) {
   std::optional<LoadedResource> found;
   for (LoadedResource one : resources_at(result, owner_of_holdup(stop))) {
-    // Several pools of one name are numbered.
+    // The processors of a station are its servers.
     const std::string& name = one.resource->name;
-    if (name == stop.resource || (name.starts_with(stop.resource + "_") && is_digit(name.back()))) {
+    if (name == stop.resource || (name == "servers" && stop.resource == kByCores.resource)) {
       one.level = load_in(*one.resource, {stop.since, stop.until}).use;
       found = found && found->level >= one.level ? found : one;
     }
   }
   return found;
-}
-
-/// Some stops name no resource: a message lies in a queue, a breaker is open, or a caller leaves
-/// before its server has told of a wait. Only a resource of that server that was busy then, and has
-/// itself queued or refused requests, can explain them.
-std::optional<LoadedResource> busy_at(const RunResult& result, const VictimStop& stop) {
-  const bool is_refused = stop.failure == "overloaded";
-  const bool is_avoided = stop.failure == "rejected" || stop.failure == "unavailable";
-  const bool has_waited = stop.cause == TimeCause::kWaiting ||
-                          stop.cause == TimeCause::kUnexplained || stop.failure == "time_out";
-  std::optional<LoadedResource> found;
-  for (LoadedResource one : resources_at(result, stop.at)) {
-    const PhaseLoad load = load_in(*one.resource, {stop.since, stop.until});
-    one.level = load.use;
-    const bool is_overloaded =
-        load.use >= kBusyInOverload && load.queue > static_cast<double>(one.resource->capacity);
-    const bool is_busy = one.resource->key.is_duration ? load.use > 0 : load.use >= kAdvisedUse;
-    if (is_refused   ? load.refused > 0
-        : is_avoided ? is_overloaded
-                     : has_waited && is_busy && load.queue > 0) {
-      found = found && found->level >= one.level ? found : one;
-    }
-  }
-  return found;
-}
-
-/// The busy units and the waiting requests of this resource at all instances.
-std::pair<double, double> users_of(const LoadedResource& one, Phase phase) {
-  std::pair<double, double> sum;
-  for (const InstanceResult& instance : one.component->instances) {
-    if (const auto* const same =
-            find_in(instance.resources, one.resource->name, &ResourceResult::name)) {
-      const PhaseLoad load = load_in(*same, phase);
-      sum.first += load.use * static_cast<double>(same->capacity);
-      sum.second += load.queue;
-    }
-  }
-  return sum;
 }
 
 /// Follows the holders of a resource to the full one for which most of them wait.
@@ -117,11 +78,12 @@ LoadedResource origin_behind(const ScenarioPlan& plan,
     }
   }
   while (true) {
-    const double holders = users_of(felt, phase).first;
+    const double holders = users_of(felt, phase).holding;
+    const std::set<std::string> awaited = components_awaited(result, felt, phase);
     auto next = full.end();
     double most = 0;
     for (auto other = full.begin(); other != full.end(); ++other) {
-      if (!waits_for(plan, result, felt, *other)) {
+      if (!has_waited_for(plan, result, felt, *other, awaited)) {
         continue;
       }
       const auto [busy, waiting] = users_of(*other, phase);
@@ -233,9 +195,6 @@ std::optional<Contention> contention_at(const ScenarioPlan& plan,
                                         const VictimStop& stop) {
   Contention found{.phase = {stop.since, stop.until}};
   found.felt = recorded_at(result, stop).value_or(LoadedResource{});
-  if (found.felt.resource == nullptr && stop.holdup != Holdup::Kind::kSize) {
-    found.felt = busy_at(result, stop).value_or(LoadedResource{});
-  }
   if (found.felt.resource == nullptr) {
     return std::nullopt;
   }

@@ -1,4 +1,4 @@
-// The resource for which a request has waited, from the load of the resources at that time.
+// The resource for which a request has waited, and the one that has held up its holders.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ struct Contention {
   bool was_full = false;
 };
 
-/// Nothing if no resource of the instance explains the wait or the refusal.
+/// Nothing if the stop has recorded no resource.
 [[nodiscard]] std::optional<Contention> contention_at(const ScenarioPlan& plan,
                                                       const RunResult& result,
                                                       const VictimStop& stop);

@@ -1,6 +1,8 @@
 #include "sim/run/causes/resource_chain.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "sim/base/ranges.h"
 #include "sim/run/causes/thresholds.h"
@@ -8,6 +10,11 @@
 namespace napkin {
 
 namespace {
+
+/// Empty if its holders wait for any callee of its owner.
+const std::string& callee_of(const ResourceResult& held) {
+  return held.holders.callee.empty() ? held.waits_for : held.holders.callee;
+}
 
 /// True if the queue of `inner` can consist of the holders of `outer`, and has many of them.
 bool is_inside(const LoadedResource& inner, const LoadedResource& outer) {
@@ -28,7 +35,78 @@ bool is_inside(const LoadedResource& inner, const LoadedResource& outer) {
          waiting > kSampledQueueLeast * holders;
 }
 
+/// The number of requests that wait at a time. Requires: `microseconds` has no time after `end`.
+double waiting_in(const CounterSeries& microseconds, Phase phase, Time end) {
+  const Duration width = microseconds.windows().width();
+  const Time since = phase.since / width * width;
+  const Time until =
+      add_saturating(std::max(since, (phase.until - Duration{1}) / width * width), width);
+  return end <= since ? 0
+                      : 1e-6 * static_cast<double>(microseconds.total(since, until)) /
+                            to_seconds(std::min(until, end) - since);
+}
+
+/// The units of some resources are bytes or open connections. Their holders are at most the
+/// requests in the component.
+double holders_of(const RunResult& result, const LoadedResource& held, Phase phase) {
+  double inward = 0;
+  double outward = 0;
+  for (const ComponentResult& caller : result.components) {
+    for (const auto& [callee, time] : caller.awaited) {
+      inward += callee == held.component->name ? waiting_in(time, phase, result.duration) : 0;
+      outward += &caller == held.component ? waiting_in(time, phase, result.duration) : 0;
+    }
+  }
+  return std::min(users_of(held, phase).holding, std::max(inward, outward));
+}
+
 }  // namespace
+
+ResourceUsers users_of(const LoadedResource& one, Phase phase) {
+  ResourceUsers sum;
+  for (const InstanceResult& instance : one.component->instances) {
+    if (const auto* const same =
+            find_in(instance.resources, one.resource->name, &ResourceResult::name)) {
+      const PhaseLoad load = load_in(*same, phase);
+      sum.holding += load.use * static_cast<double>(same->capacity);
+      sum.waiting += load.queue;
+    }
+  }
+  return sum;
+}
+
+std::set<std::string> components_awaited(const RunResult& result,
+                                         const LoadedResource& held,
+                                         Phase phase) {
+  const double holders = holders_of(result, held, phase);
+  const std::string& callee = callee_of(*held.resource);
+  const bool has_callee = find_in(result.components, callee, &ComponentResult::name) != nullptr;
+  const std::string& first = has_callee ? callee : held.component->name;
+  // No more holders can be behind a call than wait in it. Each round follows them one call further.
+  std::map<std::string, double> there;
+  for (std::size_t round = 0; round < result.components.size(); ++round) {
+    std::map<std::string, double> next{{first, holders}};
+    for (const auto& [name, count] : there) {
+      if (const auto* const caller = find_in(result.components, name, &ComponentResult::name)) {
+        for (const auto& [called, time] : caller->awaited) {
+          double& sum = next[called];
+          sum = std::min(holders, sum + std::min(count, waiting_in(time, phase, result.duration)));
+        }
+      }
+    }
+    if (next == there) {
+      break;
+    }
+    there = std::move(next);
+  }
+  std::set<std::string> awaited;
+  for (const auto& [name, count] : there) {
+    if (count >= kMostOfAll * holders) {
+      awaited.insert(name);
+    }
+  }
+  return awaited;
+}
 
 void add_callees(const RunResult& result, const std::string& name, std::set<std::string>& reached) {
   const ComponentResult* const component = find_in(result.components, name, &ComponentResult::name);
@@ -88,6 +166,18 @@ bool waits_for(const ScenarioPlan& plan,
   const std::set<std::string> reached = components_behind(result, held);
   const bool is_link = plan.find_part(other.component->name) == nullptr;
   return reached.contains(other.component->name) || (is_link && !reached.empty());
+}
+
+bool has_waited_for(const ScenarioPlan& plan,
+                    const RunResult& result,
+                    const LoadedResource& held,
+                    const LoadedResource& other,
+                    const std::set<std::string>& awaited) {
+  const bool is_of_callee = held.resource->role == ResourceRole::kHeld &&
+                            held.component != other.component &&
+                            plan.find_part(other.component->name) != nullptr;
+  return (!is_of_callee || awaited.contains(other.component->name)) &&
+         waits_for(plan, result, held, other);
 }
 
 }  // namespace napkin

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/compile/plan_scenario.h"
+#include "sim/stats/phases.h"
 #include "sim/stats/run_result.h"
 
 namespace napkin {
@@ -30,5 +31,27 @@ void add_callees(const RunResult& result, const std::string& name, std::set<std:
                              const RunResult& result,
                              const LoadedResource& held,
                              const LoadedResource& other);
+
+/// The time for which requests have held a resource and waited for it, at all instances, divided by
+/// the length of the phase.
+struct ResourceUsers {
+  double holding = 0;
+  double waiting = 0;
+};
+
+[[nodiscard]] ResourceUsers users_of(const LoadedResource& one, Phase phase);
+
+/// The other components in which the holders of `held` have spent most of their time in `phase`, by
+/// the recorded times of calls.
+[[nodiscard]] std::set<std::string> components_awaited(const RunResult& result,
+                                                       const LoadedResource& held,
+                                                       Phase phase);
+
+/// As waits_for, but a resource of a callee must belong to one of `awaited`.
+[[nodiscard]] bool has_waited_for(const ScenarioPlan& plan,
+                                  const RunResult& result,
+                                  const LoadedResource& held,
+                                  const LoadedResource& other,
+                                  const std::set<std::string>& awaited);
 
 }  // namespace napkin

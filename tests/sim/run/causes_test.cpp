@@ -181,6 +181,76 @@ expect: [failed(get) == 0]
   }
 }
 
+// `audit` is overloaded by others. Only with a long timeout do the requests of `web` wait for it.
+TEST(Causes, FollowTheHoldersOfALimitToWhereTheySpendTheirTime) {
+  const auto culprit = [](const char* timeout) {
+    return run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 100/s}}, calls: web.get, timeout: 5s}}
+  batch: {{kind: clients, arrivals: {{poisson: 150/s}}, calls: audit.add}}
+  web: {{kind: service, requests: 10, on: {{get: [{{call: api.get, timeout: 5s}}]}}}}
+  api:
+    kind: service
+    on: {{get: [{{call: fraud.get}}, {{call: audit.add, timeout: {}, ignore_failure: true}}]}}
+  fraud: {{kind: service, on: {{get: [{{wait: 200ms}}]}}}}
+  audit: {{kind: service, cores: 1, on: {{add: [{{work: 10ms}}]}}}}
+run: {{duration: 20s}}
+expect: [error_rate(get) < 1%]
+)",
+                           timeout))
+        .result.causes.at(0)
+        .component;
+  };
+  EXPECT_EQ(culprit("5ms"), "web");
+  EXPECT_EQ(culprit("2s"), "audit");
+}
+
+// The writes wait for one common flush, and so in no queue of the disk.
+TEST(Causes, AreADiskThatCannotTakeTheWrites) {
+  for (const auto& [operation, store] :
+       {std::pair("write", "sql"),
+        {"write", "sql, replicas: 3, replication: raft"},
+        {"put", "key_value, nodes: 3"},
+        {"publish", "queue, brokers: 1, flush_every: 0s, consumers: [{call: web.get}]"}}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 200/s}}, calls: rows.{0}, bytes: 1MB, timeout: 300ms}}
+  rows: {{kind: {1}, disk: hard_disk}}
+  web: {{kind: service, on: {{get: [{{work: 1us}}]}}}}
+run: {{duration: 20s}}
+expect: [error_rate({0}) < 1%]
+)",
+                                            operation,
+                                            store));
+    EXPECT_EQ(outcome.result.causes.at(0).limit.value_or(Bottleneck{}).resource, "disk") << store;
+  }
+}
+
+// The other consumer is at least as busy.
+TEST(Causes, OfALateMessageAreTheResourceThatItHasRecorded) {
+  for (const auto& [keys, resource] : {std::pair("workers: 2, in_order: false", "workers_2"),
+                                       {"workers: 1", "workers_2"},
+                                       {"workers: 20", "partition_2"},
+                                       {"workers: 20, group: {}", "partition_2"}}) {
+    const Outcome outcome = run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 100/s}}, calls: jobs.publish}}
+  jobs:
+    kind: queue
+    partitions: 2
+    consumers: [{{call: mail.send, workers: 1}}, {{call: index.add, {}}}]
+  mail: {{kind: service, on: {{send: [{{wait: 90ms}}]}}}}
+  index: {{kind: service, on: {{add: [{{wait: 30ms}}]}}}}
+run: {{duration: 40s}}
+expect: [p99(add) < 1s]
+)",
+                                            keys));
+    const Cause& cause = outcome.result.causes.at(0);
+    EXPECT_EQ(cause.stop.resource, resource) << keys;
+    EXPECT_EQ(cause.limit.value_or(Bottleneck{}).resource, resource) << keys;
+  }
+}
+
 TEST(Causes, AreASlowLinkOnlyIfItCostsAsMuchAsADeadServerBehindIt) {
   const auto culprit = [](const char* delay, bool is_silent) {
     return run(fmt::format(R"(

@@ -80,6 +80,22 @@ timeline: [{at: 1005ms, kill: "rows.shard[0].primary"}]
   EXPECT_NEAR(static_cast<double>(calls->failed.back()), 200, 1);
 }
 
+TEST(ReplayWatch, CountsARefusedRequestOnceBehindAPool) {
+  const RunResult result = run_for_replay(R"(
+components:
+  users:
+    {kind: clients, arrivals: {constant: 100/s}, calls: rows.read, connections: {min: 2, max: 2}}
+  rows: {kind: sql, replicas: 2, fail_over_after: 3s, max_connections: 10}
+run: {duration: 3s}
+timeline: [{at: 1005ms, kill: "rows.shard[0].primary"}]
+)",
+                                          true);
+  const auto& all = result.replay.traffic;
+  const auto calls = std::ranges::find(all, "users", &napkin::Replay::Traffic::caller);
+  ASSERT_NE(calls, all.end());
+  EXPECT_NEAR(static_cast<double>(calls->sent.back()), 300, 30);  // with those for connections
+}
+
 TEST(ReplayWatch, HasABoundedNumberOfFrames) {
   const RunResult result = run_for_replay(R"(
 components:

@@ -47,6 +47,16 @@ TEST(RaftMember, AMinorityCannotWrite) {
   EXPECT_EQ(minority.value("lost(db)"), 0);
 }
 
+TEST(RaftMember, AWriteIsLostOnlyIfNoDiskHasIt) {
+  const auto lost = [](const std::string& timeline) {
+    return use(timeline, "replicas: 2").value("lost(db)");
+  };
+  EXPECT_EQ(lost(R"({at: 5.005s, kill: "db.shard[0].primary", disk_lost: true, for: 1s},
+      {at: 8s, kill: db, for: 1s})"),
+            0);
+  EXPECT_GT(lost("{at: 5.005s, kill: db, disk_lost: true}"), 100);
+}
+
 TEST(RaftMember, TheTimeWithoutAPrimaryIsMeasured) {
   const Outcome outcome = use(R"({at: 10s, kill: "db.shard[0].primary", for: 5s})");
   EXPECT_GT(outcome.value("fail_over_time(db)"), 100e6);  // in ns
