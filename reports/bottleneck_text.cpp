@@ -32,17 +32,24 @@ bool has_grown(const RunResult& result, const std::string& name, const Sender& m
          (onset > 2 * width && rate(onset, phase.until) > 1.5 * rate(0 * width, onset));
 }
 
-/// With so many hits, the misses may follow the expiry of objects, and not the load.
+/// The calls after a miss may follow the expiry of objects or merged reads, and not the load.
 bool is_behind_a_cache(const RunResult& result, const std::string& name) {
-  const auto mostly_hits = [](const NamedValue& value) {
-    return value.name.ends_with("hit_ratio") && value.value > 0.9;
+  const auto is_hit_ratio = [](const NamedValue& value) {
+    return value.name.ends_with("hit_ratio");
+  };
+  const auto asks_expiring_cache = [&result, &name](const auto& call) {
+    const auto* const callee = find_in(result.components, call.first, &ComponentResult::name);
+    const double ttl = callee != nullptr && callee->fill ? callee->fill->ttl_seconds : 0;
+    return call.first != name && ttl > 0 &&
+           1e9 * ttl < static_cast<double>(result.duration.count());
   };
   bool has_callers = false;
   for (const ComponentResult& caller : result.components) {
     if (std::ranges::any_of(caller.calls,
                             [&name](const auto& call) { return call.first == name; })) {
       if (caller.instances.empty() ||
-          std::ranges::none_of(caller.instances.front().values, mostly_hits)) {
+          (std::ranges::none_of(caller.instances.front().values, is_hit_ratio) &&
+           std::ranges::none_of(caller.calls, asks_expiring_cache))) {
         return false;
       }
       has_callers = true;

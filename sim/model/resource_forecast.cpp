@@ -48,6 +48,9 @@ class Forecaster {
     for (const Traffic::Source& source : traffic_.sources()) {
       const Traffic::Operation& called = traffic_.operations()[source.callee];
       add_reply(called, source.part->region, source.per_second);
+      if (!source.profile->pool) {
+        name_client_pool(*source.part, *called.part);
+      }
     }
     for (const ScenarioPlan::Part& part : plan_.parts) {
       for (const Profile::Limit& limit : part.plan.profile.limits) {
@@ -250,6 +253,21 @@ class Forecaster {
     }
   }
 
+  /// The section `client` of the callee may give the caller a pool, which no profile has. Users do
+  /// not share that of a product.
+  void name_client_pool(const ScenarioPlan::Part& caller, const ScenarioPlan::Part& callee) {
+    const Node client = callee.node.at("client");
+    const Node pool = client.at("connections");
+    if (!pool || pool.is_null() || pool.at("multiplex").text() == "true" ||
+        (caller.plan.profile.load && !client.at("like") &&
+         pool.mark().origin() == Origin::kProduct)) {
+      return;
+    }
+    const std::string name =
+        pool.at("name") ? pool.at("name").text() : "connections_" + callee.name;
+    add_once(result_.unknown, caller.name + "." + name);
+  }
+
   void add_call(const Traffic::Operation& caller, const Traffic::Callee& callee) {
     const Profile::Call& call = caller.profile->calls[callee.call];
     const Traffic::Operation& called = traffic_.operations()[callee.operation];
@@ -259,6 +277,9 @@ class Forecaster {
           limit.is_shared ? "" : fmt::format(" {} {}", caller.profile->name, callee.call);
       add_limit(
           *caller.part, limit, key, rate, call.times > 0 ? round_trip_of(callee) : std::nullopt);
+    }
+    if (!call.pool) {
+      name_client_pool(*caller.part, *called.part);
     }
     const double bytes = mix_.request_bytes(caller, callee);
     add_card(*caller.part, rate, bytes);

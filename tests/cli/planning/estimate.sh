@@ -38,6 +38,11 @@ grep -q 'rows busy 20% 100/s x 4ms / 2 cores' squeezed || fail "no load of rows:
 grep -q 'rows is full at 500/s, 5 times this load' squeezed || fail "no first limit: $(cat out)"
 grep -Eq 'simulated (19|20)(\.[0-9])?%' squeezed || fail "the run does not confirm the load: $(cat out)"
 
+for client in '{connections: {max: 1}}' '{like: hikaricp}'; do
+  ends 0 estimate shop.yaml --set "rows.client=$client"
+  grep -q 'web.connections_rows' out || fail "the pool of $client is not named: $(cat out)"
+done
+
 # Components that share a machine cost as much as this machine.
 cat >shared.yaml <<'YAML'
 napkin: 1
@@ -60,6 +65,17 @@ ends 0 estimate shop.yaml --json
 grep -q '"name": "busy"' out || fail "--json has no load"
 ends 0 estimate "$source/scenarios/queueing/closed.yaml"
 tr '\n' ' ' <out | tr -s ' ' | grep -q 'wait for replies before they send more' || fail "a closed loop has no note"
+cat >merged.yaml <<'YAML'
+napkin: 1
+name: Merged reads
+components:
+  users: {kind: clients, arrivals: {poisson: 400/s}, key: {uniform: {low: 1, high: 10}}, calls: scores.get}
+  scores: {kind: cache, ttl: 1ns, lease: 1s, behind: {call: db.read}}
+  db: {kind: sql, cores: 8, read: {exponential: 5ms}}
+run: {seed: 1, duration: 20s, warm_up: 2s}
+YAML
+ends 0 run merged.yaml
+tr '\n' ' ' <out | grep -q 'if its cache misses grow' || fail "the limit behind a cache has no condition: $(cat out)"
 cat >loop.yaml <<'YAML'
 napkin: 1
 name: Loop
