@@ -160,9 +160,11 @@ void CriticalPath::add_stops(std::size_t hop,
     } else if (stop.cause == TimeCause::kWaiting) {
       stop.holdup = longest_wait_of(hop);
     }
-    if (stop.holdup == nullptr &&
-        (stop.cause == TimeCause::kNetwork || stop.cause == TimeCause::kTimeout)) {
-      stop.holdup = queue_on_way(hop, own[index]);
+    if (stop.holdup == nullptr
+            ? stop.cause == TimeCause::kNetwork || stop.cause == TimeCause::kTimeout
+            : stop.holdup->kind == Holdup::Kind::kReplicas) {
+      const Holdup* const queue = queue_on_way(hop, own[index]);
+      stop.holdup = queue == nullptr ? stop.holdup : queue;
     }
     stop.time = own[index];
     stop.is_decisive = is_decisive;

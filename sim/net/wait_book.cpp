@@ -13,7 +13,7 @@ void WaitBook::add(const Target* caller, const Target* callee, Time since, Time 
     const Time window_end =
         add_saturating(windows.begin_of(windows.index_of(next)), windows.width());
     const std::int64_t reached = std::min(last, tick_of(window_end - Duration{1}));
-    series.add(next, (reached - done) * (kTickNs / 1000));
+    series.add(next, (reached - done) * (kTickNs / 1'000'000));
     done = reached;
   }
 }

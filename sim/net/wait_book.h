@@ -15,7 +15,7 @@ class Target;
 /// profiler, a wait counts once for each tick of a clock that falls into it.
 class WaitBook {
  public:
-  /// Microseconds, by caller and callee. The order depends on addresses.
+  /// Milliseconds, by caller and callee. The order depends on addresses.
   using Waits = std::map<std::pair<const Target*, const Target*>, CounterSeries>;
 
   /// False for most short waits, which then need not be added.

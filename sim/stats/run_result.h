@@ -204,7 +204,7 @@ struct ComponentResult {
   std::vector<DataMove> moves{};        // of the first replication
   Handouts handouts{};
   std::optional<CacheFill> fill{};  // of a cache, in the first replication
-  /// The microseconds that its requests have waited for each callee; in no result file.
+  /// The milliseconds that its requests have waited for each callee; in no result file.
   std::map<std::string, CounterSeries> awaited{};
 
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/common/control/server_log.h"
+#include "models/common/replication/replica_wait.h"
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"
@@ -236,6 +237,7 @@ void RaftServer::proceed(Raft::Messages messages) {
 
 RaftServer::TracedWait::TracedWait(RaftServer& server, const TraceRef& trace)
     : host_(server.host_), trace_(trace), since_(host_.kernel().now()) {
+  note_card_backlog(host_, trace);
   if (trace.trace != 0 && server.is_saving_ && host_.mark_disk(trace)) {
     saved_ = std::make_shared<Time>(since_);
     server.disk_waits_.emplace_back(trace, saved_);

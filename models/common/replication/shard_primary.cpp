@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/algorithms/base/time.h"
+#include "models/common/replication/replica_wait.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"
@@ -155,6 +156,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
   if (rules_.replication.replicas > 1) {
     if (waits_for_replicas()) {
       const Time since = host().kernel().now();
+      note_card_backlog(host(), request.trace);
       co_await replicate(position, bytes);
       host().note(request.trace, kByReplicas, since);
     } else {

@@ -26,14 +26,14 @@ struct MessageQueue::Broker::Batch {
 /// Ends silently when another broker leads the partition.
 Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size_t consumer) {
   const Term term = partition.term;
-  Time busy_since = host().kernel().now();
+  Line line{.busy_since = host().kernel().now(), .lacked_worker = true};
   while (leads_in(partition, term)) {
     QueueWorker worker(workers(consumer));
     co_await take(worker, consumer, nullptr);
     if (pulls_[consumer]) {
       const bool asks = co_await pulls_[consumer]->is_present(worker, timeouts_[consumer]);
       if (!asks) {
-        busy_since = host().kernel().now();
+        line.busy_since = host().kernel().now();
         continue;
       }
     }
@@ -45,7 +45,7 @@ Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size
     batch->partition = &partition;
     batch->term = term;
     batch->consumer = consumer;
-    batch->line = {.busy_since = busy_since, .lacked_worker = true};
+    batch->line = line;
     batch->fetched = host().kernel().now();
     while (std::ssize(batch->deliveries) < *keys(consumer).batch) {
       std::optional<PartitionLog::Delivery> next = partition.log.receive(consumer, batch->fetched);
@@ -63,6 +63,7 @@ Task<void> MessageQueue::Broker::deliver_batches(Partition& partition, std::size
     }
     host().tasks().spawn(watch(batch));
     co_await work_on(batch, worker);
+    line = batch->line;
   }
 }
 

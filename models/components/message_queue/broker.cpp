@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "models/common/replication/replica_wait.h"
 #include "models/components/message_queue/consensus.h"
 #include "sim/net/world.h"
 
@@ -191,6 +192,7 @@ Task<Reply> MessageQueue::Broker::publish(const Request& request, Packet& packet
   const PartitionLog::Offset end = partition.log.end();
   if (options.acknowledge == Acknowledge::kAll && !has_only_copy(partition)) {
     const Time since = host().kernel().now();
+    note_card_backlog(host(), request.trace);
     Reply reply = co_await wait_for_replicas(partition, end, request.deadline);
     host().note(request.trace, kByReplicas, since);
     if (!reply.ok()) {

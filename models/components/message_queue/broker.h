@@ -124,6 +124,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   struct Line {
     Time busy_since{0};          // without a pause
     bool lacked_worker = false;  // for the present message
+    Duration handled{0};         // the consumer's time for the last one
   };
 
   /// The messages of the control group and of other brokers.
@@ -186,7 +187,7 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
                         std::size_t consumer,
                         PartitionLog::Delivery& delivery,
                         QueueWorker& worker,
-                        const Line& line);
+                        Line& line);
   Task<void> await_late(Partition& partition,
                         Term term,
                         std::size_t consumer,

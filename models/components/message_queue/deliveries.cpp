@@ -215,7 +215,7 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
                                                           std::size_t consumer,
                                                           PartitionLog::Delivery& delivery,
                                                           QueueWorker& worker,
-                                                          const Line& line) {
+                                                          Line& line) {
   const Time began = host().kernel().now();
   ServiceOutcome outcome = ServiceOutcome::kRejected;
   while (outcome != ServiceOutcome::kServed) {
@@ -234,14 +234,15 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
   request.bytes = keys(consumer).bytes_of(request);
   DeliveryTrace trace(queue_, consumer, host(), delivery.message);
   request.trace = trace.ref();
+  const Time sent = host().kernel().now();
   const ConsumerHoldups& holdups = queue_.holdups_[consumer];
   if (keys(consumer).batch && queue_.late_batches_[consumer].are_late(began)) {
     trace.note(host(), holdups.batch_time(), delivery.message.published);
+  } else if (host().cores().has_queue() && sent - began > line.handled) {
+    trace.note(host(), kByCores, line.busy_since);
   } else if (began > line.busy_since) {
     trace.note(
         host(), line.lacked_worker ? holdups.workers() : holdups.partition(), line.busy_since);
-  } else if (host().cores().has_queue()) {
-    trace.note(host(), kByCores, began);
   }
   Outcome result = Outcome::kFailed;
   if (pulls_[consumer]) {
@@ -254,6 +255,7 @@ Task<WorkerClient::Outcome> MessageQueue::Broker::attempt(const Partition& parti
         co_await callers_[consumer]->call(request, timeouts_[consumer], &delivery.tried);
     result = is_answer(reply.status) ? Outcome::kDone : Outcome::kFailed;
   }
+  line.handled = host().kernel().now() - sent;
   if (result == Outcome::kNotTaken) {
     queue_.book_.unsent(partition.number, delivery.message, consumer, is_duplicate);
   } else {

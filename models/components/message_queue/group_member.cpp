@@ -162,7 +162,7 @@ Task<Reply> MessageQueue::Member::ask_leader(std::uint32_t partition,
 
 /// Reads a partition until the member stops or joins again.
 Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t round) {
-  bool has_paused = true;
+  Duration handled{0};  // the time for the messages of the last fetch
   while (reads(round)) {
     ReadQuestion question{.partition = partition, .consumer = consumer_, .generation = generation_};
     if (const auto position = positions_.find(partition); position != positions_.end()) {
@@ -182,10 +182,11 @@ Task<void> MessageQueue::Member::read(std::uint32_t partition, std::uint64_t rou
       const bool is_behind = std::ranges::any_of(
           reply.content.as<ReadAnswer>().piece.messages,
           [asked](const std::optional<Message>& one) { return one && one->published < asked; });
-      co_await handle_all(partition, round, reply, has_paused || !is_behind);
-      has_paused = false;
+      const Time fetched = host().kernel().now();
+      co_await handle_all(partition, round, reply, !is_behind || fetched - asked >= handled);
+      handled = host().kernel().now() - fetched;
     } else {
-      has_paused = true;
+      handled = Duration::zero();
       co_await host().sleep(kRetry);
     }
   }
@@ -219,10 +220,14 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
         }
       }
       ++busy_;
+      const Time began = host().kernel().now();
       const bool is_done = co_await handle(partition, round, *message);
       position.next += is_done ? 1 : 0;
       if (keys().group->commit_every == Duration::zero()) {
+        const Time done = host().kernel().now();
         co_await commit(partition);
+        const Time now = host().kernel().now();
+        position.busy_since = now - done > done - began ? now : position.busy_since;
       }
       if (polls()) {
         --position.polled;

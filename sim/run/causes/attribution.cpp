@@ -8,6 +8,7 @@
 #include "sim/base/ranges.h"
 #include "sim/run/causes/thresholds.h"
 #include "sim/stats/event_match.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin {
 
@@ -310,9 +311,10 @@ class Attributor {
       return CauseKind::kBreaker;
     }
     if (victim.timed_out || stop.failure == "time_out") {
-      // The call may also have been lost.
-      return answers_as_late(victim.timed_out.value_or(stop)) ? CauseKind::kTimeout
-                                                              : CauseKind::kUnsure;
+      // The call may also have been lost, or have waited for work that has no trace.
+      return answers_as_late(victim.timed_out.value_or(stop)) && !had_queue(stop)
+                 ? CauseKind::kTimeout
+                 : CauseKind::kUnsure;
     }
     if (!stop.failure.empty()) {
       return stop.at.address.empty() || stop.failure == "refused" || stop.failure == "reset"
@@ -324,6 +326,19 @@ class Attributor {
     }
     return stop.cause == TimeCause::kUnexplained || stop.at.address.empty() ? CauseKind::kUnsure
                                                                             : CauseKind::kWork;
+  }
+
+  [[nodiscard]] bool had_queue(const VictimStop& stop) const {
+    const auto* const callee =
+        find_in(result_.components, stop.at.component, &ComponentResult::name);
+    const auto is_busy = [&stop](const ResourceResult& resource) {
+      const PhaseLoad load = load_in(resource, {stop.since, stop.until});
+      return resource.role != ResourceRole::kHeld && load.use >= kAdvisedUse && load.queue > 0;
+    };
+    return callee != nullptr &&
+           std::ranges::any_of(callee->instances, [&](const InstanceResult& one) {
+             return std::ranges::any_of(one.resources, is_busy);
+           });
   }
 
   [[nodiscard]] bool answers_as_late(const VictimStop& call) const {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "sim/base/ranges.h"
 #include "sim/run/causes/thresholds.h"
@@ -35,14 +37,14 @@ bool is_inside(const LoadedResource& inner, const LoadedResource& outer) {
          waiting > kSampledQueueLeast * holders;
 }
 
-/// The number of requests that wait at a time. Requires: `microseconds` has no time after `end`.
-double waiting_in(const CounterSeries& microseconds, Phase phase, Time end) {
-  const Duration width = microseconds.windows().width();
+/// The number of requests that wait at a time. Requires: `milliseconds` has no time after `end`.
+double waiting_in(const CounterSeries& milliseconds, Phase phase, Time end) {
+  const Duration width = milliseconds.windows().width();
   const Time since = phase.since / width * width;
   const Time until =
       add_saturating(std::max(since, (phase.until - Duration{1}) / width * width), width);
   return end <= since ? 0
-                      : 1e-6 * static_cast<double>(microseconds.total(since, until)) /
+                      : 1e-3 * static_cast<double>(milliseconds.total(since, until)) /
                             to_seconds(std::min(until, end) - since);
 }
 
@@ -78,21 +80,32 @@ ResourceUsers users_of(const LoadedResource& one, Phase phase) {
 std::set<std::string> components_awaited(const RunResult& result,
                                          const LoadedResource& held,
                                          Phase phase) {
+  if (held.resource->role != ResourceRole::kHeld) {
+    return {};
+  }
+  std::map<std::string, std::size_t> indices;
+  for (const ComponentResult& component : result.components) {
+    indices.emplace(component.name, indices.size());
+  }
+  std::vector<std::tuple<std::size_t, std::size_t, double>> calls;
+  for (const ComponentResult& caller : result.components) {
+    for (const auto& [callee, time] : caller.awaited) {
+      if (indices.contains(callee)) {
+        calls.emplace_back(
+            indices[caller.name], indices[callee], waiting_in(time, phase, result.duration));
+      }
+    }
+  }
   const double holders = holders_of(result, held, phase);
   const std::string& callee = callee_of(*held.resource);
-  const bool has_callee = find_in(result.components, callee, &ComponentResult::name) != nullptr;
-  const std::string& first = has_callee ? callee : held.component->name;
+  const std::size_t first = indices.at(indices.contains(callee) ? callee : held.component->name);
   // No more holders can be behind a call than wait in it. Each round follows them one call further.
-  std::map<std::string, double> there;
-  for (std::size_t round = 0; round < result.components.size(); ++round) {
-    std::map<std::string, double> next{{first, holders}};
-    for (const auto& [name, count] : there) {
-      if (const auto* const caller = find_in(result.components, name, &ComponentResult::name)) {
-        for (const auto& [called, time] : caller->awaited) {
-          double& sum = next[called];
-          sum = std::min(holders, sum + std::min(count, waiting_in(time, phase, result.duration)));
-        }
-      }
+  std::vector<double> there(indices.size());
+  for (std::size_t round = 0; round < indices.size(); ++round) {
+    std::vector<double> next(indices.size());
+    next[first] = holders;
+    for (const auto& [from, to, waiting] : calls) {
+      next[to] = std::min(holders, next[to] + std::min(there[from], waiting));
     }
     if (next == there) {
       break;
@@ -100,8 +113,8 @@ std::set<std::string> components_awaited(const RunResult& result,
     there = std::move(next);
   }
   std::set<std::string> awaited;
-  for (const auto& [name, count] : there) {
-    if (count >= kMostOfAll * holders) {
+  for (const auto& [name, index] : indices) {
+    if (index == first || there[index] > kMostOfAll * holders) {
       awaited.insert(name);
     }
   }
@@ -156,6 +169,9 @@ bool waits_for(const ScenarioPlan& plan,
             (is_below && (name == "vcpus" || (name == "credits" && has_ended))));
   }
   if (held.component == other.component) {
+    if (held.component->kind == "queue" && other.resource->name == "cores") {
+      return true;  // a broker hands a message out after it has taken a worker
+    }
     const bool is_near = is_own || resource.spans_instances;
     const bool is_of_a_step =
         other.resource->role == ResourceRole::kHardware || !other.resource->waits_for.empty();

@@ -226,6 +226,33 @@ expect: [error_rate({0}) < 1%]
   }
 }
 
+TEST(Causes, AreNeitherATimeoutNorAConsumerIfTheBrokerIsFull) {
+  const auto result_with = [](const char* queue, const char* objective) {
+    return run(fmt::format(R"(
+components:
+  users: {{kind: clients, arrivals: {{poisson: 100/s}}, calls: q.publish, bytes: 100kB, timeout: 300ms}}
+  q: {{kind: queue, {}}}
+  w: {{kind: service, on: {{get: [{{wait: 1ms}}]}}}}
+run: {{duration: 15s}}
+expect: [{}]
+)",
+                           queue,
+                           objective))
+        .result;
+  };
+  const RunResult copied =
+      result_with("brokers: 3, replicas: 3, bandwidth: 50Mbps", "error_rate(publish) < 1%");
+  EXPECT_NE(copied.causes.at(0).kind, CauseKind::kTimeout);
+  const RunResult fetched = result_with(
+      "bandwidth: 50Mbps, consumers: [{call: w.get, workers: 8, group: {}}]", "p99(get) < 500ms");
+  EXPECT_NE(fetched.causes.at(0).stop.resource, "partition");
+  const RunResult pushed = result_with(
+      "cores: 1, deliver: 15ms, consumers: [{call: w.get, workers: 8, in_order: false}]",
+      "p99(get) < 500ms");
+  EXPECT_EQ(pushed.causes.at(0).stop.resource, "cores");
+  EXPECT_EQ(pushed.bottleneck.value_or(Bottleneck{}).resource, "cores");
+}
+
 // The other consumer is at least as busy.
 TEST(Causes, OfALateMessageAreTheResourceThatItHasRecorded) {
   for (const auto& [keys, resource] : {std::pair("workers: 2, in_order: false", "workers_2"),
