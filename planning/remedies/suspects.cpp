@@ -101,7 +101,7 @@ class RunSigns {
           find_in(owner->instances.front().resources,
                   cause.limit ? cause.limit->resource : cause.stop.resource,
                   &ResourceResult::name);
-      awaited_.push_back(resource == nullptr ? "" : resource->key.path);
+      awaited_.push_back(resource == nullptr ? "." + cause.stop.resource : resource->key.path);
     }
     for (const Cause& other : cause.others) {
       add_cause(other);
@@ -130,7 +130,10 @@ class RunSigns {
   }
 
   [[nodiscard]] bool is_awaited(const std::string& key) const {
-    return find_in(awaited_, key) != nullptr;
+    // A policy is recorded by the last word of its key.
+    return std::ranges::any_of(awaited_, [&key](const std::string& one) {
+      return one.starts_with('.') ? key.ends_with(one) : key == one;
+    });
   }
 
   /// Its own resource, or if it has none, any one of its component.

@@ -25,6 +25,7 @@ constexpr std::size_t kChangesTried = 10;
 constexpr std::uint64_t kEventsOfHint = 30'000'000;
 /// After these, the search only confirms a change that has already won the round.
 constexpr std::uint64_t kEventsMax = 2 * kEventsOfHint;
+constexpr std::size_t kVariantsMax = 120;  // a short run takes longer to set up than to simulate
 
 /// Above 1 if the round is lost. All passed rounds are alike, because the judge has a fixed seed
 /// and needs no margin.
@@ -100,7 +101,8 @@ class MendingSearch {
   }
 
   Observation screen(const Changes& changes) {
-    if (events_ > kEventsMax && !seen_.contains(std::pair(changes, name_))) {
+    if ((events_ > kEventsMax || seen_.size() > kVariantsMax) &&
+        !seen_.contains(std::pair(changes, name_))) {
       return {};
     }
     const std::optional<DesignVerdict>& verdict = judged(changes, name_);

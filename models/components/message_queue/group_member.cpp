@@ -203,7 +203,7 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
   position.next = answer.piece.from;
   position.committed = is_first ? position.next : std::min(position.committed, position.next);
   position.terms = answer.terms;
-  position.busy_since = has_paused ? host().kernel().now() : position.busy_since;
+  position.busy = has_paused ? Stretch{host().kernel().now()} : position.busy;
   if (polls()) {
     position.fetched = std::ranges::count_if(answer.piece.messages,
                                              [](const auto& one) { return one.has_value(); });
@@ -215,9 +215,11 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
     }
     if (message) {
       if (polls()) {
+        const Time since = host().kernel().now();
         if (!co_await wait_for_poll(position, round)) {
           co_return;
         }
+        position.busy.awaited_polls += host().kernel().now() - since;
       }
       ++busy_;
       const Time began = host().kernel().now();
@@ -227,7 +229,7 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
         const Time done = host().kernel().now();
         co_await commit(partition);
         const Time now = host().kernel().now();
-        position.busy_since = now - done > done - began ? now : position.busy_since;
+        position.busy = now - done > done - began ? Stretch{now} : position.busy;
       }
       if (polls()) {
         --position.polled;
@@ -241,6 +243,19 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
       ++position.next;
     }
   }
+}
+
+/// What has held up a message that has just got the worker for which it `asked`. Workers idle while
+/// a batch has the messages of too few partitions.
+const Holdup& MessageQueue::Member::holdup_in(const Stretch& busy, Time asked) const {
+  static constexpr Holdup kByPolls{Holdup::Kind::kResource, "max_poll_records"};
+  constexpr int kPartOfPolls = 3;  // two partitions that take turns wait for half of the time
+  const ConsumerHoldups& holdups = queue_.holdups_[consumer_];
+  const Time now = host().kernel().now();
+  if (now == asked && busy.awaited_polls <= (now - busy.since) / kPartOfPolls) {
+    return holdups.partition();
+  }
+  return now > asked || workers_.in_use() >= keys().workers ? holdups.workers() : kByPolls;
 }
 
 /// True when the message is done or given up. False if it has to stop between two attempts.
@@ -261,13 +276,12 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     queue_.book_.taken(consumer_, queue_.book_.sent(partition, message, consumer_), began);
     DeliveryTrace trace(queue_, consumer_, host(), message);
     request.trace = trace.ref();
-    const ConsumerHoldups& holdups = queue_.holdups_[consumer_];
     if (queue_.late_batches_[consumer_].are_late(began)) {
-      trace.note(host(), holdups.batch_time(), message.published);
+      trace.note(host(), queue_.holdups_[consumer_].batch_time(), message.published);
     } else if (const auto position = positions_.find(partition); position != positions_.end()) {
-      Time& since = position->second.busy_since;
-      since = attempt > 1 ? asked : since;
-      trace.note(host(), began > asked ? holdups.workers() : holdups.partition(), since);
+      Stretch& busy = position->second.busy;
+      busy = attempt > 1 ? Stretch{asked} : busy;
+      trace.note(host(), holdup_in(busy, asked), busy.since);
     }
     const Reply reply =
         co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));

@@ -69,6 +69,12 @@ class MessageQueue::Member final : private HostListener {
  private:
   using Offset = PartitionLog::Offset;
 
+  /// For traces: a time in which the reader of a partition has always had a message.
+  struct Stretch {
+    Time since{0};
+    Duration awaited_polls{0};
+  };
+
   struct Position {
     Offset next = 0;
     Offset committed = 0;
@@ -76,7 +82,7 @@ class MessageQueue::Member final : private HostListener {
     algorithms::LeaderEpochs terms{};
     std::int64_t fetched = 0;  // messages that wait for a poll
     std::int64_t polled = 0;   // unfinished messages of the present batch
-    Time busy_since{0};        // for traces: since then, a message has always been in work
+    Stretch busy{};
   };
 
   [[nodiscard]] Host& host() const { return instance_.host(); }
@@ -114,6 +120,7 @@ class MessageQueue::Member final : private HostListener {
   [[nodiscard]] Task<bool> handle(std::uint32_t partition,
                                   std::uint64_t round,
                                   const Message& message);
+  [[nodiscard]] const Holdup& holdup_in(const Stretch& busy, Time asked) const;
   [[nodiscard]] Task<void> commit_for_ever(std::uint64_t round);
   [[nodiscard]] Task<void> commit_all();
   [[nodiscard]] Task<void> commit(std::uint32_t partition);

@@ -324,8 +324,10 @@ class Attributor {
     if (stop.cause == TimeCause::kNetwork) {
       return CauseKind::kNetwork;
     }
-    return stop.cause == TimeCause::kUnexplained || stop.at.address.empty() ? CauseKind::kUnsure
-                                                                            : CauseKind::kWork;
+    return stop.cause == TimeCause::kUnexplained ||
+                   (stop.at.address.empty() && stop.resource.empty())
+               ? CauseKind::kUnsure
+               : CauseKind::kWork;
   }
 
   [[nodiscard]] bool had_queue(const VictimStop& stop) const {

@@ -255,10 +255,13 @@ expect: [{}]
 
 // The other consumer is at least as busy.
 TEST(Causes, OfALateMessageAreTheResourceThatItHasRecorded) {
-  for (const auto& [keys, resource] : {std::pair("workers: 2, in_order: false", "workers_2"),
-                                       {"workers: 1", "workers_2"},
-                                       {"workers: 20", "partition_2"},
-                                       {"workers: 20, group: {}", "partition_2"}}) {
+  for (const auto& [keys, resource] :
+       {std::pair("workers: 2, in_order: false", "workers_2"),
+        {"workers: 1", "workers_2"},
+        {"workers: 20", "partition_2"},
+        {"workers: 20, group: {}", "partition_2"},
+        {"workers: 1, group: {max_poll_records: 5}", "workers_2"},
+        {"workers: 8, group: {max_poll_records: 5}", "max_poll_records"}}) {
     const Outcome outcome = run(fmt::format(R"(
 components:
   users: {{kind: clients, arrivals: {{poisson: 100/s}}, calls: jobs.publish}}
@@ -274,7 +277,8 @@ expect: [p99(add) < 1s]
                                             keys));
     const Cause& cause = outcome.result.causes.at(0);
     EXPECT_EQ(cause.stop.resource, resource) << keys;
-    EXPECT_EQ(cause.limit.value_or(Bottleneck{}).resource, resource) << keys;
+    EXPECT_EQ(cause.limit.value_or(Bottleneck{.resource = "max_poll_records"}).resource, resource)
+        << keys;
   }
 }
 
