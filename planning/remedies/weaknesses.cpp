@@ -154,7 +154,8 @@ class CureSearch {
       return std::tuple(one.gives_up(),
                         std::max(one.extra_cost.value_or(HUGE_VAL), 0.0),
                         -std::ssize(one.turned),
-                        one.switches_off());
+                        one.switches_off(),
+                        -one.changes.front().remedy.weight);
     };
     const auto place = std::ranges::upper_bound(found_.cures, rank(*cure), {}, rank);
     found_.cures.insert(place, std::move(*cure));
