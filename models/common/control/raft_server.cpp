@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "models/common/control/replica_wait.h"
 #include "models/common/control/server_log.h"
-#include "models/common/replication/replica_wait.h"
 #include "sim/component/component.h"
 #include "sim/net/call.h"
 #include "sim/net/world.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "models/algorithms/base/time.h"
-#include "models/common/replication/replica_wait.h"
+#include "models/common/control/replica_wait.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/servers/host_keys.h"
 #include "sim/component/simulator_limit.h"

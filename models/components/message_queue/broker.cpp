@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "models/common/replication/replica_wait.h"
+#include "models/common/control/replica_wait.h"
 #include "models/components/message_queue/consensus.h"
 #include "sim/net/world.h"
 

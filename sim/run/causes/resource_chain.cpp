@@ -62,6 +62,16 @@ double holders_of(const RunResult& result, const LoadedResource& held, Phase pha
   return std::min(users_of(held, phase).holding, std::max(inward, outward));
 }
 
+/// As a worker is while its broker prepares the delivery.
+bool is_held_outside_calls(const RunResult& result, const LoadedResource& held) {
+  const Phase run{result.warm_up, result.duration};
+  double calling = 0;
+  for (const auto& [callee, time] : held.component->awaited) {
+    calling += waiting_in(time, run, result.duration);
+  }
+  return calling < kMostOfAll * users_of(held, run).holding;
+}
+
 }  // namespace
 
 ResourceUsers users_of(const LoadedResource& one, Phase phase) {
@@ -169,8 +179,8 @@ bool waits_for(const ScenarioPlan& plan,
             (is_below && (name == "vcpus" || (name == "credits" && has_ended))));
   }
   if (held.component == other.component) {
-    if (held.component->kind == "queue" && other.resource->name == "cores") {
-      return true;  // a broker hands a message out after it has taken a worker
+    if (!resource.waits_for.empty() && other.resource->name == "cores") {
+      return is_held_outside_calls(result, held);
     }
     const bool is_near = is_own || resource.spans_instances;
     const bool is_of_a_step =
