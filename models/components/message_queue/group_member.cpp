@@ -245,8 +245,8 @@ Task<void> MessageQueue::Member::handle_all(std::uint32_t partition,
   }
 }
 
-/// What has held up a message that has just got the worker for which it `asked`. Workers idle while
-/// a batch has the messages of too few partitions.
+/// The reason for the wait of a message. It requested a worker at `asked`, and has one now.
+/// Workers are idle while a batch has the messages of too few partitions.
 const Holdup& MessageQueue::Member::holdup_in(const Stretch& busy, Time asked) const {
   static constexpr Holdup kByPolls{Holdup::Kind::kResource, "max_poll_records"};
   constexpr int kPartOfPolls = 3;  // two partitions that take turns wait for half of the time
