@@ -142,6 +142,12 @@ class StoryTeller {
     return was_replaced && clause.starts_with("the primary ") ? clause.insert(4, "old ") : clause;
   }
 
+  /// Only an overload that no event has caused counts.
+  [[nodiscard]] bool is_overloaded_before(nanoseconds time) const {
+    return std::ranges::any_of(
+        result_.overloads, [time](const Overload& one) { return !one.cause && one.since < time; });
+  }
+
   /// Adds a sentence to the line of this time.
   void add(nanoseconds time, const std::string& sentence) {
     std::string& text = lines_[std::chrono::round<Tenths>(time)];
@@ -182,9 +188,7 @@ class StoryTeller {
     const bool has_ended = episode.state == EpisodeState::kEnded;
     const bool ends_with_event = has_ended && end && *end > episode.since &&
                                  std::chrono::abs(episode.until - *end) <= kSameMoment;
-    const bool was_overloaded = std::ranges::any_of(result_.overloads, [&](const Overload& one) {
-      return !one.cause && one.since < episode.since;
-    });
+    const bool was_overloaded = is_overloaded_before(episode.since);
     const auto over_after = [&](nanoseconds time) {
       constexpr std::chrono::milliseconds kVisible{200};  // the times have one decimal
       const nanoseconds delay = episode.until - time;
@@ -238,7 +242,9 @@ class StoryTeller {
           repeated_entries_.contains(event.entry)) {
         continue;
       }
-      const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since;
+      // The long waits of an overload count as usual, and so hide an outage.
+      const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since &&
+                             !is_overloaded_before(event.since);
       const bool is_calm = is_judged && !meets_episode(event);
       if (is_calm && event.is_fault()) {
         harmless.push_back(&event);

@@ -103,7 +103,11 @@ class LoadWatch {
   }
 
   [[nodiscard]] std::size_t onset_of(const Line& line, std::size_t last) const;
-  [[nodiscard]] Overload describe(const Line& line) const;
+  [[nodiscard]] double capacity_of(const Line& line,
+                                   std::size_t onset,
+                                   const std::vector<TimelineEvent>& timeline) const;
+  [[nodiscard]] Overload describe(const Line& line,
+                                  const std::vector<TimelineEvent>& timeline) const;
   void look_before_cause(const Line& line,
                          Overload& overload,
                          const std::vector<TimelineEvent>& timeline) const;

@@ -55,7 +55,32 @@ std::size_t LoadWatch::onset_of(const Line& line, std::size_t last) const {
   return std::min(onset, last - 1);
 }
 
-Overload LoadWatch::describe(const Line& line) const {
+/// Requests per second since `onset`, without the windows of the faults that are over. 0 if no
+/// window is left.
+double LoadWatch::capacity_of(const Line& line,
+                              std::size_t onset,
+                              const std::vector<TimelineEvent>& timeline) const {
+  double served = 0;
+  double seconds = 0;  // in which all servers were taken
+  std::size_t from = onset;
+  for (std::size_t to = onset; to < line.counts.size(); ++to) {
+    const auto disturbs = [&](const TimelineEvent& event) {
+      return event.is_fault() && event.until && *event.until < moments_.back() &&
+             event.since < moments_[line.first + to + 1] &&
+             *event.until > moments_[line.first + to];
+    };
+    if (to + 1 == line.counts.size() || std::ranges::any_of(timeline, disturbs)) {
+      const Span calm = span(line, from, to);
+      served += calm.served();
+      seconds += line.servers == 0 ? calm.seconds
+                                   : calm.taken_ns() / 1e9 / static_cast<double>(line.servers);
+      from = to + 1;
+    }
+  }
+  return seconds > 0 ? served / seconds : 0;
+}
+
+Overload LoadWatch::describe(const Line& line, const std::vector<TimelineEvent>& timeline) const {
   const std::size_t onset = onset_of(line, line.counts.size() - 1);
   const Span whole = span(line, onset, line.counts.size() - 1);
   Overload overload;
@@ -68,12 +93,10 @@ Overload LoadWatch::describe(const Line& line) const {
   const bool has_slots =
       line.resource == "cores" && offered > whole.arrived() + static_cast<double>(line.servers);
   overload.arrivals_per_second = (has_slots ? offered : whole.arrived()) / whole.seconds;
-  if (line.servers == 0) {
-    overload.capacity_per_second = whole.served() / whole.seconds;
-  } else if (whole.taken_ns() > 0) {
-    overload.capacity_per_second =
-        1e9 * whole.served() * static_cast<double>(line.servers) / whole.taken_ns();
-  }
+  // Faults count only if the resource would keep up without them.
+  const double sound = capacity_of(line, onset, timeline);
+  overload.capacity_per_second =
+      sound > 0 && sound < overload.arrivals_per_second ? sound : capacity_of(line, onset, {});
   if (overload.capacity_per_second > 0) {
     overload.load = overload.arrivals_per_second / overload.capacity_per_second;
   }
@@ -111,7 +134,7 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
         late.queue_mean() < 0.9 * early.queue_mean() || !growth.is_overloaded()) {
       return std::nullopt;
     }
-    Overload overload = describe(line);
+    Overload overload = describe(line, timeline);
     overload.arrivals_per_second = growth.arrived() / growth.seconds;
     overload.capacity_per_second =
         growth.served() / growth.seconds * growth.capacity_ns() / growth.taken_ns();
@@ -129,7 +152,7 @@ std::vector<Overload> LoadWatch::overloads(const std::vector<TimelineEvent>& tim
         continue;
       }
       std::optional<Overload> overload =
-          is_overloaded(line) ? describe(line) : behind_ejections(line);
+          is_overloaded(line) ? describe(line, timeline) : behind_ejections(line);
       if (!overload) {
         continue;
       }

@@ -252,6 +252,20 @@ run: {duration: 20s}
                                    timeline("{at: 10s, slow: sockets, speed: 90%}"))["episodes"], [])
         self.ends(call("run", scenario, timeline("{at: 10s, slow: sockets, speed: 90%}")), 0, "It caused no outage")
 
+    def test_a_pause_in_an_overload_is_neither_harmless_nor_part_of_the_capacity(self):
+        scenario = """
+components:
+  users: {kind: clients, arrivals: {poisson: 300/s}, calls: jobs.publish}
+  jobs: {kind: queue, consumers: [{call: mail.send, workers: 4, in_order: false, timeout: 10s}]}
+  mail: {kind: service, on: {send: [{wait: 20ms}, {call: db.write, timeout: 8s}]}}
+  db: {kind: sql}
+run: {duration: 40s}
+"""
+        pause = timeline("{at: 10s, pause: db, for: 4s}")
+        self.assertRegex(call("run", scenario, pause)[2], r"db was paused\. (?!It caused no)")
+        sound, paused = (result_of(scenario, *more)["overloads"][0]["capacity_per_s"] for more in ([], [pause]))
+        self.assertAlmostEqual(paused / sound, 1, delta=0.01)
+
     def test_repeated_jobs_are_named(self):
         scenario = """
 components:
