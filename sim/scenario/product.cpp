@@ -1,7 +1,9 @@
 #include "sim/scenario/product.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <stdexcept>
 #include <utility>
 
@@ -176,15 +178,18 @@ void add_product_file(const std::vector<EmbeddedFile>& files,
   }
 }
 
+Product read_product(const std::vector<EmbeddedFile>& files, std::string_view name) {
+  Product product;
+  product.name = name;
+  add_product_file(files, name, 0, product);
+  return product;
+}
+
 }  // namespace
 
 std::vector<Product> read_products(const std::vector<EmbeddedFile>& files) {
-  std::vector<Product> all;
-  for (const EmbeddedFile& file : files) {
-    all.emplace_back().name = file.name;
-    add_product_file(files, file.name, 0, all.back());
-  }
-  return all;
+  return collected(files,
+                   [&files](const EmbeddedFile& one) { return read_product(files, one.name); });
 }
 
 const std::vector<Product>& products() {
@@ -192,14 +197,26 @@ const std::vector<Product>& products() {
   return kAll;
 }
 
+/// Reads only this product, because all of them take longer than a short run.
 const Product* find_product(std::string_view name) {
-  return find_in(products(), lower_case(name), &Product::name);
+  static const std::vector<EmbeddedFile> kFiles = product_files();
+  static std::map<std::string_view, Product> known;
+  static std::mutex mutex;
+  const EmbeddedFile* const file = find_in(kFiles, lower_case(name), &EmbeddedFile::name);
+  if (file == nullptr) {
+    return nullptr;
+  }
+  const std::lock_guard lock(mutex);
+  if (!known.contains(file->name)) {
+    known.emplace(file->name, read_product(kFiles, file->name));
+  }
+  return &known.at(file->name);
 }
 
 const Product* product_for(std::string_view word) {
   for (const Product& product : products()) {
     if (find_in(product.synonyms, lower_case(word)) != nullptr) {
-      return &product;
+      return find_product(product.name);
     }
   }
   return find_product(word);

@@ -111,15 +111,7 @@ Node capped(const Node& node,
   return Node::scalar(most.value.text(), node.mark());
 }
 
-Node component_like(const Node& component, Diagnostics& diagnostics) {
-  const Node like = component.at("like");
-  check_library(component, diagnostics);
-  if (!like) {
-    return library_of(component) == nullptr
-               ? component
-               : with_product(component, product_with_library(component));
-  }
-  const std::string& kind = component.at("kind").text();
+void refuse_like(const Node& like, const std::string& kind, Diagnostics& diagnostics) {
   const std::vector<std::string> fitting = products_of(kind);
   const std::string others =
       fitting.empty() ? "napkin list products shows all"
@@ -133,14 +125,25 @@ Node component_like(const Node& component, Diagnostics& diagnostics) {
                       like.is_scalar() && !like.is_null() ? "unknown product " + quote(like.text())
                                                           : "expected the name of one product",
                       meant.empty() ? others : fmt::format("did you mean {}?", quote(meant)));
-    return component;
+  } else if (!kind.empty()) {  // a missing kind has its own message
+    diagnostics.error(
+        like, fmt::format("{} is a product of the kind {}", product->name, product->kind), others);
   }
-  if (find_in(fitting, product->name) == nullptr) {
-    if (!kind.empty()) {  // a missing kind has its own message
-      diagnostics.error(like,
-                        fmt::format("{} is a product of the kind {}", product->name, product->kind),
-                        others);
-    }
+}
+
+Node component_like(const Node& component, Diagnostics& diagnostics) {
+  const Node like = component.at("like");
+  check_library(component, diagnostics);
+  if (!like) {
+    return library_of(component) == nullptr
+               ? component
+               : with_product(component, product_with_library(component));
+  }
+  const std::string& kind = component.at("kind").text();
+  const Product* const product = find_product(like.text());
+  if (product == nullptr ||
+      (product->kind != kind && find_in(product->structures, kind) == nullptr)) {
+    refuse_like(like, kind, diagnostics);
     return component;
   }
   Node result = with_product(component, product_with_library(component));
