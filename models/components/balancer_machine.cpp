@@ -194,6 +194,9 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
           .load_max = static_cast<std::uint32_t>(options_.max_requests.value_or(0)),
           .backups = static_cast<std::size_t>(options_.backups.value_or(0))});
   uplink_->start();
+  if (options_.fleet.balance == "random") {
+    note_path(host(), "chose_at_random");
+  }
   if (options_.max_requests) {
     queue_ = std::make_shared<BalancerQueue>(host(), *uplink_, *options_.max_requests, patience);
     host().resources().push_back(queue_);
@@ -238,6 +241,9 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
       reply = co_await send_on_idle_connection(request, *chosen, end_of_attempt(packet));
     } else {
       reply = co_await Call(host(), *uplink_, *chosen, request, end_of_attempt(packet));
+    }
+    if (retry_.within && now() - began > *retry_.within) [[unlikely]] {
+      note_path(host(), "outlasted_within");
     }
     const std::optional<Status> status = learn(request, packet, *chosen, reply, now() - sent);
     if (!status || is_answer(*status)) {

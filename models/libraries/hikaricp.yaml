@@ -17,11 +17,10 @@ values:
     basis: documented
     source: HikariCP 5.1, HikariConfig.java
   - key: client.connections.min
-    value: 10
+    value: client.connections.max
     setting: minimumIdle
     basis: documented
     source: HikariCP 5.1, HikariConfig.java
-    note: By default, it equals maximumPoolSize.
   - key: client.connections.timeout
     value: 30s
     setting: connectionTimeout
@@ -63,7 +62,6 @@ values:
     source: HikariCP 5.1, HikariPool.java
 settings:
   - {name: maximumPoolSize, key: client.connections.max, example: 20}
-  - {name: maximumPoolSize, key: client.connections.min, example: 20}
   - {name: minimumIdle, key: client.connections.min, example: 2}
   - {name: connectionTimeout, key: client.connections.timeout, unit: ms, means: {"0": 1d}, example: 2000}
   - {name: idleTimeout, key: client.connections.idle_timeout, unit: ms, means: {"0": 1d}, example: 60000}

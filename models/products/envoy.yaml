@@ -134,6 +134,8 @@ gaps:
     behind: true
   - what: A retry begins at once. Envoy first waits for a random time, up to 25 ms before the first retry.
     when: [retried]
+  - what: An attempt may go on after the timeout of the route. Envoy ends it then, and the request fails.
+    when: [outlasted_within]
   - what: Retry budgets, priorities and localities are not modelled.
     harmless: They are off by default.
 settings:

@@ -111,12 +111,15 @@ gaps:
       A backup takes requests from the queue. In a drill, HAProxy 2.6 gave it none while the queue was never empty, so all
       requests failed.
     when: [callee_refused and busy_max_requests and with backups]
+  - what: >-
+      Here, balance: random draws one server. HAProxy takes the less loaded of two; for that, write random(2).
+    when: [chose_at_random]
   - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.
 settings:
   - {name: balance, key: balance,
      means: {roundrobin: weighted, leastconn: least_connections, source: ip_hash, uri: url_hash,
-             random: power_of_two_choices}, example: leastconn}
+             random(2): power_of_two_choices}, example: leastconn}
   - {name: maxconn, key: max_requests, means: {"0": keep}, example: 8}
   - {name: timeout queue, key: queue_timeout, unit: ms, means: {"0": keep}, example: 2s}
   - {name: timeout server, key: timeout, unit: ms, means: {"0": 1d}, example: 30s}

@@ -9,6 +9,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/scenario/places.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
@@ -29,6 +30,20 @@ void refuse_in_calls(const Node& node, Diagnostics& diagnostics) {
     }
     refuse_in_calls(child, diagnostics);
   });
+}
+
+/// A value that names another key of the library follows this key.
+Node followed_value(const Node& value, const Product& library, const Node& component) {
+  const ProductValue* const leader = find_in(library.values, value.text(), &ProductValue::key);
+  if (leader == nullptr) {
+    return value;
+  }
+  Node written = component;
+  for (std::string_view path = leader->key; !path.empty();) {
+    written = written.at(take_until(path, "."));
+  }
+  return placed_at(written.is_scalar() && !written.is_null() ? written : leader->value,
+                   value.mark());
 }
 
 }  // namespace
@@ -90,6 +105,7 @@ Product product_with_library(const Node& component) {
         return client_key_of(old.key) == client_key_of(value.key);
       });
       if (!value.value.is_null()) {
+        value.value = followed_value(value.value, *library, component);
         own.push_back(std::move(value));
       }
     }

@@ -138,6 +138,17 @@ class SettingTranslator {
     }
   }
 
+  /// False for a timeout that another setting has already made shorter.
+  bool is_shortest(const std::string& key, const Node& value) {
+    const Parsed<Quantity> time = parse_quantity(value.text(), QuantityKind::kDuration);
+    if (!time || !key.ends_with("timeout")) {
+      return true;
+    }
+    double& shortest = timeouts_.try_emplace(key, time->value).first->second;
+    shortest = std::min(shortest, time->value);
+    return time->value <= shortest;
+  }
+
   void apply(const OwnSetting& setting, const NodeEntry& entry, bool is_own_key) {
     const Node value = translated_value(setting, entry.value);
     if (!value && is_own_key) {
@@ -145,6 +156,9 @@ class SettingTranslator {
     }
     if (!value || (is_own_key && value.is_map() == entry.value.is_map() &&
                    value.text() == entry.value.text())) {
+      return;
+    }
+    if (!is_shortest(setting.key, value)) {
       return;
     }
     const bool is_expected = !keys_.insert(setting.key).second || is_own_key;
@@ -203,7 +217,8 @@ class SettingTranslator {
   NodeEntry component_;
   Diagnostics& diagnostics_;
   std::vector<Translation>& translations_;
-  std::set<std::string> keys_;  // that a setting has written
+  std::set<std::string> keys_;              // that a setting has written
+  std::map<std::string, double> timeouts_;  // by key
 };
 
 }  // namespace

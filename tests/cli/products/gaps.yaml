@@ -2,6 +2,8 @@
 cases:
   small_backup: {it: {max_requests: 1, queue_timeout: 100ms, backups: 1}, web: {replicas: 2},
                  timeline: [{at: 1s, kill: "web[0]"}]}
+  at_random: {it: {balance: random}}
+  long_attempt: {it: {timeout: 300ms, retry: {within: 100ms}}, timeline: [{at: 1s, pause: "web[0]"}]}
   busy: {it: {cores: 1}, timeline: [{at: 1s, slow: it, speed: 0.02%}]}
   slow: {timeline: [{at: 1s, slow: "it[1]", speed: 10%}]}
   few_requests: {it: {requests: 1}, timeline: [{at: 1s, slow: it, speed: 0.01%}]}
@@ -64,9 +66,10 @@ gaps:
     max_hint_window: server_stays_dead
     digest: busy
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
-  envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried}
+  envoy: {least_request: web_loses_power, success rate: web_dies, begins at once: retried,
+          timeout of the route: long_attempt}
   etcd: {repeats the read: primary_dies, work of all reads: busy, quota: large_values large_data}
-  haproxy: {A backup: small_backup,
+  haproxy: {A backup: small_backup, draws one server: at_random,
             redispatch: web_dies, global maxconn: few_requests}
   kafka:
     silent consumer: worker_hangs

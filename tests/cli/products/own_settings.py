@@ -74,10 +74,25 @@ class OwnSettings(unittest.TestCase):
                              result_of(scenario)["fingerprint"], name)
 
     def test_words_mean_what_they_do_in_the_product(self):
-        for name, own, keys in (("haproxy", {"balance": "random"}, {"balance": "power_of_two_choices"}),
+        for name, own, keys in (("haproxy", {"balance": "random(2)"}, {"balance": "power_of_two_choices"}),
                                 ("haproxy", {"maxconn": 8, "timeout queue": 0}, {"maxconn": 8}),
                                 ("patroni", {"synchronous_mode": "on"}, {"replication": "semi_sync"})):
             self.assertEqual(values_of(scenario_with(name, {"it": own})), values_of(scenario_with(name, {"it": keys})))
+
+    def test_a_word_of_a_release_keeps_its_meaning(self):
+        self.assertIn("balance: random", values_of(scenario_with("haproxy", {"it": {"balance": "random"}})))
+
+    def test_the_shorter_of_two_timeouts_wins(self):
+        for first, second in (("3s", "7s"), ("7s", "3s")):
+            self.assertIn("timeout: 3s", values_of(
+                scenario_with("envoy", {"it": {"RouteAction.timeout": first, "per_try_timeout": second}})))
+            self.assertIn("timeout: 3s", values_of(
+                with_library("go_http", {"Client.Timeout": first, "ResponseHeaderTimeout": second})))
+
+    def test_the_minimum_of_a_pool_follows_its_size(self):
+        for settings, least in (({}, 10), ({"connections": {"max": 4}}, 4), ({"maximumPoolSize": 30}, 30),
+                                ({"connections": {"max": 4}, "minimumIdle": 2}, 2)):
+            self.assertIn(f"min: {least}", values_of(with_library("hikaricp", settings)))
 
     def test_set_wins_by_either_name(self):
         for written, override in ({"commandTimeout": 500}, "deadline=70ms"), ({"deadline": "1s"}, "commandTimeout=70"):
