@@ -281,6 +281,12 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
   const std::string runs = round.lacks_victim ? "no such part to lose; "
                            : round.runs > 1   ? fmt::format("{} losses; ", round.runs)
                                               : "";
+  if (const std::optional<NamedValue>& lost = round.unseen_loss) {
+    return fmt::format("{}the checked answers pass, but {} is {}; another seed may fail",
+                       runs,
+                       lost->name,
+                       with_unit(lost->value, lost->unit));
+  }
   const NamedValue* const checked = find_in(
       round.result->values, "checked_answers(" + closest.measure.target + ")", &NamedValue::name);
   if (checked != nullptr && closest.value == 0.0) {

@@ -58,7 +58,9 @@ struct JudgedRound {
   std::string view{};        ///< the component to look at; may be empty
   std::string_view grade{};  ///< for which it counts: "works", "scales", "survives" or "cheap"
   bool is_after_years = false;
-  bool lacks_victim = false;      ///< the design has no part with the role of the fault
+  bool lacks_victim = false;  ///< the design has no part with the role of the fault
+  /// The measure `lost` of a store in `result`, if it is above 0 although no answer was wrong.
+  std::optional<NamedValue> unseen_loss{};
   std::vector<RealLoad> loads{};  ///< at the real size
   std::vector<CacheHits> caches{};
   std::optional<Mending> mending{};  ///< only if its hint was requested

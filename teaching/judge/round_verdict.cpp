@@ -16,11 +16,12 @@ struct RunVerdict {
   Verdict verdict = Verdict::kInconclusive;
   RoundFlaw flaw = RoundFlaw::kStopped;
   const ExpectationResult* objective = nullptr;
+  const NamedValue* unseen_loss = nullptr;
 
   /// Larger for the run that says more about the round. Lost runs keep their order.
   [[nodiscard]] std::tuple<int, double> weight() const {
     if (verdict == Verdict::kMet) {
-      return {0, used_of_limit(*objective).value_or(0)};
+      return {unseen_loss == nullptr ? -1 : 0, used_of_limit(*objective).value_or(0)};
     }
     return {verdict == Verdict::kMissed ? 3 : flaw == RoundFlaw::kStopped ? 2 : 1, 0};
   }
@@ -42,6 +43,16 @@ bool has_full_part(const RunResult& result) {
            const auto busiest = busiest_hardware(part);
            return busiest && busiest->resource->utilisation > kBusyMost;
          });
+}
+
+/// A checker reads only some keys, so it may miss a lost write. Null if no answers are checked.
+const NamedValue* loss_beside_checker(const RunResult& result) {
+  const auto lost = std::ranges::find_if(result.values, [](const NamedValue& one) {
+    return one.name.starts_with("lost(") && one.value > 0;
+  });
+  return lost != result.values.end() && std::ranges::any_of(result.expectations, is_about_answers)
+             ? &*lost
+             : nullptr;
 }
 
 RunVerdict verdict_of(const RunResult& result) {
@@ -79,7 +90,8 @@ RunVerdict verdict_of(const RunResult& result) {
   }
   return {urgent->verdict,
           urgent->verdict == Verdict::kMet ? RoundFlaw::kNone : RoundFlaw::kObjective,
-          urgent};
+          urgent,
+          loss_beside_checker(result)};
 }
 
 /// The middle of the time in which an objective suffers most.
@@ -141,6 +153,9 @@ void judge_round(const std::vector<RoundRun>& runs, JudgedRound& round) {
   }
   round.result = run.result;
   round.fault = run.fault;
+  if (decisive->unseen_loss != nullptr) {
+    round.unseen_loss = *decisive->unseen_loss;
+  }
   if (decisive->objective != nullptr) {
     round.objective =
         static_cast<std::size_t>(decisive->objective - run.result->expectations.data());

@@ -92,6 +92,11 @@ class Rounds(WithQuestion):
         self.assertFalse((self.folder / "out/crash").exists(), "the replay of an earlier attempt stays")
         self.assertIn("view=likes", self.verdict(0, "good.yaml", "--round", "crash")["rounds"][0]["replay"])
 
+    def test_a_pass_names_the_lost_writes_that_its_check_allows(self):
+        self.write("likes.yaml", QUESTION.replace("wrong_answers(sums) == 0", "wrong_answers(sums) < 1M"))
+        self.assertRegex(self.verdict(0, "good.yaml", *LOSSY)["rounds"][1]["text"], r"but lost\(likes\) is [1-9]")
+        self.assertNotIn("lost(", self.verdict(0, "good.yaml")["rounds"][1]["text"])
+
     def test_other_files_in_the_folder_of_a_round_stay(self):
         self.write("out/notes.txt", "mine")
         self.write("out/crash/notes.txt", "mine")
