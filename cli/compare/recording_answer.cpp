@@ -181,6 +181,9 @@ reports::Findings recording_findings(const RecordingComparison& result) {
   if (result.verdict == Verdict::kMissed && (result.common_slowdown || !result.obstacles.empty())) {
     answer.note(undecided_reason(result));
   }
+  if (result.verdict == Verdict::kMet) {
+    answer.note("The range covers the chance in the traces, but not the error of the models.");
+  }
   if (result.verdict == Verdict::kMet && result.after.capacity < result.peak) {
     answer.note("The peak is above the capacity. This check judges only the change.");
   }

@@ -14,6 +14,7 @@
 #include "import/formats/images.h"
 #include "import/formats/manifest_reader.h"
 #include "import/formats/yaml_documents.h"
+#include "sim/base/nearest_name.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
@@ -116,6 +117,12 @@ void ManifestReader::read(const Node& document, std::string kind) {
     read_compose(document);
   } else {
     others_[kind].push_back(document);
+    for (const std::string_view known :
+         {"ConfigMap", "HorizontalPodAutoscaler", "HTTPRoute", "Ingress", "Service"}) {
+      if (kind != known && edit_distance(kind, known) <= 1 + known.size() / 10) {
+        note(document, fmt::format("the kind {} is left out; it may mean {}", quote(kind), known));
+      }
+    }
   }
 }
 

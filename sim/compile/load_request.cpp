@@ -126,13 +126,13 @@ void check_measured_components(const ScenarioPlan& plan, Diagnostics& diagnostic
   }
 }
 
-Diagnostic warning_about(const ValueRange& range) {
+Diagnostic warning_about(const ValueRange& range, const ScenarioPlan& plan) {
   return {range.node.mark(),
           range.node.length(),
           fmt::format("{} stands for {}, the middle of this range",
                       printable(range.node.text()),
                       format_quantity(range.middle())),
-          std::string(kHintOfRanges)};
+          std::string(plan.cases.empty() ? kHintOfRanges : "the cases try no other value")};
 }
 
 }  // namespace
@@ -161,7 +161,7 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
   for (const ValueRange& range : loaded.tree.ranges) {
     const bool names_its_value = range.node.text().ends_with(')');
     if (!request.evaluates_ranges && !names_its_value) {
-      loaded.plan.warnings.push_back(warning_about(range));
+      loaded.plan.warnings.push_back(warning_about(range, loaded.plan));
     }
   }
   return loaded;

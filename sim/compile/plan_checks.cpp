@@ -101,7 +101,8 @@ void check_pools(const ScenarioPlan& plan, Diagnostics& diagnostics) {
     for (const Profile::Operation& operation : part.plan.profile.operations) {
       for (const Profile::Call& call : operation.calls) {
         for (const Profile::Limit& limit : call.limits) {
-          if (limit.is_shared || !limit.name.starts_with("connections_")) {
+          if (limit.is_shared || limit.use == Profile::Use::kUnknown ||
+              !limit.name.starts_with("connections_")) {
             continue;
           }
           const Place place{limit.node.mark().line, limit.node.mark().column};

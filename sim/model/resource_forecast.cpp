@@ -275,8 +275,8 @@ class Forecaster {
     for (const Profile::Limit& limit : call.limits) {
       const std::string key =
           limit.is_shared ? "" : fmt::format(" {} {}", caller.profile->name, callee.call);
-      add_limit(
-          *caller.part, limit, key, rate, call.times > 0 ? round_trip_of(callee) : std::nullopt);
+      const bool is_known = call.times > 0 && limit.use != Use::kUnknown;
+      add_limit(*caller.part, limit, key, rate, is_known ? round_trip_of(callee) : std::nullopt);
     }
     if (!call.pool) {
       name_client_pool(*caller.part, *called.part);

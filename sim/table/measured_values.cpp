@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -103,15 +104,17 @@ MeasuredValues read_measured_values(std::istream& input,
                                     const TableOptions& options) {
   MeasuredValues measured;
   std::size_t missing = 0;
-  const auto add = [&measured](double value, std::uint32_t line) {
+  std::size_t failed = 0;
+  const auto add = [&](double value, std::uint32_t line, const RequestRecord& record) {
     if (measured.values.size() == kValuesMax) {
       throw TableMistake{line, 1, "the file has too many values", "at most 20M"};
     }
     measured.values.push_back(value);
+    failed += record.has_failed ? 1 : 0;
   };
   const auto skipped = read_log_records(input, [&](const RequestRecord& record) {
     if (record.duration && kind == QuantityKind::kDuration) {
-      add(static_cast<double>(*record.duration), record.line);
+      add(static_cast<double>(*record.duration), record.line, record);
     } else {
       ++missing;
     }
@@ -123,10 +126,12 @@ MeasuredValues read_measured_values(std::istream& input,
           .hint = skipped ? "a log gives only durations; in nginx, add rt=$request_time" : ""};
     }
     measured.warning += skipped.value_or("");
-    if (missing > 0) {
-      measured.warning += fmt::format("{}rows without a value are left out; the file has {}",
-                                      measured.warning.empty() ? "" : "; ",
-                                      missing);
+    for (const auto& [count, text] : {std::pair(missing, "rows without a value are left out"),
+                                      {failed, "the values include those of failed requests"}}) {
+      if (count > 0) {
+        measured.warning +=
+            fmt::format("{}{}; the file has {}", measured.warning.empty() ? "" : "; ", text, count);
+      }
     }
     return std::move(measured);
   };
@@ -158,7 +163,7 @@ MeasuredValues read_measured_values(std::istream& input,
     if (is_missing(row.at(column.index))) {
       ++missing;
     } else {
-      add(read_value(table, row, column, kind, !measured.values.empty()), row.line);
+      add(read_value(table, row, column, kind, !measured.values.empty()), row.line, record);
     }
   };
   measured.warning = read_table_records(table, nullptr, take);

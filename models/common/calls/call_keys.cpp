@@ -67,6 +67,14 @@ Value<CallLimit> limit_value() {
           }};
 }
 
+Profile::Limit limit_of_pool(const ConnectionKeys& pool, std::string_view callee) {
+  return {.name = pool_name(pool, callee),
+          .size = static_cast<double>(pool.maximum),
+          .is_shared = pool.name.has_value(),
+          .node = pool.node,
+          .key = "max"};
+}
+
 }  // namespace
 
 std::string pool_name(const ConnectionKeys& keys, std::string_view callee) {
@@ -74,21 +82,18 @@ std::string pool_name(const ConnectionKeys& keys, std::string_view callee) {
 }
 
 std::optional<Profile::Limit> pool_of(const PolicyKeys& policy, std::string_view callee) {
-  const std::optional<ConnectionKeys>& pool = policy.connections;
-  if (!pool) {
-    return std::nullopt;
-  }
-  return Profile::Limit{.name = pool_name(*pool, callee),
-                        .size = static_cast<double>(pool->maximum),
-                        .is_shared = pool->name.has_value(),
-                        .node = pool->node,
-                        .key = "max"};
+  return policy.connections ? std::optional(limit_of_pool(*policy.connections, callee))
+                            : std::nullopt;
 }
 
 std::vector<Profile::Limit> limits_of(const PolicyKeys& policy, std::string_view callee) {
   std::vector<Profile::Limit> limits;
   if (policy.connections && !policy.connections->is_multiplexed()) {
     limits.push_back(*pool_of(policy, callee));
+  } else if (!policy.connections && policy.client && policy.client->connections &&
+             !policy.client->connections->is_multiplexed()) {
+    limits.push_back(limit_of_pool(*policy.client->connections, callee));
+    limits.back().use = Profile::Use::kUnknown;
   }
   if (policy.limit) {
     limits.push_back({.name = "limit_" + std::string(callee),

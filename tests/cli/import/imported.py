@@ -406,6 +406,11 @@ class Manifests(Case):
         autoscaler = "apiVersion: autoscaling/v2\nspec: {scaleTargetRef: {name: web}, maxReplicas: 9}\n"
         self.assertIn("b.yaml:1: a document without a kind is left out", self.skeleton(workload(1), autoscaler))
 
+    def test_a_misspelt_kind_is_named(self):
+        for kind, is_named in (("HorizontalPodAutoScaler", True), ("Servcie", True), ("ServiceAccount", False)):
+            said = self.skeleton(workload(1), f"apiVersion: v1\nkind: {kind}\n")
+            self.assertEqual(f'b.yaml:1: the kind "{kind}" is left out' in said, is_named, said)
+
     def test_a_document_may_begin_on_the_line_of_its_separator(self):
         self.skeleton("--- {services: {web: {scale: 4}}}\n")
         self.assertIn("replicas: 4  # a.yaml:1", self.read("x.yaml"))

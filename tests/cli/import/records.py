@@ -115,6 +115,11 @@ class Requests(Case):
     def test_empirical_takes_the_name_of_a_plain_table(self) -> None:
         self.assert_all_take(7, "times.csv", "latency (ms)\n7\n7\n7\n")
 
+    def test_empirical_warns_of_failed_requests(self) -> None:
+        text = f"timeStamp,elapsed,label,success\n{EPOCH}000,7,get,true\n{EPOCH}100,900,get,false\n"
+        scenario = self.scenario(step=f"wait: {{empirical: {self.write('times.csv', text)}}}")
+        self.assertIn("failed requests; the file has 1", " ".join(self.napkin("validate", scenario).split()))
+
     def test_another_format_is_refused_by_its_name(self) -> None:
         for cause, text in (
                 ("JSON", '{"data": [{"type": "spans", "attributes": {"service": "web"}}]}'),

@@ -42,6 +42,8 @@ for client in '{connections: {max: 1}}' '{like: hikaricp}'; do
   ends 0 estimate shop.yaml --set "rows.client=$client"
   grep -q 'web.connections_rows' out || fail "the pool of $client is not named: $(cat out)"
 done
+ends 0 estimate shop.yaml --set 'web.on.view[1].client={connections: {max: 1}}'
+grep -q 'web.connections_rows' out || fail "the pool in the client of a call is not named: $(cat out)"
 
 # Components that share a machine cost as much as this machine.
 cat >shared.yaml <<'YAML'
