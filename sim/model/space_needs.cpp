@@ -26,21 +26,50 @@ constexpr double kUsualMemoryPerCore = 4.0 * 1024 * 1024 * 1024;
 constexpr double kLargeDisk = 4e12;
 
 /// Services behind one name share their connections, wherever they are.
-double instances_with_connections(const SystemModel& model, const ComponentModel& component) {
-  double instances = 0;
-  for (const ComponentModel& other : model.components()) {
-    const bool is_copy = other.key == component.key && other.part->group == component.part->group;
-    instances += is_copy ? static_cast<double>(other.instances) : 0;
-  }
+std::vector<const ComponentModel*> sharers_of_connections(const SystemModel& model,
+                                                          const ComponentModel& component) {
   const auto spreads_them = [&component](const ComponentModel& one) {
     return one.profile().spreads_users &&
            std::ranges::any_of(one.profile().references(), [&component](const CallReference* to) {
              return names_part(to->component, *component.part);
            });
   };
-  return std::ranges::any_of(model.components(), spreads_them)
-             ? instances
-             : static_cast<double>(component.instances);
+  const bool are_spread = std::ranges::any_of(model.components(), spreads_them);
+  std::vector<const ComponentModel*> sharers;
+  for (const ComponentModel& other : model.components()) {
+    const bool is_copy = other.key == component.key && other.part->group == component.part->group;
+    if (are_spread ? is_copy : other.part == component.part) {
+      sharers.push_back(&other);
+    }
+  }
+  return sharers;
+}
+
+double instances_with_connections(const SystemModel& model, const ComponentModel& component) {
+  double instances = 0;
+  for (const ComponentModel* const sharer : sharers_of_connections(model, component)) {
+    instances += static_cast<double>(sharer->instances);
+  }
+  return instances;
+}
+
+/// The share of the connections that the busiest instance has at the end of a run.
+double busiest_connection_share(const SystemModel& model,
+                                const ComponentModel& component,
+                                const RunResult& result) {
+  double most = 0;
+  double all = 0;
+  for (const ComponentModel* const sharer : sharers_of_connections(model, component)) {
+    const auto* const own = find_in(result.components, sharer->part->name, &ComponentResult::name);
+    for (std::size_t index = 0; own != nullptr && index < own->instances.size(); ++index) {
+      if (const auto* const open =
+              find_in(own->instances[index].values, "connections", &NamedValue::name)) {
+        all += open->value;
+        most = sharer->part == component.part ? std::max(most, open->value) : most;
+      }
+    }
+  }
+  return all > 0 ? most / all : 0;
 }
 
 SpaceNeed space_need(const SystemModel& model,
@@ -154,9 +183,17 @@ std::optional<MemoryLack> find_memory_lack(const ScenarioPlan& plan) {
   return memory_lack_of(plan, model, space_needs(plan, model));
 }
 
-std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan) {
+std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan, const RunResult& result) {
   const SystemModel model(plan);
-  const std::vector<SpaceNeed> needs = space_needs(plan, model);
+  std::vector<SpaceNeed> needs = space_needs(plan, model);
+  const bool has_fault = std::ranges::any_of(result.timeline, &TimelineEvent::is_fault);
+  for (std::size_t index = 0; has_fault && index < needs.size(); ++index) {
+    if (double& bytes = needs[index].connections; bytes > 0) {
+      const ComponentModel& own = model.of(plan.parts[index]);
+      bytes = std::max(
+          bytes, own.profile().connection_bytes * busiest_connection_share(model, own, result));
+    }
+  }
   std::vector<SpaceWarning> warnings;
   const std::optional<MemoryLack> lack = memory_lack_of(plan, model, needs);
   for (std::size_t index = 0; index < needs.size(); ++index) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/model/system_model.h"
+#include "sim/stats/run_result.h"
 
 namespace napkin {
 
@@ -41,6 +42,8 @@ struct SpaceWarning {
   bool is_exceeded = false;  ///< false: the need is only large
 };
 
-[[nodiscard]] std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan);
+/// After a fault, the connections count as the survivors have them.
+[[nodiscard]] std::vector<SpaceWarning> space_warnings(const ScenarioPlan& plan,
+                                                       const RunResult& result);
 
 }  // namespace napkin

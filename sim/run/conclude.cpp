@@ -211,7 +211,7 @@ std::string shortage_of(const OperationResult& operation) {
 }
 
 void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
-  for (const SpaceWarning& warning : space_warnings(plan)) {
+  for (const SpaceWarning& warning : space_warnings(plan, result)) {
     add_once(result.warnings, warning.text);
     if (warning.is_exceeded) {
       result.caveats.push_back({warning.component, warning.component, true, warning.text, true});
