@@ -1,6 +1,7 @@
 #include "sim/stats/histogram.h"
 
 #include <cmath>
+#include <functional>
 #include <stdexcept>
 #include <utility>
 
@@ -98,19 +99,27 @@ void Histogram::add_counts(const Histogram& other) {
 void Histogram::subtract(const Histogram& earlier) {
   NAPKIN_ASSERT(earlier.precision_digits_ == precision_digits_);
   change_to_array();
-  earlier.for_each_bucket([this](const Bucket& bucket) {
-    counts_.at(index_of(bucket.lowest) - first_index_) -= bucket.count;
-    count_ -= bucket.count;
-  });
+  for (const Few& one : earlier.few_) {
+    counts_.at(one.index - first_index_) -= one.count;
+  }
+  if (!earlier.empty() && !earlier.counts_.empty()) {
+    const std::size_t begin = index_of(earlier.minimum_);
+    const std::size_t size = index_of(earlier.maximum_) + 1 - begin;
+    NAPKIN_ASSERT(begin >= first_index_ && begin + size <= first_index_ + counts_.size());
+    const auto own = std::span(counts_).subspan(begin - first_index_, size);
+    const auto other = std::span(earlier.counts_).subspan(begin - earlier.first_index_, size);
+    std::ranges::transform(own, other, own.begin(), std::minus());
+  }
+  count_ -= earlier.count_;
   if (count_ == 0) {
     clear();
     return;
   }
   sum_ -= earlier.sum_;
+  compact();  // the difference is kept, and is small
   const std::vector<Bucket> left = buckets();
   minimum_ = std::max(minimum_, left.front().lowest);
   maximum_ = std::min(maximum_, left.back().highest);
-  compact();  // the difference is kept, and is small
 }
 
 void Histogram::clear() {
@@ -125,11 +134,11 @@ void Histogram::clear() {
 void Histogram::compact() {
   const auto used = counts_.size() - static_cast<std::size_t>(std::ranges::count(counts_, 0));
   if (used * sizeof(Few) < counts_.size() * sizeof(std::int64_t)) {
-    few_.reserve(used);
-    for (std::size_t slot = 0; slot < counts_.size(); ++slot) {
-      if (counts_[slot] != 0) {
-        few_.push_back({first_index_ + slot, counts_[slot]});
-      }
+    // Without a branch, because used buckets follow no pattern.
+    few_.resize(used);
+    for (std::size_t slot = 0, next = 0; next < used; ++slot) {
+      few_[next] = {first_index_ + slot, counts_[slot]};
+      next += counts_[slot] != 0 ? 1U : 0U;
     }
     counts_ = decltype(counts_)();
   }
