@@ -77,6 +77,30 @@ Sites written_sites(const ScenarioPlan& plan) {
   return sites;
 }
 
+/// The parts that it calls, and its aliases: the parts of its own kind that complete its keys.
+std::vector<std::size_t> parts_used_by(const ScenarioPlan& plan,
+                                       const PartIndex& index,
+                                       const Part& user) {
+  std::vector<std::size_t> used;
+  for (const CallReference* const reference : user.plan.profile.references()) {
+    if (const auto callee = index.resolve(reference->component, plan.scope_of(user))) {
+      used.push_back(*callee);
+    }
+  }
+  const auto note_aliases = [&](std::string_view name) {
+    for (const std::size_t other : index.find_all(name, plan.scope_of(user))) {
+      if (plan.parts[other].kind == user.kind) {
+        used.push_back(other);
+      }
+    }
+    return std::vector<Neighbour>();
+  };
+  if (Diagnostics ignored; user.plan.complete && is_near_callers(user)) {
+    static_cast<void>(user.plan.complete({note_aliases, ignored}));
+  }
+  return used;
+}
+
 /// A caller may itself be near its callers, so a site can cause further ones.
 void add_sites_of_callers(const ScenarioPlan& plan, Sites& sites) {
   const PartIndex index = plan.part_index();
@@ -84,12 +108,11 @@ void add_sites_of_callers(const ScenarioPlan& plan, Sites& sites) {
     for (const Part& caller : plan.parts) {
       const std::set<std::size_t> regions =
           is_near_callers(caller) ? sites.at(plan.common_name(caller)) : regions_of(caller);
-      for (const CallReference* const reference : caller.plan.profile.references()) {
-        const auto callee = index.resolve(reference->component, plan.scope_of(caller));
-        if (!callee || !is_near_callers(plan.parts[*callee])) {
+      for (const std::size_t callee : parts_used_by(plan, index, caller)) {
+        if (!is_near_callers(plan.parts[callee])) {
           continue;
         }
-        std::set<std::size_t>& own = sites.at(plan.common_name(plan.parts[*callee]));
+        std::set<std::size_t>& own = sites.at(plan.common_name(plan.parts[callee]));
         const std::size_t before = own.size();
         own.insert(regions.begin(), regions.end());
         has_grown = has_grown || own.size() > before;

@@ -83,6 +83,24 @@ TEST(AllCallees, ANameMayLeadToAName) {
               testing::Contains(testing::HasSubstr("lead to each other")));
 }
 
+TEST(AllCallees, ANameLeadsToANameFromEachRegion) {
+  for (const char* const keys : {"", "region: west,"}) {
+    const Outcome outcome = run(fmt::format(R"(
+regions: {{east: {{}}, west: {{}}}}
+links: [{{between: [east, west], latency: 5ms}}]
+components:
+  near: {{kind: clients, region: east, arrivals: {{constant: 10/s}}, calls: outer.get}}
+  far: {{kind: clients, region: west, arrivals: {{constant: 10/s}}, calls: outer.get}}
+  outer: {{kind: dns, {0} to: [inner.get]}}
+  inner: {{kind: dns, {0} to: [web.get]}}
+  web: {{kind: service, on: {{get: [{{work: 1ms}}]}}}}
+run: {{duration: 10s}}
+)",
+                                            keys));
+    EXPECT_GT(outcome.arrived_at("web[0]", "get"), 195) << keys;
+  }
+}
+
 TEST(AllCallees, TheCallerOfANameMayTryItsNextAddress) {
   const std::string both = "to: [web.get, spare.get]";
   EXPECT_GT(behind_names(both, "web.get").failed("get"), 10);
