@@ -187,13 +187,24 @@ RecoveryTrials::Finding RecoveryTrials::compare(Trial trial,
   if (outcome.is_complete) {
     note_unanswered(measures, calm.objectives, calm.result, outcome);
   }
+  // A fault may take away a server at which requests fail. More of them then get an answer.
+  constexpr double kClearlyFailing = 10;
+  bool has_mended = false;
+  for (std::size_t index = 0; outcome.is_complete && index < measures.size(); ++index) {
+    has_mended =
+        has_mended || (measures[index].function == "failed" &&
+                       calm.objectives[index].value >
+                           measures[index].highest(faulty.objectives[index].value.value_or(0)) &&
+                       calm.objectives[index].value > kClearlyFailing);
+  }
   std::string reason;
   for (std::size_t index = 0; outcome.is_complete && index < measures.size(); ++index) {
     const RecoveryMeasure& one = measures[index];
     const double usual = calm.objectives[index].value.value_or(0);
     const double found = faulty.objectives[index].value.value_or(0);
     const bool is_low = found < one.lowest(usual);
-    if (!is_low && found <= one.highest(usual)) {
+    const bool may_be_higher = has_mended && one.rule == RecoveryMeasure::Rule::kFlow;
+    if (!is_low && (may_be_higher || found <= one.highest(usual))) {
       continue;
     }
     trial.objectives.push_back(

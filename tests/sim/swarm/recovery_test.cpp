@@ -101,6 +101,21 @@ run: {duration: 10s}
   EXPECT_THAT(explanation, HasSubstr("Reason: web[0] stays overloaded"));
 }
 
+TEST(Recovery, MoreAnswersInPlaceOfFailuresAreNoHarm) {
+  // The name also has the address of the replica, which refuses writes until it dies.
+  const ScenarioTree tree = tree_of(R"(
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: site.write}
+  site: {kind: dns, ttl: 1s, check: {every: 500ms}, to: [db.write]}
+  db: {kind: sql, replicas: 2, fail_over_after: 300ms}
+run: {duration: 20s}
+)");
+  const RecoveryTrials trials(tree);
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    EXPECT_THAT(trials.run(seed).outcome.broken, testing::IsEmpty()) << seed;
+  }
+}
+
 TEST(Recovery, NamesALostMajorityAsTheReason) {
   EXPECT_THAT(
       first_explanation(R"(
