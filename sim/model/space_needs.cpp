@@ -53,23 +53,29 @@ double instances_with_connections(const SystemModel& model, const ComponentModel
   return instances;
 }
 
-/// The share of the connections that the busiest instance has at the end of a run.
+/// The share of the connections that the busiest instance has at the end of a run. Users who are
+/// still without a connection count in the whole.
 double busiest_connection_share(const SystemModel& model,
                                 const ComponentModel& component,
                                 const RunResult& result) {
   double most = 0;
   double all = 0;
+  double at_start = 0;
   for (const ComponentModel* const sharer : sharers_of_connections(model, component)) {
     const auto* const own = find_in(result.components, sharer->part->name, &ComponentResult::name);
-    for (std::size_t index = 0; own != nullptr && index < own->instances.size(); ++index) {
-      if (const auto* const open =
-              find_in(own->instances[index].values, "connections", &NamedValue::name)) {
+    if (own == nullptr) {
+      continue;
+    }
+    const NamedSeries* const series = find_in(own->series, "connections", &NamedSeries::name);
+    at_start += series == nullptr ? 0 : series->values.front();
+    for (const InstanceResult& instance : own->instances) {
+      if (const auto* const open = find_in(instance.values, "connections", &NamedValue::name)) {
         all += open->value;
         most = sharer->part == component.part ? std::max(most, open->value) : most;
       }
     }
   }
-  return all > 0 ? most / all : 0;
+  return all > 0 ? most / std::max(all, at_start) : 0;
 }
 
 SpaceNeed space_need(const SystemModel& model,

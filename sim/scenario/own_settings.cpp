@@ -159,6 +159,8 @@ class SettingTranslator {
       return;
     }
     if (!is_shortest(setting.key, value)) {
+      diagnostics_.warn(
+          entry, setting.name + " has no effect, because another setting gives a shorter timeout");
       return;
     }
     const bool is_expected = !keys_.insert(setting.key).second || is_own_key;

@@ -55,7 +55,7 @@ std::size_t LoadWatch::onset_of(const Line& line, std::size_t last) const {
   return std::min(onset, last - 1);
 }
 
-/// Requests per second since `onset`, without the windows of the faults that are over. 0 if no
+/// Requests per second since `onset`, without the windows of later faults that are over. 0 if no
 /// window is left.
 double LoadWatch::capacity_of(const Line& line,
                               std::size_t onset,
@@ -65,7 +65,8 @@ double LoadWatch::capacity_of(const Line& line,
   std::size_t from = onset;
   for (std::size_t to = onset; to < line.counts.size(); ++to) {
     const auto disturbs = [&](const TimelineEvent& event) {
-      return event.is_fault() && event.until && *event.until < moments_.back() &&
+      return event.is_fault() && event.until && *event.until <= moments_.back() &&
+             event.since > moments_[line.first + onset + 1] &&
              event.since < moments_[line.first + to + 1] &&
              *event.until > moments_[line.first + to];
     };

@@ -104,11 +104,13 @@ run: {duration: 10s}
 expect: [p99(push) < 50ms]
 """
         self.assertRegex(output_of(scenario, "plan", "--min", "cost", "--vary", "servers=1..6"), r"month:\sservers=4")
-        # Three survivors share 30 GB.
+        # Three survivors share 30 GB, once all users have reconnected.
         scenario = scenario.replace("servers: 1", "servers: 4").replace("300kB", "3MB, connected: 10k")
         self.assertEqual(result_of(scenario)["warnings"], [])
-        self.assertRegex("".join(result_of(scenario + 'timeline: [{at: 1s, kill: "sockets[0]"}]')["warnings"]),
-                         r"needs 10(\.\d)?GB of memory")
+        killed = result_of(scenario.replace("10s", "20s") + 'timeline: [{at: 1s, kill: "sockets[0]"}]')
+        self.assertRegex("".join(killed["warnings"]), r"needs 10(\.\d)?GB of memory")
+        restarted = result_of(scenario + "timeline: [{at: 5s, kill: sockets, for: 4.5s}]")
+        self.assertNotIn("of memory", "".join(restarted["warnings"]))
 
 
 unittest.main()

@@ -104,6 +104,8 @@ class OwnSettings(unittest.TestCase):
         for scenario, words in ((with_library("ioredis", {"commandTimeout": 5, "deadline": "1s"}), "overrides it"),
                                 (with_library("ioredis", {"maxRedirections": 5}), "without like: redis_cluster"),
                                 (with_library("ioredis", {"commandTimeout": "soon"}), "expected a duration"),
+                                (with_library("go_http", {"Client.Timeout": "1s", "ResponseHeaderTimeout": "2s"}),
+                                 "ResponseHeaderTimeout has no effect"),
                                 (with_library("hikaricp", {}, "redis"), "one of: ioredis, lettuce")):
             self.assertIn(words, complaints(scenario))
 

@@ -265,6 +265,9 @@ run: {duration: 40s}
         self.assertRegex(call("run", scenario, pause)[2], r"db was paused\. (?!It caused no)")
         sound, paused = (result_of(scenario, *more)["overloads"][0]["capacity_per_s"] for more in ([], [pause]))
         self.assertAlmostEqual(paused / sound, 1, delta=0.01)
+        caused, = result_of(RANGE.replace("1ms to 9ms", "2ms"),
+                            timeline("{at: 5s, slow: rows, speed: 10%, for: 25s}"))["overloads"]
+        self.assertAlmostEqual(caused["capacity_per_s"], 100, delta=5)
 
     def test_repeated_jobs_are_named(self):
         scenario = """
