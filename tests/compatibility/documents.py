@@ -26,7 +26,7 @@ def column(rows, *names):
 
 
 class Documents(InFolder):
-    """The JSON of plan, estimate, judge and why for the inputs of each release. The stored document and today's must
+    """The JSON of the commands for the inputs of each release. The stored document and today's must
     both fit the meaning of their fields. These checks follow from the inputs, so corrected simulations pass them."""
 
     def both(self, name):
@@ -124,6 +124,28 @@ class Documents(InFolder):
             remedy = next(one for one in trials if one["setting"] == cause["advice"])
             self.assertTrue(remedy["confirms"])
             self.assertTrue(11e6 <= remedy["value"] <= 300e6, remedy)
+
+    def test_check_of_an_overload(self):
+        for check in self.both("check"):
+            (scenario,) = check["scenarios"]
+            self.assertEqual(column(scenario["objectives"], "text", "line", "unit", "verdict"),
+                             [("p90(buy) < 300ms", 11, "ns", "missed")])
+
+    def test_graph(self):
+        for graph in self.both("graph"):
+            self.assertEqual(graph["critical_path"], ["users", "web", "rows"])
+            self.assertTrue(11e6 <= graph["critical_path_ns"] <= 15e6)
+            self.assertEqual(column(graph["trials"], "component", "single_point"), [("web", False), ("rows", True)])
+
+    def test_swarm(self):
+        for swarm in self.both("swarm"):
+            self.assertEqual(column([swarm], "verdict", "seeds", "failed"), [("kept", 20, 0)])
+
+    def test_sweep(self):
+        for sweep in self.both("sweep"):
+            self.assertEqual(column(sweep["points"], "values", "verdict"), [(["40/s"], "met"), (["250/s"], "missed")])
+            values = dict(column(sweep["points"][0]["measures"], "measure", "value"))
+            self.assertAlmostEqual(values["utilisation(web)"], 40 * 0.010 / 2, delta=0.03)
 
 
 class Inputs(InFolder):

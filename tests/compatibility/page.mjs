@@ -39,7 +39,7 @@ function openShelf(page, entries) {
 async function record(page) {
   const read = name => readFileSync(join(release, name), 'utf8');
   const start = {name: 'own/answer', text: read('inputs/answer.yaml').replace(/^#.*\n/gm, ''), seed: '7',
-    lesson: 'shortener', files: {'own/question.yaml': read('inputs/question.yaml')}};
+    lesson: 'shortener', files: {'own/question.yaml': read('inputs/question.yaml')}, places: {web: {x: 10, y: 20}}};
   const shelf = openShelf(page, {});
   const judgement = JSON.parse(read('documents/judge.json'));
   const work = {...shelf.adopt(start, 'file'), text: `${start.text}# Grüße\n`, prediction: 1, isSolved: false,

@@ -24,6 +24,10 @@ DOCUMENTS = {
     "availability": (0, [*PLAN, "--availability"]),
     "judge": (1, ["judge", "answer.yaml", "--hint"]),
     "why": (1, ["why", "shop.yaml", "-q", "--set", "params.load=250/s"]),
+    "check": (1, ["check", "shop.yaml", "-q", "--set", "params.load=250/s"]),
+    "graph": (0, ["graph", "shop.yaml"]),
+    "swarm": (0, ["swarm", "shop.yaml", "-q", "--seeds", "20"]),
+    "sweep": (0, ["sweep", "shop.yaml", "-q", "--vary", "params.load=40/s,250/s"]),
 }
 
 
