@@ -224,10 +224,35 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     find_cause_of_delay(settings, trial);
   }
   trial.notes = notes_on(trial, course);
+  if (fails_without_fault(settings, trial)) {
+    trial.notes.insert(
+        trial.notes.begin(),
+        fmt::format("In a run of this length, {} also fails without any fault; mend that first",
+                    outage.operation));
+  }
   for (const std::string& warning : std::exchange(trial.result.warnings, trial.notes)) {
     add_once(trial.result.warnings, warning);
   }
   return trial;
+}
+
+/// A trial may last long enough to fill a queue or a disk. So an outage that has not been there
+/// since the fault gets a control run.
+bool FaultTrials::fails_without_fault(const std::vector<std::string>& settings,
+                                      const FaultTrial& trial) {
+  const Outage& outage = trial.outage;
+  const RunResult& result = trial.result;
+  if (depth_ != Depth::kObjectives || !outage.is_lasting || !result.complete ||
+      outage.observed - outage.length < kFirstLook) {
+    return false;
+  }
+  const auto failures = [&](const RunResult& run) {
+    const auto* const own = find_in(run.operations, outage.operation, &OperationResult::name);
+    return own == nullptr ? 0 : own->failures.total(result.warm_up, result.duration);
+  };
+  return failures(result) > 0 &&
+         10 * failures(calm_run(settings, result.duration - compared_.duration)) >=
+             9 * failures(result);
 }
 
 const RunResult& FaultTrials::calm_run(const std::vector<std::string>& settings, Duration length) {

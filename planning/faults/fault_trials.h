@@ -84,6 +84,8 @@ class FaultTrials {
   [[nodiscard]] double allowed_share(const FailureCase& failure) const;
   [[nodiscard]] const RunResult& calm_run(const std::vector<std::string>& settings,
                                           Duration length);
+  [[nodiscard]] bool fails_without_fault(const std::vector<std::string>& settings,
+                                         const FaultTrial& trial);
   void judge_spikes(const std::vector<std::string>& settings, Duration patience, FaultTrial& trial);
   void find_cause_of_delay(const std::vector<std::string>& settings, FaultTrial& trial);
 

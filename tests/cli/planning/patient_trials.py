@@ -65,6 +65,17 @@ expect: [lag(jobs) < 60s]
 """, "worker[0]")
         self.assertAlmostEqual(hidden["outage_seconds"], 900, delta=10)
 
+    def test_a_queue_that_fills_anyway_is_not_blamed_on_the_fault(self):
+        scenario = """
+components:
+  users: {kind: clients, arrivals: {constant: 1/s}, calls: web.put}
+  web: {kind: service, replicas: 2, on: {put: [{call: jobs.publish}]}}
+  jobs: {kind: queue, partitions: 1, length: 200}
+expect: [error_rate(put) < 1%]
+"""
+        self.assertIn("put also fails without any fault", self.plan(1, scenario, "--survive=web[0]"))
+        self.assertNotIn("without any fault", self.plan(1, scenario, "--survive=jobs"))
+
     def test_a_shrinking_backlog_is_survived(self):
         followed, = self.cases(0, DRAIN, "db.shard[0].primary")
         self.assertAlmostEqual(followed["outage_seconds"], 750, delta=75)
