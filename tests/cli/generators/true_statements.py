@@ -2,8 +2,8 @@
 
 Each system gets two more tiers, and busy web servers. With ten seeds, at least 88% of the 95% intervals must contain
 the value of the other nine, and the intervals of each system are also judged alone. No system is exempt: one with an
-autoscaler or open connections gets replications, and one whose intervals are withheld must have them in a run of four
-times the size.
+autoscaler, open connections or another draw that its answer names gets replications. One whose intervals are withheld
+must have them in a run of four times the size. A nearly full system may need sixteen times.
 The outage of `plan --survive` must be that of a plain run with the same fault.
 """
 
@@ -36,6 +36,7 @@ WITHHELD_MAX = {"objectives": 0, "reports": 2}  # of the ten intervals of a meas
 WITHHELD_SHARE_MAX = 0.05  # of all reported intervals
 LARGER_BY = 4
 LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
+LARGEST_SHARE = 0.1  # of the systems; a queue at 90% forgets its state 50 times as slowly as one at 30%
 UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
 # The decisions of an autoscaler, and the servers of open connections, last for a whole run. Only replications can show
 # their effect, and the answer of one run says so.
@@ -125,14 +126,20 @@ def intervals_of(file, size):
 
 
 def interval_mistakes(file, system, counts):
-    draws_once = keeps_connections(system) or any(
-        part["kind"] == "controller" for part in system["components"].values())
+    if not keeps_connections(system) and all(part["kind"] != "controller" for part in system["components"].values()):
+        mistakes = mistakes_at_any_size(file, False, counts)
+        if not mistakes or "covered from run.replications" not in " ".join(answer("run", file)["assumptions"]):
+            return mistakes
+    return mistakes_at_any_size(file, True, counts)
+
+
+def mistakes_at_any_size(file, draws_once, counts):
     mistakes = []
-    for times in (1, LARGER_BY):
+    for times in (1, LARGER_BY, LARGER_BY ** 2):
         size = (f"run.replications={LASTING_DRAW_REPLICATIONS * times}" if draws_once else
                 f"run.duration={WARM_UP_SECONDS + MEASURED_SECONDS * times}s")
         series = intervals_of(file, size)
-        is_last = times == LARGER_BY or not any(one.lacks_intervals for one in series if one.estimator == "reports")
+        is_last = times > LARGER_BY or not any(one.lacks_intervals for one in series if one.estimator == "reports")
         for one in series:
             flaws = list(one.flaws())
             counts[one.estimator, "inside"] += len(one.given) - one.misses
@@ -143,7 +150,7 @@ def interval_mistakes(file, system, counts):
             mistakes += [f"{size}, {one.measure} of {one.estimator}: {flaw}" for flaw in flaws]
         if is_last:
             break
-        counts["systems", "with a larger run"] += 1
+        counts["systems", "with a larger run" if times == 1 else "with the largest run"] += 1
     return mistakes
 
 
@@ -171,6 +178,8 @@ def outage_mistake(file, victim, settings, counts):
     case = answer("plan", file, *settings, options=["--survive", victim, "--effort", "0"])["cases"][0]
     plain = (*settings, f"run.duration={PLAIN_SECONDS}s", f"run.replications={case['runs']}")  # the seeds of the plan
     calm, faulty = answer("run", file, *plain), answer("run", file, *plain, case["setting"])
+    if any("also fails without any fault" in one for one in case["warnings"]):
+        calm = answer("run", file, *settings, f"run.duration={2 * case['down_seconds']:.0f}s")
     if not is_healthy(calm):
         counts["outages", "fails without a fault"] += 1
         return []
@@ -227,6 +236,8 @@ if total["reports", "withheld"] > max(WITHHELD_SHARE_MAX * SEEDS * systems, WITH
 if total["systems", "with a larger run"] > LARGER_SHARE * systems + 3 * (
         LARGER_SHARE * (1 - LARGER_SHARE) * systems) ** 0.5:
     failures.append("too many systems have intervals only in a larger run")
+if total["systems", "with the largest run"] > LARGEST_SHARE * systems:
+    failures.append("too many systems have intervals only in the largest run")
 cases = sum(count for (subject, _), count in total.items() if subject == "outages")
 if total["outages", "fails without a fault"] > max(UNJUDGED_OUTAGES_MAX * cases, 3):  # the cases of one system
     failures.append("too many outages are not judged, because the system fails without a fault")
