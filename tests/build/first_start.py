@@ -14,7 +14,7 @@ import unittest
 from pathlib import Path
 
 SOURCE = Path(sys.argv[1])
-POSIX_TOOLS = "awk cat cmp cp dirname env getconf grep ln mkdir readlink rm sed sleep sort touch".split()
+POSIX_TOOLS = "awk cat cmp cp df dirname env getconf grep ln mkdir readlink rm sed sleep sort touch".split()
 NEEDS = [line.split() for line in (SOURCE / "scripts/needs.txt").read_text().splitlines() if line and line[0] != "#"]
 LIBRARIES = [row[1] for row in NEEDS if row[0] == "build"]
 ALL = [row[1] for row in NEEDS]
