@@ -53,7 +53,7 @@ values:
 settings:
   - {name: Client.Timeout, key: client.timeout, means: {"0": 1d}, example: 2s}
   - {name: Client.Timeout, key: client.connections.timeout, means: {"0": 1d}, example: 2s}
-  - {name: ResponseHeaderTimeout, key: client.timeout, means: {"0": keep}, example: 1s}
+  - {name: ResponseHeaderTimeout, key: client.timeout, means: {"0": keep}, only_shortens: true, example: 1s}
   - {name: Dialer.Timeout, key: client.connect_timeout, means: {"0": 1d}, example: 1s}
   - {name: MaxConnsPerHost, key: client.connections.max, means: {"0": 1M}, example: 50}
   - {name: IdleConnTimeout, key: client.connections.idle_timeout, means: {"0": 1d}, example: 30s}

@@ -145,7 +145,7 @@ settings:
   - {name: num_retries, key: retry.retries, example: 3}
   - {name: RouteAction.timeout, key: timeout, unit: s, means: {"0": 1d}, example: 5s}
   - {name: RouteAction.timeout, key: "retry?.within", unit: s, means: {"0": 1d}, example: 5s}
-  - {name: per_try_timeout, key: timeout, unit: s, example: 2s}
+  - {name: per_try_timeout, key: timeout, unit: s, means: {"0": keep}, only_shortens: true, example: 2s}
   - {name: Cluster.connect_timeout, key: connect_timeout, unit: s, example: 1s}
   - {name: outlier_detection, key: eject_for, means: {"true": 30s, "false": keep}, example: true}
   - {name: base_ejection_time, key: eject_for, unit: s, example: 10s}

@@ -93,6 +93,11 @@ class SettingTranslator {
         component_.value = place + setting.name == setting.key ? component_.value : rest;
       }
     }
+    for (const ProductValue& value : owner.values) {
+      if (Node rest = component_.value; !take_setting(rest, value.key)) {
+        in_force_.emplace(value.key, NodeEntry{value.setting, {}, value.value});
+      }
+    }
     std::set<std::string> used;
     for (const OwnSetting& setting : owner.settings) {
       const auto entry = written.find(setting.name);
@@ -138,15 +143,16 @@ class SettingTranslator {
     }
   }
 
-  /// False for a timeout that another setting has already made shorter.
-  bool is_shortest(const std::string& key, const Node& value) {
-    const Parsed<Quantity> time = parse_quantity(value.text(), QuantityKind::kDuration);
-    if (!time || !key.ends_with("timeout")) {
-      return true;
+  /// The earlier setting of `key`, or else its default, if that is a shorter time than `value`.
+  [[nodiscard]] const NodeEntry* shorter_than(const std::string& key, const Node& value) const {
+    const auto other = in_force_.find(key);
+    if (other == in_force_.end()) {
+      return nullptr;
     }
-    double& shortest = timeouts_.try_emplace(key, time->value).first->second;
-    shortest = std::min(shortest, time->value);
-    return time->value <= shortest;
+    const Parsed<Quantity> time = parse_quantity(value.text(), QuantityKind::kDuration);
+    const Parsed<Quantity> limit =
+        parse_quantity(other->second.value.text(), QuantityKind::kDuration);
+    return time && limit && limit->whole < time->whole ? &other->second : nullptr;
   }
 
   void apply(const OwnSetting& setting, const NodeEntry& entry, bool is_own_key) {
@@ -158,11 +164,16 @@ class SettingTranslator {
                    value.text() == entry.value.text())) {
       return;
     }
-    if (!is_shortest(setting.key, value)) {
-      diagnostics_.warn(
-          entry, setting.name + " has no effect, because another setting gives a shorter timeout");
+    if (const NodeEntry* const other =
+            setting.only_shortens ? shorter_than(setting.key, value) : nullptr) {
+      diagnostics_.warn(entry,
+                        fmt::format("{} has no effect, because {} is only {}",
+                                    setting.name,
+                                    other->key,
+                                    other->value.text()));
       return;
     }
+    in_force_.insert_or_assign(setting.key, NodeEntry{setting.name, entry.mark, value});
     const bool is_expected = !keys_.insert(setting.key).second || is_own_key;
     component_.value =
         put(component_.value, setting.key, {setting.name, entry.mark, value}, is_expected);
@@ -219,8 +230,8 @@ class SettingTranslator {
   NodeEntry component_;
   Diagnostics& diagnostics_;
   std::vector<Translation>& translations_;
-  std::set<std::string> keys_;              // that a setting has written
-  std::map<std::string, double> timeouts_;  // by key
+  std::set<std::string> keys_;                 // that a setting has written
+  std::map<std::string, NodeEntry> in_force_;  // by key: its last setting, or else its default
 };
 
 }  // namespace

@@ -106,13 +106,17 @@ ProductPrice read_product_price(const Node& map, std::string_view name) {
 
 void add_own_settings(const Node& root, Product& product) {
   for (const Node& item : root.at("settings").items()) {
-    require_keys(item, product.name, {"name", "key", "example"}, {"unit", "plus", "means", "for"});
+    require_keys(item,
+                 product.name,
+                 {"name", "key", "example"},
+                 {"unit", "plus", "means", "for", "only_shortens"});
     product.settings.push_back({item.at("name").text(),
                                 item.at("key").text(),
                                 item.at("unit").text(),
                                 item.at("plus") ? std::stoll(item.at("plus").text()) : 0,
                                 item.at("means"),
-                                collected(item.at("for").items(), &Node::text)});
+                                collected(item.at("for").items(), &Node::text),
+                                item.at("only_shortens").text() == "true"});
   }
   for (const Node& name : root.at("not_modelled").items()) {
     product.settings.push_back({name.text()});

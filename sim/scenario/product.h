@@ -35,6 +35,7 @@ struct OwnSetting {
   std::int64_t plus = 0;
   Node means{};  ///< values that stand for others; `keep` changes nothing
   std::vector<std::string> only_for{};
+  bool only_shortens = false;  ///< a second timer beside that of an earlier setting of its key
 };
 
 /// Defaults of the kind that are right for a product.

@@ -89,6 +89,13 @@ class OwnSettings(unittest.TestCase):
             self.assertIn("timeout: 3s", values_of(
                 with_library("go_http", {"Client.Timeout": first, "ResponseHeaderTimeout": second})))
 
+    def test_the_default_of_the_other_timeout_counts_too(self):
+        for settings, time in (({"per_try_timeout": "20s"}, "15s"), ({"per_try_timeout": "0s"}, "15s"),
+                               ({"per_try_timeout": "20s", "RouteAction.timeout": "0s"}, "20s")):
+            self.assertIn(f"timeout: {time}", values_of(scenario_with("envoy", {"it": settings})))
+        alias = scenario_with("cassandra", {"it": {"write_request_timeout_in_ms": 7000}})
+        self.assertIn("timeout: 7000ms", values_of(alias))
+
     def test_the_minimum_of_a_pool_follows_its_size(self):
         for settings, least in (({}, 10), ({"connections": {"max": 4}}, 4), ({"maximumPoolSize": 30}, 30),
                                 ({"connections": {"max": 4}, "minimumIdle": 2}, 2)):
