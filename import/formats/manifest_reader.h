@@ -15,6 +15,9 @@
 
 namespace napkin::traced {
 
+/// True if `words` contain one of `parts`, which are separated by spaces.
+[[nodiscard]] bool has_any_part(std::string_view words, std::string_view parts);
+
 /// The value at a path such as "spec.replicas"; absent if there is none.
 [[nodiscard]] inline Node at_path(Node node, std::string_view path) {
   while (node && !path.empty()) {
