@@ -74,10 +74,13 @@ std::string timed_event(const RunResult& result, const TimelineEvent& event) {
 std::string loss_clause(const RunResult& result, const Cause& cause) {
   const auto* const lost =
       find_in(result.values, "lost(" + cause.component + ")", &NamedValue::name);
-  return fmt::format("{} acknowledged {} and then lost them{}",
-                     cause.component,
-                     with_unit(std::ceil(lost->value), lost->unit),
-                     cause.event ? " when " + timed_event(result, *cause.event) : "");
+  const bool is_one = std::ceil(lost->value) == 1 && lost->unit.ends_with('s');
+  return fmt::format(
+      "{} acknowledged {} and then lost {}{}",
+      cause.component,
+      with_unit(std::ceil(lost->value), lost->unit.substr(0, lost->unit.size() - (is_one ? 1 : 0))),
+      is_one ? "it" : "them",
+      cause.event ? " when " + timed_event(result, *cause.event) : "");
 }
 
 std::string resource_clause(const RunResult& result, const Cause& cause, const Bottleneck& limit) {

@@ -14,6 +14,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 
 namespace napkin::reports {
 
@@ -149,12 +150,13 @@ std::string misfit_text(const MachineMisfit& misfit) {
 
 std::string conditions_text(const planning::Conditions& conditions) {
   const bool has_reserve = conditions.reserve > 0;
+  const std::string lost =
+      (is_among(conditions.survive, "zone region") ? "a " : "") + conditions.survive;
   return std::string(conditions.availability ? " and the availability" : "") +
          (has_reserve ? " with a reserve of " + whole_or_exact(conditions.reserve) : "") +
          (conditions.survive.empty()
               ? ""
-              : fmt::format(
-                    "{} after the loss of {}", has_reserve ? " and" : "", conditions.survive));
+              : fmt::format("{} after the loss of {}", has_reserve ? " and" : "", lost));
 }
 
 Table bill_table(const planning::Bill& bill, const std::string& title) {

@@ -46,7 +46,7 @@ namespace napkin::reports {
 
 [[nodiscard]] std::string misfit_text(const MachineMisfit& misfit);
 
-/// " with a reserve of 20% and after the loss of zone"; empty without conditions.
+/// " with a reserve of 20% and after the loss of a zone"; empty without conditions.
 [[nodiscard]] std::string conditions_text(const planning::Conditions& conditions);
 
 /// `title` stands above the first column.

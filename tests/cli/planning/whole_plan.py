@@ -106,7 +106,7 @@ def check_impossible_plans():
 def check_combined_questions():
     fleets = ["plan", "growing.yaml", "--min", "cost", "--vary", "web.replicas=1..5", "--for", "load=150/s"]
     says(ends(0, *fleets, "--survive", "zone", "--reserve", "40%"),
-         r"after the loss of zone costs \S+ a month: web.replicas=5")
+         r"after the loss of a zone costs \S+ a month: web.replicas=5")
     Path("daily.yaml").write_text("""
 napkin: 1
 name: Users of a day

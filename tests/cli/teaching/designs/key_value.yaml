@@ -6,7 +6,7 @@ components:
 components: {api: {on: {put: []}}}
 --- # one server: loses parts: Loss of values
 components: {values: {nodes: 1, n: 1, r: 1, w: 1, cores: 8}}
---- # loses acknowledged writes: loses parts: Loss of values.* lost them
+--- # loses acknowledged writes: loses parts: Loss of values.* and then lost
 components:
   values: {kind: sql, shards: 2, replicas: 2, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
@@ -25,7 +25,7 @@ components:
     on:
       put: [{call: values.put}, {call: near.delete}]
       get: [{call: near.get, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]
---- # gives its replicas no time: loses parts: lost them
+--- # gives its replicas no time: loses parts: and then lost
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, acknowledge_timeout: 20ms, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
@@ -35,7 +35,7 @@ components: {values: {quorum: sloppy}}
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, fail_over_after: 1s, acknowledge_timeout: 3s, fencing: false, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}
---- # a primary that goes on alone: loses split: lost them
+--- # a primary that goes on alone: loses split: and then lost
 components:
   values: {kind: sql, shards: 2, replicas: 2, replication: semi_sync, cores: 2}
   api: {on: {put: [{call: values.write}], get: [{call: values.read, as: v, not_found: [{return: not_found}]}, {return: ok, value: v}]}}

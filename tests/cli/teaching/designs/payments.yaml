@@ -12,7 +12,7 @@ components:
 components: {shop: {on: {pay: [{call: bank.charge, key: value, on: {conflict: [{return: conflict}]}}]}}}
 --- # one server: loses parts: Loss of books
 components: {books: {replicas: 1, replication: async}}
---- # loses acknowledged writes: loses parts: Loss of books.* at least.* lost them
+--- # loses acknowledged writes: loses parts: Loss of books.* at least.* and then lost
 components: {books: {replication: async}}
 --- # too expensive: loses budget: largest item is books
 components: {books: {cores: 8}}

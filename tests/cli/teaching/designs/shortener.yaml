@@ -19,7 +19,7 @@ components:
 components: {web: {on: {create: [{call: numbers.next, as: code}, {return: ok, value: code}]}}}
 --- # one server: loses parts: Loss of web.* of (open|create) requests fail
 components: {web: {replicas: 1, cores: 8}}
---- # loses acknowledged writes: loses parts: Loss of links.* found nothing.* lost them
+--- # loses acknowledged writes: loses parts: Loss of links.* found nothing.* and then lost
 components: {links: {w: 1}}
 --- # gives a code out twice after a failover: loses parts: Loss of numbers.* both got the name
 components: {numbers: {replication: async, acknowledge_timeout: null}}
