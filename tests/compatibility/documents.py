@@ -32,7 +32,8 @@ class Documents(InFolder):
     def both(self, name):
         """Yields the stored and today's document of each release, after a comparison of their fields."""
         files = sorted(HERE.glob(f"releases/*/documents/{name}.json"))
-        self.assertTrue(files)
+        if not files:  # the next release is the first one with this document
+            yield json.loads(document(PROGRAM, name, shutil.copytree(HERE / "inputs", self.folder / "next")))
         for file in files:
             folder = shutil.copytree(file.parent.parent / "inputs", self.folder / file.parent.parent.name)
             old, now = json.loads(file.read_text()), json.loads(document(PROGRAM, name, folder))
@@ -146,6 +147,25 @@ class Documents(InFolder):
             self.assertEqual(column(sweep["points"], "values", "verdict"), [(["40/s"], "met"), (["250/s"], "missed")])
             values = dict(column(sweep["points"][0]["measures"], "measure", "value"))
             self.assertAlmostEqual(values["utilisation(web)"], 40 * 0.010 / 2, delta=0.03)
+
+    def test_move(self):
+        for plan in self.both("move"):
+            self.assertEqual(column([plan], "component", "kind", "extra_servers"), [("rows", "resharding", 1)])
+            self.assertAlmostEqual(plan["bytes"] / 5e9, 1, delta=0.01)  # half of the rows
+            self.assertAlmostEqual(dict(column(plan["phases"], "name", "seconds"))["copy"], 5e9 / 10e6, delta=25)
+            self.assertEqual(plan["written"]["bytes_per_second"], 10e6)
+            self.assertLess(plan["fastest"]["seconds"], plan["written"]["seconds"])
+            self.assertEqual(column([plan["lost_source"]], "course", "failing"), [("waits_for_server", 1)])
+
+    def test_recordings(self):
+        for comparison in self.both("recordings"):
+            recordings = comparison["recordings"]
+            before, after, change = recordings["before"], recordings["after"], recordings["changes"][0]
+            self.assertEqual(column([change], "kind", "component", "name"), [("time", "rows", "write")])
+            self.assertAlmostEqual(change["after"] - change["before"], 19e6, delta=2e6)
+            self.assertTrue(11e6 <= before["p99_ns"] < after["p99_ns"] <= 100e6)
+            self.assertAlmostEqual(recordings["capacity_ratio"][1], after["capacity"] / before["capacity"])
+            self.assertEqual(recordings["peak"], 40)
 
 
 class Inputs(InFolder):

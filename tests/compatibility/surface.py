@@ -28,6 +28,17 @@ DOCUMENTS = {
     "graph": (0, ["graph", "shop.yaml"]),
     "swarm": (0, ["swarm", "shop.yaml", "-q", "--seeds", "20"]),
     "sweep": (0, ["sweep", "shop.yaml", "-q", "--vary", "params.load=40/s,250/s"]),
+    "move": (0, [*PLAN, "--move", "--set", "rows.rows=10M", "--set", "rows.row_bytes=1kB",
+                 "--set", "users.key={uniform: {low: 0, high: 10M}}",
+                 "--set", "timeline=[{at: 5s, do: rows.reshard, with: {shards: 2, copy: 10MB/s}}]"]),
+    "recordings": (1, ["compare", "1ms/traces.otlp.json", "20ms/traces.otlp.json", "-q", "--peak", "40/s",
+                       "--facts", "facts.yaml"]),
+}
+# The commands that write the inputs of a document if these are too large to store.
+PREPARATIONS = {
+    "recordings": [["run", "shop.yaml", "-q", "--traces", "all", "--set", "params.load=2/s", "--set", "run.duration=2min",
+                    "--set", "regions.eu.zones=1", "--set", f"rows.write={time}", "--out", time]
+                   for time in ("1ms", "20ms")],
 }
 
 
@@ -111,6 +122,8 @@ def result_files(napkin, has_sweep):
 
 
 def document(napkin, name, folder):
+    for preparation in PREPARATIONS.get(name, []):
+        output(napkin, *preparation, folder=folder)
     status, arguments = DOCUMENTS[name]
     return output(napkin, *arguments, "--json", folder=folder, statuses=(status,))
 

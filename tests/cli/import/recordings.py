@@ -93,7 +93,7 @@ class Comparison(Folder):
                            self.write("facts.yaml", FACTS), "--peak=50/s", "-q", *options, status=(status,))
 
     def test_the_same_code_passes(self):
-        self.assertRegex(self.compare(0, orders(2)), "^PASSED")
+        self.assertRegex(self.compare(0, orders(2)), "^PASSED.*not the error of the models")
 
     def test_further_queries_fail_in_each_format(self):
         said = self.compare(1, orders(2, queries=5), "--markdown=a.md", "--junit=a.xml")

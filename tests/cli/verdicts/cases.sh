@@ -32,6 +32,8 @@ edit "$scratch/shop.csv" 's/1.5ms,$/1.5ms within 80%,/'
 "$napkin" check "$scratch/shop.yaml" >"$scratch/out" || fail "a row has no tolerance of its own: $(cat "$scratch/out")"
 "$napkin" check "$scratch/shop.yaml" --rows 1 >"$scratch/out"
 grep -q 'in 1 scenario' "$scratch/out" || fail "not the first row alone: $(cat "$scratch/out")"
+"$napkin" check "$scratch/shop.yaml" --rows 1 --set 'web.queue=1000 to 2000' >"$scratch/out" 2>&1
+grep -q 'the cases try no other value' "$scratch/out" || fail "a range seems to be tried: $(cat "$scratch/out")"
 
 refuses() { # refuses TEXT LINES...: the table with these lines is a mistake
   printf '%s\n' "${@:2}" >"$scratch/shop.csv"
