@@ -3,7 +3,7 @@
 Each system gets two more tiers, and busy web servers. With ten seeds, at least 88% of the 95% intervals must contain
 the value of the other nine, and the intervals of each system are also judged alone. No system is exempt: one with an
 autoscaler, open connections or another draw that its answer names gets replications. One whose intervals are withheld
-must have them in a run of four times the size. A nearly full system may need sixteen times.
+must have them in a run of four times the size. A system that forgets its state slowly may need sixteen times.
 The outage of `plan --survive` must be that of a plain run with the same fault.
 """
 
@@ -36,7 +36,9 @@ WITHHELD_MAX = {"objectives": 0, "reports": 2}  # of the ten intervals of a meas
 WITHHELD_SHARE_MAX = 0.05  # of all reported intervals
 LARGER_BY = 4
 LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
-LARGEST_SHARE = 0.1  # of the systems; a queue at 90% forgets its state 50 times as slowly as one at 30%
+# Of the systems. A queue at 90% forgets its state 50 times as slowly as one at 30%. Two round robins in a row keep their
+# phase until one skips a server, and the phase decides which requests cross a zone twice (seed 26).
+LARGEST_SHARE = 0.1
 UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
 # The decisions of an autoscaler, and the servers of open connections, last for a whole run. Only replications can show
 # their effect, and the answer of one run says so.
