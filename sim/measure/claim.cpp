@@ -1,5 +1,6 @@
 #include "sim/measure/claim.h"
 
+#include <algorithm>
 #include <cmath>
 #include <limits>
 
@@ -192,9 +193,10 @@ ClaimJudgement judge(const Claim& claim, const Estimate& measured) {
     return {ClaimVerdict::kInconclusive, measured.withheld};
   }
   if (!decided_by_value && !is_of_one_verdict(claim, measured)) {
+    const double lowest = *measured.value >= 0 ? std::max(*measured.lowest, 0.0) : *measured.lowest;
     return {ClaimVerdict::kInconclusive,
             fmt::format("the interval {}..{} holds values that agree and values that do not",
-                        value_text(claim.measure.kind, *measured.lowest),
+                        value_text(claim.measure.kind, lowest),
                         value_text(claim.measure.kind, *measured.highest))};
   }
   ClaimVerdict verdict = verdict_of(claim, *measured.value);

@@ -8,6 +8,7 @@
 
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/whole_window.h"
+#include "sim/stats/analysis/clusters.h"
 
 namespace napkin {
 
@@ -67,6 +68,10 @@ double times_longer(const Estimate& measured, double limit) {
 std::string deciding_length(double times, const Estimate& measured, const RunResult& result) {
   if (measured.withheld.ends_with("replications")) {
     return {};  // a longer run would not help
+  }
+  if (times > 0 && !result.steady && result.replications < kReplicationsMin) {
+    // This interval takes the planned changes for noise, so its width predicts nothing.
+    return fmt::format("try {} replications", kReplicationsMin);
   }
   const double seconds =
       times * static_cast<double>(result.measured().count()) * 1e-9 * result.replications;

@@ -19,3 +19,20 @@ for limit in 90 110; do
 done
 echo "Of $all verdicts, $wrong are wrong and $inconclusive inconclusive."
 ((100 * wrong <= 2 * all && 100 * inconclusive <= 5 * all)) || fail "the verdicts depend on the seed"
+
+# The interval of one run takes an outage for noise, so it cannot tell how many runs are needed.
+cat >outage.yaml <<'YAML'
+napkin: 1
+name: An outage
+components:
+  users: {kind: clients, users: 100M, arrivals: {constant: 100/s}, calls: db.write}
+  db: {kind: sql, rows: 100, backup: {every: 1d}}
+timeline: [{at: 10s, kill: db, disk_lost: true, for: 2s}, {at: 12.1s, do: db.restore}]
+run: {duration: 60s}
+expect: [failed(write) < 350]
+claims: [{says: all is lost, from: 100/s x 10 s, measure: "lost(db, 10s..60s)", value: 1000, within: 10%}]
+YAML
+ends 3 run outage.yaml --json
+grep -q 'holds the limit; try 5 replications' out || fail "other advice: $(grep 'holds the limit' out)"
+grep -q 'interval 0\.\..* holds values' out || fail "a count can be negative: $(grep 'holds values' out)"
+ends 0 run outage.yaml --set run.replications=5
