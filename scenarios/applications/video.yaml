@@ -174,4 +174,4 @@ questions:
     answer: Its task waits for the timeout, and with it the whole video.
     runs:
       - set: ['claims=[]', 'expect=[makespan(jobs) == 18s]']
-        shows: {makespan(jobs): 42.4s}
+        shows: {makespan(jobs): 47s}

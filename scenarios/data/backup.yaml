@@ -57,11 +57,11 @@ fails_without:
 questions:
   - ask: What if there is a backup every 20 minutes?
     answer: >-
-      Reading 30 GB takes ten minutes, and the disk is busy for half of the time. At most the writes of half
-      an hour are lost.
+      Reading 30 GB takes more than twelve of these minutes, and slows the writes. A backup has the rows as they are
+      at its end, so at most the writes of 20 minutes are lost.
     runs:
       - set: [components.backed.backup.every=20min]
-        shows: {"lost(backed, 1h..80min)": 8.51k}
+        shows: {"lost(backed, 1h..80min)": 9k}
   - ask: What if the disks are flash disks?
     answer: They write 1 GB/s, and then the network needs most of the time.
     runs:

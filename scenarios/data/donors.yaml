@@ -55,7 +55,7 @@ questions:
           - >-
             expect=["p99(slots.shard[3], 0s..10s) < 1s", "p99(slots.shard[3], 11s..30s) < 1s",
             "p99(ring.shard[3], 11s..30s) < 1s"]
-        shows: {"p99(slots.shard[3], 0s..10s)": 41ms, "p99(slots.shard[3], 11s..30s)": 63.6ms, "p99(ring.shard[3], 11s..30s)": 46.9ms}
+        shows: {"p99(slots.shard[3], 0s..10s)": 41ms, "p99(slots.shard[3], 11s..30s)": 87.9ms, "p99(ring.shard[3], 11s..30s)": 46.9ms}
   - ask: Does a slower copy help the slots?
     answer: Yes. At a quarter of the speed, each donor gets as much more as with virtual nodes, for four times as long.
     runs:

@@ -56,7 +56,7 @@ questions:
     answer: It ends earlier, and the users notice it more.
     runs:
       - set: ['timeline[0].with.copy=40MB/s', 'expect=["p99(read, 30s..105s) < 0s"]']
-        shows: {"p99(read, 30s..105s)": 85ms}
+        shows: {"p99(read, 30s..105s)": 94.8ms}
   - ask: The new shard disappoints. Can the rows go back after the switch?
     answer: Yes, as long as the old shards keep them.
     runs:

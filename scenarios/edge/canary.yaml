@@ -66,4 +66,4 @@ questions:
     answer: The small share is hurt for longer.
     runs:
       - set: [components.release.every=60s]
-        shows: {error_rate(page): "<0.01%"}
+        shows: {error_rate(page): 0.0107%}
