@@ -128,6 +128,21 @@ std::string list_text(const std::vector<std::string>& items) {
   return fmt::format("[{}]", fmt::join(items, ", "));
 }
 
+/// True if the measure depends on a copy that still advances at the end, and so only needs more
+/// time.
+bool awaits_a_copy(const Measure& measure, const RunResult& result) {
+  const ComponentResult* const store =
+      find_in(result.components, measure.target.text(), &ComponentResult::name);
+  const auto advances = [&result](const CopyStream& stream) {
+    return stream.copied < stream.bytes && stream.advanced > result.duration * 9 / 10;
+  };
+  return store != nullptr && std::ranges::any_of(store->moves, [&](const DataMove& move) {
+           const bool depends = measure.function == "moving" ||
+                                (measure.at_end && move.kind == MoveKind::kReplicaCopy);
+           return depends && std::ranges::any_of(move.streams, advances);
+         });
+}
+
 }  // namespace
 
 std::vector<std::string> operations_sent_by(const ScenarioPlan::Part& part) {
@@ -343,12 +358,13 @@ TrialOutcome TrialSource::run_once(const Trial& trial, std::uint32_t replication
     judge_expectations(plan.expectations, {&result, 1}, judged);
   }
   TrialOutcome outcome = outcome_of_run(trial, result);
-  for (const ExpectationResult& objective : judged.expectations) {
-    if (objective.verdict == Verdict::kMissed) {
+  for (std::size_t index = 0; index < judged.expectations.size(); ++index) {
+    const ExpectationResult& objective = judged.expectations[index];
+    if (objective.verdict == Verdict::kMissed &&
+        !awaits_a_copy(plan.expectations[index].measure, result)) {
       outcome.broken.push_back(objective.text);
-    }
-    if (objective.verdict == Verdict::kInconclusive) {
-      outcome.is_undecided = true;
+    } else if (objective.verdict != Verdict::kMet) {
+      outcome.is_undecided = outcome.is_undecided || objective.verdict == Verdict::kInconclusive;
       outcome.unjudged.push_back(objective.text);
     }
   }

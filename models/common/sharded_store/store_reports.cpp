@@ -165,14 +165,17 @@ Duration ShardedStore::split_brain(const StoreMember& member) const {
 }
 
 /// The relay log of each member: records that it has received but not applied. A replica that
-/// catches up also waits for those that the network has not brought yet.
+/// catches up also waits for those that the network has not brought yet, except during a full copy.
 std::vector<Backlog> ShardedStore::backlogs() const {
   std::vector<Backlog> backlogs;
   if (replicas() > 1) {
     for (const auto& one : members_) {
       const StoreMember& source = primary(one->shard());
+      const CopyStream& copy = one->new_copy().meter.stream();
+      const bool is_copied = !one->caught_up_at() && copy.copied < copy.bytes;
       const auto unsent = static_cast<std::int64_t>(
-          source.streams_log_to(one->number()) ? source.log().end - one->log().end : 0);
+          source.streams_log_to(one->number()) && !is_copied ? source.log().end - one->log().end
+                                                             : 0);
       backlogs.push_back({.name = one->address(),
                           .arrived = one->relayed() + unsent,
                           .done = one->relayed() - one->backlog(),

@@ -6,3 +6,4 @@ cd "$scratch" || fail "there is no folder"
 ends 0 swarm "$source/scenarios/swarm/$scenario" --seeds "$seeds" --quiet
 cat out
 ! grep -q "without faults" out || fail "a promise is missed even without faults"
+! grep -Eq '^    (lag|moving)\(' out || fail "a copy does not end in time"

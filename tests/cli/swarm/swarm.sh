@@ -48,6 +48,20 @@ for example in limits record groups; do
 done
 ends 0 swarm "$source/scenarios/help/group.yaml" --seeds 20 --seed 900000 --quiet
 
+# A replica needs a copy of 100 GB that outlasts the run. That is neither a broken promise nor an overload.
+cat >large.yaml <<'YAML'
+napkin: 1
+name: Large
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: db.write}
+  db: {kind: sql, rows: 100M, row_bytes: 1kB, replicas: 3, replication: async, log_length: 10}
+run: {seed: 1, duration: 20s}
+timeline: [{at: 2s, for: 2s, kill: "db.shard[0].node[1]"}]
+expect: [p99(write) < 500ms]
+YAML
+ends 0 swarm large.yaml --seeds 10 --quiet && says 'lag(db, end) < 1s, in '
+ends 0 check large.yaml --set run.replications=1 --quiet
+
 # --recovery names its reason, and its scenario repeats the failure, also with a product.
 cat >storm.yaml <<'YAML'
 napkin: 1

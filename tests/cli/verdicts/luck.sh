@@ -21,6 +21,7 @@ echo "Of $all verdicts, $wrong are wrong and $inconclusive inconclusive."
 ((100 * wrong <= 2 * all && 100 * inconclusive <= 5 * all)) || fail "the verdicts depend on the seed"
 
 # The interval of one run takes an outage for noise, so it cannot tell how many runs are needed.
+cd "$scratch" || exit 1
 cat >outage.yaml <<'YAML'
 napkin: 1
 name: An outage
