@@ -148,15 +148,18 @@ std::string misfit_text(const MachineMisfit& misfit) {
                            whole_percent(misfit.available));
 }
 
+std::string survived_text(const std::string& question) {
+  return fmt::format("the loss of {}{}", is_among(question, "zone region") ? "a " : "", question);
+}
+
 std::string conditions_text(const planning::Conditions& conditions) {
   const bool has_reserve = conditions.reserve > 0;
-  const std::string lost =
-      (is_among(conditions.survive, "zone region") ? "a " : "") + conditions.survive;
   return std::string(conditions.availability ? " and the availability" : "") +
          (has_reserve ? " with a reserve of " + whole_or_exact(conditions.reserve) : "") +
          (conditions.survive.empty()
               ? ""
-              : fmt::format("{} after the loss of {}", has_reserve ? " and" : "", lost));
+              : fmt::format(
+                    "{} after {}", has_reserve ? " and" : "", survived_text(conditions.survive)));
 }
 
 Table bill_table(const planning::Bill& bill, const std::string& title) {

@@ -46,6 +46,9 @@ namespace napkin::reports {
 
 [[nodiscard]] std::string misfit_text(const MachineMisfit& misfit);
 
+/// "the loss of a zone", for a question of `--survive`.
+[[nodiscard]] std::string survived_text(const std::string& question);
+
 /// " with a reserve of 20% and after the loss of a zone"; empty without conditions.
 [[nodiscard]] std::string conditions_text(const planning::Conditions& conditions);
 

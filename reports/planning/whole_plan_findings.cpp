@@ -135,7 +135,7 @@ std::string promise_sentence(const WholePlan& plan) {
           ? "suggest"
           : "confirm",
       plan.keys.reserve > 0 ? " with a reserve of " + whole_or_exact(plan.keys.reserve) : "",
-      plan.keys.survive ? " and survives the loss of " + *plan.keys.survive : "",
+      plan.keys.survive ? " and survives " + survived_text(*plan.keys.survive) : "",
 
       availability_clause(*worst));
 }
