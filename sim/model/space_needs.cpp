@@ -12,6 +12,7 @@
 #include "sim/component/price_list.h"
 #include "sim/model/managed_price.h"
 #include "sim/model/part_product.h"
+#include "sim/model/traffic.h"
 #include "sim/spec/part_owner.h"
 #include "sim/spec/planning_keys.h"
 

@@ -36,9 +36,9 @@ DOCUMENTS = {
 }
 # The commands that write the inputs of a document if these are too large to store.
 PREPARATIONS = {
-    "recordings": [["run", "shop.yaml", "-q", "--traces", "all", "--set", "params.load=2/s", "--set", "run.duration=2min",
-                    "--set", "regions.eu.zones=1", "--set", f"rows.write={time}", "--out", time]
-                   for time in ("1ms", "20ms")],
+    "recordings": [["run", "shop.yaml", "-q", "--traces", "all", "--set", "params.load=2/s",
+                    "--set", "run.duration=2min", "--set", "regions.eu.zones=1", "--set", f"rows.write={time}",
+                    "--out", time] for time in ("1ms", "20ms")],
 }
 
 

@@ -36,8 +36,8 @@ WITHHELD_MAX = {"objectives": 0, "reports": 2}  # of the ten intervals of a meas
 WITHHELD_SHARE_MAX = 0.05  # of all reported intervals
 LARGER_BY = 4
 LARGER_SHARE = 0.15  # of the systems; their slow requests come in bursts
-# Of the systems. A queue at 90% forgets its state 50 times as slowly as one at 30%. Two round robins in a row keep their
-# phase until one skips a server, and the phase decides which requests cross a zone twice (seed 26).
+# Of the systems. A queue at 90% forgets its state 50 times as slowly as one at 30%. Two round robins in a row keep
+# their phase until one skips a server, and the phase decides which requests cross a zone twice (seed 26).
 LARGEST_SHARE = 0.1
 UNJUDGED_OUTAGES_MAX = 0.05  # of the cases; the long run fails without a fault
 # The decisions of an autoscaler, and the servers of open connections, last for a whole run. Only replications can show
