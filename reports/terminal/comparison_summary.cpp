@@ -57,17 +57,21 @@ Table::Cell verdict_cell(ChangeVerdict verdict) {
   return {"undecided"};
 }
 
-/// "About 40 replications, or runs of about 6min,".
+/// "About 40 replications, or one run of about 6min on each side, would decide."
 std::string deciding_text(const ComparisonText& text) {
+  if (text.steady_seconds == 0 && text.replications < kReplicationsMin) {
+    // These intervals take the planned changes for noise, so their width predicts nothing.
+    return fmt::format("Try {} replications.", kReplicationsMin);
+  }
   const double runs =
       std::ceil(std::max(text.gate.times_longer, 2.0) * static_cast<double>(text.replications));
   const std::string replications =
       fmt::format("About {:.0f} replications", std::max(runs, 2.0 * kReplicationsMin));
   return text.steady_seconds > 0 && text.gate.times_longer > 0
-             ? fmt::format("{}, or one run of about {} on each side,",
+             ? fmt::format("{}, or one run of about {} on each side, would decide.",
                            replications,
                            duration(1e9 * two_digits(runs * text.steady_seconds)))
-             : replications;
+             : replications + " would decide.";
 }
 
 }  // namespace
@@ -134,7 +138,7 @@ std::string gate_text(const ComparisonText& text, const SummaryOptions& options)
                                                                fmt::join(gate.undecided, ", "),
                                                                whole_percent(kExcludedChange))
                                                  : "";
-    lines.push_back(fmt::format("UNDECIDED:{} {} would decide.", what, deciding_text(text)));
+    lines.push_back(fmt::format("UNDECIDED:{} {}", what, deciding_text(text)));
   }
   if (!text.gone.empty()) {
     lines.push_back(fmt::format("Not compared, because only the first side has it: {}.",

@@ -37,3 +37,23 @@ ends 3 run outage.yaml --json
 grep -q 'holds the limit; try 5 replications' out || fail "other advice: $(grep 'holds the limit' out)"
 grep -q 'interval 0\.\..* holds values' out || fail "a count can be negative: $(grep 'holds values' out)"
 ends 0 run outage.yaml --set run.replications=5
+
+# The same holds for two stored runs, of which one has a longer outage.
+cat >restart.yaml <<'YAML'
+napkin: 1
+name: A restart
+params: {down: 3s}
+components:
+  users: {kind: clients, arrivals: {poisson: 25M/d}, calls: web.get}
+  web: {kind: service, on: {get: [{work: 1ms}]}}
+run: {duration: 20s}
+timeline: [{at: 5s, for: "{down}", kill: web}]
+YAML
+for runs in 1 5; do
+  ends 0 run restart.yaml --set "run.replications=$runs" --out "short$runs"
+  ends 0 run restart.yaml --set "run.replications=$runs" --out "long$runs" --set params.down=3.25s
+done
+ends 3 compare short1 long1
+grep -q 'Try 5 replications' out || fail "other advice: $(tail -n 2 out)"
+ends 1 compare short5 long5
+grep -q 'FAILED: error_rate(get)' out || fail "another verdict: $(tail -n 2 out)"
