@@ -1,6 +1,6 @@
 # "What is not" in docs/models/network.md. docs/reference/product_files.md has the format.
 gaps:
-  - what: The receiving network card has no limit, so many senders can together send a host more than its `bandwidth`.
+  - what: The receiving network card has no limit, so a host with several senders can get more than its `bandwidth`.
     when: [received > 70%]
     hides_limit: true
   - what: >-
