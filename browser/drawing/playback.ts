@@ -56,8 +56,11 @@ export class Playback {
       this.last = {...this.run, ...showing, isEarly: false};
       return this.show(this.last);
     }
+    const isCurrent = showing.version === this.desk.version;
+    // Without the outdated player, the picture would jump under the pointer.
+    if (!isCurrent && !this.run) return;
     this.clear();
-    const data = showing.version === this.desk.version ? dataIn(showing.report) : undefined;
+    const data = isCurrent ? dataIn(showing.report) : undefined;
     if (!data || data.duration === 0) return;
     const clock = new Clock(data.duration, data.warmUp, data.bands);
     const player = new Player(data, clock, mark => clock.move(mark.time));

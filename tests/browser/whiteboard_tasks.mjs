@@ -210,6 +210,19 @@ task('a click plays its first run before the verdict, which leaves the player wh
   await user.see('#player .main', 'Play');
 });
 
+task('a run that ends just after an edit moves no box', async user => {
+  await user.beginWith(SMALL);
+  await user.page.evaluate(holdCheck);
+  await user.click('Add cache');
+  await user.page.waitForFunction(() => 'release' in globalThis);
+  await user.page.evaluate(() => void (globalThis.setTimeout = () => 0));  // the next run must not begin yet
+  await user.click('Add sql');
+  const places = () => Promise.all([user.page.locator('#canvas'), user.box('web')].map(one => one.boundingBox()));
+  const before = await places();
+  await user.after(() => user.page.evaluate(() => globalThis.release()));
+  assert.deepEqual(await places(), before);
+});
+
 task('an objective is set on the picture, marks its cause, and a click applies a remedy', async user => {
   await user.beginWith(SMALL.replace('100/s', '450/s').replace(/^expect.*\n/m, ''));
   await user.card('Objectives: 0');
