@@ -13,6 +13,8 @@ SWEEP = ["sweep", HERE / "desk.yaml", "--vary", "desk.servers=1..4", "-q"]
 # The commands of the stored JSON documents, with their exit statuses. They run in a copy of a folder `inputs`.
 PRICES = ["--prices", "prices.csv"]
 PLAN = ["plan", "shop.yaml", "-q"]
+ROWS = ["--set", "rows.rows=10M", "--set", "rows.row_bytes=1kB", "--set", "users.key={uniform: {low: 0, high: 10M}}"]
+RESHARDING = "{at: 5s, do: rows.reshard, with: {shards: 2, copy: 10MB/s}}"
 DOCUMENTS = {
     "estimate": (0, ["estimate", "shop.yaml", *PRICES]),
     "whole": (0, [*PLAN, "--set", "web.replicas=1", *PRICES]),
@@ -28,9 +30,7 @@ DOCUMENTS = {
     "graph": (0, ["graph", "shop.yaml"]),
     "swarm": (0, ["swarm", "shop.yaml", "-q", "--seeds", "20"]),
     "sweep": (0, ["sweep", "shop.yaml", "-q", "--vary", "params.load=40/s,250/s"]),
-    "move": (0, [*PLAN, "--move", "--set", "rows.rows=10M", "--set", "rows.row_bytes=1kB",
-                 "--set", "users.key={uniform: {low: 0, high: 10M}}",
-                 "--set", "timeline=[{at: 5s, do: rows.reshard, with: {shards: 2, copy: 10MB/s}}]"]),
+    "move": (0, [*PLAN, "--move", *ROWS, "--set", f"timeline=[{RESHARDING}]"]),
     "recordings": (1, ["compare", "1ms/traces.otlp.json", "20ms/traces.otlp.json", "-q", "--peak", "40/s",
                        "--facts", "facts.yaml"]),
 }
@@ -112,6 +112,10 @@ def result_files(napkin, has_sweep):
         if has_sweep:
             output(napkin, *SWEEP, "--out", "sweep", folder=scratch)
         names = set(fields(json.loads(output(napkin, "compare", "run", "run", "--json", folder=scratch)), "compare"))
+        # Only an outage and a move fill `episodes` and `moves`.
+        eventful = output(napkin, "run", HERE / "inputs/shop.yaml", *ROWS, "--set", "expect=[]", "--json", "-q",
+                          "--set", f"timeline=[{{at: 2s, for: 2s, kill: web}}, {RESHARDING}]", folder=scratch)
+        names.update(fields(json.loads(eventful), "result.json"))
         for file in [*Path(scratch).glob("run/*"), *Path(scratch).glob("sweep/*")]:
             names.add(file.name)
             if file.name in ("result.json", "performance.json", "manifest.json"):
