@@ -57,10 +57,21 @@ Table::Cell verdict_cell(ChangeVerdict verdict) {
   return {"undecided"};
 }
 
+/// Such intervals take the planned changes for noise, so their width predicts nothing.
+bool lacks_replications(const ComparisonText& text) {
+  return text.steady_seconds == 0 && text.replications < kReplicationsMin;
+}
+
+/// About how many times more data to try next; 0 if that is not known.
+double advised_times(const ComparisonText& text) {
+  return text.gate.times_longer > 0 && lacks_replications(text)
+             ? double{kReplicationsMin} / static_cast<double>(text.replications)
+             : text.gate.times_longer;
+}
+
 /// "About 40 replications, or one run of about 6min on each side, would decide."
 std::string deciding_text(const ComparisonText& text) {
-  if (text.steady_seconds == 0 && text.replications < kReplicationsMin) {
-    // These intervals take the planned changes for noise, so their width predicts nothing.
+  if (lacks_replications(text)) {
     return fmt::format("Try {} replications.", kReplicationsMin);
   }
   const double runs =
@@ -172,7 +183,7 @@ std::string comparison_json(const ComparisonText& text, const std::vector<Change
                            {"gone", text.gone},
                            {"paired", text.paired},
                            {"second", text.second},
-                           {"times_longer", text.gate.times_longer},
+                           {"times_longer", advised_times(text)},
                            {"undecided", text.gate.undecided},
                            {"verdict", to_string(text.gate.verdict)}})
              .pretty() +

@@ -55,5 +55,7 @@ for runs in 1 5; do
 done
 ends 3 compare short1 long1
 grep -q 'Try 5 replications' out || fail "other advice: $(tail -n 2 out)"
+ends 3 compare short1 long1 --json
+grep -q '"times_longer": 5,' out || fail "other advice in the JSON: $(grep times_longer out)"
 ends 1 compare short5 long5
 grep -q 'FAILED: error_rate(get)' out || fail "another verdict: $(tail -n 2 out)"
