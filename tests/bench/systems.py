@@ -85,21 +85,21 @@ def median_ratio(runs, others):
 
 def compare_system(system, options):
     floor = BUILD / "tests" / "bench" / f"{system.model}_floor"
-    runs, floors = [], []
+    runs, floors, simpys = [], [], []
     for _ in range(options.rounds):
         runs.append(run_napkin(options.program, system.scenario, system.seconds))
         floors.append(measure(floor, system.seconds, *system.arguments))
-    simpy = measure(sys.executable, ROOT / "tests" / "bench" / "peers" / "simpy_systems.py", system.model,
-                    system.seconds * SIMPY_SHARE, *system.arguments)
+        simpys.append(measure(sys.executable, ROOT / "tests" / "bench" / "peers" / "simpy_systems.py", system.model,
+                              system.seconds * SIMPY_SHARE, *system.arguments))
     cpu = statistics.median(run.cpu for run in runs)
     mebibytes = max(run.mebibytes for run in runs)
     ratio, spread = median_ratio(runs, floors)
     print(f"{system.scenario}, {system.seconds} s simulated: {cpu:.2f} s of CPU time, {mebibytes:.0f} MiB")
     print(f"  {ratio:.2f} times the CPU time of the floor {spread}")
-    print(f"  {simpy.cpu / SIMPY_SHARE / cpu:.1f} times as fast as SimPy")
+    print(f"  {median_ratio(simpys, runs)[0] / SIMPY_SHARE:.1f} times as fast as SimPy")
     verdicts = []
     for operation, ours in p99_of_napkin(runs[0]).items():
-        peers = [p99_of_peer(run)[operation] for run in (floors[0], simpy)]
+        peers = [p99_of_peer(run)[operation] for run in (floors[0], simpys[0])]
         text = f"p99({operation}) {ours:.1f} ms, floor {peers[0]:.1f} ms, SimPy {peers[1]:.1f} ms"
         verdicts.append(judge(f"{text}: within {system.tolerance:.0%}",
                               all(abs(peer / ours - 1) <= system.tolerance for peer in peers)))
