@@ -5,6 +5,7 @@
 #   build_napkin [TARGET...]     builds build/release/napkin, and other targets of this build
 #   build_tests TARGET...        builds targets of build/release that need the test libraries
 #   changed_since                prints the commit after which a file counts as changed; fails if there is none
+#   record_cpu_time FILE CMD...  runs a command, and writes its seconds of user and system time to the file
 #   napkin_version               prints the version of this source tree
 #   usage                        prints the comment at the top of the script, and exits
 #   step NAME COMMAND...         runs and times one of several checks; `end_of_steps` lists the failed ones
@@ -88,6 +89,12 @@ step() {
   shift
   printf '== %s\n' "$name"
   ({ time "$@" 2>&8 8>&-; } 8>&2 2>&1) || failed_steps+=("$name")
+}
+
+record_cpu_time() {
+  local file=$1 TIMEFORMAT='%0U %0S'
+  shift
+  ({ time "$@" 2>&8 8>&-; } 8>&2 2>"$file")
 }
 
 end_of_steps() {
@@ -207,11 +214,24 @@ build_tests() {
   unlock_build
 }
 
+# Succeeds if the next build compiles the whole program: there is no object yet, and no compiler cache.
+builds_from_nothing() {
+  local tree=$NAPKIN_ROOT/build/release
+  [ ! -e "$tree/napkin" ] && [ ! -x "$(cached release NAPKIN_CCACHE)" ] && [ -z "$(find "$tree" -name '*.o')" ]
+}
+
+# The budgets of the tests are shares of the CPU time of this build.
+build_first() {
+  local record=$NAPKIN_ROOT/build/release/first_build.cpu
+  record_cpu_time "$record.part" build release napkin || exit
+  mv "$record.part" "$record"
+}
+
 build_napkin() {
   lock_build
   is_configured release || provide build
   # napkin needs no test libraries. An existing configuration with tests stays.
   is_configured release "${release_settings[@]}" || configure release -DBUILD_TESTING=OFF "${release_settings[@]}"
-  build release napkin "$@"
+  if [ $# -eq 0 ] && builds_from_nothing; then build_first; else build release napkin "$@"; fi
   unlock_build
 }

@@ -14,12 +14,14 @@ import unittest
 from pathlib import Path
 
 SOURCE = Path(sys.argv[1])
-POSIX_TOOLS = "awk cat cmp cp df dirname env getconf grep ln mkdir readlink rm sed sleep sort touch".split()
+POSIX_TOOLS = "awk cat cmp cp df dirname env find getconf grep ln mkdir mv readlink rm sed sleep sort touch".split()
 NEEDS = [line.split() for line in (SOURCE / "scripts/needs.txt").read_text().splitlines() if line and line[0] != "#"]
 LIBRARIES = [row[1] for row in NEEDS if row[0] == "build"]
 ALL = [row[1] for row in NEEDS]
 APT = ["apt-get", "dpkg-query"]
 TOOLS = ["cmake", "ctest", "ninja"]
+TIMED_LOG = "".join(f'{n}/12 Test: Case.{n}\n<end of output>\nTest time = {n:6.2f} sec\n{"-" * 58}\nTest Passed.\n'
+                    f'"Case.{n}" end time: Jan 01 12:00 UTC\n' for n in range(1, 13))
 
 
 class Machine:
@@ -148,6 +150,34 @@ class Systems(unittest.TestCase):
         machine.ends(1, "scripts/test", NAPKIN_ALL_TOOLS="1")
         machine.ends(0, "scripts/test", NAPKIN_ALL_TOOLS="1", TEST_LOG="")
         machine.ends(8, "scripts/test", TEST_STATUS="8")
+
+    def test_only_a_build_from_nothing_records_its_time(self):
+        record = "build/release/first_build.cpu"
+        machine = self.machine(["clang++", *TOOLS], ALL).runs()
+        self.assertRegex((machine.tree / record).read_text(), r"^\d+ \d+\n$")
+        (machine.tree / record).write_text("900 100\n")
+        self.assertEqual((machine.runs().tree / record).read_text(), "900 100\n")
+        resumed = self.machine(["clang++", *TOOLS], ALL).ends(2, "scripts/run", BUILD_FAILS="yes")
+        self.assertIn("Could not build napkin", resumed.messages)
+        for other in resumed, self.machine(["clang++", "ccache", *TOOLS], ALL):
+            self.assertFalse((other.runs().tree / record).exists())
+
+    def test_tier_ends_with_its_dearest_tests_and_its_budget(self):
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG).ends(8, "scripts/test", TEST_STATUS="8")
+        self.assertEqual(re.findall(r"(?m)^ +(\S+) s  (.*)", machine.output),
+                         [(f"{n}.0", f"Case.{n}") for n in range(12, 2, -1)])
+        self.assertIn("budget is 0.4 of the first build, whose time is not known", machine.output)
+        (machine.tree / "build/release/first_build.cpu").write_text("900 100\n")
+        self.assertIn("0.00 of the first build (1000 s), within their budget of 0.7",
+                      machine.ends(0, "scripts/test", "--gate").output)
+        for arguments in ["-R", "Case"], ["--long"], ["--all"]:
+            self.assertRegex(machine.ends(0, "scripts/test", *arguments).output, r"took \d+ s of CPU time\.\n$")
+
+    def test_tier_above_its_budget_passes(self):
+        machine = self.machine(["clang++", *TOOLS], ALL, TEST_LOG=TIMED_LOG).runs()
+        (machine.tree / "build/release/first_build.cpu").write_text("1 0\n")
+        self.assertRegex(machine.ends(0, "scripts/test", TEST_CPU_SECONDS="1.3").output,
+                         r"took (\d+) s of CPU time: \1.00 of the first build \(1 s\), above their budget of 0.4")
 
     def test_plain_test_command_has_the_tests_of_the_library_again(self):
         machine = self.machine(["clang++", *TOOLS], ALL)

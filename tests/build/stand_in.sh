@@ -31,6 +31,7 @@ configure() {
   {
     echo "CMAKE_HOME_DIRECTORY:INTERNAL=$(pwd -P)"
     echo "CMAKE_GENERATOR:INTERNAL=$(after -G "$@")"
+    echo "NAPKIN_CCACHE:FILEPATH=$(command -v ccache || echo NAPKIN_CCACHE-NOTFOUND)"
     echo "NAPKIN_PYTHON:FILEPATH=$PYTHON"
     printf '%s\n' "$@" | sed -n 's/^-D\([^=]*\)=/\1:STRING=/p'
   } >build/release/CMakeCache.txt
@@ -64,12 +65,15 @@ case "$name $1" in
   'cmake --preset') configure "$@" ;;
   'cmake --build' | 'ninja -C')
     sleep "${BUILD_SECONDS:-0}"
+    : >"$2/main.o"
+    [ -z "$BUILD_FAILS" ] || exit 1
     install_programs "$2" napkin
     echo built >>"$MACHINE/calls"
     ;;
   ctest*)
     mkdir -p "$2/Testing/Temporary"
     printf '%s\n' "$TEST_LOG" >"$2/Testing/Temporary/LastTest.log"
+    [ -z "$TEST_CPU_SECONDS" ] || "$PYTHON" -c "while __import__('time').process_time() < $TEST_CPU_SECONDS: sum(range(99999))"
     exit "${TEST_STATUS:-0}"
     ;;
   napkin*) echo "napkin $*" ;;
