@@ -72,6 +72,12 @@ class Names:
         return self.members.get(scope, set()) | {name for name in inherited if not name.endswith("= 0")}
 
 
+def no_longer_demanded(released: set[str], now: set[str]) -> set[str]:
+    """A name such as `CachePolicy::on_erase is optional` for each function that a derived class had to implement in a
+    release, and may now leave out. Once a release has stored this name, the function cannot be demanded again."""
+    return {name.removesuffix("= 0") + "is optional" for name in released - now if name.endswith("= 0")}
+
+
 def public_names(source, compiler):
     names = Names()
     for tree in declarations(source, compiler):

@@ -8,7 +8,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from public_names import public_names
+from public_names import no_longer_demanded, public_names
 from surface import DOCUMENTS, HERE, SWEEP, document, output, scenario_names, surface
 
 
@@ -39,6 +39,8 @@ def record(name, napkin, source, compiler, packages=None):
     lists = {"library": public_names(source, compiler), "scenarios": scenario_names(source), **surface(napkin)}
     for subject, names in lists.items():
         known = {line for one in earlier for line in (one / f"{subject}.txt").read_text().splitlines()}
+        if subject == "library":
+            names |= no_longer_demanded(known, names)
         (release / f"{subject}.txt").write_text("".join(f"{one}\n" for one in sorted(set(names) - known)))
     with tempfile.TemporaryDirectory() as folder:
         scratch = Path(folder)

@@ -7,10 +7,11 @@ import shutil
 import sys
 import tempfile
 import unittest
+from collections import Counter
 from itertools import groupby
 from pathlib import Path
 
-from public_names import public_names
+from public_names import no_longer_demanded, public_names
 from surface import HERE, SWEEP, run, scenario_names, scenario_with_bases, surface
 
 PROGRAM, SOURCE = sys.argv[1:3]
@@ -23,7 +24,7 @@ RENAMED = {"think": "think_time", "renew": "renew_on_read", "admit": "requests_m
 
 
 def stored(release, subject):
-    """A release may leave out the names of earlier ones."""
+    """The names that this release added."""
     return set((release / f"{subject}.txt").read_text().splitlines())
 
 
@@ -34,10 +35,12 @@ def lines_of(file):
 class Library(unittest.TestCase):
     def test_names_exist_and_old_classes_demand_no_new_function(self):
         now = public_names(SOURCE, PROGRAM)
+        now |= no_longer_demanded({name for release in RELEASES for name in stored(release, "library")}, now)
         for release in RELEASES:
             with self.subTest(release.name):
                 old = stored(release, "library")
                 self.assertEqual(sorted(name for name in old - now if not name.endswith("= 0")), [])
+                # The release that added a class also lists all functions that the class may demand.
                 demanded = [name for name in now - old if name.endswith("= 0") and name.split("::")[0] in old]
                 self.assertEqual(demanded, [])
 
@@ -51,6 +54,11 @@ class Surface(unittest.TestCase):
                     if subject == "keys":
                         lost = {".".join(RENAMED.get(key, key) for key in name.split(".")) for name in lost} - now
                     self.assertEqual(sorted(lost), [])
+
+    def test_each_name_is_stored_once(self) -> None:
+        counts = Counter((file.stem, name) for file in HERE.glob("releases/*/*.txt")
+                         for name in file.read_text().splitlines())
+        self.assertEqual(max(counts.values()), 1, counts.most_common(5))
 
     def test_former_names_of_keys_are_accepted(self):
         done = run(PROGRAM, "validate", HERE / "former_keys.yaml")
