@@ -1,6 +1,7 @@
 # cases.sh NAPKIN SOURCE: `check` runs a scenario once for each row of its table, and finds the capacity that a row expects.
 napkin=$1
 . "${0%/*}/../lib.sh"
+cd "$scratch" || exit 1
 
 cat >"$scratch/shop.yaml" <<'YAML'
 napkin: 1
@@ -62,8 +63,9 @@ YAML
 ends 0 plan capacity.yaml --max load --seed 2 --effort 0
 read -r lowest highest < <(sed -n 's/^Handles [0-9]*\/s (\([0-9]*\)\/s to \([0-9]*\)\/s).*/\1 \2/p' out)
 ends 0 check capacity.yaml --seed 2 --effort 0
-checked=$(grep -o ' [0-9]*/s' out | grep -vx ' 770/s' | head -n 1 | tr -dc 0-9)
-[ "$lowest" -le "${checked:-770}" ] && [ "${checked:-770}" -le "$highest" ] ||
+checked=$(sed -n 's/.*capacity(load) 770\/s +-15%  *\([0-9]*\)\/s.*/\1/p' out)
+[ -n "$checked" ] || fail "check prints no measured capacity: $(cat out)"
+[ "$lowest" -le "$checked" ] && [ "$checked" -le "$highest" ] ||
   fail "check finds no load from $lowest to $highest, as plan does: $(cat out)"
 "$napkin" check capacity.yaml --max-events 20k >out 2>err
 [ $? -eq 4 ] || fail "the search of check ignores the budget: $(cat out err)"
