@@ -13,25 +13,61 @@
 #include "import/traces/queues.h"
 #include "import/traces/ways.h"
 #include "sim/base/ranges.h"
+#include "sim/yaml/diagnostic.h"
 
 namespace napkin::traced {
 
 namespace {
 
-Requests read_requests(const ImportOptions& options) {
-  const std::vector<std::filesystem::path> logs = logs_at(options.traces.front());
-  std::vector<std::filesystem::path> all;
+/// A folder may have both traces and logs. The traces count, because they also show the calls.
+Spans read_traces_or_logs(const ImportOptions& options) {
+  std::vector<std::filesystem::path> logs;
+  const std::string* only_logs = nullptr;
+  const std::string* only_traces = nullptr;
+  bool has_json = false;
   for (const std::string& path : options.traces) {
     const std::vector<std::filesystem::path> own = logs_at(path);
-    if (own.empty() != logs.empty()) {
-      refuse_at({path},
-                "expected either traces or access logs, found both",
-                "pass only the traces; napkin calibrate takes the log");
+    const auto is_log = [&own](const auto& file) { return find_in(own, file) != nullptr; };
+    if (own.empty()) {
+      only_traces = &path;
+    } else if (std::ranges::all_of(files_below(path, kTraceExtensions), is_log)) {
+      only_logs = &path;
+    } else {
+      has_json = true;
     }
-    all = joined(std::move(all), own);
+    logs = joined(std::move(logs), own);
   }
-  Requests requests =
-      link_spans(all.empty() ? read_spans(options.traces, options.progress) : read_log_spans(all));
+  if (only_logs != nullptr && only_traces != nullptr) {
+    refuse_at({*only_logs},
+              "expected either traces or access logs, found both",
+              "pass only the traces; napkin calibrate takes the log");
+  }
+  std::string obstacle = "another path has only logs";
+  if (only_logs == nullptr) {
+    try {
+      Spans spans = read_spans(options.traces, options.progress);
+      if (!logs.empty()) {
+        spans.notes.push_back(fmt::format("Access logs beside the traces are left out, such as {}.",
+                                          logs.front().filename().string()));
+      }
+      return spans;
+    } catch (const ScenarioError& error) {
+      if (only_traces != nullptr) {
+        throw;
+      }
+      const Diagnostic& mistake = error.diagnostics().front();
+      obstacle = fmt::format("{}: {}", mistake.mark.file(), mistake.message);
+    }
+  }
+  Spans spans = read_log_spans(logs);
+  if (has_json) {
+    spans.notes.push_back(fmt::format("The JSON beside the logs is left out ({}).", obstacle));
+  }
+  return spans;
+}
+
+Requests read_requests(const ImportOptions& options) {
+  Requests requests = link_spans(read_traces_or_logs(options));
   options.progress(0);
   if (requests.entries == 0) {
     refuse_at({options.traces.front()},

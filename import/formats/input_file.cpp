@@ -68,6 +68,25 @@ std::optional<std::uint32_t> read_json_file(const std::filesystem::path& file,
   }
 }
 
+std::vector<std::filesystem::path> files_below(const std::string& path,
+                                               const std::string& extensions) {
+  if (!std::filesystem::is_directory(path)) {
+    return {};
+  }
+  std::vector<std::filesystem::path> below;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(path)) {
+    const std::filesystem::path name = lower_case(entry.path().filename().string());
+    const std::string extension =
+        (name.extension() == ".gz" ? name.stem() : name).extension().string();
+    if (entry.is_regular_file() && !name.string().starts_with('.') && !extension.empty() &&
+        is_among(extension, extensions)) {
+      below.push_back(entry.path());
+    }
+  }
+  std::ranges::sort(below);
+  return below;
+}
+
 std::vector<std::filesystem::path> files_of(const std::vector<std::string>& paths,
                                             const std::string& extensions) {
   std::vector<std::filesystem::path> files;
@@ -76,20 +95,10 @@ std::vector<std::filesystem::path> files_of(const std::vector<std::string>& path
       files.emplace_back(path);
       continue;
     }
-    std::vector<std::filesystem::path> below;
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(path)) {
-      const std::filesystem::path name = lower_case(entry.path().filename().string());
-      const std::string extension =
-          (name.extension() == ".gz" ? name.stem() : name).extension().string();
-      if (entry.is_regular_file() && !name.string().starts_with('.') && !extension.empty() &&
-          is_among(extension, extensions)) {
-        below.push_back(entry.path());
-      }
-    }
+    const std::vector<std::filesystem::path> below = files_below(path, extensions);
     if (below.empty()) {
       refuse_at({path}, "the folder has no file that ends with one of " + extensions);
     }
-    std::ranges::sort(below);
     files = joined(std::move(files), below);
   }
   return files;

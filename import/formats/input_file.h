@@ -35,8 +35,12 @@ std::optional<std::uint32_t> read_json_file(const std::filesystem::path& file,
                                             std::string_view expected,
                                             const JsonTaker& take);
 
-/// The files that the user named. A folder stands for all files below it with one of the
-/// `extensions`, such as ".json .jsonl", before an optional ".gz". Throws ScenarioError.
+/// The files below a folder with one of the `extensions`, such as ".json .jsonl", before an
+/// optional ".gz". None if the path is no folder.
+[[nodiscard]] std::vector<std::filesystem::path> files_below(const std::string& path,
+                                                             const std::string& extensions);
+
+/// The files that the user named. A folder stands for its `files_below`. Throws ScenarioError.
 [[nodiscard]] std::vector<std::filesystem::path> files_of(const std::vector<std::string>& paths,
                                                           const std::string& extensions);
 

@@ -303,7 +303,7 @@ Spans read_spans(const std::vector<std::string>& paths,
                  const std::function<void(std::size_t)>& progress) {
   Spans spans;
   SpanReader reader(spans, progress);
-  const std::vector<std::filesystem::path> files = files_of(paths, ".json .jsonl .ndjson");
+  const std::vector<std::filesystem::path> files = files_of(paths, kTraceExtensions);
   std::vector<std::string> empty;
   for (const std::filesystem::path& file : files) {
     if (!reader.read(file)) {

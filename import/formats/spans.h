@@ -81,6 +81,8 @@ struct Spans {
   std::vector<std::string> notes;  ///< about the files, one sentence each
 };
 
+inline constexpr const char* kTraceExtensions = ".json .jsonl .ndjson";
+
 /// Reads OTLP/JSON and the JSON of Jaeger, Tempo and Zipkin (version 2) from files and folders.
 /// `progress` receives the number of spans after each 100,000. Throws ScenarioError.
 [[nodiscard]] Spans read_spans(const std::vector<std::string>& paths,

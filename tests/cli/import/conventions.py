@@ -1,5 +1,6 @@
 """conventions.py NAPKIN [TEST...]: spans mean what the conventions of their formats say."""
 
+import logs
 from exact_traces import web
 from folder import Folder, main
 from spans import CLIENT, CONSUMER, PRODUCER, SERVER, Span, Tags, Traces, microseconds
@@ -26,6 +27,16 @@ class Conclusions(Case):
     def test_a_rollout_does_not_double_the_replicas(self) -> None:
         self.create(web(resource=lambda draw, at: {"k8s.pod.name": f"web-{draw.randrange(2) + 2 * (at > 10_000)}"}))
         self.assertEqual(self.value("components.web.replicas"), 2)
+
+    def test_the_traces_of_a_folder_count_and_not_its_log(self) -> None:
+        requests = [logs.Request(10 * number, 12) for number in range(2000)]
+        self.write("out/access.log", logs.log(next(one for one in logs.FORMATS if one.endswith(".log")), requests))
+        self.write("out/settings.json", {"level": "info"})
+        self.assertIn("JSON beside the logs", self.napkin("init", "x", "--from-traces", "out"))
+        self.assertAlmostEqual(self.load(), 100, delta=2)
+        self.write("out/traces.json", web(rate=5))
+        self.assertIn("access.log", self.napkin("init", "x", "--force", "--from-traces", "out"))
+        self.assertAlmostEqual(self.load(), 5, delta=1.5)
 
     def test_probes_are_no_load(self) -> None:
         traces = web(rate=5)
