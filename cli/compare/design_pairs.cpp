@@ -42,7 +42,22 @@ struct FileSummary {
   bool is_design = false;
   bool is_answer = false;
   std::string name{};
+  std::set<std::string> subjects{};  ///< the operations that its users call, and its base
 };
+
+/// Adds the addresses, such as `web.view`, that are written anywhere in `node`.
+void add_called(const Node& node, std::set<std::string>& called) {
+  const auto add = [&called](const std::string& text) {
+    if (text.find('.') != text.npos && text.find_first_of("0123456789.") != 0) {
+      called.insert(text);
+    }
+  };
+  add(node.text());
+  for (const NodeEntry& entry : node.entries()) {
+    add(entry.key);
+  }
+  for_each_child(node, [&called](const Node& child) { add_called(child, called); });
+}
 
 class FileSummaries {
  public:
@@ -76,12 +91,19 @@ class FileSummaries {
          (base.starts_with("parts/") ||
           (depth < kBasesMax && of(file.parent_path() / base, depth + 1).is_of_napkin)));
     const bool is_answer = is_of_napkin && root.at("answers");
+    std::set<std::string> subjects;
+    for (const NodeEntry& component : root.at("components").entries()) {
+      add_called(is_user(component) ? component.value : Node(), subjects);
+    }
+    subjects.insert({fs::path(base).filename().string(), root.at("answers").text()});
+    subjects.erase("");
     return {is_of_napkin,
             is_of_napkin && (has_users || is_answer || root.at("extends") || root.at("run") ||
                              root.at("expect") || root.at("claims") || root.at("workload") ||
                              root.at("groups")),
             is_answer,
-            root.at("name").text()};
+            root.at("name").text(),
+            std::move(subjects)};
   }
 
   std::map<fs::path, FileSummary> known_;
@@ -103,7 +125,7 @@ class PairFinder {
       gone_.erase(before);
       found_.pairs.push_back({before, design, base_.why_unseen(design), now(design).is_answer});
     }
-    for (const auto& [path, name] : gone_) {
+    for (const auto& [path, old] : gone_) {
       if (is_selected(path)) {
         found_.pairs.push_back({path, "", base_.why_unseen(path)});
       }
@@ -205,22 +227,29 @@ class PairFinder {
     base_.copy(all);
     for (const std::string& file : candidates) {
       if (const FileSummary& old = summaries_.of(base_.copy_of(file)); old.is_design) {
-        gone_[file] = old.name;
+        gone_[file] = old;
       }
     }
   }
 
-  /// By git, else by the name of the scenario, else by the name of the file. Empty if it is new.
+  /// The path that git names, or else that of a deleted design with two of three signs: the same
+  /// scenario name, the same file name, and a common subject. Empty if the design is new.
   std::string former_path(const std::string& design) {
     if (base_.renames().contains(design)) {
       return base_.renames().at(design);
     }
-    const std::string& name = now(design).name;
+    const FileSummary& own = now(design);
+    const auto is_own = [&own](const std::string& one) { return own.subjects.contains(one); };
     std::string best;
-    int most = 0;
-    for (const auto& [path, old_name] : gone_) {
-      const int signs = (!name.empty() && name == old_name ? 2 : 0) +
-                        (fs::path(path).filename() == fs::path(design).filename() ? 1 : 0);
+    int most = 3;  // the weight of the strongest sign alone
+    for (const auto& [path, old] : gone_) {
+      const bool is_alike =
+          old.subjects == own.subjects || std::ranges::any_of(old.subjects, is_own);
+      const int signs = (!own.name.empty() && own.name == old.name ? 3 : 0) +
+                        (fs::path(path).filename() == fs::path(design).filename() ? 2 : 0) +
+                        (!is_alike              ? 0
+                         : own.subjects.empty() ? 1
+                                                : 2);
       best = signs > most ? path : best;
       most = std::max(most, signs);
     }
@@ -232,7 +261,7 @@ class PairFinder {
   FileSummaries summaries_;
   std::set<std::string> designs_;            // of the working tree
   std::set<std::string> places_;             // in which deleted ones count
-  std::map<std::string, std::string> gone_;  // the names of the scenarios, by path
+  std::map<std::string, FileSummary> gone_;  // by path
   DesignPairs found_;
 };
 

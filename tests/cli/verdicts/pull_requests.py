@@ -246,6 +246,17 @@ def check_nothing_is_skipped():
     assert "sale.yaml" in napkin(2, "compare", "--base=main", SALE)
 
 
+def check_a_new_design_is_no_renamed_one():
+    """It shares only the name of its file, or of its scenario, with a deleted design."""
+    for file, name in (("other/shop.yaml", "Index"), ("other/index.yaml", "Shop")):
+        propose({SHOP: None, file: f"""napkin: 1\nname: {name}\ncomponents:
+  users: {{kind: clients, arrivals: {{poisson: 20/s}}, calls: index.read}}
+  index: {{kind: sql, shards: 4}}\nrun: {{duration: 5s}}\nexpect: [p50(read) < 1s]\n"""})
+        assert gate(0, "other")[file]["state"] == "new"
+    propose({SHOP: None, "other/shop.yaml": SLOWER[SHOP].replace("  ", "    ").replace("Shop", "Store")})
+    assert gate(1, "other")["other/shop.yaml"]["old_file"] == SHOP
+
+
 def check_submodule():
     git("init", "--quiet", "--initial-branch=main", "designs/shared")
     os.chdir("designs/shared")
