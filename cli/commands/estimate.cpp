@@ -70,21 +70,25 @@ TreeRewrite as_peak_round(std::shared_ptr<const questions::Question>& question) 
 int estimate_by_judge(const EstimateArguments& arguments,
                       const ScenarioPlan& peak,
                       const std::shared_ptr<const questions::Question>& question) {
+  const PriceBook prices =
+      read_prices(arguments.prices.empty() ? question->prices.string() : arguments.prices);
+  const LoadedScenario fleet = load_as(
+      arguments.scenario, questions::as_answer_in({.question = question, .is_for_bill = true}));
   planning::Runner runner = runner_of(arguments.scenario, {.threads = 1, .quiet = true}, false);
   runner.go_on = command_goes_on;
   const planning::DesignVerdict verdict = planning::judge_design(
       {.answer = request_of(arguments.scenario),
        .question = question,
        .runner = std::move(runner),
-       .prices =
-           read_prices(arguments.prices.empty() ? question->prices.string() : arguments.prices),
+       .prices = prices,
        .threads = threads_of(arguments.how),
        .round = question->rounds[planning::peak_round_of(*question).value()].first});
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
-  print_estimate(arguments, planning::estimate_answer(peak, verdict), verdict.bill);
-  return verdict.rounds.front().loads.empty() ? kStopped : kMet;
+  const auto [sections, bill] = planning::estimate_answer({peak, fleet.plan}, verdict, prices);
+  print_estimate(arguments, sections, bill);
+  return kMet;
 }
 
 int estimate(const EstimateArguments& arguments) {
@@ -122,12 +126,13 @@ int estimate(const EstimateArguments& arguments) {
 Command estimate_command() {
   const auto arguments = std::make_shared<EstimateArguments>();
   Command command{.name = "estimate",
-                  .about = "Calculate load, storage and cost without a run",
+                  .about = "Calculate load, storage and cost",
                   .run = [arguments] { return estimate(*arguments); },
                   .footer =
                       "The workload of the scenario gives rates, bandwidth and storage. Its\n"
                       "components give the load, the first limit and the machines. An answer\n"
-                      "to a question gets the figures of its judge, from a few short runs."};
+                      "to a question gets the figures of its judge, from a few short runs.\n"
+                      "If a budget stops them, it gets those of the arithmetic."};
   add_scenario_options(command, arguments->scenario);
   command.add("--run", &arguments->run, "Also simulate, and show the measured values");
   command.add("--json", &arguments->json, "Print JSON instead of tables");

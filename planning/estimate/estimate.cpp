@@ -65,6 +65,24 @@ EstimateSection moves_section(const ScenarioPlan& plan) {
   return section;
 }
 
+EstimateSection peak_section(const ScenarioPlan& plan) {
+  EstimateSection section = load_section(traffic_at_peak(plan));
+  std::vector<std::string> curves;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    if (part.plan.profile.load && !part.plan.profile.load->curve.empty()) {
+      add_once(curves, plan.common_name(part));
+    }
+  }
+  if (!curves.empty()) {
+    section.notes.insert(
+        section.notes.begin(),
+        fmt::format("This is the peak of the load of {}.", fmt::join(curves, ", ")));
+  }
+  return section;
+}
+
+}  // namespace
+
 EstimateSection load_section(const Traffic& traffic) {
   std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
   std::erase_if(loads, [](const ForecastLoad& one) {
@@ -93,24 +111,6 @@ EstimateSection load_section(const Traffic& traffic) {
   std::erase(section.notes, "");
   return section;
 }
-
-EstimateSection peak_section(const ScenarioPlan& plan) {
-  EstimateSection section = load_section(traffic_at_peak(plan));
-  std::vector<std::string> curves;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    if (part.plan.profile.load && !part.plan.profile.load->curve.empty()) {
-      add_once(curves, plan.common_name(part));
-    }
-  }
-  if (!curves.empty()) {
-    section.notes.insert(
-        section.notes.begin(),
-        fmt::format("This is the peak of the load of {}.", fmt::join(curves, ", ")));
-  }
-  return section;
-}
-
-}  // namespace
 
 void add_simulated(const RunResult& result, std::vector<EstimateSection>& sections) {
   const auto add = [&](const std::string& subject, double value, const std::string& unit) {

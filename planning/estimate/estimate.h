@@ -17,6 +17,9 @@ struct EstimateSection {
   std::vector<std::string> notes{};
 };
 
+/// The load of each resource under this traffic, by arithmetic.
+[[nodiscard]] EstimateSection load_section(const Traffic& traffic);
+
 /// Workload, load and monthly cost by arithmetic, without a run. Leaves out empty sections.
 [[nodiscard]] std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include "planning/changing_load.h"
 #include "planning/cost/fixed_bill.h"
@@ -34,28 +35,24 @@ double records_written(const ComponentResult& store, const questions::KindRules&
   return count;
 }
 
-}  // namespace
+using RecordShare = std::function<double(
+    const ComponentModel&, const questions::KindRules&, const questions::RecordKeys&)>;
 
-std::vector<RealStore> real_stores(const SystemModel& fleet,
-                                   const questions::Question& question,
-                                   const RunResult& healthy) {
+std::vector<RealStore> stores_by(const SystemModel& fleet,
+                                 const questions::Question& question,
+                                 const RecordShare& share_of) {
   if (!question.real || !question.real->data) {
     return {};
   }
   const questions::RecordKeys& data = *question.real->data;
   const auto record_bytes = static_cast<double>(question.real->bytes);
-  const OperationResult* const made = find_in(healthy.operations, data.of, &OperationResult::name);
-  const double records = made == nullptr ? 0 : static_cast<double>(made->tally.completed);
 
   std::vector<RealStore> stores;
   for (const ComponentModel& component : fleet.components()) {
-    const ComponentResult* const part =
-        find_in(healthy.components, component.name(), &ComponentResult::name);
-    if (part == nullptr || !questions::is_in_design(*component.part, question)) {
+    if (!questions::is_in_design(*component.part, question)) {
       continue;
     }
-    const double share =
-        records_written(*part, *question.find_kind(component.part->kind)) / std::max(records, 1.0);
+    const double share = share_of(component, *question.find_kind(component.part->kind), data);
     RealStore store{.component = component.name(),
                     .share = share < kNearlyAll ? share : 1,
                     .servers = component.instances};
@@ -74,6 +71,41 @@ std::vector<RealStore> real_stores(const SystemModel& fleet,
   std::ranges::sort(
       stores, {}, [](const RealStore& one) { return std::pair(-one.bytes_each(), one.component); });
   return stores;
+}
+
+}  // namespace
+
+std::vector<RealStore> real_stores(const SystemModel& fleet,
+                                   const questions::Question& question,
+                                   const RunResult& healthy) {
+  return stores_by(
+      fleet, question, [&](const auto& component, const auto& rules, const auto& data) {
+        const OperationResult* const made =
+            find_in(healthy.operations, data.of, &OperationResult::name);
+        const double records = made == nullptr ? 0 : static_cast<double>(made->tally.completed);
+        const ComponentResult* const part =
+            find_in(healthy.components, component.name(), &ComponentResult::name);
+        return part == nullptr ? 0 : records_written(*part, rules) / std::max(records, 1.0);
+      });
+}
+
+std::vector<RealStore> real_stores(const SystemModel& fleet,
+                                   const questions::Question& question,
+                                   const Traffic& traffic) {
+  const std::vector<Traffic::Operation>& operations = traffic.operations();
+  std::vector<std::size_t> reached = collected(traffic.sources(), &Traffic::Source::callee);
+  for (std::size_t next = 0; next < reached.size(); ++next) {
+    for (const Traffic::Callee& callee : operations[reached[next]].callees) {
+      add_once(reached, callee.operation);
+    }
+  }
+  return stores_by(fleet, question, [&](const auto& component, const auto& rules, const auto&) {
+    const auto writes = [&](std::size_t index) {
+      return operations[index].part->name == component.name() &&
+             keeps_record(operations[index].profile->name, rules);
+    };
+    return std::ranges::any_of(reached, writes) ? 1.0 : 0.0;
+  });
 }
 
 double share_of_records(const ScenarioPlan& plan, const questions::Question& question) {

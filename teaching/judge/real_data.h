@@ -5,6 +5,7 @@
 
 #include "planning/cost/bill.h"
 #include "planning/cost/fleet_cost.h"
+#include "sim/model/traffic.h"
 #include "sim/stats/run_result.h"
 #include "teaching/questions/design_facts.h"
 
@@ -28,6 +29,11 @@ struct RealStore {
 [[nodiscard]] std::vector<RealStore> real_stores(const SystemModel& fleet,
                                                  const questions::Question& question,
                                                  const RunResult& healthy);
+
+/// The same without a run: each store that a step writes to gets all records.
+[[nodiscard]] std::vector<RealStore> real_stores(const SystemModel& fleet,
+                                                 const questions::Question& question,
+                                                 const Traffic& traffic);
 
 /// Gives each store the room of its servers, and puts the fullest first. `products` is a model of
 /// the design that still names its products.

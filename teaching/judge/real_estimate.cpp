@@ -1,11 +1,15 @@
 #include "teaching/judge/real_estimate.h"
 
+#include <algorithm>
 #include <cmath>
 #include <string>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "planning/changing_load.h"
 #include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::planning {
@@ -40,18 +44,75 @@ void add_lines_of(const RealLoad& load,
   }
 }
 
-EstimateSection real_load_section(const ScenarioPlan& peak, const DesignVerdict& verdict) {
+/// A design meets a rush by turning requests away, or with a queue. So the arithmetic gives only a
+/// bound for its stores.
+bool is_bound(const SystemModel& model, const EstimateLine& line) {
+  const auto has_rush = [](const LoadShape* shape) {
+    return std::ranges::any_of(shape->spikes, [](const auto& one) { return one.times > 1; });
+  };
+  const ComponentModel* const part = model.find(line.component);
+  return part != nullptr && part->is_database && line.subject.ends_with(line.component) &&
+         std::ranges::any_of(model.loads(), has_rush);
+}
+
+/// Adds the bounds, and the calculated lines that no measured one replaces.
+void add_calculated(const SystemModel& model,
+                    std::vector<EstimateLine> calculated,
+                    EstimateSection& section) {
+  std::vector<EstimateLine>& lines = section.lines;
+  for (EstimateLine& line : calculated) {
+    const auto measured = std::ranges::find_if(lines, [&line](const EstimateLine& one) {
+      return one.subject == line.subject && one.name == line.name;
+    });
+    auto place = measured;
+    if (measured != lines.end()) {
+      line = measured->value > line.value ? *measured : line;
+      ++place;
+    } else if (const auto last = std::ranges::find(
+                   lines.rbegin(), lines.rend(), line.component, &EstimateLine::component);
+               last != lines.rend()) {
+      place = last.base();
+      // A line about some of the instances, such as the replicas, does not stand for the resource.
+      const auto is_whole = [&line](const EstimateLine& one) {
+        return one.component == line.component && one.resource == line.resource &&
+               one.subject != line.subject;
+      };
+      line.resource = std::ranges::any_of(lines, is_whole) ? "" : line.resource;
+    }
+    if (is_bound(model, line)) {
+      line.name += " at most";
+      lines.insert(place, line);
+      add_once(section.notes,
+               "At most: if no request of the rush is turned away before the store.");
+    } else if (measured == lines.end()) {
+      lines.insert(place, line);
+    }
+  }
+}
+
+EstimateSection measured_section(const ScenarioPlan& peak,
+                                 const DesignVerdict& verdict,
+                                 double times,
+                                 const std::vector<EstimateLine>& calculated) {
   constexpr double kWorthALine = 0.01;
   const questions::Question& question = *verdict.question;
-  const double times = question.rounds[peak_round_of(question).value()].second.times.value_or(1);
   const JudgedRound& round = verdict.rounds.front();
   if (round.loads.empty()) {
-    return {"Load", {}, {"A run was stopped, so the loads are unknown."}};
+    return {
+        "Load",
+        {},
+        {fmt::format("The runs gave no loads within the budget, so these are the calculated means "
+                     "of the round \"{}\". They leave out misses, retries, refusals and hot keys.",
+                     round.title)}};
   }
   EstimateSection section{"Load", {}};
   for (const ScenarioPlan::Part& part : peak.parts) {
     for (const RealLoad& load : round.loads) {
-      if (load.component == part.name && (load.resource == "cores" || load.busy >= kWorthALine)) {
+      const auto is_same = [&load](const EstimateLine& line) {
+        return line.component == load.component && line.resource == load.resource;
+      };
+      if (load.component == part.name && (load.resource == "cores" || load.busy >= kWorthALine ||
+                                          std::ranges::any_of(calculated, is_same))) {
         add_lines_of(load, part, times, section.lines);
       }
     }
@@ -79,10 +140,25 @@ EstimateSection real_load_section(const ScenarioPlan& peak, const DesignVerdict&
 
 }  // namespace
 
-std::vector<EstimateSection> estimate_answer(const ScenarioPlan& peak,
-                                             const DesignVerdict& verdict) {
+RealEstimate estimate_answer(const AnswerPlans& plans,
+                             const DesignVerdict& verdict,
+                             const PriceBook& prices) {
+  const questions::Question& question = *verdict.question;
+  const RunKeys& run = plans.peak.keys.run;
+  const double times = question.rounds[peak_round_of(question).value()].second.times.value_or(1);
+  const Traffic traffic = traffic_between(plans.peak, run.warm_up.length, run.duration, times);
+  const std::vector<EstimateLine> calculated = load_section(traffic).lines;
+  EstimateSection load = measured_section(plans.peak, verdict, times, calculated);
+  add_calculated(SystemModel(plans.peak), calculated, load);
+
   EstimateSection storage{"Storage", {}};
-  for (const RealStore& store : verdict.stores) {
+  std::vector<RealStore> stores = verdict.stores;
+  if (stores.empty() && verdict.rounds.front().loads.empty()) {
+    stores = real_stores(SystemModel(plans.fleet), question, traffic);
+    storage.notes.assign(stores.empty() ? 0 : 1,
+                         "Each store that a step writes to gets all records.");
+  }
+  for (const RealStore& store : stores) {
     storage.lines.push_back(
         {store.component,
          "stored",
@@ -91,15 +167,15 @@ std::vector<EstimateSection> estimate_answer(const ScenarioPlan& peak,
          fmt::format("{} × {}, all copies", store.servers, amount(store.bytes_each(), "B")),
          store.component});
   }
-  const Bill& bill = verdict.bill;
+  Bill bill = bill_of_design(plans.fleet, question, prices, stores);
   EstimateSection cost{"Monthly cost", bill.lines, notes_of(bill)};
   cost.lines.back().formula =
       "a month; the budget is " +
       amount(verdict.question->budget * bill.currency.per_dollar, bill.currency.unit());
-  std::vector<EstimateSection> sections{real_load_section(peak, verdict), storage, cost};
+  std::vector<EstimateSection> sections{load, storage, cost};
   std::erase_if(sections,
                 [](const EstimateSection& one) { return one.lines.empty() && one.notes.empty(); });
-  return sections;
+  return {std::move(sections), std::move(bill)};
 }
 
 }  // namespace napkin::planning

@@ -8,8 +8,20 @@
 
 namespace napkin::planning {
 
-/// `peak` is the answer in the round of `peak_round_of`. Requires: `verdict` has only this round.
-[[nodiscard]] std::vector<EstimateSection> estimate_answer(const ScenarioPlan& peak,
-                                                           const DesignVerdict& verdict);
+struct AnswerPlans {
+  const ScenarioPlan& peak;   ///< the answer in the round of `peak_round_of`
+  const ScenarioPlan& fleet;  ///< the answer as it is billed
+};
+
+struct RealEstimate {
+  std::vector<EstimateSection> sections;
+  Bill bill;
+};
+
+/// Arithmetic gives the figures that the judge lacks, for example because a budget has stopped its
+/// runs. Requires: `verdict` has only the round of the peak.
+[[nodiscard]] RealEstimate estimate_answer(const AnswerPlans& plans,
+                                           const DesignVerdict& verdict,
+                                           const PriceBook& prices);
 
 }  // namespace napkin::planning

@@ -1,4 +1,5 @@
 """real_size.py NAPKIN: the judge's figures for the real size, against arithmetic and against runs."""
+import functools
 import json
 import re
 import subprocess
@@ -52,18 +53,24 @@ components:
 """
 
 
+@functools.cache
+def run(text, command, *options):
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "notes.yaml").write_text(QUESTION, encoding="utf-8")
+        Path(folder, "it.yaml").write_text(text, encoding="utf-8")
+        return subprocess.run([NAPKIN, command, "it.yaml", *options], cwd=folder, capture_output=True,
+                              encoding="utf-8", timeout=300, check=False)
+
+
 class RealSize(unittest.TestCase):
     def napkin(self, status, text, command, *options):
-        with tempfile.TemporaryDirectory() as folder:
-            Path(folder, "notes.yaml").write_text(QUESTION, encoding="utf-8")
-            Path(folder, "it.yaml").write_text(text, encoding="utf-8")
-            done = subprocess.run([NAPKIN, command, "it.yaml", *options], cwd=folder, capture_output=True,
-                                  encoding="utf-8", timeout=300, check=False)
+        done = run(text, command, *options)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return done.stderr if status == 2 else done.stdout
 
-    def round(self, status, name, answer=ANSWER):
-        return json.loads(self.napkin(status, answer, "judge", "--round", name, "--json", "--hint=5"))["rounds"][0]
+    def round(self, status, name, answer=ANSWER, with_hints=False):
+        hints = ["--hint=5"] if with_hints else []  # the last hint needs a search
+        return json.loads(self.napkin(status, answer, "judge", "--round", name, "--json", *hints))["rounds"][0]
 
     def cores(self, judged):
         return {one["component"]: one["busy"] for one in judged["real_loads"] if one["resource"] == "cores"}
@@ -94,8 +101,23 @@ class RealSize(unittest.TestCase):
                                                     if one["name"] == "busy"]}),
                          self.cores(self.round(0, "peak", answer)))
         self.assertIn("already fails", self.napkin(0, ANSWER.replace("value: note", "value: 1"), "estimate"))
-        self.assertRegex(self.napkin(4, ANSWER, "estimate", "--max-events", "100"),
-                         "(?s)loads are unknown.*Not in the bill: disks")
+
+    def test_no_budget_stops_the_estimate(self):
+        whole, stopped = (json.loads(self.napkin(0, ANSWER, "estimate", "--json", *budget))
+                          for budget in ([], ["--max-events", "100"]))
+        lines = {(one["subject"], one["name"]): one["value"] for one in stopped["lines"]}
+        self.assertEqual(lines["web", "cores needed"], 15)
+        self.assertEqual(lines["rows", "stored"], 10e9 * 1000 * 2)
+        self.assertEqual(stopped["bill"]["total"], whole["bill"]["total"])
+        self.assertLessEqual(set(lines), {(one["subject"], one["name"]) for one in whole["lines"]})
+
+    def test_the_estimate_of_a_rush_has_the_bounds_of_its_stores(self):
+        path = Path(__file__).resolve().parents[3] / "scenarios/questions/flash_sale/real.yaml"
+        estimate = json.loads(subprocess.check_output([NAPKIN, "estimate", path, "--json"]))
+        lines = {(one["subject"], one["name"]): one["value"] for one in estimate["lines"]}
+        for name in ("busy", "cores needed"):
+            self.assertGreater(lines["orders", f"{name} at most"], lines["orders", name])
+            self.assertIn(("the replicas of orders", f"{name} at most"), lines)
 
     def test_the_lines_of_an_estimate_name_their_component(self):
         def owners(lines):
@@ -164,7 +186,7 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
         self.assertIn("No store keeps", self.round(1, "years", answer)["text"])
 
     def test_no_hint_proposes_what_the_design_has(self):
-        hints = self.round(1, "crash", ANSWER.replace("semi_sync", "async"))["hints"]
+        hints = self.round(1, "crash", ANSWER.replace("semi_sync", "async"), with_hints=True)["hints"]
         self.assertEqual(hints[0], "Write replication: semi_sync.")
 
     def test_the_last_hint_is_a_change_that_passes(self):
@@ -173,18 +195,18 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
                                ("budget", "replicas: 5", "replicas: 30")):
             with self.subTest(name):
                 answer = ANSWER.replace(old, new)
-                judged = self.round(1, name, answer)
+                judged = self.round(1, name, answer, with_hints=True)
                 self.assertEqual(len(judged["hints"]), judged["hint_count"])
                 settings = re.findall(r"[\w.]+=\w+", judged["hints"][-1])
                 self.napkin(0, answer, "judge", *[f"--set={one}" for one in settings])
 
     def test_the_last_hint_finds_a_component_with_the_name_of_a_section(self):
         answer = ANSWER.replace("shards: 5", "shards: 2, cores: 8").replace("rows", "links")
-        self.assertIn("With components.links.shards=", self.round(1, "years", answer)["hints"][-1])
+        self.assertIn("With components.links.shards=", self.round(1, "years", answer, with_hints=True)["hints"][-1])
 
     def test_no_hint_gives_redis_more_threads(self):
         answer = ANSWER.replace("save: [", "save: [{call: sums.add, key: 0}, ")
-        lost = self.round(1, "peak", answer + "  sums: {kind: counters, like: redis}")
+        lost = self.round(1, "peak", answer + "  sums: {kind: counters, like: redis}", with_hints=True)
         self.assertIn("found no setting", lost["hints"][-1])
 
     def test_the_report_of_a_round_that_is_lost_at_the_real_size_says_so(self):
