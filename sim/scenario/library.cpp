@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/base/units.h"
 #include "sim/scenario/places.h"
+#include "sim/scenario/product_cache.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
@@ -60,7 +61,8 @@ const Product* library_of(const Node& component) {
   }
   std::string name = lower_case(like.text());
   std::ranges::replace(name, '-', '_');
-  const Product* const library = find_in(libraries(), name, &Product::name);
+  static const std::vector<EmbeddedFile> kFiles = library_files();
+  const Product* const library = find_product_in(kFiles, name);
   return library != nullptr && find_in(library->structures, component.at("kind").text()) != nullptr
              ? library
              : nullptr;

@@ -12,6 +12,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/scenario/places.h"
+#include "sim/scenario/product_cache.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin {
@@ -201,26 +202,32 @@ const std::vector<Product>& products() {
   return kAll;
 }
 
-/// Reads only this product, because all of them take longer than a short run.
-const Product* find_product(std::string_view name) {
-  static const std::vector<EmbeddedFile> kFiles = product_files();
-  static std::map<std::string_view, Product> known;
+const Product* find_product_in(const std::vector<EmbeddedFile>& files, std::string_view name) {
+  static std::map<const EmbeddedFile*, Product> known;
   static std::mutex mutex;
-  const EmbeddedFile* const file = find_in(kFiles, lower_case(name), &EmbeddedFile::name);
+  const EmbeddedFile* const file = find_in(files, name, &EmbeddedFile::name);
   if (file == nullptr) {
     return nullptr;
   }
   const std::lock_guard lock(mutex);
-  if (!known.contains(file->name)) {
-    known.emplace(file->name, read_product(kFiles, file->name));
+  if (!known.contains(file)) {
+    known.emplace(file, read_product(files, file->name));
   }
-  return &known.at(file->name);
+  return &known.at(file);
+}
+
+const Product* find_product(std::string_view name) {
+  static const std::vector<EmbeddedFile> kFiles = product_files();
+  return find_product_in(kFiles, lower_case(name));
 }
 
 const Product* product_for(std::string_view word) {
-  for (const Product& product : products()) {
-    if (find_in(product.synonyms, lower_case(word)) != nullptr) {
-      return find_product(product.name);
+  const std::string synonym = lower_case(word);
+  for (const EmbeddedFile& file : product_files()) {
+    const std::size_t list = file.text.find("\nsynonyms:");
+    if (list != std::string_view::npos && file.text.find(synonym, list) != std::string_view::npos &&
+        find_in(find_product(file.name)->synonyms, synonym) != nullptr) {
+      return find_product(file.name);
     }
   }
   return find_product(word);
