@@ -11,6 +11,14 @@
 
 namespace napkin {
 
+namespace {
+
+bool has_reached_limit(const RunResult& one) {
+  return !one.complete && one.duration > Duration::zero() && one.evidence.empty();
+}
+
+}  // namespace
+
 void Replications::run(std::uint32_t count) {
   if (options_.pacing != nullptr && results_.empty() && count > 1) {
     run(1);
@@ -94,6 +102,16 @@ bool Replications::stopped() const {
   return std::ranges::any_of(results_, [](const RunResult& one) { return !one.complete; });
 }
 
+bool Replications::forget_late() {
+  const auto late = std::ranges::find(results_, false, &RunResult::complete);
+  if (late == results_.end() || std::ranges::any_of(results_, has_reached_limit) ||
+      reason_not_to_begin(static_cast<std::uint32_t>(results_.size() - 1)) != StopCause::kWall) {
+    return false;
+  }
+  results_.erase(late, results_.end());
+  return true;
+}
+
 std::vector<RunResult> Replications::usable() && {
   if (!stopped()) {
     return std::move(results_);
@@ -102,9 +120,7 @@ std::vector<RunResult> Replications::usable() && {
   const std::string reason = std::ranges::find_if(results_, [](const RunResult& one) {
                                return !one.complete;
                              })->incomplete_reason;
-  const bool has_reached_limit = std::ranges::any_of(results_, [](const RunResult& one) {
-    return !one.complete && one.duration > Duration::zero() && one.evidence.empty();
-  });
+  const bool is_unfair = std::ranges::any_of(results_, has_reached_limit);
   std::vector<RunResult> whole;
   for (RunResult& one : results_) {
     if (one.complete) {
@@ -118,7 +134,7 @@ std::vector<RunResult> Replications::usable() && {
     return {std::move(begun == results_.end() ? results_.front() : *begun)};
   }
   whole.front().complete = false;
-  if (has_reached_limit) {  // the replications that stayed below it are no fair sample
+  if (is_unfair) {  // the replications that stayed below the limit are no fair sample
     whole.front().evidence.clear();
   }
   whole.front().incomplete_reason =

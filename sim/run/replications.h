@@ -58,6 +58,10 @@ class Replications {
   /// Whether `go_on` or a budget stopped any.
   [[nodiscard]] bool stopped() const;
 
+  /// If the real time is spent, forgets the replications from the first stopped one on, and returns
+  /// true. Does nothing if one of them has reached a limit of the simulation itself.
+  bool forget_late();
+
   /// The replications to build a result from: all of them; or only the complete ones if some were
   /// stopped, with the reason in the first one; or a single partial one.
   [[nodiscard]] std::vector<RunResult> usable() &&;

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
@@ -167,6 +168,14 @@ void decide(const ScenarioPlan& plan,
 
 }  // namespace
 
+void note_spent_time(std::size_t runs, RunResult& result) {
+  add_once(result.warnings,
+           fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
+                       "--max-wall allows more",
+                       runs,
+                       runs == 1 ? "" : "s"));
+}
+
 RunResult run_study(const ScenarioPlan& plan,
                     const Replications::Options& options,
                     std::uint64_t effort,
@@ -198,8 +207,13 @@ RunResult run_study(const ScenarioPlan& plan,
   if (plan.until) {
     stopping_rule = pursue(*plan.until, keys.replications_max, replications, reached);
   }
+  const bool may_forget = steering.keeps_verdict_at_wall && !replications.stopped();
   decide(plan, effort, steering, replications);
+  const bool is_cut_short = may_forget && replications.forget_late();
   std::vector<RunResult> usable = std::move(replications).usable();
+  if (is_cut_short) {
+    note_spent_time(usable.size(), usable.front());
+  }
   for (RunResult& one : usable) {
     if (keys.warm_up.automatic) {
       one.warm_up_rule = warm_up.rule;

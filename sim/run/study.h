@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 
@@ -26,7 +27,13 @@ struct Steering {
   /// The further ones of `run.replications` run only if the first one does not decide.
   bool may_run_once = false;
   const Pacing* pacing = nullptr;  ///< null for runs without pauses
+  /// The result is complete if the real time ends after the replications that the scenario asks
+  /// for.
+  bool keeps_verdict_at_wall = false;
 };
+
+/// Says that a verdict has only this many runs, because the real time has ended.
+void note_spent_time(std::size_t runs, RunResult& result);
 
 /// Runs a scenario and returns one result. With `run.warm_up: auto`, a pilot run detects the
 /// warm-up. Then it runs `run.replications` replications; with `run.until` it adds more until the

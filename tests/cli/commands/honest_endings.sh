@@ -97,6 +97,10 @@ run: {duration: 6s, trace: false}
 expect: [violations(books) == 0]
 YAML
 within_limit 4 check overlap.yaml --max-wall 2s && says 'the history was not checked'
+# Each of these files would get 20 runs. The time need only suffice for the first of each.
+drills=(web.yaml web.yaml web.yaml web.yaml web.yaml web.yaml web.yaml web.yaml web.yaml web.yaml)
+within_limit 0 check "${drills[@]}" --set 'timeline=[{at: 1s, kill: "web[0]"}]' --set run.duration=4min -j 1 --max-wall 3s &&
+  says '10 met, 0 missed, 0 inconclusive'
 ends 4 learn queue --answer a --max-events 100
 ends 4 sweep web.yaml --vary run.duration=1s,10min --set load=500/s -j 1 --max-wall 300ms --out late
 ends 0 sweep web.yaml --vary run.duration=1s,10min --set load=500/s --resume --out late && says '2 points'

@@ -1,10 +1,12 @@
 // Budgets end a run that costs too much, and have no effect before that.
+#include <cstdint>
 #include <functional>
 #include <string>
 
 #include <fmt/format.h>
 
 #include "sim/run/run_twice.h"
+#include "sim/run/study.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -37,6 +39,33 @@ TEST(Budgets, WallTimeEndsARunWithWhatItHas) {
   EXPECT_THAT(result.incomplete_reason, HasSubstr("--max-wall 6s"));
   EXPECT_GT(result.operations.front().tally.completed, 0);
   EXPECT_EQ(asked, 30);
+}
+
+TEST(Budgets, TheVerdictStandsIfTheTimeEndsAfterTheWrittenRuns) {
+  Diagnostics diagnostics;
+  const ScenarioPlan plan = plan_of(kSteady + R"(
+timeline: [{at: 100ms, kill: "a[0]"}]
+run: {duration: 200ms, replications: 2, budget: {wall: 3s}}
+expect: [p50(get) < 1s]
+)",
+                                    diagnostics);
+  const auto until_run = [&plan](std::uint32_t last) {
+    Duration wall{0};
+    const auto go_on = [&](std::uint32_t run, Time reached) {
+      wall = run == last && reached > 50ms ? 1min : wall;
+      return true;
+    };
+    return run_study(plan,
+                     {.go_on = go_on, .machine = [&wall] { return MachineUse{wall}; }},
+                     1'000'000,
+                     {.fault_runs = FaultRuns::kSeveral, .keeps_verdict_at_wall = true});
+  };
+  const RunResult result = until_run(3);
+  EXPECT_TRUE(result.complete);
+  EXPECT_EQ(result.replications, 3);
+  EXPECT_EQ(result.expectations.at(0).verdict, Verdict::kMet);
+  EXPECT_THAT(result.warnings, ::testing::Contains(HasSubstr("3 runs")));
+  EXPECT_FALSE(until_run(1).complete);
 }
 
 TEST(Budgets, AStoppedRunMeetsOnlyTheObjectivesWhoseWindowsHaveEnded) {
