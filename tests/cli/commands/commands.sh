@@ -19,11 +19,15 @@ told kinds.txt list kinds
 told overview.txt help --all
 kinds=$(awk '/^  [a-z]/ {print $1}' kinds.txt)
 [ "$(wc -w <<<"$kinds")" -ge 10 ] || fail "there are few kinds: $kinds"
-for product in $(awk '/^  [a-z]/ && $2 ~ /^(product|library):/ {print $1}' overview.txt); do
+products=$(awk '/^  [a-z]/ && $2 ~ /^(product|library):/ {print $1}' overview.txt)
+[ "$(wc -w <<<"$products")" -ge 10 ] || fail "there are few products: $products"
+for product in $products; do
   told help.txt help "$product"
   grep -q 'Basis:' help.txt || fail "napkin help $product has no value with a basis"
 done
-for topic in $kinds $(awk '/^  [a-z]/ && $2 !~ /^(product|library):/ {print $1}' overview.txt); do
+topics=$(awk '/^  [a-z]/ && $2 !~ /^(product|library):/ {print $1}' overview.txt)
+[ "$(wc -w <<<"$topics")" -ge 10 ] || fail "there are few topics: $topics"
+for topic in $(printf '%s\n' "$kinds" "$topics" | sort -u); do
   told help.txt help "$topic"
   grep -q '^Example ' help.txt || fail "napkin help $topic has no example"
   sed -n '/^# yaml-language-server/,$p' help.txt | cmp - "$source/scenarios/help/$topic.yaml" ||
@@ -31,7 +35,8 @@ for topic in $kinds $(awk '/^  [a-z]/ && $2 !~ /^(product|library):/ {print $1}'
 done
 for section in kinds laws policies measures formats scenarios; do
   told part.txt list $section
-  while IFS= read -r line; do grep -qxF -e "$line" list.txt || fail "list lacks: $line"; done <part.txt
+  lacking=$(awk 'FNR == NR { listed[$0]; next } !($0 in listed) { print FNR ": " $0 }' list.txt part.txt)
+  [ -z "$lacking" ] || fail "list lacks these lines of $section: $lacking"
 done
 grep -q 'lru' list.txt && grep -q 'result.json' list.txt || fail "list is not whole: $(cat list.txt)"
 told command.txt help check
@@ -47,7 +52,9 @@ done
 told help.txt help clients
 
 told commands.txt --help
-for command in $(sed -n '/^Subcommands/,/^$/s/^  \([a-z]*\) .*/\1/p' commands.txt); do
+commands=$(awk '/^  [a-z]+  / {print $1}' commands.txt)
+[ "$(wc -w <<<"$commands")" -ge 10 ] || fail "there are few commands: $commands"
+for command in $commands; do
   told command.txt "$command" --help
 done
 
