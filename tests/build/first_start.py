@@ -179,6 +179,11 @@ class Systems(unittest.TestCase):
         self.assertRegex(machine.ends(0, "scripts/test", TEST_CPU_SECONDS="1.3").output,
                          r"took (\d+) s of CPU time: \1.00 of the first build \(1 s\), above their budget of 0.4")
 
+    def test_cases_run_in_batches_unless_they_are_selected(self):
+        machine = self.machine(["clang++", *TOOLS], ALL)
+        self.assertIn("--label-exclude ^(gate|long|single)$", machine.ends(0, "scripts/test").calls)
+        self.assertIn("--label-exclude ^(gate|long|batch)$ -R Sql", machine.ends(0, "scripts/test", "-R", "Sql").calls)
+
     def test_plain_test_command_has_the_tests_of_the_library_again(self):
         machine = self.machine(["clang++", *TOOLS], ALL)
         self.assertIn("-DNAPKIN_LIBRARY_TESTS=OFF", machine.ends(0, "scripts/test", NAPKIN_LIBRARY_TESTS="OFF").calls)
