@@ -10,6 +10,22 @@ function(napkin_add_cli_test name script)
   set_tests_properties(${name} PROPERTIES TIMEOUT 300 ENVIRONMENT NAPKIN_PYTHON=${NAPKIN_PYTHON})
 endfunction()
 
+# These tests have the tier `long`. `scripts/test --quick` also runs them if their scenario has changed.
+function(napkin_run_at_night_and_on_change)
+  napkin_set_tier(long ${ARGN})
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS on_change)
+endfunction()
+
+# napkin_add_sampled_test(NAME command...): NAME runs with the variable NAPKIN_SAMPLE, so its script leaves out further
+# sizes and searches. NAME/all has them all.
+function(napkin_add_sampled_test name)
+  add_test(NAME ${name} COMMAND ${ARGN})
+  add_test(NAME ${name}/all COMMAND ${ARGN})
+  set_tests_properties(${name} ${name}/all PROPERTIES ENVIRONMENT NAPKIN_PYTHON=${NAPKIN_PYTHON} SKIP_RETURN_CODE 77)
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT NAPKIN_SAMPLE=1)
+  napkin_run_at_night_and_on_change(${name}/all)
+endfunction()
+
 set(is_current ${CMAKE_COMMAND} -E env NAPKIN=$<TARGET_FILE:napkin> NAPKIN_PYTHON=${NAPKIN_PYTHON}
   ${PROJECT_SOURCE_DIR}/scripts/renew --check)
 
@@ -23,7 +39,9 @@ napkin_add_test_with(man CommandLine.ManualPageHasNoWarning
   bash ${CMAKE_CURRENT_SOURCE_DIR}/commands/manual_page.sh $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.NeedsNoSourceTree commands/shipped_names.sh)
 napkin_add_cli_test(CommandLine.JudgesValidatesAndExplains verdicts/judging.sh)
-napkin_add_cli_test(Verdicts.DoNotDependOnLuck verdicts/luck.sh)
+napkin_add_cli_test(Verdicts.DoNotDependOnLuck verdicts/luck.sh 1)
+napkin_add_cli_test(Verdicts.DoNotDependOnLuckWithTenSeeds verdicts/luck.sh 10)
+napkin_set_tier(long Verdicts.DoNotDependOnLuckWithTenSeeds)
 napkin_add_cli_test(CommandLine.ComparesResultsAndVariants verdicts/comparing.sh)
 napkin_add_cli_test(CommandLine.ChecksEachRowOfATable verdicts/cases.sh)
 add_test(NAME Verdicts.AreTrueForKnownSystems
@@ -32,6 +50,8 @@ add_test(NAME Verdicts.CoverFaultsRangesAndStops
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/fault_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.JudgesPullRequests
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/pull_requests.py $<TARGET_FILE:napkin>)
+add_test(NAME Verdicts.AreMetOnlyForATestedSystem
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
@@ -40,24 +60,30 @@ set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/judged_designs
 file(GLOB questions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/teaching/designs/*.yaml")
 foreach(question IN LISTS questions)
   cmake_path(GET question STEM question)
+  add_test(NAME Judge.ChecksTheAnswers/${question} COMMAND ${designs} first ${question})
   add_test(NAME Judge.KnowsGoodAndWrongDesigns/${question} COMMAND ${designs} all ${question})
   add_test(NAME Judge.DoesNotDependOnTheSeed/${question} COMMAND ${designs} seeds ${question})
-  napkin_set_tier(gate Judge.KnowsGoodAndWrongDesigns/${question})
+  napkin_set_tier(gate Judge.ChecksTheAnswers/${question})
+  napkin_run_at_night_and_on_change(Judge.KnowsGoodAndWrongDesigns/${question})
   napkin_set_tier(long Judge.DoesNotDependOnTheSeed/${question})
 endforeach()
-add_test(NAME Judge.CalculatesTheRealSize
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Judge.CalculatesTheRealSize
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
 file(GLOB questions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size/*.yaml")
 set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_designs.py $<TARGET_FILE:napkin>)
 foreach(question IN LISTS questions)
   cmake_path(GET question STEM question)
-  if(question MATCHES "^(millions|ids|autocomplete|crawler)$")
-    add_test(NAME Judge.PassesTheReference/${question} COMMAND ${designs} reference ${question} 1)
+  if(NOT question STREQUAL ids)
+    set(rounds reference)
+    if(question MATCHES "^(autocomplete|chat|crawler|feed|flash_sale|rate_limiter)$")  # these are large
+      set(rounds day)
+    endif()
+    add_test(NAME Judge.PassesTheReference/${question} COMMAND ${designs} ${rounds} ${question} 1)
     add_test(NAME Judge.NeedsEachMainIdea/${question} COMMAND ${designs} all ${question} 1)
     napkin_set_tier(gate Judge.PassesTheReference/${question})
-    napkin_set_tier(long Judge.NeedsEachMainIdea/${question})
+    napkin_run_at_night_and_on_change(Judge.NeedsEachMainIdea/${question})
   else()
-    add_test(NAME Judge.NeedsEachMainIdea/${question} COMMAND ${designs} ideas ${question} 1)
+    add_test(NAME Judge.NeedsEachMainIdea/${question} COMMAND ${designs} all ${question} 1)
     napkin_set_tier(gate Judge.NeedsEachMainIdea/${question})
   endif()
   add_test(NAME Judge.MendsWrongDesigns/${question} COMMAND ${designs} hints ${question} 1)
@@ -67,8 +93,8 @@ foreach(question IN LISTS questions)
 endforeach()
 add_test(NAME CommandLine.ReportsAMistakeWhereItWasWritten
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/mistake_places.py $<TARGET_FILE:napkin>)
-add_test(NAME CommandLine.ExplainsWhatNullRemovesFromAProduct
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_sampled_test(CommandLine.ExplainsWhatNullRemovesFromAProduct
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/explained_products.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Products.SetOrKeepEachDefault
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/defaults.py $<TARGET_FILE:napkin>)
 add_test(NAME Trust.FirstPredictionsStay
@@ -76,25 +102,28 @@ add_test(NAME Trust.FirstPredictionsStay
 add_test(NAME Products.WarnOfTheirGaps
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME CommandLine.WhyFindsTheWeakness
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1 2 3)
-add_test(NAME CommandLine.MovesAreForecastAndPlanned
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 1)
+add_test(NAME CommandLine.WhyFindsTheWeaknessWithOtherSeeds
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/weaknesses.py $<TARGET_FILE:napkin> 2 3)
+napkin_set_tier(long CommandLine.WhyFindsTheWeaknessWithOtherSeeds)
+napkin_add_sampled_test(CommandLine.MovesAreForecastAndPlanned
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/moves.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.TakeTheirOwnSettings
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/own_settings.py $<TARGET_FILE:napkin>)
 add_test(NAME Kinds.HaveTheUsualProtections
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/protections.py $<TARGET_FILE:napkin>)
-add_test(NAME Kinds.WarnOfTheirGaps
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Kinds.WarnOfTheirGaps
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/kind_gaps.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.HaveTheirLimits
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/limits.py $<TARGET_FILE:napkin>)
-add_test(NAME Products.AgreeWithDrillsAndManuals
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Products.AgreeWithDrillsAndManuals
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/products/behaviour.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansCapacityAndFailures planning/planning.sh)
 napkin_add_cli_test(CommandLine.PlansAreRightOrUndecided planning/honest_plans.sh)
 add_test(NAME CommandLine.PlansWaitForTheSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/patient_trials.py $<TARGET_FILE:napkin>)
-add_test(NAME Kinds.NeedEventsInProportionToLoadAndFleet
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/linear_events.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Kinds.NeedEventsInProportionToLoadAndFleet
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/linear_events.py $<TARGET_FILE:napkin>)
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
 napkin_add_test_with(python:pandas CommandLine.PlansGrowthAndBills
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
@@ -107,8 +136,8 @@ add_test(NAME CommandLine.BillsFixesAndPlansAgreeWithArithmetic
 napkin_set_tier(gate CommandLine.BillsFixesAndPlansAgreeWithArithmetic)
 add_test(NAME Availability.SumIsThatOfARunInFiveSystems
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/monthly_faults.py $<TARGET_FILE:napkin>)
-napkin_set_tier(gate Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
-  CommandLine.PlansWithUncertainInputs)
+napkin_set_tier(long Availability.SumIsThatOfARunInFiveSystems CommandLine.PlansWithConditionsAndDeadEnds
+  CommandLine.PlansWithUncertainInputs CommandLine.PlansGrowthAndBills)
 napkin_add_cli_test(CommandLine.SweepIsTheSameInPartsAndAfterAKill verdicts/sweeping.sh)
 set(napkin_mpi napkin-mpi)  # a missing program, unless CMake has found MPI
 if(TARGET napkin-mpi)
@@ -118,7 +147,8 @@ napkin_add_test_with(mpirun CommandLine.SweepIsTheSameOnSeveralRanks bash ${PROJ
   bash ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/mpi.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} ${napkin_mpi})
 napkin_set_tier(gate CommandLine.SweepIsTheSameOnSeveralRanks)
 napkin_add_cli_test(CommandLine.DrawsASystemAndItsWeakPoints planning/graph.sh)
-napkin_add_cli_test(CommandLine.TeachesInTwelveLessons teaching/lessons.sh)
+napkin_add_sampled_test(CommandLine.TeachesInTwelveLessons
+  bash ${CMAKE_CURRENT_SOURCE_DIR}/teaching/lessons.sh $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_add_cli_test(CommandLine.ProtectsTheTasksOfLessons teaching/lesson_tasks.sh)
 napkin_add_cli_test(CommandLine.EstimatesWithFormulas planning/estimate.sh)
 napkin_add_cli_test(CommandLine.ShowsHostileTextAsText commands/hostile_text.sh)
@@ -128,13 +158,16 @@ napkin_add_cli_test(CommandLine.ReadmeShowsWhatItsScenarioPrints manual/readme_s
 add_test(NAME CommandLine.SchemaIsCurrent COMMAND ${is_current} schema)
 add_test(NAME Trust.DrillsAreCurrent COMMAND ${is_current} drills)
 napkin_add_cli_test(Renew.RewritesOnlyStaleRecords manual/renewal.sh)
-napkin_add_cli_test(Trust.RowsAreMetAndDocumented scenarios/trust.sh)
+napkin_add_cli_test(Trust.RowsAreMetAndDocumented scenarios/trust.sh --only tables/)
+napkin_add_cli_test(Trust.RowsAreMetAndDocumentedWithMeasuredSystems scenarios/trust.sh)  # searches their capacities
+napkin_set_tier(long Trust.RowsAreMetAndDocumentedWithMeasuredSystems)
 napkin_set_tier(gate Trust.RowsAreMetAndDocumented)
 
-napkin_add_test_with(python:jsonschema CommandLine.SchemaKnowsWhatTheParserKnows
+napkin_add_sampled_test(CommandLine.SchemaKnowsWhatTheParserKnows
+  bash ${PROJECT_SOURCE_DIR}/tests/with_tool.sh python:jsonschema
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-add_test(NAME CommandLine.KnowsTheWordsOfTheField
-  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_sampled_test(CommandLine.KnowsTheWordsOfTheField
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.TellsWhyAndTestsTheCause
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
 add_test(NAME Instances.StartStopAndMeetTheirLimits
@@ -164,8 +197,7 @@ add_test(NAME Keys.ActOrAreReported/some
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
 add_test(NAME Keys.ActOrAreReported/all
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
-napkin_set_tier(gate Keys.ActOrAreReported/all)
-napkin_set_tier(long Reports.ShowTheSameNumbers/all)
+napkin_set_tier(long Keys.ActOrAreReported/all Reports.ShowTheSameNumbers/all)
 add_test(NAME CommandLine.MakesAScenarioFromTraces
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/traced.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.ImportsTracesFactsAndLoadTests
@@ -174,13 +206,12 @@ add_test(NAME CommandLine.FindsTheCapacityOfTracedStacks
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --long)
 add_test(NAME CommandLine.SearchesTheCapacityOfTracedStacks
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import/imported.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} --search)
-napkin_set_tier(gate CommandLine.FindsTheCapacityOfTracedStacks)
-napkin_set_tier(long CommandLine.SearchesTheCapacityOfTracedStacks)
+napkin_set_tier(long CommandLine.FindsTheCapacityOfTracedStacks CommandLine.SearchesTheCapacityOfTracedStacks)
 set(import ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import)
 add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.ReadsEachLogAlike COMMAND ${import}/records.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.FindsEachFactOrAsks COMMAND ${import}/facts.py $<TARGET_FILE:napkin>)
-add_test(NAME Import.AnswersToItsEvidence COMMAND ${import}/evidence.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Import.AnswersToItsEvidence ${import}/evidence.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.FindsCachesAndChangesOfTheCode COMMAND ${import}/recordings.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Import.FindsEachFactOrAsks Import.AnswersToItsEvidence Import.FindsCachesAndChangesOfTheCode)
 add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
@@ -188,7 +219,10 @@ add_test(NAME CommandLine.ReadsAndWritesTheFilesOfOtherPrograms
 set_tests_properties(CommandLine.SchemaKnowsWhatTheParserKnows CommandLine.JobOfTheReadmeJudgesAScenario
   CommandLine.EveryFieldOfAResultHasAValue PROPERTIES TIMEOUT 300)
 add_test(NAME Scenario.TableOfTheLadderIsTrue COMMAND ${is_current} ladder)
-napkin_set_tier(gate Scenario.TableOfTheLadderIsTrue)
+add_test(NAME Scenario.TableOfTheLadderIsTrue/some
+  COMMAND ${is_current} ladder ${PROJECT_SOURCE_DIR}/scenarios/edge/ladder/02_database.yaml)
+napkin_set_tier(gate Scenario.TableOfTheLadderIsTrue/some)
+napkin_run_at_night_and_on_change(Scenario.TableOfTheLadderIsTrue)
 napkin_add_cli_test(CommandLine.BudgetLeavesPartialResults commands/budgets.sh)
 
 # napkin_add_generator(NAME script TIER EVENTS [TIER EVENTS]...): the script with a budget for each tier.
@@ -204,33 +238,35 @@ function(napkin_add_generator name script)
 endfunction()
 
 # scripts/generated tries all combinations, and more ordinary scenarios.
-napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 6M)
-napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 10k gate 75k)
+napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 2400k long 6M)
+napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 5k long 75k)
 # Its budget counts systems.
-napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 50 gate 300)
-napkin_add_generator(Generated.ThreadsChangeNoResult generators/shared_regions.py gate 8 long 150)
-napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 20)
-napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 200 long 2000)
-napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 8 long 30)
-napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 8 long 40)
+napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 15 long 300)
+napkin_add_generator(Generated.ThreadsChangeNoResult generators/shared_regions.py gate 1 long 150)
+napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 4 long 20)
+napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 19 long 2000)
+napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 1 long 30)
+napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 4 long 40)
 napkin_add_generator(Generated.LargerSystemsSurviveToo generators/scaled_survival.py gate 2 long 24)
-napkin_add_generator(Generated.PlannedMovesAgreeWithWholeRuns generators/whole_moves.py gate 10 long 60)
+napkin_add_generator(Generated.PlannedMovesAgreeWithWholeRuns generators/whole_moves.py gate 5 long 60)
 napkin_add_generator(Generated.PlansAgreeWithSweeps generators/plans_and_sweeps.py gate 1 long 10)
-napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 3 long 20)
+napkin_add_generator(Generated.ImportedSystemsKeepTheirCapacity import/planted.py gate 1 long 20)
 napkin_add_generator(Generated.RecordingsShowTheirRegressions import/regressions.py gate 1 long 20)
 napkin_add_generator(Generated.EstimatesAgreeWithMeteredBills planning/metered_bills.py usual 6 long 60)
 # Its budget counts seeds.
-napkin_add_generator(Campaign.VerdictsKeepTheirErrorRate generators/error_rates.py gate 30 long 400)
-napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k gate 800k long 6500k)
+napkin_add_generator(Campaign.VerdictsKeepTheirErrorRate generators/error_rates.py gate 10 long 400)
+napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k long 6500k)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm/swarm_everywhere.sh help 20)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/applications swarm/swarm_everywhere.sh applications 4)
 napkin_set_tier(long Swarm.RaisesNoFalseAlarm/help Swarm.RaisesNoFalseAlarm/applications)
 
-# Random faults: 100 seeds for each store. scripts/faults tries more.
+# Random faults in each store. scripts/faults tries more seeds.
 napkin_add_cli_test(CommandLine.SwarmFindsASmallFailure swarm/swarm.sh)
 foreach(store sql tables accounts resharding splitting key_value key_value_regions queue payments structures
     balancer)
-  napkin_add_cli_test(Swarm.KeepsPromises/${store} swarm/keeps_promises.sh ${store}.yaml 100)
+  napkin_add_cli_test(Swarm.KeepsPromises/${store} swarm/keeps_promises.sh ${store}.yaml 20)
+  napkin_add_cli_test(Swarm.KeepsPromisesWithMoreSeeds/${store} swarm/keeps_promises.sh ${store}.yaml 100)
+  napkin_set_tier(long Swarm.KeepsPromisesWithMoreSeeds/${store})
   napkin_set_tier(gate Swarm.KeepsPromises/${store})
 endforeach()
 
@@ -250,35 +286,35 @@ foreach(scenario IN LISTS scenarios)
   if(NOT scenario MATCHES "^(field/|theory/tables/|lessons/|whole/chat)")
     napkin_add_cli_test(Scenario.RunsAsPromised/${scenario} scenarios/runs_as_promised.sh ${scenario})
   endif()
+  # These need many replications to decide their objectives.
+  if(scenario MATCHES "^(applications|data|edge|method|queueing)/")
+    napkin_add_cli_test(Scenario.RunsOnce/${scenario} scenarios/runs_as_promised.sh ${scenario} once)
+    napkin_set_tier(gate Scenario.RunsOnce/${scenario})
+    napkin_run_at_night_and_on_change(Scenario.RunsAsPromised/${scenario})
+  endif()
   if(scenario MATCHES "^(applications/|data/|edge/|incidents/|whole/slice)")
     add_test(NAME Scenario.AnswersItsQuestions/${scenario}
       COMMAND ${is_current} shows ${PROJECT_SOURCE_DIR}/scenarios/${scenario})
     add_test(NAME Scenario.FailsWithoutItsMechanisms/${scenario} COMMAND ${variations} fails ${scenario})
-    napkin_set_tier(gate Scenario.FailsWithoutItsMechanisms/${scenario})
+    napkin_run_at_night_and_on_change(Scenario.FailsWithoutItsMechanisms/${scenario})
     napkin_set_tier(long Scenario.AnswersItsQuestions/${scenario})
   endif()
   if(NOT scenario MATCHES "^(theory|lessons)/")  # they are made of few parts
     napkin_add_cli_test(Scenario.IsExplained/${scenario} language/explained.sh ${scenario})
-    if(NOT scenario MATCHES "^(first|language)/")
+    # The main kinds, and the scenarios that have no other run in the gate.
+    if(scenario MATCHES "^(help/(balancer|cache|key_value|queue|service|sql)[.]|field/|whole/chat)")
       napkin_set_tier(gate Scenario.IsExplained/${scenario})
+    elseif(NOT scenario MATCHES "^(first|language)/")
+      napkin_run_at_night_and_on_change(Scenario.IsExplained/${scenario})
     endif()
   endif()
 endforeach()
-# Each of these takes 3 s or more.
-foreach(scenario
-    applications/autocomplete applications/broker applications/crawler applications/ids applications/like_counter
-    applications/drive_sync applications/shortener_hash applications/unread_counts data/anti_entropy data/backup
-    data/engines data/placement data/quorum data/quorum_promise data/resharding data/ring_changes data/stores
-    edge/ladder/09_queue edge/ladder/10_sharding edge/tied_requests
-    data/membership data/region_lost data/replica_lag edge/availability method/luck
-    data/cascade data/log_in data/two_tables edge/autoscaling edge/canary edge/configuration whole/slice)
-  napkin_set_tier(gate Scenario.RunsAsPromised/${scenario}.yaml)
-endforeach()
+napkin_set_tier(gate Scenario.RunsAsPromised/whole/slice.yaml)
 napkin_add_cli_test(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml brief)
 napkin_add_cli_test(Scenario.RunsAsPromisedAtFullLength/chat/peak.yaml scenarios/runs_as_promised.sh chat/peak.yaml whole)
 napkin_set_tier(long Scenario.RunsAsPromisedAtFullLength/chat/peak.yaml)
-napkin_set_tier(gate Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml Verdicts.DoNotDependOnLuck
-  CommandLine.SurvivesHostileScenarios)
+napkin_run_at_night_and_on_change(Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml)
+napkin_set_tier(gate Verdicts.DoNotDependOnLuck CommandLine.SurvivesHostileScenarios)
 foreach(scenario chat_scale crawler feed unread_counts)
   set(test Scenario.RunsAsPromisedAtFullSize/applications/${scenario}.yaml)
   napkin_add_cli_test(${test} scenarios/runs_as_promised.sh applications/${scenario}.yaml whole)
@@ -294,13 +330,15 @@ napkin_set_tier(gate
   CommandLine.ImportsTracesFactsAndLoadTests
   CommandLine.JobOfTheReadmeJudgesAScenario
   CommandLine.JudgesPullRequests
+  CommandLine.PlansAreRightOrUndecided
   CommandLine.PlansCapacityAndFailures
-  CommandLine.PlansGrowthAndBills
   CommandLine.SchemaKnowsWhatTheParserKnows
   CommandLine.TeachesInTwelveLessons
+  CommandLine.WhyFindsTheWeakness
   Scenario.VariationsAreValid
   Verdicts.AreTrueForKnownSystems
   Verdicts.CoverFaultsRangesAndStops)
 # The longest tests start first, so that no core is idle at the end.
 set_tests_properties(Keys.ActOrAreReported/all Scenario.RunsAsPromisedAtFullSize/chat/peak.yaml
-  Scenario.FailsWithoutItsMechanisms/whole/slice.yaml PROPERTIES COST 1000)
+  Scenario.FailsWithoutItsMechanisms/whole/slice.yaml Scenario.TableOfTheLadderIsTrue
+  Trust.RowsAreMetAndDocumented Import.AnswersToItsEvidence CommandLine.CommandsOfTheManualRun PROPERTIES COST 1000)

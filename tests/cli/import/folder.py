@@ -47,7 +47,7 @@ class Folder(unittest.TestCase):
 
     def value(self, path: str, file: str = "x.yaml") -> Any:
         """The value at a path such as components.web.cores, or None."""
-        found = yaml.safe_load(self.read(file))
+        found = yaml.load(self.read(file), yaml.CSafeLoader)
         for key in path.split("."):
             found = (found or {}).get(key)
         return found

@@ -106,7 +106,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch:
         verdicts = [try_system(options.napkin.resolve(), seed, pathlib.Path(options.keep or scratch) / str(seed))
                     for seed in range(options.first_seed, options.first_seed + options.count)]
-    right, wrong, needed = verdicts.count("right"), verdicts.count("WRONG"), options.count * 4 // 5
+    right, wrong, needed = verdicts.count("right"), verdicts.count("WRONG"), max(options.count * 4 // 5, 1)
     print(f"{right} of {options.count} are within {TOLERANCE:.0%}, and {needed} must be. {wrong} are wrong.")
     return 1 if wrong or right < needed else 0
 

@@ -4,6 +4,7 @@ The explained scenario has the fingerprint of its original. A key may not act in
 it again: a value of the product that has come back is a new line.
 """
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -90,7 +91,7 @@ class Explained(unittest.TestCase):
     def test_each_key_of_each_product(self) -> None:
         names = sorted(path.stem for path in PRODUCTS.glob("*.yaml"))
         self.assertGreaterEqual(len(names), 16)
-        for name in names:
+        for name in names[::4] if "NAPKIN_SAMPLE" in os.environ else names:
             kind, paths = read_product(name)
             usual = KINDS[kind][1]
             least = {key: value for key, value in usual.items() if key in ("to", "watch", "keep", "change", "origin")}

@@ -3,7 +3,9 @@
 A real validator accepts every shipped scenario by the schema, refuses each with a key misspelt, and the
 parser knows every key that the schema has for a kind, and no other.
 """
+import itertools
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -14,6 +16,7 @@ import jsonschema
 import yaml
 
 napkin, source = sys.argv[1], pathlib.Path(sys.argv[2])
+MUTANT_STEP = 7 if "NAPKIN_SAMPLE" in os.environ else 1
 failures = []
 
 
@@ -22,7 +25,7 @@ def fail(words):
     print("FAILED:", words)
 
 
-class Core(yaml.SafeLoader):
+class Core(yaml.CSafeLoader):
     """YAML 1.2: `on` is a word, only true and false are truth values, 5 is a number."""
 
 
@@ -80,7 +83,7 @@ for path in files:
         fail(f"{path}: {list(error.absolute_path)}: {error.message[:200]}")
     if "help" not in path.parts or "extends" in scenario:
         continue  # the examples of the help have every section, and are small
-    for mutant in misspelt(scenario):
+    for mutant in itertools.islice(misspelt(scenario), 0, None, MUTANT_STEP):
         mutants += 1
         if validator.is_valid(mutant):
             # A name of the author's choice is misspelt as a name: the parser takes the map, too.

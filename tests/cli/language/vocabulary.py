@@ -1,7 +1,9 @@
 """vocabulary.py NAPKIN SOURCE: the words of the field are accepted or name their key, and the short help is true."""
 
 import csv
+import functools
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -40,7 +42,7 @@ def explained(text, *settings):
 
 
 def with_key(place, key, value):
-    system = yaml.safe_load(SYSTEM)
+    system = yaml.load(SYSTEM, yaml.CSafeLoader)
     parts = system["components"]
     if place == "cache" and key in ("replication_factor", "copies"):
         parts["cache"]["replicas"] = 2
@@ -48,16 +50,27 @@ def with_key(place, key, value):
     return json.dumps(system)
 
 
+@functools.cache
+def explained_with(place, key, value):
+    return explained(with_key(place, key, value))
+
+
+@functools.cache
+def help_on(word):
+    return napkin("help", word).stdout
+
+
 def each_word_is_accepted_or_names_its_key():
-    for place, word, value, key in list(csv.reader((SOURCE / "tests/data/field_words.csv").open()))[1:]:
+    rows = list(csv.reader((SOURCE / "tests/data/field_words.csv").open()))[1:]
+    for place, word, value, key in rows[::4] if "NAPKIN_SAMPLE" in os.environ else rows:
         text = with_key(place, word, value)
         ended = napkin("validate", "s.yaml", text=text)
         if ended.returncode == 0:
             assert not ended.stderr, ended.stderr
-            assert explained(text) == explained(with_key(place, key, value)), (place, word)
+            assert explained_with(place, word, value) == explained_with(place, key, value), (place, word)
         else:
             assert f"napkin calls it {key}:" in ended.stderr, ended.stderr
-        assert key in napkin("help", word).stdout, word
+        assert key in help_on(word), word
 
 
 def the_last_value_wins_under_either_name():

@@ -19,7 +19,8 @@ from pathlib import Path
 napkin, source, is_long = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve(), sys.argv[3:] == ["--long"]
 
 PLACEHOLDERS = {"FILE": "shop-5.yaml", "NAME": "mine", "A": "shop-1.yaml", "B": "shop-2.yaml"}
-SLOW = re.compile(r"\b(plan|graph|trust)\b|peak|feed|field/|ladder/|tables/|10min|(run|check|swarm) \S*whole/")
+SLOW = re.compile(r"\b(plan|graph|trust)\b|^why |peak|feed|field/|ladder/|tables/|10min"
+                  r"|(run|check|swarm) \S*whole/")
 TOO_SLOW = "check scenarios/whole/chat.yaml"  # also for --long
 VERDICTS = {0, 1, 3}
 STOPPED = 4

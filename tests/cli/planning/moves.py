@@ -1,6 +1,7 @@
 """moves.py NAPKIN: a move of data keeps its rate, has a forecast, and is planned at its real size."""
 
 import json
+import os
 import pathlib
 import subprocess
 import sys
@@ -8,6 +9,7 @@ import tempfile
 import unittest
 
 NAPKIN = sys.argv.pop()
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
 ORDERS = """
 regions: {east: {zones: 3}}
@@ -68,7 +70,7 @@ def verdicts(text, *settings):
 class Runs(unittest.TestCase):
     def test_the_copy_has_its_written_rate(self):
         for replication in ("async", "semi_sync", "raft"):
-            for rate in (1e6, 30e6, 300e6):
+            for rate in (300e6,) if IS_SAMPLE else (1e6, 30e6, 300e6):
                 move = document(ORDERS, "run", f"timeline[0].with.copy={rate:.0f}B/s", "db.replicas=3",
                                 f"db.replication={replication}")["moves"][0]
                 self.assertAlmostEqual(move["bytes_per_second"] / rate, 1, delta=0.05, msg=(replication, rate))
@@ -122,7 +124,7 @@ class AddedReplicas(unittest.TestCase):
 
     def test_it_harms_nobody_before_it_is_ready(self):
         for replication in ("async", "semi_sync", "sync"):
-            for replicas in (1, 2):
+            for replicas in (1,) if IS_SAMPLE else (1, 2):
                 done = napkin(ORDERS, "run", *self.SMALL, f"timeline=[{ADD}]", f"db.replicas={replicas}",
                               f"db.replication={replication}", "db.read_from=replicas",
                               "expect=[failed(read) == 0, failed(write) == 0, p90(write) < 50ms, lag(db) < 1s, "

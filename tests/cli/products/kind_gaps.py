@@ -3,7 +3,7 @@ import json
 import re
 import unittest
 
-from product_runs import HERE, SOURCE, Tree, load, merged, result_of
+from product_runs import HERE, IS_SAMPLE, SOURCE, Tree, load, merged, result_of
 
 TABLE = load((HERE / "kind_gaps.yaml").read_text(encoding="utf-8"))
 GAPS = {path.stem: load(path.read_text(encoding="utf-8"))["gaps"] for path in SOURCE.glob("models/gaps/*.yaml")}
@@ -40,7 +40,7 @@ class KindGaps(unittest.TestCase):
             texts |= dict(re.findall(r"```yaml\n# (\w+)\.yaml\n(.*?)```", page.read_text(encoding="utf-8"), re.S))
         self.assertGreater(len(texts), 25)
         known = [gap["what"].replace("`", "").rstrip(".") for gaps in GAPS.values() for gap in gaps]
-        for name, text in texts.items():
+        for name, text in [("starter", texts["starter"])] if IS_SAMPLE else texts.items():
             with self.subTest(name):
                 warnings = result_of(text)["warnings"]
                 self.assertEqual([one for one in warnings if one.endswith(tuple(known)) or "Each server" in one], [])

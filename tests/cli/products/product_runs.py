@@ -1,5 +1,6 @@
 """The files of the products, and a small system around each. The tests of this folder take the argument NAPKIN."""
 import json
+import os
 import pathlib
 import subprocess
 import sys
@@ -13,6 +14,7 @@ Tree = dict[str, Any]
 NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
 HERE = pathlib.Path(__file__).resolve().parent
 SOURCE = HERE.parents[2]
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 
 
 def load(text: str) -> Tree:

@@ -5,6 +5,7 @@ requests wait at each server.
 """
 
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -13,6 +14,7 @@ import tempfile
 
 NAPKIN = str(pathlib.Path(sys.argv[1]).resolve())
 TIMES = 8
+FLEETS = [TIMES] if "NAPKIN_SAMPLE" in os.environ else [TIMES, 1]
 # A larger ring has fewer local copies, and a larger fleet fewer requests for each batch.
 TIMES_MAX = 1.25 * TIMES
 SYSTEM = """
@@ -26,7 +28,7 @@ components:
   web: {kind: service, replicas: "{n}", on: {get: [{call: CALL}]}}
   back: {kind: service, replicas: "{n}", on: {run: [{work: 100us}]}}
   it: {KEYS}
-run: {duration: 6s}
+run: {duration: 6s, trace: false}
 """
 SQL = 'kind: sql, shards: "{n}", replicas: 3, write: 100us, replication: '
 QUEUE = 'kind: queue, brokers: "{n}", partitions: "{n}", replicas: 3, '
@@ -78,6 +80,6 @@ with tempfile.TemporaryDirectory() as folder:
         text = SYSTEM.replace("ENTRY", call if is_at_edge else "web.get").replace("KEYS", keys)
         pathlib.Path(folder, "it.yaml").write_text(text.replace("CALL", "back.run" if is_at_edge else call))
         first = events_of(1, 1)
-        ratios += [events_of(TIMES, TIMES) / first, events_of(1, TIMES) / first]
-        print(f"{ratios[-2]:5.1f} {ratios[-1]:5.1f}  {keys}")
+        ratios += [events_of(fleet, TIMES) / first for fleet in FLEETS]
+        print(*(f"{ratio:5.1f}" for ratio in ratios[-len(FLEETS):]), keys)
     assert max(ratios) <= TIMES_MAX

@@ -1,11 +1,11 @@
-# trust.sh NAPKIN SOURCE: `trust --quick` runs the first row of each table from any folder, and all values are confirmed;
-# scenarios/TRUST.md has the same expected values.
+# trust.sh NAPKIN SOURCE [OPTION...]: `trust --quick` runs the first row of each table from any folder, and all values
+# are confirmed; scenarios/TRUST.md has the same expected values.
 napkin=$1 source=$2
 . "${0%/*}/../lib.sh"
 
 page=$source/scenarios/TRUST.md
 cd "$scratch" && mkdir tmp || fail "no folder"
-TMPDIR=$scratch/tmp "$napkin" trust --quick --quiet --markdown table.md >out || fail "missed: $(cat out)"
+TMPDIR=$scratch/tmp "$napkin" trust --quick --quiet --markdown table.md "${@:3}" >out || fail "missed: $(cat out)"
 [ -z "$(ls tmp)" ] || fail "it leaves files behind: $(ls tmp)"
 # An interrupt removes them, too. Signals reach a program in the background only with job control.
 set -m

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """Edition 1 of each question passes its good designs, and fails the wrong ones in the right round and for their flaw.
 
-    judged_designs.py NAPKIN SOURCE all|seeds [QUESTION...]
+    judged_designs.py NAPKIN SOURCE first|all|seeds [QUESTION...]
 
 tests/cli/teaching/designs/QUESTION.yaml has changes of the reference design, each below a line such as
 "--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE". With "ROUND or ROUND", chance decides whether
 the first one already shows the flaw.
 
-all:   each design in all rounds. A wrong design passes the rounds before the one that it loses.
-seeds: two further seeds give the same verdicts.
+first:  the reference and the design that stores nothing, in the round `answers`.
+all:    each design in all rounds. A wrong design passes the rounds before the one that it loses.
+seeds:  two further seeds give the same verdicts.
 """
 import json
 import pathlib
@@ -19,6 +20,7 @@ import tempfile
 
 napkin, source, mode = sys.argv[1], pathlib.Path(sys.argv[2]), sys.argv[3]
 REQUIRED = ["stores nothing", "one server", "loses acknowledged writes", "too expensive"]
+assert mode in ("first", "all", "seeds"), mode
 failures = []
 
 
@@ -59,6 +61,8 @@ def check_question(question):
         only = ["--round", round_name.split(" or ")[-1]] if round_name else []
         if mode == "all":
             expect(f"{question}, {name}", judge("design.yaml"), round_name, pattern)
+        elif mode == "first" and name in ("the reference", "stores nothing"):
+            expect(f"{question}, {name}", judge("design.yaml", "--round", "answers"), round_name, pattern)
         for seed in ["2", "3"] if mode == "seeds" else []:
             expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name)
 

@@ -7,6 +7,7 @@ cd "$scratch" || fail "there is no folder"
 ends 0 learn
 lessons=$(awk '$1 + 0 > 0 {print $2}' out)
 [ "$(wc -w <<<"$lessons")" -eq 12 ] || fail "there are not twelve lessons: $lessons"
+[ -z "${NAPKIN_SAMPLE-}" ] || lessons="queue deadlines"  # lesson_tasks.sh solves the others
 for lesson in $lessons; do
   ends 0 learn "$lesson" </dev/null
   grep -q '^  c) ' out || fail "$lesson asks for no prediction: $(cat out)"

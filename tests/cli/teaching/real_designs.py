@@ -1,12 +1,12 @@
-"""real_designs.py NAPKIN reference|ideas|all|hints QUESTION SEED...
+"""real_designs.py NAPKIN day|reference|all|hints QUESTION SEED...
 
 In edition 2, the reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
 A change with `round: all` is another right design, which must pass each round.
 
-reference: only the reference.
-ideas:     also the changes that name one round.
-all:       also the other right designs.
+day:       only the reference, in the round `day`.
+reference: the reference in all rounds.
+all:       also its changes.
 hints:     the report of each lost round says so, and the last hint mends each design that differs in one value.
 """
 import json
@@ -19,7 +19,7 @@ from pathlib import Path
 import yaml
 
 NAPKIN, MODE, QUESTION = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
-assert MODE in ("reference", "ideas", "all", "hints"), MODE
+assert MODE in ("day", "reference", "all", "hints"), MODE
 
 
 def napkin(*words):
@@ -75,6 +75,11 @@ def mistakes_of_reference(seed):
 
 
 def mistakes(seed):
+    if MODE == "day":
+        [day] = judge("reference.yaml", "--seed", seed, "--round", "day")["rounds"]
+        if day["verdict"] != "met":
+            yield f"the reference, day: {day['text']}"
+        return
     if MODE != "hints":
         yield from mistakes_of_reference(seed)
     # As nodes, the changes keep words such as `on`, which YAML 1.1 would read as true.
@@ -82,7 +87,7 @@ def mistakes(seed):
     for node in cases.value:
         case = {key.value: value for key, value in node.value}
         is_whole = case["round"].value == "all"
-        if MODE == "reference" or (MODE == "ideas" and is_whole):
+        if MODE == "reference":
             continue
         design = yaml.compose("extends: reference.yaml")
         design.value += case["change"].value if "change" in case else []

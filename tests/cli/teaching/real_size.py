@@ -1,6 +1,7 @@
 """real_size.py NAPKIN: the judge's figures for the real size, against arithmetic and against runs."""
 import functools
 import json
+import os
 import re
 import subprocess
 import sys
@@ -9,6 +10,7 @@ import unittest
 from pathlib import Path
 
 NAPKIN = Path(sys.argv.pop(1)).resolve()
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 QUESTION = """napkin: 1
 name: Notes
 story: Keep notes.
@@ -139,7 +141,7 @@ run: {duration: 1s}""", "estimate", "--json"))
     def test_the_estimate_calls_no_reference_overloaded(self):
         references = sorted(Path(__file__).resolve().parents[3].glob("scenarios/questions/*/real.yaml"))
         self.assertEqual(len(references), 12)
-        for path in references:
+        for path in references[-1:] if IS_SAMPLE else references:
             lines = json.loads(subprocess.check_output([NAPKIN, "estimate", path, "--json"]))["lines"]
             self.assertLess(max(one["value"] for one in lines if one["name"] == "busy"), 1, path)
 
@@ -192,7 +194,7 @@ expect: [hit_ratio(front) > {hits - 0.02:.1%}, hit_ratio(front) < {hits + 0.02:.
     def test_the_last_hint_is_a_change_that_passes(self):
         for name, old, new in (("crash", "semi_sync", "async"), ("peak", "replicas: 5", "replicas: 2"),
                                ("years", "shards: 5", "shards: 2, cores: 8"),
-                               ("budget", "replicas: 5", "replicas: 30")):
+                               ("budget", "replicas: 5", "replicas: 30"))[:1 if IS_SAMPLE else None]:
             with self.subTest(name):
                 answer = ANSWER.replace(old, new)
                 judged = self.round(1, name, answer, with_hints=True)
