@@ -107,7 +107,9 @@ void add_option(CLI::App& app, const Option& option) {
     added->expected(0, 1)->default_str(rules.implied);
   }
   if (!rules.choices.empty()) {
-    added->check(CLI::IsMember(rules.choices));
+    constexpr std::size_t kShownMax = 8;  // more choices do not fit into a line of the help
+    CLI::Validator is_member = CLI::IsMember(rules.choices);
+    added->check(rules.choices.size() > kShownMax ? is_member.description("") : is_member);
   }
   if (rules.type == "EVENTS") {
     added->transform([](const std::string& text) {

@@ -100,8 +100,7 @@ class ConcurrentRuns {
       how.threads = std::max(1, threads / runs);
       how.quiet = how.quiet || runs > 1;
       RunResult result = simulate_on(Machine(), variant, file, how).result;
-      if (threads == 1 || !result.incomplete_reason.starts_with(
-                              in_words(StopCause::kMemory, variant.plan.keys.run.budget))) {
+      if (threads == 1 || !result.lacks_memory) {
         return result;
       }
       take_turns_ = true;

@@ -1,9 +1,11 @@
 #include "planning/sweep_row.h"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
 #include "planning/judgement.h"
+#include "sim/base/ranges.h"
 #include "sim/measure/measure.h"
 #include "sim/measure/result_queries.h"
 
@@ -32,6 +34,8 @@ void add_operation(const OperationResult& operation, std::vector<SweepValue>& me
 SweepRow sweep_row(std::size_t point, std::vector<std::string> values, const RunResult& result) {
   SweepRow row{.point = point, .values = std::move(values)};
   row.trouble = result.complete ? "" : result.incomplete_reason;
+  row.is_defect = !std::ranges::all_of(result.audit, &AuditLine::ok);
+  row.warnings = collected(result.notices.only(&Notice::is_prominent).ranked(), &Notice::text);
   if (!result.expectations.empty()) {
     row.verdict = to_string(judge_trial(result).verdict);
   }

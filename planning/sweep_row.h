@@ -26,6 +26,8 @@ struct SweepRow {
   std::string verdict{};            ///< "met", "missed", "inconclusive"; empty: no objectives
   std::string trouble{};            ///< why the results are missing or partial; usually empty
   std::vector<SweepValue> measures{};
+  bool is_defect = false;               ///< the audit has failed
+  std::vector<std::string> warnings{};  ///< of the prominent notices, the most important first
 };
 
 /// The rate, errors and percentiles of each operation, the utilisation of each component, and the

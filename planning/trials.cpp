@@ -188,6 +188,11 @@ CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& setting
   if (!sizes.empty() && slice.empty()) {
     scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
   }
+  // A search places the peaks itself, and an experiment chooses its own length.
+  std::erase_if(scenario.plan.warnings, [&experiment](const Diagnostic& one) {
+    return one.code == NoticeCode::kLoadNotReached || one.code == NoticeCode::kLaterPeak ||
+           (experiment && one.code == NoticeCode::kEventNotReached);
+  });
   return scenario;
 }
 
@@ -249,11 +254,8 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
   RunResult result = saves_events_
                          ? run(scenario)
                          : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
-  for (const ModelCaveat& caveat : result.caveats) {
-    if (caveat.hides_limit) {
-      add_note(caveat.text);
-    }
-  }
+  keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
+                                                       : result.notices);
   return result;
 }
 
@@ -317,8 +319,9 @@ RunResult Trials::measure(const CompiledScenario& scenario) {
   return completed(run(scenario, 0, {}));
 }
 
-void Trials::add_note(const std::string& note) {
-  add_once(notes_, note);
+void Trials::keep(const Notices& notices) {
+  const Notices earlier = std::exchange(notices_, notices.only(&Notice::is_remark));
+  notices_.merge(earlier);
 }
 
 RunResult Trials::run_once(CompiledScenario& scenario,
@@ -341,8 +344,13 @@ RunResult Trials::run(const CompiledScenario& scenario,
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
   RunResult result = options_.runner.run(scenario, effort, steering);
-  for (const std::string& client : result.assumed_clients) {
-    add_note("Assumed client: " + client);
+  notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
+    return one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
+           one.code == NoticeCode::kConstantKey || one.code == NoticeCode::kMissingRecipients ||
+           one.code == NoticeCode::kMissingChannels || one.code == NoticeCode::kEventNotReached;
+  }));
+  if (effort_.variants == 0) {
+    notices_.merge(result.notices.only(NoticeCode::kRefusedEvent));
   }
   const double load = requests_of_users(scenario.plan);
   highest_load_ = std::max(highest_load_, load);

@@ -115,10 +115,11 @@ class Trials {
     options_.runner.tell(subject, verdict);
   }
 
-  /// Keeps a caveat of a trial, which the answer must repeat.
-  void add_note(const std::string& note);
+  /// Keeps the notices of a trial on which the answer rests. They replace the figures of earlier
+  /// ones.
+  void keep(const Notices& notices);
 
-  [[nodiscard]] const std::vector<std::string>& notes() const { return notes_; }
+  [[nodiscard]] const Notices& notices() const { return notices_; }
 
   /// The events that a variant may spend on an open verdict.
   [[nodiscard]] std::uint64_t further_events() const { return options_.effort; }
@@ -190,7 +191,7 @@ class Trials {
   double highest_load_ = 0;
   SearchEffort effort_;
   std::string stop_reason_;
-  std::vector<std::string> notes_;
+  Notices notices_;
 };
 
 }  // namespace napkin::planning

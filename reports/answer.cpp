@@ -15,6 +15,7 @@
 #include "reports/cause_text.h"
 #include "reports/episode_text.h"
 #include "reports/instance_text.h"
+#include "reports/notice_text.h"
 #include "reports/unseen_harm.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
@@ -255,7 +256,7 @@ const OperationResult* operation_in_question(const RunResult& result) {
 
 std::string next_command(const RunResult& result) {
   const std::vector<const ExpectationResult*> objectives = by_urgency(result);
-  if (objectives.empty() || !result.complete) {
+  if (objectives.empty() || !result.complete || objectives.front()->invalid) {
     return "";
   }
   const Verdict verdict = objectives.front()->verdict;
@@ -284,21 +285,25 @@ Answer answer_of(const RunResult& result) {
               {},
               {}};
   } else {
-    answer.headline = met_text(result, suffering);
-    answer.colour = suffering.empty() ? Colour::kGreen : Colour::kYellow;
+    const std::string doubt = doubt_clause(result.notices);
+    const std::string caveat =
+        suffering + (suffering.empty() || doubt.empty() ? "" : ", and ") + doubt;
+    answer.headline = met_text(result, caveat);
+    answer.colour = caveat.empty() ? Colour::kGreen : Colour::kYellow;
   }
   answer.headline = joined({answer.headline, credits_text(result), growing_backlog_text(result)});
   const Cause* const cause = main_cause(result);
-  std::string why = cause == nullptr ? "" : cause_text(result, *cause);
+  // The sentences around it may be about another operation.
+  const OperationResult* const shown = operation_in_question(result);
+  const bool is_of_other = cause != nullptr && shown != nullptr && cause->victim &&
+                           cause->victim->operation != shown->name;
+  std::string why =
+      cause == nullptr
+          ? ""
+          : cause_text(result, *cause, true, is_of_other ? cause->victim->operation : "");
   if (cause != nullptr && why.empty() && result.overloads.empty() && result.episodes.empty() &&
       std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
     why = "This run does not show the cause; napkin why tests each fault.";
-  }
-  // The sentences around it may be about another operation.
-  if (const OperationResult* const shown = operation_in_question(result);
-      cause != nullptr && shown != nullptr && cause->victim &&
-      cause->victim->operation != shown->name && why.starts_with("Cause:")) {
-    why.insert(why.find(':'), " for " + cause->victim->operation);
   }
   // Without a known cause, an overload is still worth its advice.
   const bool is_told =

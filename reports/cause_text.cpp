@@ -104,7 +104,8 @@ std::string resource_clause(const RunResult& result, const Cause& cause, const B
 std::string resource_cause_text(const RunResult& result,
                                 const Cause& cause,
                                 Bottleneck limit,
-                                bool with_advice) {
+                                bool with_advice,
+                                const std::string& label) {
   const bool is_policy = !cause.advice.empty() && cause.advice != limit.advice;
   limit.advice = with_advice && !is_policy ? cause.advice : "";
   std::string text;
@@ -115,7 +116,7 @@ std::string resource_cause_text(const RunResult& result,
     }
     text = overload_text(result, lasting);
   } else {
-    text = "Cause: " + resource_clause(result, cause, limit) + ".";
+    text = label + resource_clause(result, cause, limit) + ".";
     if (!cause.was_full) {
       limit.symptom.clear();
     } else if (!limit.symptom.empty()) {
@@ -270,15 +271,19 @@ std::string cause_clause(const RunResult& result, const Cause& cause) {
          (cause.kind == CauseKind::kBreaker ? " after earlier failures" : "");
 }
 
-std::string cause_text(const RunResult& result, const Cause& cause, bool with_advice) {
+std::string cause_text(const RunResult& result,
+                       const Cause& cause,
+                       bool with_advice,
+                       const std::string& victim) {
+  const std::string label = victim.empty() ? "Cause: " : "Cause for " + victim + ": ";
   if (cause.kind == CauseKind::kUnsure) {
     return unsure_text(result, cause);
   }
   std::string text;
   if (cause.limit) {
-    text = resource_cause_text(result, cause, *cause.limit, with_advice);
+    text = resource_cause_text(result, cause, *cause.limit, with_advice, label);
   } else {
-    text = "Cause: " + cause_clause(result, cause) + ".";
+    text = label + cause_clause(result, cause) + ".";
     text += with_advice && !cause.advice.empty()
                 ? " Remedy: --set " + shell_word(cause.advice) + "."
                 : "";

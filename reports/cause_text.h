@@ -10,10 +10,11 @@ namespace napkin::reports {
 [[nodiscard]] std::string stop_text(const RunResult& result, const VictimStop& stop);
 
 /// The cause in a few sentences, with its advice if that is wanted. Empty if there is not even a
-/// suspect.
+/// suspect. With a `victim`, it names that operation.
 [[nodiscard]] std::string cause_text(const RunResult& result,
                                      const Cause& cause,
-                                     bool with_advice = true);
+                                     bool with_advice = true,
+                                     const std::string& victim = {});
 
 /// The same as one clause.
 [[nodiscard]] std::string cause_clause(const RunResult& result, const Cause& cause);

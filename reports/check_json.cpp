@@ -1,6 +1,7 @@
 #include "reports/check_json.h"
 
 #include "reports/files/json.h"
+#include "reports/notice_text.h"
 #include "reports/spread_json.h"
 #include "reports/verdicts.h"
 #include "sim/base/ranges.h"
@@ -59,12 +60,13 @@ std::string check_json(std::span<const CheckedScenario> scenarios) {
                                    {"error", one.error.empty() ? trouble_of(result) : one.error},
                                    {"file", one.file},
                                    {"fingerprint", result.fingerprint},
+                                   {"notices", notices_json(result.notices)},
                                    {"objectives", collected(result.expectations, objective_json)},
                                    {"range_ends", collected(one.range_ends, range_end_json)},
                                    {"row", one.row},
                                    {"runs", result.replications},
                                    {"verdict", verdict_of_counts(own)},
-                                   {"warnings", result.warnings}});
+                                   {"warnings", result.warnings()}});
   }
   return Json(Json::Object{{"scenarios", std::move(list)},
                            {"verdict", verdict_of_counts(all)},

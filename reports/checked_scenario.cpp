@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/notice_text.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::reports {
@@ -26,33 +27,35 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.audit = result.audit;
   checked.result.warm_up_refused = result.warm_up_refused;
   checked.result.warm_up_rule = result.warm_up_rule;
-  checked.result.lasting_draws = result.lasting_draws;
   checked.result.overloads = result.overloads;
-  checked.result.warnings = result.warnings;
+  checked.result.notices = result.notices;
   return checked;
 }
 
-std::vector<std::string> range_warnings(const CheckedScenario& scenario) {
-  std::vector<std::string> warnings;
+Notices range_notices(const CheckedScenario& scenario) {
+  Notices notices;
   for (const RangeEnd& end : scenario.range_ends) {
     const std::string setting = fmt::format("{}={}", end.key, end.value);
     if (!end.verdict) {
-      warnings.push_back(fmt::format("There is no verdict for {}, an end of its range", setting));
+      notices.add(NoticeCode::kRangeEnd,
+                  end.key,
+                  fmt::format("There is no verdict for {}, an end of its range", setting));
     } else if (!end.turned.empty()) {
       const JudgedLine& first = end.turned.front();
-      warnings.push_back(
-          fmt::format("With {} instead of {}, {} is {} ({}){}",
-                      setting,
-                      end.middle,
-                      expected_text(first),
-                      first.word,
-                      first.measured,
-                      end.turned.size() > 1
-                          ? fmt::format("; further changed verdicts: {}", end.turned.size() - 1)
-                          : ""));
+      notices.add(NoticeCode::kRangeEnd,
+                  end.key,
+                  fmt::format("With {} instead of {}, {} is {} ({}){}",
+                              setting,
+                              end.middle,
+                              expected_text(first),
+                              first.word,
+                              first.measured,
+                              end.turned.size() > 1 ? fmt::format("; further changed verdicts: {}",
+                                                                  end.turned.size() - 1)
+                                                    : ""));
     }
   }
-  return warnings;
+  return notices;
 }
 
 void VerdictCounts::add(const CheckedScenario& scenario) {
@@ -64,6 +67,19 @@ void VerdictCounts::add(const CheckedScenario& scenario) {
     missed += line.verdict == Verdict::kMissed ? 1 : 0;
     inconclusive += line.verdict == Verdict::kInconclusive ? 1 : 0;
   }
+}
+
+Notices notices_of(std::span<const CheckedScenario> scenarios) {
+  Notices notices;
+  for (const CheckedScenario& scenario : scenarios) {
+    notices.merge(scenario.result.notices);
+  }
+  return notices;
+}
+
+std::string doubt_of_totals(std::span<const CheckedScenario> scenarios) {
+  const std::string doubt = doubt_clause(notices_of(scenarios));
+  return doubt.empty() ? "" : ", but " + doubt;
 }
 
 std::size_t rows_of_table(std::span<const CheckedScenario> scenarios) {

@@ -37,8 +37,13 @@ struct CheckedScenario {
 /// Copies only the part of a result that a check reports, because the rest may be large.
 [[nodiscard]] CheckedScenario checked_scenario(std::string file, const RunResult& result);
 
-/// A sentence without its full stop for each end of a range that changes a verdict, or has none.
-[[nodiscard]] std::vector<std::string> range_warnings(const CheckedScenario& scenario);
+/// A notice for each end of a range that changes a verdict, or has none.
+[[nodiscard]] Notices range_notices(const CheckedScenario& scenario);
+
+[[nodiscard]] Notices notices_of(std::span<const CheckedScenario> scenarios);
+
+/// ", but napkin ignores front.max_conns"; empty if no scenario has a doubt.
+[[nodiscard]] std::string doubt_of_totals(std::span<const CheckedScenario> scenarios);
 
 /// Numbers of objectives and claims by verdict.
 struct VerdictCounts {

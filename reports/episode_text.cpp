@@ -79,7 +79,8 @@ std::string mishap_clause(const Episode& episode, double count) {
 }
 
 /// "about 1,300 view requests failed, and 25 took over 230ms".
-std::string harm_clause(const Episode& episode) {
+std::string harm_clause(Episode episode) {
+  episode.failed = std::round(episode.failed + episode.usually_failed);
   if (episode.kind != EpisodeKind::kRequests) {
     return mishap_clause(episode, episode.failed);
   }
@@ -171,7 +172,7 @@ std::string harm_text(const RunResult& result,
 std::string repeats_text(const std::vector<const Episode*>& episodes) {
   double harmed = 0;
   for (const Episode* const episode : episodes) {
-    harmed += episode->harmed();
+    harmed += episode->harmed() + episode->usually_failed;
   }
   return fmt::format("{} more outages until {} harmed {} requests.",
                      episodes.size(),

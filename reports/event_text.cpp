@@ -92,12 +92,19 @@ std::string length_text(std::chrono::nanoseconds length) {
 }
 
 std::string event_text(const TimelineEvent& event) {
-  if (event.happened && !event.words.began.empty()) {
+  if (event.outcome.is_missed()) {
+    return event.happened
+               ? event.outcome.reason
+               : fmt::format(
+                     "\"{}\" {}",
+                     event.text,
+                     event.outcome.state == EventState::kWaiting ? "never began" : "was refused");
+  }
+  if (!event.words.began.empty()) {
     return event.words.began;
   }
-  return event.verb.past.empty() || !event.happened
-             ? '"' + event.text + "\" began"
-             : fmt::format("{} {}", event.target, event.verb.past);
+  return event.verb.past.empty() ? '"' + event.text + "\" began"
+                                 : fmt::format("{} {}", event.target, event.verb.past);
 }
 
 std::string event_end_text(const TimelineEvent& event) {
@@ -132,7 +139,10 @@ std::string decision_defaults(const RunResult& result, const ComponentDecision& 
              : default_text(result, decision.component, telling->keys);
 }
 
-std::string with_role(const RunResult& result, std::string text, const std::string& address) {
+std::string with_role(const RunResult& result,
+                      std::string text,
+                      const std::string& address,
+                      bool is_former) {
   std::string_view rest = address;
   const std::string component(take_until(rest, ".shard["));
   const std::string_view shard = take_until(rest, "].");
@@ -152,7 +162,7 @@ std::string with_role(const RunResult& result, std::string text, const std::stri
                                 : component;
   const std::string role =
       is_node ? fmt::format("node {} of {}", rest.substr(5, rest.size() - 6), owner)
-              : "the primary of " + owner;
+              : (is_former ? "the old primary of " : "the primary of ") + owner;
   return text.replace(at, address.size(), role);
 }
 

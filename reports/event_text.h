@@ -38,6 +38,7 @@ namespace napkin::reports {
 /// rows shard 2". The shard is named only if there are several. Other addresses stay.
 [[nodiscard]] std::string with_role(const RunResult& result,
                                     std::string text,
-                                    const std::string& address);
+                                    const std::string& address,
+                                    bool is_former = false);
 
 }  // namespace napkin::reports

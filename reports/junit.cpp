@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/notice_text.h"
 #include "reports/verdicts.h"
 #include "sim/base/printable.h"
 #include "sim/base/terminal_text.h"
@@ -108,6 +109,11 @@ std::string suite(const CheckedScenario& scenario) {
     const std::string title = line.says.empty() ? line.text : line.text + ": " + line.says;
     text += test_case(name, title, content_of(line), line.position);
   }
+  std::string notices;
+  for (const std::string& sentence : all_notices(result.notices)) {
+    notices += escape_for_xml(sentence) + "\n";
+  }
+  text += notices.empty() ? "" : "    <system-out>" + notices + "</system-out>\n";
   return text + "  </testsuite>\n";
 }
 

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/notice_text.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
 #include "sim/base/numbers.h"
@@ -96,6 +97,9 @@ std::string section(std::span<const CheckedScenario> rows) {
       text += row_of_table(row, judged_line(claim), claim.source);
     }
   }
+  for (const std::string& sentence : all_notices(notices_of(rows))) {
+    text += "\n" + escape_for_markdown(sentence) + "\n";
+  }
   return text + "\n";
 }
 
@@ -107,6 +111,8 @@ std::string markdown_summary(std::span<const CheckedScenario> scenarios) {
   for (const CheckedScenario& scenario : scenarios) {
     counts.add(scenario);
   }
+  const std::string doubt =
+      counts.missed > 0 ? "" : escape_for_markdown(doubt_of_totals(scenarios));
   while (!scenarios.empty()) {
     const std::size_t rows = rows_of_table(scenarios);
     sections += rows > 0 ? section(scenarios.first(rows)) : section(scenarios.front());
@@ -118,7 +124,7 @@ std::string markdown_summary(std::span<const CheckedScenario> scenarios) {
                      counts.met,
                      counts.missed,
                      counts.inconclusive,
-                     errors,
+                     errors + doubt,
                      sections);
 }
 

@@ -29,20 +29,31 @@ namespace {
 
 using std::chrono::nanoseconds;
 
-/// Names of the scenario keep their case.
-std::string as_sentence(std::string clause) {
-  for (const char* const word : {"the ", "a ", "all ", "no ", "node ", "callers ", "service "}) {
-    if (clause.starts_with(word)) {
-      clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+/// The first step of an address, or the first word of a clause.
+std::string first_name(std::string_view text) {
+  return std::string(text.substr(0, text.find_first_of(" .[:")));
+}
+
+std::set<std::string> names_in(const RunResult& result) {
+  std::set<std::string> names;
+  for (const ComponentResult& component : result.components) {
+    names.insert(first_name(component.name));
+  }
+  for (const ComponentDecision& decision : result.decisions) {
+    names.insert({first_name(decision.component), first_name(decision.instance)});
+  }
+  for (const TimelineEvent& event : result.timeline) {
+    for (std::string_view rest = event.target; !rest.empty();) {
+      names.insert(first_name(take_until(rest, " ")));
     }
   }
-  return clause + ".";
+  return names;
 }
 
 /// Builds the lines of a story. The story mentions each event and each decision at most once.
 class StoryTeller {
  public:
-  explicit StoryTeller(const RunResult& result) : result_(result) {}
+  explicit StoryTeller(const RunResult& result) : result_(result), names_(names_in(result)) {}
 
   std::vector<StoryLine> tell() {
     constexpr std::size_t kChaptersMax = 4;
@@ -64,6 +75,7 @@ class StoryTeller {
     for (const StoryLine& line : move_lines(result_)) {
       add(line.time.value_or(result_.duration), line.text);
     }
+    tell_outcomes();
     tell_scaling();
     if (worst.size() <= 1) {
       tell_decisions();
@@ -90,10 +102,20 @@ class StoryTeller {
  private:
   static constexpr std::size_t kTimedLinesWanted = 5;
 
+  /// Names of the scenario keep their case.
+  [[nodiscard]] std::string as_sentence(std::string clause) const {
+    if (!names_.contains(first_name(clause)) && clause.front() >= 'a' && clause.front() <= 'z') {
+      clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+    }
+    return clause + ".";
+  }
+
   /// A target may have several addresses, such as the sides of a partition.
-  [[nodiscard]] std::string with_roles(std::string clause, const TimelineEvent& event) const {
+  [[nodiscard]] std::string with_roles(std::string clause,
+                                       const TimelineEvent& event,
+                                       bool is_former = false) const {
     for (std::string_view rest = event.target; !rest.empty();) {
-      clause = with_role(result_, std::move(clause), std::string(take_until(rest, " ")));
+      clause = with_role(result_, std::move(clause), std::string(take_until(rest, " ")), is_former);
     }
     return clause;
   }
@@ -133,19 +155,45 @@ class StoryTeller {
       return fmt::format("the change of {} had its last step",
                          fmt::join(event.components, " and "));
     }
-    std::string clause = with_roles(event_end_text(event), event);
     const bool was_replaced = std::ranges::any_of(result_.decisions, [&](const auto& decision) {
       return decision.type == DecisionType::kPromoted && decision.time >= event.since &&
              decision.time <= end_of(result_, event) &&
              event.components.contains(decision.component);
     });
-    return was_replaced && clause.starts_with("the primary ") ? clause.insert(4, "old ") : clause;
+    return with_roles(event_end_text(event), event, was_replaced);
   }
 
   /// Only an overload that no event has caused counts.
   [[nodiscard]] bool is_overloaded_before(nanoseconds time) const {
     return std::ranges::any_of(
         result_.overloads, [time](const Overload& one) { return !one.cause && one.since < time; });
+  }
+
+  /// Why service has not returned at the end of an episode; empty if it has.
+  [[nodiscard]] std::string remaining_harm(const Episode& episode) const {
+    constexpr double kFailedMin = 0.05;
+    return is_overloaded_before(episode.since) ? ", but not the overload"
+           : episode.failed_share_after > kFailedMin
+               ? fmt::format(", but {} still failed", whole_percent(episode.failed_share_after))
+               : "";
+  }
+
+  /// The changes that were refused or have not ended. A move of data has lines of its own.
+  void tell_outcomes() {
+    constexpr std::size_t kToldMax = 3;
+    std::set<std::size_t> entries;
+    for (const TimelineEvent& event : result_.timeline) {
+      const bool has_move = std::ranges::any_of(result_.components, [&event](const auto& one) {
+        return event.components.contains(one.name) && !one.moves.empty();
+      });
+      const bool is_open = event.outcome.state == EventState::kUnderWay && !has_move;
+      if ((is_open || !event.happened) && entries.size() < kToldMax &&
+          entries.insert(event.entry).second) {
+        add(is_open ? result_.duration : event.since,
+            is_open ? fmt::format("\"{}\" was still under way.", event.text)
+                    : event_text(event) + ".");
+      }
+    }
   }
 
   /// Adds a sentence to the line of this time.
@@ -188,14 +236,14 @@ class StoryTeller {
     const bool has_ended = episode.state == EpisodeState::kEnded;
     const bool ends_with_event = has_ended && end && *end > episode.since &&
                                  std::chrono::abs(episode.until - *end) <= kSameMoment;
-    const bool was_overloaded = is_overloaded_before(episode.since);
+    const std::string rest = remaining_harm(episode);
     const auto over_after = [&](nanoseconds time) {
       constexpr std::chrono::milliseconds kVisible{200};  // the times have one decimal
       const nanoseconds delay = episode.until - time;
       return fmt::format(", and {}{}{}",
-                         was_overloaded ? "the outage ended" : "service returned",
+                         rest.empty() ? "service returned" : "the outage ended",
                          delay < kVisible ? "" : " " + length_text(delay) + " later",
-                         was_overloaded ? ", but not the overload" : "");
+                         rest);
     };
     if (ends_with_event) {
       add(*end, as_sentence(end_clause(*event) + over_after(*end)));
@@ -215,8 +263,7 @@ class StoryTeller {
       }
     }
     if (has_ended && episode.length() > kSameMoment && chapter.repeats.empty()) {
-      add(episode.until,
-          was_overloaded ? "The outage ended, but not the overload." : "Service returned.");
+      add(episode.until, rest.empty() ? "Service returned." : "The outage ended" + rest + ".");
     }
   }
 
@@ -360,6 +407,7 @@ class StoryTeller {
   static constexpr std::chrono::seconds kSameMoment{1};
 
   const RunResult& result_;
+  std::set<std::string> names_;
   std::map<nanoseconds, std::string> lines_;
   std::size_t untold_faults_ = 0;
   std::set<const TimelineEvent*> told_events_;

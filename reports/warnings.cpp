@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "reports/bottleneck_text.h"
+#include "reports/notice_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
@@ -46,43 +47,10 @@ void add_warm_up(const RunResult& result, std::vector<Warning>& warnings) {
 }
 
 void add_lasting_draws(const RunResult& result, std::vector<Warning>& warnings) {
-  if (!result.lasting_draws.empty()) {
-    warnings.push_back({one_line(
-        fmt::format("The intervals leave out {}.", fmt::join(result.lasting_draws, "; ")))});
+  if (const auto draws = result.notices.only(NoticeCode::kLastingDraw).texts(); !draws.empty()) {
+    warnings.push_back(
+        {one_line(fmt::format("The intervals leave out {}.", fmt::join(draws, "; ")))});
   }
-}
-
-std::vector<std::string> with_caveats_joined(const RunResult& result, const std::string& details) {
-  std::vector<std::string> own;
-  std::vector<const ModelCaveat*> caveats;
-  for (const std::string& warning : result.warnings) {
-    const auto* const caveat = find_in(result.caveats, warning, &ModelCaveat::text);
-    if (caveat != nullptr && !caveat->hides_limit) {
-      caveats.push_back(caveat);
-    } else {
-      own.push_back(warning + ".");
-    }
-  }
-  if (caveats.size() <= 1) {
-    return caveats.empty() ? own : napkin::joined(std::move(own), {caveats.front()->text + "."});
-  }
-  std::vector<std::string> with_gaps;
-  std::vector<std::string> unchecked;
-  for (const ModelCaveat* const caveat : caveats) {
-    add_once(caveat->is_gap ? with_gaps : unchecked, caveat->subject);
-  }
-  const auto gaps = std::ranges::count(caveats, true, &ModelCaveat::is_gap);
-  std::string text = gaps == 0 ? ""
-                               : fmt::format("The run has reached {} in the model of {}; see {}.",
-                                             gaps == 1 ? "a gap" : fmt::format("{} gaps", gaps),
-                                             fmt::join(with_gaps, ", "),
-                                             details);
-  if (!unchecked.empty()) {
-    text += fmt::format("{}No measurement checks the model of {}.",
-                        gaps == 0 ? "" : " ",
-                        fmt::join(unchecked, " or "));
-  }
-  return napkin::joined(std::move(own), {text});
 }
 
 }  // namespace
@@ -90,7 +58,7 @@ std::vector<std::string> with_caveats_joined(const RunResult& result, const std:
 std::vector<Warning> length_warnings(const RunResult& result) {
   std::vector<Warning> warnings;
   add_warm_up(result, warnings);
-  for (const std::string& shortage : result.too_short) {
+  for (const std::string& shortage : result.notices.only(NoticeCode::kTooShort).texts()) {
     warnings.push_back({"TOO SHORT for " + one_line(shortage) + "."});
   }
   add_lasting_draws(result, warnings);
@@ -99,12 +67,12 @@ std::vector<Warning> length_warnings(const RunResult& result) {
 
 /// An objective that needs a longer run says so itself. A draw that lasts can only turn a verdict
 /// whose value is within a factor of two of its limit.
-std::vector<Warning> verdict_warnings(const RunResult& result) {
+std::vector<Warning> verdict_warnings(const RunResult& result, const std::string& details) {
   const auto is_close = [](const ExpectationResult& objective) {
     const double used = used_of_limit(objective).value_or(0);
     return objective.lowest && used > 0.5 && used < 2;
   };
-  std::vector<Warning> warnings = component_warnings(result);
+  std::vector<Warning> warnings = component_warnings(result, details);
   add_warm_up(result, warnings);
   if (!result.claims.empty() || std::ranges::any_of(result.expectations, is_close)) {
     add_lasting_draws(result, warnings);
@@ -112,22 +80,15 @@ std::vector<Warning> verdict_warnings(const RunResult& result) {
   return warnings;
 }
 
-std::vector<std::string> first_warnings(const RunResult& result, const std::string& details) {
-  std::vector<std::string> all = with_caveats_joined(result, details);
-  if (!result.assumed_clients.empty()) {
-    std::string& last = all.empty() ? all.emplace_back() : all.back().append(" ");
-    last += fmt::format("Assumed client: {}.", fmt::join(result.assumed_clients, "; "));
-  }
-  return all;
-}
-
-std::vector<Warning> component_warnings(const RunResult& result) {
+std::vector<Warning> component_warnings(const RunResult& result, const std::string& details) {
   std::vector<Warning> warnings;
   for (const Overload& overload : result.overloads) {
     warnings.push_back({in_words(result, overload), Colour::kRed});
   }
-  for (const std::string& warning : result.warnings) {
-    warnings.push_back({one_line(warning) + "."});
+  for (const std::string& sentence : details.empty()
+                                         ? all_notices(result.notices)
+                                         : folded_notices(untold_notices(result), details)) {
+    warnings.push_back({sentence});
   }
   return warnings;
 }

@@ -18,14 +18,12 @@ struct Warning {
 [[nodiscard]] std::vector<Warning> length_warnings(const RunResult& result);
 
 /// The warnings of `component_warnings` and `length_warnings` that could change a verdict.
-[[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result);
+[[nodiscard]] std::vector<Warning> verdict_warnings(const RunResult& result,
+                                                    const std::string& details = {});
 
-/// The warnings of the components, as sentences. Several caveats about products share one sentence,
-/// which names `details` as the place that has them.
-[[nodiscard]] std::vector<std::string> first_warnings(const RunResult& result,
-                                                      const std::string& details);
-
-/// Warns about overloaded components, and adds the warnings of the components themselves.
-[[nodiscard]] std::vector<Warning> component_warnings(const RunResult& result);
+/// The overloaded components, and the notices. With `details`, these are folded, see
+/// `folded_notices`.
+[[nodiscard]] std::vector<Warning> component_warnings(const RunResult& result,
+                                                      const std::string& details = {});
 
 }  // namespace napkin::reports

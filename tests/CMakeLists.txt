@@ -94,7 +94,9 @@ endif()
 # arguments that may select cases by name. Then it runs the label `single`, which has the same cases.
 set(slow_cases Mutants.AreRefusedWithKeyAndLineOrValid:Contributing.*)
 gtest_discover_tests(components_tests DISCOVERY_MODE PRE_TEST TEST_FILTER "${slow_cases}"
-  PROPERTIES TIMEOUT 300 ENVIRONMENT ${same_cases} LABELS gate)
+  PROPERTIES TIMEOUT 300 ENVIRONMENT NAPKIN_SAMPLE=1 LABELS gate)
+add_test(NAME Mutants.AreRefusedWithKeyAndLineOrValid/all COMMAND components_tests --gtest_filter=Mutants.AreRefused*)
+napkin_set_tier(long Mutants.AreRefusedWithKeyAndLineOrValid/all)
 gtest_discover_tests(components_tests DISCOVERY_MODE PRE_TEST TEST_FILTER "*-${slow_cases}"
   PROPERTIES TIMEOUT 300 ENVIRONMENT ${same_cases} LABELS single)
 foreach(batch RANGE 15)

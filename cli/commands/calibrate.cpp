@@ -189,7 +189,7 @@ Command calibrate_command() {
   add_scenario_options(command, arguments->scenario);
   command.add("--measured",
               &arguments->options.measured,
-              "From k6, JMeter, Locust; a log; loads and latencies",
+              "From k6, JMeter, Locust; a log; a table of loads",
               {.type = "FILE"});
   const auto check_load = [](const std::string& text) {
     return parse_quantity(text, QuantityKind::kRate)

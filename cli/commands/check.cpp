@@ -37,7 +37,8 @@ constexpr const char* kCheckFooter =
     "most severe status is returned, in the order 130 and 143, 5, 2, 1, 4, 3, 0.";
 
 void print_checked(const CheckArguments& arguments, const std::vector<Checked>& of_file) {
-  const reports::SummaryOptions options = summary_options(arguments.colour);
+  reports::SummaryOptions options = summary_options(arguments.colour);
+  options.details = arguments.verbose;
   const std::vector<CheckedScenario> rows = collected(of_file, &Checked::scenario);
   std::fputs((reports::rows_of_table(rows) > 0 ? reports::check_text(rows, options)
               : rows.empty()                   ? std::string()
@@ -100,6 +101,7 @@ Command check_command() {
               &arguments->mutation_effort,
               "Events for the removals of a scenario (200M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
+  command.add("-v,--verbose", &arguments->verbose, "Print all notices");
   command.add("--json", &arguments->json, "Print the verdicts as JSON");
   command.add("--junit", &arguments->junit, "Write the verdicts as JUnit XML", {.type = "FILE"});
   command.add(

@@ -27,6 +27,7 @@ struct CheckArguments {
   bool mutate = false;
   bool is_thorough = false;  ///< repeats the faults of a timeline, and tries the ends of ranges
   int mutation_effort = 200'000'000;
+  bool verbose = false;
 };
 
 /// Standard error if another format takes the standard output.

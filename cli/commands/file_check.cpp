@@ -140,7 +140,7 @@ void add_range_ends(const ScenarioArguments& scenario,
   RunResult& result = checked.result;
   if (result.complete) {
     checked.range_ends = check_range_ends(scenario, loaded.tree.ranges, result, how);
-    result.warnings = joined(std::move(result.warnings), reports::range_warnings(checked));
+    result.notices.merge(reports::range_notices(checked));
   }
 }
 
@@ -212,7 +212,7 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
                                 (!is_alone || !rows.empty()) &&
                                 (tries_ranges || !loaded.plan.keys.timeline.empty());
     std::erase_if(loaded.plan.warnings, [&](const Diagnostic& warning) {
-      return tries_ranges && warning.hint == kHintOfRanges;
+      return tries_ranges && warning.code == NoticeCode::kRange;
     });
     if (earlier.empty()) {
       print_warnings(loaded.plan);

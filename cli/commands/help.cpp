@@ -78,7 +78,8 @@ int help(const HelpArguments& arguments) {
   if (const std::string systems = help_on_systems(word); !systems.empty()) {
     meanings += (meanings.empty() ? "" : "\n") + systems;
   }
-  const std::vector<HelpTopic> topics = help_topics();
+  const std::vector<HelpTopic> topics =
+      word.empty() ? help_topics() : help_topics({word, std::string(topic_for(word))});
   if (word.empty()) {
     std::fputs(overview(topics, arguments.all).c_str(), stdout);
   } else if (const HelpTopic* const topic = find_in(topics, word, &HelpTopic::name)) {
@@ -94,7 +95,7 @@ int help(const HelpArguments& arguments) {
   } else if (!meanings.empty()) {
     std::fputs(meanings.c_str(), stdout);
   } else {
-    return unknown(word, topics);
+    return unknown(word, help_topics());
   }
   return kMet;
 }

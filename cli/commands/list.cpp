@@ -193,6 +193,7 @@ Command list_command() {
               wanted.get(),
               "Print only this list",
               {.type = "LIST", .choices = joined(names, {"all"})});
+  command.footer = wrap(fmt::format("Lists: {}, all.", fmt::join(names, ", ")), 80);
   return command;
 }
 

@@ -19,6 +19,7 @@
 #include "cli/sweep/shared_trials.h"
 #include "cli/warnings.h"
 #include "import/calibration/step_simulator.h"
+#include "reports/notice_text.h"
 #include "reports/planning/availability_findings.h"
 #include "reports/planning/capacity_findings.h"
 #include "reports/planning/cost_findings.h"
@@ -92,9 +93,14 @@ int print_answer(const PlanArguments& arguments,
     document.set("unknown_waits", open.names);
     document.set("verdict", to_string(verdict));
   }
-  if (!trials.notes().empty()) {
-    reports::add_warnings(trials.notes(), answer);
-    document.set("warnings", trials.notes());
+  if (const Notices& notices = trials.notices(); !notices.all.empty()) {
+    // The first lines have told the evidence.
+    const Notices others =
+        notices.only([](const Notice& one) { return one.code != NoticeCode::kEvidence; });
+    answer.qualify(verdict == Verdict::kMet ? reports::doubt_clause(others) : "");
+    reports::add_notices(others, answer);
+    document.set("warnings", notices.texts());
+    document.set("notices", reports::notices_json(notices));
   }
   if (is_stopped && arguments.output.json) {
     std::fputs((wrap("napkin: " + printable(report.stop_reason) + ".", 80) + "\n").c_str(), stderr);
@@ -379,7 +385,7 @@ Command plan_command() {
       "--vary", &arguments->vary, "With --min: values to choose from", {.type = "PATH=VALUES"});
   command.add("--survive",
               &arguments->survive,
-              "What may fail, such as \"any 1 of web, zone\"",
+              "What may fail, such as \"any 1 of web within 30s\"",
               {.type = "PARTS"});
   command.add("--reserve",
               &arguments->reserve,

@@ -135,8 +135,7 @@ void print_verdict(const SwarmReport& report, std::uint64_t wanted, bool is_reco
 
 /// The events that happened, and the objectives that were missed.
 void print_report(const SwarmReport& report) {
-  const auto is_fault = [](const auto& event) { return !event.first.starts_with("change of "); };
-  if (report.stopped == 0 && std::ranges::none_of(report.events, is_fault)) {
+  if (report.stopped == 0 && !report.has_fault) {
     fmt::print("No fault happened. Without --recovery, only stores get faults.\n");
   }
   if (!report.events.empty()) {

@@ -29,7 +29,9 @@
 #include "reports/planning/sweep_table.h"
 #include "sim/base/parallel.h"
 #include "sim/base/parse_number.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
 #include "sim/stats/analysis/clusters.h"
 
@@ -102,7 +104,7 @@ std::string run_point(const SweepArguments& arguments,
     return {};
   }
   SweepRow row = planning::sweep_row(point, grid.values(point), result);
-  if (find_in(result.audit, false, &AuditLine::ok) != nullptr) {
+  if (row.is_defect) {
     row.trouble = reports::trouble_of(result);
   }
   return to_line(row);
@@ -184,7 +186,7 @@ void run_points(const SweepArguments& arguments,
 int status_of_points(const SweepLines& lines) {
   int status = kMet;
   for (const SweepRow& row : lines.parsed()) {
-    if (row.trouble.starts_with("the audit failed")) {
+    if (row.is_defect) {
       fmt::print(stderr, "napkin: point {}: {}. Please report it.\n", row.point, row.trouble);
       return kDefect;
     }
@@ -245,6 +247,10 @@ int sweep(SweepArguments arguments) {
   fmt::print("{}",
              arguments.json ? json.pretty() + "\n"
                             : table.render({.width = options.width, .colour = options.colour}));
+  if (const std::string warning = sweep_warning(lines.parsed());
+      !warning.empty() && !arguments.json) {
+    fmt::print("{}\n", wrap(printable(warning), options.width));
+  }
   fmt::print(arguments.json ? stderr : stdout,
              "\n{} points{}. Results  {}\n",
              lines.rows.size(),

@@ -18,6 +18,7 @@
 #include "cli/process/deadline.h"
 #include "cli/process/interrupt.h"
 #include "reports/files/digest.h"
+#include "reports/notice_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
@@ -252,12 +253,20 @@ class BaseGate {
            prices_.currency().per_dollar;
   }
 
+  static void add_notices(const RunResult& run, GatedDesign& design) {
+    design.doubt = reports::doubt_clause(run.notices);
+    design.notes =
+        joined(std::move(design.notes),
+               reports::folded_notices(run.notices.only(&Notice::is_prominent), "napkin check -v"));
+  }
+
   int check_alone(const DesignVersion& version, GatedDesign& design) const {
     SimulateArguments how = arguments_.how;
     how.effort = arguments_.effort;
     RunResult run = simulate(version.scenario, design.file, how).result;
     if (run.complete) {
       judge_stability(version.scenario.plan, run);
+      add_notices(run, design);
       for (const ExpectationResult& objective : run.expectations) {
         if (objective.verdict == Verdict::kMet) {
           design.rows.push_back({.name = "objective " + objective.text,
@@ -315,6 +324,7 @@ class BaseGate {
     }
     decide(files, judge, sides);
     judge(sides);
+    add_notices(*sides.after.result, design);
     const int status = worse_of(sides.status(), trouble_status_of(*sides.after.result));
     if (status != kMet) {
       return status;

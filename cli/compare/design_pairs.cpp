@@ -130,6 +130,7 @@ class PairFinder {
         found_.pairs.push_back({path, "", base_.why_unseen(path)});
       }
     }
+    found_.pairs = joined(std::move(found_.pairs), relinked_);
     for (const std::string& module : base_.absent_modules()) {
       if (is_selected(module)) {
         found_.pairs.push_back(
@@ -160,11 +161,58 @@ class PairFinder {
     }
   }
 
+  /// Where the links to folders in this path led in the base commit.
+  fs::path target_in_base(const fs::path& path, bool is_folder) {
+    constexpr int kLinksMax = 40;
+    fs::path target;
+    for (const fs::path& step : is_folder ? path : path.parent_path()) {
+      target = ((target / step / "").lexically_normal() / "").parent_path();
+      for (int links = 0; links < kLinksMax && base_.has(target.string()); ++links) {
+        base_.copy({target.string()});
+        std::error_code error;
+        const fs::path next = fs::read_symlink(base_.copy_of(target.string()), error);
+        target =
+            error ? target : ((target.parent_path() / next).lexically_normal() / "").parent_path();
+      }
+    }
+    return is_folder ? target : target / path.filename();
+  }
+
+  /// Pairs the designs behind a link to a folder with those to which it led before. True if
+  /// that leaves nothing to select.
+  bool select_relinked(const fs::path& given) {
+    const bool is_folder = fs::is_directory(given);
+    const fs::path whole = is_folder ? fs::canonical(given)
+                                     : fs::weakly_canonical(given.parent_path()) / given.filename();
+    const fs::path after = whole.lexically_relative(base_.top());
+    const fs::path before =
+        target_in_base(given.lexically_normal().lexically_relative(base_.top()), is_folder);
+    if (before == after || is_below(after.string(), "..") || !fs::exists(whole)) {
+      return false;
+    }
+    const std::size_t known = relinked_.size();
+    for (const std::string& old : files_) {
+      if (is_below(old, before.string()) && is_yaml_path(old)) {
+        const std::string heir =
+            (is_folder ? after / fs::path(old).lexically_relative(before) : after)
+                .lexically_normal()
+                .string();
+        if (now(heir).is_design) {
+          relinked_.push_back({old, heir, "", now(heir).is_answer});
+        }
+      }
+    }
+    return !is_folder && relinked_.size() > known;
+  }
+
   void select_folder(const std::string& folder) {
     for (fs::recursive_directory_iterator entry(base_.top() / folder), end; entry != end; ++entry) {
       const bool is_hidden = entry->path().filename().string().starts_with('.');
       if (is_hidden) {
         entry.disable_recursion_pending();
+      }
+      if (!is_hidden && entry->is_symlink() && entry->is_directory()) {
+        select_relinked(entry->path());
       }
       if (!is_hidden && is_yaml_path(entry->path().string()) &&
           summaries_.of(entry->path()).is_design) {
@@ -184,6 +232,9 @@ class PairFinder {
     if (is_below(path, "..") || (!fs::exists(whole) && std::ranges::none_of(files_, is_in_it))) {
       throw UsageError(fmt::format(
           "napkin: {} is neither in this working tree nor in the base commit\n", quote(written)));
+    }
+    if (select_relinked(given)) {
+      return;
     }
     places_.insert(path);
     if (fs::is_directory(whole)) {
@@ -262,6 +313,7 @@ class PairFinder {
   std::set<std::string> designs_;            // of the working tree
   std::set<std::string> places_;             // in which deleted ones count
   std::map<std::string, FileSummary> gone_;  // by path
+  std::vector<DesignPair> relinked_;
   DesignPairs found_;
 };
 

@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/compare/gate_rows.h"
+#include "reports/answer.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/measure/result_queries.h"
 
 namespace napkin::cli {
 
@@ -92,6 +96,51 @@ std::string root_names(const std::vector<traced::SpanName>& roots) {
   return fmt::format("{}", fmt::join(collected(roots, &traced::SpanName::name), ", "));
 }
 
+/// The rule for two designs. An operation of a model may be split or renamed by chance, so only the
+/// traces tell which ones have gone.
+std::vector<GateRow> lost_at_peak(const RecordingComparison& result) {
+  const RunResult& old = result.before.at_peak;
+  return lost_service({.overloads = old.overloads, .expectations = old.expectations},
+                      result.after.at_peak);
+}
+
+std::vector<GateRow> recording_rows(const RecordingComparison& result) {
+  std::vector<GateRow> rows{
+      {"capacity", result.capacity_verdict, result.capacity ? "" : "unknown", "1/s"}};
+  if (result.capacity) {
+    rows.front().before = result.before.capacity;
+    rows.front().after = result.after.capacity.value_or(0);
+  }
+  for (const traced::TracedLatency& latency : result.latencies) {
+    rows.push_back({fmt::format("mean({})", latency.root.name),
+                    latency.verdict,
+                    "",
+                    "ns",
+                    latency.before,
+                    latency.after});
+  }
+  for (const traced::SpanName& root : result.gone) {
+    rows.push_back({"operation " + root.name, Verdict::kInconclusive, "removed"});
+  }
+  return joined(std::move(rows), lost_at_peak(result));
+}
+
+/// "At 50/s, 40% of shop requests fail; the limit is 1%." Empty if no row has this verdict.
+std::string peak_sentence(const RecordingComparison& result, Verdict verdict) {
+  const std::vector<GateRow> rows = lost_at_peak(result);
+  const GateRow* const row = find_in(rows, verdict, &GateRow::verdict);
+  if (row == nullptr) {
+    return "";
+  }
+  const std::vector<const ExpectationResult*> objectives = by_urgency(result.after.at_peak);
+  const bool is_missed =
+      verdict == Verdict::kMissed && !objectives.empty() && objectives.front()->verdict == verdict;
+  return fmt::format("At {}, {}",
+                     rough_rate(result.peak),
+                     is_missed ? reports::value_and_limit_text(*objectives.front())
+                               : row->name + ": " + row->change + ".");
+}
+
 std::string undecided_reason(const RecordingComparison& result) {
   if (!result.stop_reason.empty()) {
     return "The search for the capacity was " + result.stop_reason + ".";
@@ -111,19 +160,21 @@ std::string undecided_reason(const RecordingComparison& result) {
                        reports::grouped(static_cast<std::uint64_t>(result.traces)),
                        reports::grouped(static_cast<std::uint64_t>(result.traces_needed)));
   }
-  return fmt::format("The newer recording lacks {}.", root_names(result.gone));
+  return result.gone.empty()
+             ? peak_sentence(result, Verdict::kInconclusive)
+             : fmt::format("The newer recording lacks {}.", root_names(result.gone));
 }
 
 bool leads_with_change(const RecordingComparison& result) {
-  return result.verdict == Verdict::kMissed && !result.changes.empty() &&
+  return verdict_of(result) == Verdict::kMissed && !result.changes.empty() &&
          result.changes.front().harm > 0;
 }
 
 std::string recording_headline(const RecordingComparison& result) {
-  if (result.verdict == Verdict::kInconclusive) {
+  if (verdict_of(result) == Verdict::kInconclusive) {
     return "CANNOT TELL: " + undecided_reason(result);
   }
-  if (result.verdict == Verdict::kMet) {
+  if (verdict_of(result) == Verdict::kMet) {
     return fmt::format(
         "PASSED: the capacity is {} to {} of the former one, and no operation is clearly slower.",
         reports::whole_percent(result.capacity->lowest),
@@ -131,9 +182,16 @@ std::string recording_headline(const RecordingComparison& result) {
   }
   const auto* const slow =
       find_in(result.latencies, Verdict::kMissed, &traced::TracedLatency::verdict);
-  return "FAILED: " + (leads_with_change(result) || slow == nullptr
-                           ? change_sentence(result.changes.front())
-                           : slow->root.name + " is slower.");
+  const std::string peak = peak_sentence(result, Verdict::kMissed);
+  const std::string reason =
+      leads_with_change(result) ? change_sentence(result.changes.front())
+      : !result.added.empty() && result.after.capacity &&
+              result.capacity_verdict == Verdict::kMissed
+          ? fmt::format("The new {} lowers the capacity.", root_names(result.added))
+      : slow != nullptr ? slow->root.name + " is slower."
+      : peak.empty()    ? "The capacity is lower."
+                        : "";
+  return "FAILED: " + reason + (reason.empty() || peak.empty() ? "" : " ") + peak;
 }
 
 Table outlook_table(const RecordingComparison& result) {
@@ -144,14 +202,16 @@ Table outlook_table(const RecordingComparison& result) {
   const auto time = [](double value) {
     return std::isinf(value) ? "overload" : reports::duration(reports::two_digits(value));
   };
+  const auto p99 = [&time](const traced::Outlook& one) {
+    const bool has_errors = !one.at_peak.operations.empty() && one.at_peak.overloads.empty();
+    return std::isinf(*one.p99) && has_errors ? "failed" : time(*one.p99);
+  };
   const auto rate = [](const std::optional<double>& value) {
     return value ? rough_rate(*value) : "none";
   };
   if (result.capacity) {
-    table.add_row({{"p99 at " + rough_rate(result.peak)},
-                   {time(*result.before.p99)},
-                   {time(*result.after.p99)},
-                   {""}});
+    table.add_row(
+        {{"p99 at " + rough_rate(result.peak)}, {p99(result.before)}, {p99(result.after)}, {""}});
     table.add_row(
         {{"capacity"},
          {rate(result.before.capacity)},
@@ -178,13 +238,14 @@ reports::Findings recording_findings(const RecordingComparison& result) {
     answer.say(change_sentence(result.changes[index]));
   }
   answer.add(outlook_table(result));
-  if (result.verdict == Verdict::kMissed && (result.common_slowdown || !result.obstacles.empty())) {
+  if (verdict_of(result) == Verdict::kMissed &&
+      (result.common_slowdown || !result.obstacles.empty())) {
     answer.note(undecided_reason(result));
   }
-  if (result.verdict == Verdict::kMet) {
+  if (verdict_of(result) == Verdict::kMet) {
     answer.note("The range covers the chance in the traces, but not the error of the models.");
   }
-  if (result.verdict == Verdict::kMet && result.after.capacity < result.peak) {
+  if (verdict_of(result) == Verdict::kMet && result.after.capacity < result.peak) {
     answer.note("The peak is above the capacity. This check judges only the change.");
   }
   if (result.capacity && !result.unknown_waits.empty()) {
@@ -192,38 +253,17 @@ reports::Findings recording_findings(const RecordingComparison& result) {
                             fmt::join(result.unknown_waits, " and ")));
   }
   for (const auto& [roots, reason] : {std::pair(&result.gone, "only the older recording has it"),
-                                      {&result.added, "it is new"},
+
                                       {&result.rare, "it has too few traces"}}) {
     if (!roots->empty()) {
       answer.note(fmt::format("Not compared, because {}: {}.", reason, root_names(*roots)));
     }
   }
+  if (!result.added.empty()) {
+    answer.note(fmt::format("New, and so only in the load of the newer version: {}.",
+                            root_names(result.added)));
+  }
   return answer;
-}
-
-/// The first row has the verdict of the whole check, with its reason.
-std::vector<GateRow> recording_rows(const RecordingComparison& result) {
-  std::vector<GateRow> rows{{"code", result.verdict, recording_headline(result)}};
-  if (result.capacity) {
-    rows.push_back({"capacity",
-                    result.capacity_verdict,
-                    "",
-                    "1/s",
-                    result.before.capacity,
-                    result.after.capacity.value_or(0)});
-  }
-  for (const traced::TracedLatency& latency : result.latencies) {
-    rows.push_back({fmt::format("mean({})", latency.root.name),
-                    latency.verdict,
-                    "",
-                    "ns",
-                    latency.before,
-                    latency.after});
-  }
-  for (const traced::SpanName& root : result.gone) {
-    rows.push_back({"operation " + root.name, Verdict::kInconclusive, "removed"});
-  }
-  return rows;
 }
 
 Json finite_or_null(const std::optional<double>& value) {
@@ -259,16 +299,27 @@ void add_recording_json(const RecordingComparison& result, Json& document) {
           {"peak", result.peak},
           {"traces", result.traces},
           {"unknown_waits", result.unknown_waits},
-          {"traces_needed", result.verdict == Verdict::kInconclusive ? result.traces_needed : 0}});
+          {"traces_needed",
+           verdict_of(result) == Verdict::kInconclusive ? result.traces_needed : 0}});
 }
 
 }  // namespace
 
+Verdict verdict_of(const RecordingComparison& result) {
+  return reports::GatedDesign{.file = "", .rows = recording_rows(result)}.verdict();
+}
+
 GateAnswer answer_of(const RecordingComparison& result,
                      const std::string& before,
                      const std::string& after) {
+  // The first row has the verdict of the whole check, with its reason.
+  std::vector<GateRow> rows =
+      joined({{"code", verdict_of(result), recording_headline(result)}}, recording_rows(result));
+  if (!result.capacity) {
+    rows.erase(rows.begin() + 1);
+  }
   const reports::GateReport report{
-      .ref = before, .commit = "", .designs = {{.file = after, .rows = recording_rows(result)}}};
+      .ref = before, .commit = "", .designs = {{.file = after, .rows = rows}}};
   GateAnswer answer{
       recording_findings(result), reports::json_of(report), reports::as_checked(report)};
   add_recording_json(result, answer.json);

@@ -12,4 +12,7 @@ namespace napkin::cli {
                                    const std::string& before,
                                    const std::string& after);
 
+/// The verdict of its rows, as for two designs.
+[[nodiscard]] Verdict verdict_of(const traced::RecordingComparison& result);
+
 }  // namespace napkin::cli

@@ -34,6 +34,15 @@ bool is_scenario_in_json(const fs::path& file) {
          whole_text_of(file).find("\"components\"") != std::string::npos;
 }
 
+/// The models of recordings are no files of the user, so their requests lack the budgets.
+planning::Runner within_budgets(planning::Runner runner, const BudgetArguments& budget) {
+  runner.load = [load = runner.load, budgets = settings_of(budget)](LoadRequest request) {
+    request.budgets = budgets;
+    return load(request);
+  };
+  return runner;
+}
+
 }  // namespace
 
 bool is_recording(const std::string& path) {
@@ -74,19 +83,28 @@ int compare_recordings(const CompareArguments& arguments) {
   set_deadline(arguments.budget);
   const ScenarioArguments scenario{
       .file = arguments.second, .settings = {}, .seed = "", .budget = arguments.budget};
-  const planning::Runner tracing =
-      runner_of(scenario, {.threads = 1, .quiet = true, .all_traces = true});
-  const traced::RecordingComparison result = traced::compare_recordings(
+  planning::Runner tracing = within_budgets(
+      runner_of(scenario, {.threads = 1, .quiet = true, .all_traces = true}), arguments.budget);
+  std::string stop_reason;
+  tracing.run = [&stop_reason, run = tracing.run](const auto&... all) {
+    RunResult one = run(all...);
+    stop_reason = one.complete ? stop_reason : one.incomplete_reason;
+    return one;
+  };
+  traced::RecordingComparison result = traced::compare_recordings(
       {.file = "before.yaml", .traces = {arguments.first}, .facts = old_facts, .runner = tracing},
       {.file = "after.yaml", .traces = {arguments.second}, .facts = new_facts, .runner = tracing},
-      runner_of(scenario, arguments.how),
+      within_budgets(runner_of(scenario, arguments.how), arguments.budget),
       peak->value);
+  if (result.stop_reason.empty() && !result.capacity && !settings_of(arguments.budget).empty()) {
+    result.stop_reason = stop_reason;
+  }
   if (Interrupt::signal() != 0) {
     return Interrupt::exit_status();
   }
   print_gate(
       arguments, answer_of(result, arguments.first, arguments.second), "changes of the code");
-  return worse_of(result.stop_reason.empty() ? kMet : kStopped, status_of(result.verdict));
+  return worse_of(result.stop_reason.empty() ? kMet : kStopped, status_of(verdict_of(result)));
 }
 
 }  // namespace napkin::cli

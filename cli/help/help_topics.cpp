@@ -90,7 +90,9 @@ std::string measures_text() {
           "The target is an operation as its users see it (send), or a part of the system as its "
           "callers see it: a component (api), an instance (api[2], threads.shard[3]), one "
           "operation of these (api.send), a cache in their memory (api.near), or everything in a "
-          "region (us-east).",
+          "region (us-east). A call that is refused, lost or late has failed: once after its "
+          "retries, or at an instance with each attempt. The latency of an answered call is its "
+          "time at the server. The name of clients stands for the requests that they send.",
           kWidth) +
       "\n\n" +
       wrap(
@@ -365,7 +367,7 @@ void collect_declarations(const DeclarationInfo& declaration,
   }
 }
 
-std::vector<HelpTopic> help_topics() {
+std::vector<HelpTopic> help_topics(const std::vector<std::string>& wanted) {
   std::vector<HelpTopic> topics = section_topics(declaration_of<ScenarioKeys>().info());
   std::vector<const DeclarationInfo*> declarations;
   for (const ComponentKind* const kind : ComponentKinds::all()) {
@@ -379,6 +381,10 @@ std::vector<HelpTopic> help_topics() {
   }
   for (const ComponentKind* const kind : ComponentKinds::all()) {
     const DeclarationInfo& keys = kind->keys();
+    if (!wanted.empty() && find_in(wanted, kind->name) == nullptr) {
+      topics.push_back({kind->name, first_line(keys.about), "", &keys});
+      continue;
+    }
     const std::string notes =
         common_names_text(kind->name, keys) + products_text(kind->name) + operations_text(*kind);
     topics.push_back({kind->name,
@@ -389,7 +395,7 @@ std::vector<HelpTopic> help_topics() {
                       main_keys_text(*kind) + notes,
                       std::ranges::count(main_kinds(), kind->name) > 0});
   }
-  return joined(std::move(topics), product_topics());
+  return joined(std::move(topics), product_topics(wanted));
 }
 
 std::string_view example_of(std::string_view topic) {

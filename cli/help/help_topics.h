@@ -25,8 +25,8 @@ void collect_declarations(const DeclarationInfo& declaration,
                           std::vector<const DeclarationInfo*>& found);
 
 /// All topics: first the sections of a scenario and their parts, then the kinds, each group in
-/// order.
-[[nodiscard]] std::vector<HelpTopic> help_topics();
+/// order. If some are `wanted`, the other kinds have no text, and the other products are left out.
+[[nodiscard]] std::vector<HelpTopic> help_topics(const std::vector<std::string>& wanted = {});
 
 /// Finds the topic for a common term, such as "cache" for "redis". Returns an empty text if there
 /// is none.

@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/library.h"
 #include "sim/scenario/product.h"
+#include "sim/scenario/product_cache.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin::cli {
@@ -106,8 +107,18 @@ std::string product_text(const Product& product) {
 
 }  // namespace
 
-std::vector<HelpTopic> product_topics() {
-  return collected(joined(products(), libraries()), [](const Product& product) {
+std::vector<HelpTopic> product_topics(const std::vector<std::string>& wanted) {
+  static const std::vector<EmbeddedFile> kLibraries = library_files();
+  std::vector<Product> shown =
+      wanted.empty() ? joined(products(), libraries()) : std::vector<Product>();
+  for (const std::string& name : wanted) {
+    for (const Product* const one : {find_product(name), find_product_in(kLibraries, name)}) {
+      if (one != nullptr) {
+        shown.push_back(*one);
+      }
+    }
+  }
+  return collected(shown, [](const Product& product) {
     return HelpTopic{product.name,
                      (product.kind == "client" ? "library: " : "product: ") + product.title,
                      product_text(product),

@@ -19,13 +19,18 @@ namespace {
 // The fields of each struct that goes to another process. A new field breaks its binding here.
 
 auto fields_of(TrialOutcome& one) {
-  auto& [a, b, c, d, e, f, g, h, i, j] = one;
-  return std::tie(a, b, c, d, e, f, g, h, i, j);
+  auto& [a, b, c, d, e, f, g, h, i, j, k] = one;
+  return std::tie(a, b, c, d, e, f, g, h, i, j, k);
 }
 
 auto fields_of(FailureCase& one) {
-  auto& [a, b] = one;
-  return std::tie(a, b);
+  auto& [a, b, c] = one;
+  return std::tie(a, b, c);
+}
+
+auto fields_of(Notice& one) {
+  auto& [a, b, c, position] = one;
+  return std::tie(a, b, c, position.file, position.line, position.column);
 }
 
 auto fields_of(planning::SearchEffort& one) {
@@ -44,10 +49,10 @@ auto fields_of(Fault& one) {
   return std::tie(a, b, c, d, e);
 }
 
-/// A failure that the system survives has no shortfall.
+/// The shortfall stays behind, see `judge_on_crew`.
 auto fields_of(planning::Survival& one) {
   auto& [a, b, c, d, shortfall, experiment, e, f, g, h] = one;
-  return std::tie(a, b, c, d, experiment.faults, e, f, g, h);
+  return std::tie(a, b, c, d, experiment.faults, e, f.all, g, h);
 }
 
 auto fields_of(planning::JudgedCase& one) {
@@ -63,6 +68,7 @@ void transfer(Value& value, nlohmann::json& json, bool is_reading) {
     std::apply([&](auto&... fields) { (transfer(fields, json[index++], is_reading), ...); },
                fields_of(value));
   } else if constexpr (std::is_same_v<Value, std::vector<Fault>> ||
+                       std::is_same_v<Value, std::vector<Notice>> ||
                        std::is_same_v<Value, std::vector<planning::Survival>>) {
     value.resize(is_reading ? json.size() : value.size());
     for (std::size_t index = 0; index < value.size(); ++index) {
@@ -121,7 +127,7 @@ void judge_on_crew(Crew& crew,
   crew.run({cases.size()}, run, save, [&](std::size_t) { return !is_stopped; });
   for (std::size_t index = 0; index < cases.size() && cases[index].stop_reason.empty(); ++index) {
     const auto lacks_run = [](const planning::Survival& found) {
-      return found.verdict != Verdict::kMet && !found.shortfall.run;
+      return (found.verdict != Verdict::kMet || found.outage.is_long()) && !found.shortfall.run;
     };
     if (std::ranges::any_of(cases[index].survivals, lacks_run)) {
       cases[index] = judge(index);

@@ -37,11 +37,18 @@ reports::Json row_json(const SweepRow& row) {
                                      {"unit", one.unit},
                                      {"value", one.value}};
       });
-  return reports::Json::Object{{"measures", measures},
-                               {"point", std::uint64_t{row.point}},
-                               {"trouble", row.trouble},
-                               {"values", row.values},
-                               {"verdict", row.verdict}};
+  reports::Json document = reports::Json::Object{{"measures", measures},
+                                                 {"point", std::uint64_t{row.point}},
+                                                 {"trouble", row.trouble},
+                                                 {"values", row.values},
+                                                 {"verdict", row.verdict}};
+  if (row.is_defect) {
+    document.set("defect", true);
+  }
+  if (!row.warnings.empty()) {
+    document.set("warnings", row.warnings);
+  }
+  return document;
 }
 
 std::string to_line(const SweepRow& row) {
@@ -54,7 +61,9 @@ std::optional<SweepRow> read_row(const std::string& line) {
     SweepRow row{.point = document.at("point").get<std::size_t>(),
                  .values = document.at("values").get<std::vector<std::string>>(),
                  .verdict = document.at("verdict").get<std::string>(),
-                 .trouble = document.at("trouble").get<std::string>()};
+                 .trouble = document.at("trouble").get<std::string>(),
+                 .is_defect = document.value("defect", false),
+                 .warnings = document.value("warnings", std::vector<std::string>())};
     for (const json& one : document.at("measures")) {
       row.measures.push_back({one.at("measure").get<std::string>(),
                               one.at("unit").get<std::string>(),

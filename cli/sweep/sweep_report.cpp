@@ -44,6 +44,18 @@ std::string csv_of(const SweepLines& lines, const Grid& grid) {
 
 }  // namespace
 
+std::string sweep_warning(const std::vector<SweepRow>& rows) {
+  const auto warns = [](const SweepRow& row) { return !row.warnings.empty(); };
+  const auto first = std::ranges::find_if(rows, warns);
+  return first == rows.end() ? ""
+                             : fmt::format("With {}: {}. {} of {} points have warnings; see {}.",
+                                           fmt::join(first->values, ", "),
+                                           first->warnings.front(),
+                                           std::ranges::count_if(rows, warns),
+                                           rows.size(),
+                                           kSweepFile);
+}
+
 void write_sweep(const std::filesystem::path& folder,
                  const SweepLines& lines,
                  const Grid& grid,
@@ -62,6 +74,7 @@ void write_sweep(const std::filesystem::path& folder,
   answer.say(rows.size() < grid.size()
                  ? fmt::format("Only {} of {} points have run.", rows.size(), grid.size())
                  : "");
+  answer.say(sweep_warning(rows));
   answer.add(reports::sweep_charts(lines.parsed(), grid.paths()));
   answer.add(reports::sweep_table(lines.parsed(), grid.paths()));
   const std::string page = answer.page(

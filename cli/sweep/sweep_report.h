@@ -1,6 +1,8 @@
 #pragma once
 
 #include <filesystem>  // path
+#include <string>
+#include <vector>
 
 #include "cli/sweep/sweep_lines.h"
 
@@ -14,5 +16,8 @@ void write_sweep(const std::filesystem::path& folder,
                  const SweepLines& lines,
                  const Grid& grid,
                  bool force);
+
+/// The first warning of the points, and how many have any; empty if none has.
+[[nodiscard]] std::string sweep_warning(const std::vector<SweepRow>& rows);
 
 }  // namespace napkin::cli

@@ -40,12 +40,9 @@ constexpr double kRootTracesMin = 50;
 /// The measured requests of one run of a search, at the peak.
 constexpr double kRequestsOfRun = 10'000;
 
-Verdict less_favourable(Verdict one, Verdict other) {
-  return one == Verdict::kMissed || other == Verdict::kMet ? one : other;
-}
-
-/// Gives the operations of users their shares in the common mix.
-Model with_mix(const TracedSystem& system, const Mix& mix) {
+/// Gives the operations of users their shares in the common mix. The `added` ones keep their share
+/// of the recording.
+Model with_mix(const TracedSystem& system, Mix mix, const std::vector<SpanName>& added = {}) {
   constexpr double kEntries = 1e6;
   const auto name_of = [&system](const Operation& one) {
     return SpanName{system.requests.components[one.component].name, one.span_name};
@@ -53,6 +50,13 @@ Model with_mix(const TracedSystem& system, const Mix& mix) {
   std::map<SpanName, double> traced;
   for (const Operation& operation : system.model.operations) {
     traced[name_of(operation)] += static_cast<double>(operation.entries);
+  }
+  Fraction common;
+  for (const auto& [name, share] : mix) {
+    common += {traced[name] > 0 ? share : 0, traced[name]};
+  }
+  for (const SpanName& name : added) {
+    mix[name] = common.value() * traced[name];
   }
   Model model = system.model;
   for (Operation& operation : model.operations) {
@@ -101,27 +105,45 @@ void name_limit(const RunResult& result, Outlook& outlook) {
   }
 }
 
-/// The capacity is that of a load test, with the objectives that `init` would write.
+/// The setting that gives a model the objectives of an older one, as far as it has their targets.
+std::string objectives_of(const RunResult& older, const ScenarioPlan& plan) {
+  std::vector<std::string> texts;
+  for (const ExpectationResult& objective : older.expectations) {
+    if (plan.find_part(objective.measure.target) != nullptr) {
+      texts.push_back('"' + objective.text + '"');
+    }
+  }
+  return fmt::format("expect=[{}]", fmt::join(texts, ", "));
+}
+
+/// The capacity is that of a load test, with the objectives that `init` would write for the older
+/// recording. `older` is null for that one.
 Outlook outlook_of(const TracedSystem& system,
                    const Mix& mix,
+                   const Outlook* older,
                    const planning::Runner& runner,
                    RecordingComparison& result) {
-  const Model model = with_mix(system, mix);
+  const Model model =
+      older == nullptr ? with_mix(system, mix) : with_mix(system, mix, result.added);
   const WrittenScenario written =
       scenario_text(system.requests, system.facts, model, {.name = "recording"});
   const auto load = [](double rate) {
     return "load=" + format_quantity(QuantityKind::kRate, rate);
   };
-  planning::Trials trials(
-      {.scenario = {.source = std::make_shared<Source>(Source{"recording.yaml", written.text}),
-                    .settings = {load(result.peak),
-                                 fmt::format(
-                                     "run={{seed: 1, {}}}",
-                                     run_length(
-                                         system.requests, model, result.peak, kRequestsOfRun))}},
-       .runner = runner});
+  LoadRequest request{
+      .source = std::make_shared<Source>(Source{"recording.yaml", written.text}),
+      .settings = {load(result.peak),
+                   fmt::format("run={{seed: 1, {}}}",
+                               run_length(system.requests, model, result.peak, kRequestsOfRun))}};
+  if (older != nullptr) {
+    request.settings.push_back(objectives_of(older->at_peak, runner.load(request).plan));
+  }
+  planning::Trials trials({.scenario = request, .runner = runner});
   Outlook outlook;
-  trials.until_stopped([&] { outlook.p99 = p99_of(trials.measure(trials.load({}))); });
+  trials.until_stopped([&] {
+    outlook.at_peak = trials.measure(trials.load({}));
+    outlook.p99 = p99_of(outlook.at_peak);
+  });
   if (trials.stop_reason().empty()) {
     outlook.capacity = planning::load_test_capacity(trials, "load").load;
   }
@@ -192,7 +214,8 @@ void judge_capacity(const RecordingPair& pair, RecordingComparison& result) {
   const Ratio ratio{
       value, value * std::exp(-width(demand.highest)), value * std::exp(width(demand.lowest))};
   result.capacity = ratio;
-  const bool has_cause = !result.changes.empty() && result.changes.front().harm > 0;
+  const bool has_cause =
+      (!result.changes.empty() && result.changes.front().harm > 0) || !result.added.empty();
   if (ratio.highest < kCapacityFailsBelow && has_cause) {
     result.capacity_verdict = Verdict::kMissed;
   } else if (ratio.lowest > kCapacityPassesAbove) {
@@ -235,29 +258,23 @@ void doubt_open_waits(const RecordingPair& pair,
   }
 }
 
-Verdict whole_verdict(const RecordingPair& pair, RecordingComparison& result) {
-  if (result.common_slowdown) {
-    const double calls = std::max(pair.demand_of_calls(result.after.component).lowest,
-                                  pair.demand_of_calls("").lowest);
-    const bool is_harmful = calls > 1 / kCapacityFailsBelow;
-    std::erase_if(result.changes, [](const CodeChange& one) {
-      return one.kind == CodeChange::Kind::kTime || one.kind == CodeChange::Kind::kCpu;
-    });
-    result.traces_needed = 0;
-    if (!is_harmful) {
-      result.capacity_verdict = Verdict::kInconclusive;
-      for (TracedLatency& latency : result.latencies) {
-        latency.verdict = latency.verdict == Verdict::kMet ? Verdict::kMet : Verdict::kInconclusive;
-      }
-    }
-    return is_harmful ? Verdict::kMissed : Verdict::kInconclusive;
+/// If everything is slower, the machine may be the cause. Then only further calls can fail.
+void discount_common_slowdown(const RecordingPair& pair, RecordingComparison& result) {
+  const double calls = std::max(pair.demand_of_calls(result.after.component).lowest,
+                                pair.demand_of_calls("").lowest);
+  std::erase_if(result.changes, [](const CodeChange& one) {
+    return one.kind == CodeChange::Kind::kTime || one.kind == CodeChange::Kind::kCpu;
+  });
+  result.traces_needed = 0;
+  if (calls > 1 / kCapacityFailsBelow) {
+    result.capacity_verdict = Verdict::kMissed;
+    return;
   }
-  Verdict verdict = less_favourable(result.capacity_verdict,
-                                    result.gone.empty() ? Verdict::kMet : Verdict::kInconclusive);
-  for (const TracedLatency& latency : result.latencies) {
-    verdict = less_favourable(verdict, latency.verdict);
+  result.capacity_verdict = Verdict::kInconclusive;
+  for (TracedLatency& latency : result.latencies) {
+    latency.verdict = latency.verdict == Verdict::kMet ? Verdict::kMet : Verdict::kInconclusive;
   }
-  return verdict;
+  result.before.at_peak = result.after.at_peak = {};
 }
 
 }  // namespace
@@ -292,8 +309,8 @@ RecordingComparison compare_recordings(const ImportOptions& before,
   add_obstacles(old, before.traces.front(), result);
   add_obstacles(now, after.traces.front(), result);
   if (result.obstacles.empty()) {
-    result.before = outlook_of(old, pair.mix(), runner, result);
-    result.after = outlook_of(now, pair.mix(), runner, result);
+    result.before = outlook_of(old, pair.mix(), nullptr, runner, result);
+    result.after = outlook_of(now, pair.mix(), &result.before, runner, result);
     if (!result.before.capacity && result.stop_reason.empty()) {
       result.obstacles.push_back(before.traces.front() + " meets its objectives at no load");
     }
@@ -307,7 +324,9 @@ RecordingComparison compare_recordings(const ImportOptions& before,
   if (result.before.capacity) {
     doubt_open_waits(pair, now, result);
   }
-  result.verdict = whole_verdict(pair, result);
+  if (result.common_slowdown) {
+    discount_common_slowdown(pair, result);
+  }
   return result;
 }
 

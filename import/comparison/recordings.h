@@ -8,16 +8,18 @@
 
 #include "import/comparison/code_changes.h"
 #include "import/import.h"
+#include "sim/stats/run_result.h"
 #include "sim/stats/verdict.h"
 
 namespace napkin::traced {
 
-/// The results of the model of one recording, with the common mix.
+/// The results of the model of one recording, with the common mix and its new requests.
 struct Outlook {
   std::optional<double> capacity{};  ///< requests of users per second
   std::optional<double> p99{};       ///< at the peak, in nanoseconds; infinite if 1% fail
   std::string limit{};               ///< in words: "the pool of postgresql"
   std::string component{};           ///< whose time fills that limit
+  RunResult at_peak{};               ///< judged by the objectives of the older recording
 };
 
 /// The mean latency of an operation in the traces.
@@ -29,7 +31,6 @@ struct TracedLatency {
 };
 
 struct RecordingComparison {
-  Verdict verdict = Verdict::kInconclusive;
   double peak = 0;
   Outlook before{};
   Outlook after{};

@@ -192,14 +192,15 @@ void Balancer::restart_statistics() {
   }
 }
 
-void Balancer::report_warnings(std::vector<std::string>& warnings) const {
+void Balancer::report_notices(Notices& notices) const {
   const std::vector<std::int64_t>& weights = options_.fleet.weights;
   if (options_.learns_after &&
       (chooses_its_server(*behind_, options_) || dynamic_cast<const Roster*>(behind_) == nullptr)) {
-    warnings.push_back(
-        fmt::format("{}.learns_after has no effect, because {} announces no replicas",
-                    name(),
-                    behind_->name()));
+    notices.add(NoticeCode::kNoEffect,
+                name(),
+                fmt::format("{}.learns_after has no effect, because {} announces no replicas",
+                            name(),
+                            behind_->name()));
   }
   if (chooses_its_server(*behind_, options_)) {
     for (const auto& [key, is_set] :
@@ -208,21 +209,27 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
                     options_.connect_timeout &&
                         options_.connect_timeout->node.mark().origin() != Origin::kProduct)}) {
       if (is_set) {
-        warnings.push_back(fmt::format("{}.{} has no effect; write it in the section client of {}",
-                                       name(),
-                                       key,
-                                       behind_->name()));
+        notices.add(NoticeCode::kNoEffect,
+                    name(),
+                    fmt::format("{}.{} has no effect; write it in the section client of {}",
+                                name(),
+                                key,
+                                behind_->name()));
       }
     }
     if (options_.max_requests || options_.backups) {
-      warnings.push_back(
+      notices.add(
+          NoticeCode::kNoEffect,
+          name(),
           fmt::format("max_requests and backups of {} have no effect, because it does not choose "
                       "the instance of {}",
                       name(),
                       behind_->name()));
     }
     if (options_.retry || options_.eject || options_.check || !weights.empty()) {
-      warnings.push_back(
+      notices.add(
+          NoticeCode::kNoEffect,
+          name(),
           fmt::format("retry, eject, check and weights of {} have no effect, because {} decides "
                       "which instance of {} gets it",
                       name(),
@@ -233,20 +240,24 @@ void Balancer::report_warnings(std::vector<std::string>& warnings) const {
   }
   if (behind_->places_requests() && (!std::ranges::all_of(hosts(), &Host::up) ||
                                      region().decisions().has_path(this, "came_back"))) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kGap,
+        name(),
         fmt::format("The open connections to {} have outlived a server of {}; in reality, their "
                     "devices must connect again",
                     behind_->name(),
                     name()));
   }
-  warn_of_unused_weights(options_.fleet, name(), warnings);
+  warn_of_unused_weights(options_.fleet, name(), notices);
   const std::size_t instances = behind_->endpoints().size();
   if (!weights.empty() && weights.size() != instances) {
-    warnings.push_back(fmt::format("{}.weights has {} weights for the {} instances of {}",
-                                   name(),
-                                   weights.size(),
-                                   instances,
-                                   behind_->name()));
+    notices.add(NoticeCode::kAdvice,
+                name(),
+                fmt::format("{}.weights has {} weights for the {} instances of {}",
+                            name(),
+                            weights.size(),
+                            instances,
+                            behind_->name()));
   }
 }
 

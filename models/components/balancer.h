@@ -58,7 +58,7 @@ class Balancer final : public WithClients<> {
   void connect(const Directory& directory) override;
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

@@ -213,9 +213,11 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
+  CountedCall counted(host(), *behind_, request.operation, request);
   if (!uplink_) {
     ++requests_;
-    co_return as_gateway(co_await Call(host(), *behind_, request, end_of_attempt(packet)));
+    co_return as_gateway(
+        co_await Call(host(), *behind_, request, end_of_attempt(packet), std::move(counted)));
   }
   if (lasting_ != nullptr) [[unlikely]] {
     uplink_->count(*lasting_, options_.fleet.replicas);
@@ -226,9 +228,9 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
     chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
   }
   if (chosen == nullptr) {
-    co_return queue_ && uplink_->available() > 0
-        ? Reply::failed(Status::kOverloaded)
-        : host().failure_of(*behind_, Status::kUnavailable, request.trace);
+    co_return counted.end(queue_ && uplink_->available() > 0
+                              ? Reply::failed(Status::kOverloaded)
+                              : host().failure_of(*behind_, Status::kUnavailable, request.trace));
   }
   ++requests_;
   const Time began = now();
@@ -247,7 +249,7 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
     }
     const std::optional<Status> status = learn(request, packet, *chosen, reply, now() - sent);
     if (!status || is_answer(*status)) {
-      co_return as_gateway(reply);
+      co_return as_gateway(counted.end(reply));
     }
     retry.reset();
     tried.push_back(chosen);
@@ -257,7 +259,7 @@ Task<Reply> Balancer::Machine::handle(const Request& request, Packet& packet) {
       chosen = co_await queue_->next_instance(request, cancelled_at(packet), place);
     }
     if (chosen == nullptr) {
-      co_return as_gateway(reply);
+      co_return as_gateway(counted.end(reply));
     }
     ++retries_;
     retry.emplace(retrying_);

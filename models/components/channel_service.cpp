@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -117,6 +119,9 @@ class ChannelService::Server final : public Endpoint, private HostListener {
     std::vector<std::uint64_t> members;
     table_.for_each_member(request.key,
                            [&members](std::uint64_t member) { members.push_back(member); });
+    ++service_.messages_;
+    service_.messages_to_nobody_ +=
+        members.empty() && std::cmp_greater_equal(request.key, service_.options_.channels) ? 1 : 0;
     for (std::size_t index = 0; index < members.size(); ++index) {
       cost = add_saturating(cost, service_.options_.per_member.sample_duration(costs_));
     }
@@ -241,21 +246,49 @@ ChannelService::Server& ChannelService::server_of(std::uint64_t channel) const {
 std::vector<std::uint64_t> ChannelService::members_of(std::uint64_t channel) const {
   RandomStream draw(region().seed(), name(), fmt::format("members {}", channel));
   constexpr double kMembersMax = 1e7;
-  const double wanted =
-      std::min(options_.members.sample(draw), static_cast<double>(options_.users_online));
+  const auto online = static_cast<std::uint64_t>(std::min(options_.users_online, options_.users));
+  const double wanted = std::min(options_.members.sample(draw), static_cast<double>(online));
   const double drawn = within_limit(server_of(channel).host(),
                                     std::floor(std::max(wanted + 0.5, 0.0)),
                                     kMembersMax,
                                     "a channel starts with at most 10M members; write fewer");
   const auto count = static_cast<std::size_t>(drawn);
   const auto users = static_cast<std::uint64_t>(options_.users);
-  const auto online = static_cast<std::uint64_t>(options_.users_online);
   std::vector<std::uint64_t> members;
   members.reserve(count);
-  for (std::size_t index = 0; index < count; ++index) {
-    members.push_back(draw.below(online) * users / online);
+  constexpr std::size_t kSearchedMax = 200;
+  std::set<std::uint64_t> many;
+  while (members.size() < count) {
+    const std::uint64_t user = draw.below(online) * users / online;
+    if (count > kSearchedMax ? many.insert(user).second : std::ranges::count(members, user) == 0) {
+      members.push_back(user);
+    }
   }
   return members;
+}
+
+void ChannelService::report_notices(Notices& notices) const {
+  constexpr double kStrayShare = 0.05;
+  const double share =
+      static_cast<double>(messages_to_nobody_) / std::max(static_cast<double>(messages_), 1.0);
+  if (share > kStrayShare) {
+    notices.add(share > 0.5 ? NoticeCode::kMissingChannels : NoticeCode::kMissingRecipients,
+                name(),
+                fmt::format("{:.1f}% of the messages to {} are for channels that do not exist; "
+                            "give the senders a key below {}",
+                            100 * share,
+                            name(),
+                            options_.channels));
+  }
+  if (const std::int64_t online = std::min(options_.users_online, options_.users);
+      options_.members.mean() > static_cast<double>(online)) {
+    notices.add(
+        NoticeCode::kMissingRecipients,
+        name(),
+        fmt::format("the channels of {} have at most {} members; raise users and users_online",
+                    name(),
+                    online));
+  }
 }
 
 std::string ChannelService::lasting_draw() const {

@@ -48,6 +48,7 @@ class ChannelService final : public WithClients<> {
 
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::string lasting_draw() const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   friend void declare(Measures<ChannelService>& measures);
@@ -67,6 +68,8 @@ class ChannelService final : public WithClients<> {
   Component* push_ = nullptr;
   algorithms::HashRing ring_;
   std::vector<std::unique_ptr<Server>> servers_;
+  std::int64_t messages_ = 0;
+  std::int64_t messages_to_nobody_ = 0;  // beyond `channels`
 };
 
 void declare(Declaration<ChannelService::Options>& keys);

@@ -135,7 +135,11 @@ class RateLimiter::Gate final : public Endpoint {
  private:
   [[nodiscard]] Call pass_on(const Request& request) const {
     const Time end = add_checked(host().kernel().now(), limiter_.options_.timeout);
-    return Call(host(), *limiter_.behind_, request, end);
+    return Call(host(),
+                *limiter_.behind_,
+                request,
+                end,
+                CountedCall(host(), *limiter_.behind_, request.operation, request));
   }
 
   RateLimiter& limiter_;

@@ -145,37 +145,41 @@ bool Service::outlives(const HostLoss& loss) const {
   return has_spare && ((on_demand_ && !loss.is_silent) || callers_evade(loss));
 }
 
-void Service::report_warnings(std::vector<std::string>& warnings) const {
+void Service::report_notices(Notices& notices) const {
   if (std::ranges::any_of(region().world().regions(), [this](const auto& one) {
         return one->decisions().has_path(this, kClosedUnderWay);
       })) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kStaleConnections,
+        name(),
         fmt::format("{} closed idle connections just as requests were sent on them, which got a "
                     "reset: make its idle_timeout longer than that of its callers",
                     name()));
   }
   const FleetKeys& keys = options_.fleet;
-  warn_of_leak(warnings);
+  warn_of_leak(notices);
   const auto is_idle = [](const Endpoint* replica) { return replica->counts().empty(); };
   if (has_direct_callers_ || std::ranges::all_of(endpoints(), is_idle)) {
-    warn_of_unused_weights(keys, name(), warnings);
+    warn_of_unused_weights(keys, name(), notices);
     return;
   }
-  warn_of_unused_client(warnings);
+  warn_of_unused_client(notices);
   for (const auto& [key, is_set] :
        {std::pair("balance", !keys.is_round_robin()),
         std::pair("weights", !keys.weights.empty()),
         std::pair("eject_for", keys.eject_for != 1s),
         std::pair("learns_after", options_.life.learns_after.has_value())}) {
     if (is_set) {
-      warnings.push_back(name() + "." + key + " has no effect, because the component in front of " +
-                         name() + " chooses the replica; a balancer has this key itself");
+      notices.add(NoticeCode::kNoEffect,
+                  name(),
+                  name() + "." + key + " has no effect, because the component in front of " +
+                      name() + " chooses the replica; a balancer has this key itself");
     }
   }
 }
 
 /// A balancer takes the other keys of the section.
-void Service::warn_of_unused_client(std::vector<std::string>& warnings) const {
+void Service::warn_of_unused_client(Notices& notices) const {
   const Node section = options_.fleet.client.value_or(ClientKeys{}).node;
   for (const char* const key : {"timeout",
                                 "deadline",
@@ -187,14 +191,15 @@ void Service::warn_of_unused_client(std::vector<std::string>& warnings) const {
                                 "views",
                                 "eject_for"}) {
     if (section && section.find(key) != nullptr) {
-      warnings.push_back(name() + ".client." + key +
-                         " has no effect, because the component in front of " + name() +
-                         " chooses the replica");
+      notices.add(NoticeCode::kNoEffect,
+                  name(),
+                  name() + ".client." + key + " has no effect, because the component in front of " +
+                      name() + " chooses the replica");
     }
   }
 }
 
-void Service::warn_of_leak(std::vector<std::string>& warnings) const {
+void Service::warn_of_leak(Notices& notices) const {
   Duration shortest = kTimeMax;
   for (const auto& replica : replicas_) {
     if (const MemoryLimit* const memory = replica->memory()) {
@@ -202,9 +207,11 @@ void Service::warn_of_leak(std::vector<std::string>& warnings) const {
     }
   }
   if (shortest != kTimeMax) {
-    warnings.push_back("At this load, the leak of " + name() + " fills its memory about " +
-                       reports::rough_duration(static_cast<double>(shortest.count())) +
-                       " after each start");
+    notices.add(NoticeCode::kLeak,
+                name(),
+                "At this load, the leak of " + name() + " fills its memory about " +
+                    reports::rough_duration(static_cast<double>(shortest.count())) +
+                    " after each start");
   }
 }
 

@@ -64,7 +64,7 @@ class Service final : public ReplicaSet {
 
   [[nodiscard]] std::string layout() const override;
   void restart_statistics() override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
@@ -76,8 +76,8 @@ class Service final : public ReplicaSet {
   [[nodiscard]] Endpoint& make_replica(Host& host) override;
   void on_added(std::size_t index) override;
   void on_listed(std::size_t index, bool is_listed) override;
-  void warn_of_unused_client(std::vector<std::string>& warnings) const;
-  void warn_of_leak(std::vector<std::string>& warnings) const;
+  void warn_of_unused_client(Notices& notices) const;
+  void warn_of_leak(Notices& notices) const;
 
   Options options_;
   OnKeys operations_;  // the programs refer to these steps

@@ -99,7 +99,7 @@ class Servers final : public ShardedStore {
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] Reading violations() const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
   [[nodiscard]] bool writes(OperationId) const override { return false; }
 
@@ -168,8 +168,8 @@ std::string Servers::layout() const {
                         : "";
 }
 
-void Servers::report_warnings(std::vector<std::string>& warnings) const {
-  ShardedStore::report_warnings(warnings);
+void Servers::report_notices(Notices& notices) const {
+  ShardedStore::report_notices(notices);
   structures::Refusing::Refusals all;
   for (std::size_t server = 0; server < shards() * replicas(); ++server) {
     const auto* const refusing = dynamic_cast<const structures::Refusing*>(&structure(server));
@@ -178,7 +178,9 @@ void Servers::report_warnings(std::vector<std::string>& warnings) const {
     }
   }
   if (all.count > 0) {
-    warnings.push_back(fmt::format("{} refused {} {}", name(), all.count, all.what));
+    notices.add(NoticeCode::kRejections,
+                name(),
+                fmt::format("{} refused {} {}", name(), all.count, all.what));
   }
 }
 

@@ -27,4 +27,4 @@ gaps:
   - what: >-
       The storage of backups survives all faults. A restore returns to the last backup and replays no log. It does not
       work with `raft` or after a resharding.
-    harmless: It loses more writes than a restore with the log, and a refused restore gets a warning.
+    harmless: It loses more writes than a restore with the log, and a refused restore misses an objective.

@@ -108,6 +108,6 @@ gaps:
   - what: >-
       In a cluster, callers leave a silent node after one timeout. ioredis stays until it reads the slots again, as it
       does after MOVED or CLUSTERDOWN from another node.
-    when: [hung, unreachable]
+    when: [hung and with needs_all_shards, unreachable and with needs_all_shards]
   - what: A command is not sent after commandTimeout. ioredis keeps it in its queue, so it may still run later.
     when: [came_back, promoted]

@@ -118,8 +118,7 @@ void add_simulated(const RunResult& result, std::vector<EstimateSection>& sectio
       const auto last = std::find_if(section.lines.rbegin(), section.lines.rend(), [&](auto& line) {
         return line.subject == subject;
       });
-      if (last != section.lines.rend() && section.name != "Monthly cost" &&
-          section.name != "Storage") {
+      if (last != section.lines.rend() && section.is_simulated) {
         section.lines.insert(last.base(),
                              {subject, "simulated", value, unit, "in a run", last->component});
       }
@@ -145,9 +144,9 @@ std::vector<EstimateSection> estimate_of(const CompiledScenario& scenario, const
   };
   std::vector<EstimateSection> sections{{"Workload", workload_lines(*scenario.tree.workload)},
                                         peak_section(scenario.plan),
-                                        {"Storage", collected(bill.stored, stored_line)},
+                                        {"Storage", collected(bill.stored, stored_line), {}, false},
                                         moves_section(scenario.plan),
-                                        {"Monthly cost", bill.lines, notes_of(bill)}};
+                                        {"Monthly cost", bill.lines, notes_of(bill), false}};
   if (std::ranges::find(sections[0].lines, "hot 20%", &EstimateLine::name) !=
       sections[0].lines.end()) {
     sections[0].notes = {"hot 20%: the memory of a cache for the data that most requests ask for."};

@@ -15,6 +15,7 @@ struct EstimateSection {
   std::string name;
   std::vector<EstimateLine> lines;
   std::vector<std::string> notes{};
+  bool is_simulated = true;  ///< a run measures its subjects, see `add_simulated`
 };
 
 /// The load of each resource under this traffic, by arithmetic.

@@ -202,10 +202,12 @@ class FaultSum {
     }
     judged.worst_share = std::min(judged.worst_share, 1.0);
     if (judged.budget_used > 1 && !judged.check.empty()) {
-      trials_.add_note(
-          fmt::format("Callers keep calling a dead server although other instances could "
-                      "answer. Remedy: --set '{}'.",
-                      judged.check));
+      trials_.keep(
+          {{Notice{NoticeCode::kAdvice,
+                   judged.check,
+                   fmt::format("Callers keep calling a dead server although other instances could "
+                               "answer. Remedy: --set '{}'",
+                               judged.check)}}});
     }
     const bool is_certain =
         !report_.has_closed_loop && std::ranges::all_of(report_.faults, &FaultCost::recovers);

@@ -105,9 +105,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
         suspects_.emplace(failure.group, silent);
         return after;
       }
-      for (const std::string& note : trial.notes) {
-        trials_.add_note(note);
-      }
+      trials_.keep(trial.result.notices);
       if (passed != nullptr) {
         passed->insert(name);
       }

@@ -150,9 +150,7 @@ Damage DamageTrials::observe(const Schedule& schedule) {
       schedule.faults.size() == 1 && schedule.held > kFirstHold && schedule.repetition == 0;
   scenario.plan.keys.run.seed += schedule.repetition;
   const RunResult result = trials_.run(scenario);
-  for (const ModelCaveat& caveat : result.caveats) {
-    trials_.add_note(caveat.text);
-  }
+  trials_.keep(result.notices.only(&Notice::is_of_model));
 
   Damage damage{.held = schedule.held};
   if (const Cause* const cause = find_in(result.causes, CauseKind::kStaleView, &Cause::kind)) {

@@ -13,6 +13,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/measure/result_queries.h"
@@ -289,7 +290,15 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
                                 Diagnostics& diagnostics,
                                 Sampling sampling) {
   constexpr std::uint64_t kCheapEvents = 200'000;
-  std::string_view rest = trimmed(text);
+  std::string_view limit = trimmed(text);
+  std::string_view rest = take_until(limit, " within ");
+  const Parsed<Quantity> outage_max = parse_quantity(trimmed(limit), QuantityKind::kDuration);
+  if (!limit.empty() && (!outage_max || outage_max->whole < 0)) {
+    diagnostics.error(Mark{},
+                      "expected the longest outage after within, found " + quote(limit),
+                      "such as any 1 of web within 30s");
+    return {};
+  }
   const std::optional<std::size_t> count = take_count(rest);
   const std::size_t most = sampling == Sampling::kBusiest                ? count.value_or(1)
                            : count == 1 && healthy.events < kCheapEvents ? 16
@@ -326,6 +335,9 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
   }
   std::vector<FailureCase> cases;
   combine(candidates, *count, {}, cases);
+  for (FailureCase& one : cases) {
+    one.outage_max = outage_max ? Duration{outage_max->whole} : one.outage_max;
+  }
   if (cases.size() > kCasesMax) {
     diagnostics.error(Mark{},
                       fmt::format("there are more than {} combinations", kCasesMax),

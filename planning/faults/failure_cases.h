@@ -11,8 +11,9 @@ namespace napkin {
 
 /// Parts of a system that fail together.
 struct FailureCase {
-  std::string group;                   ///< the name that the user wrote: "web", "zone"
-  std::vector<std::string> addresses;  ///< "web[2]", "rows.shard[0].primary", "region.zone[1]"
+  std::string group;                      ///< the name that the user wrote: "web", "zone"
+  std::vector<std::string> addresses;     ///< "web[2]", "rows.shard[0].primary", "region.zone[1]"
+  Duration outage_max = Duration::max();  ///< the longest outage that the user accepts
 
   /// "web[0] and rows.shard[0].primary".
   [[nodiscard]] std::string text() const;

@@ -37,25 +37,46 @@ bool belongs_to(const std::string& address, const std::string& name) {
   return address == name || address.starts_with(name + ".") || address.starts_with(name + "[");
 }
 
-std::vector<std::string> notes_on(const FaultTrial& trial, const TrialCourse& course) {
+Notices notices_on(const FaultTrial& trial, const TrialCourse& course) {
   const Outage& outage = trial.outage;
-  std::vector<std::string> notes;
+  Notices notices;
   if (trial.sustained == Verdict::kMet && outage.failed + outage.slow > 0 &&
       course.timers().late_probes > outage.observed) {
-    notes.push_back(
+    notices.add(
+        NoticeCode::kUnjudged,
+        "the outage",
         fmt::format("Not judged: callers may try the dead part again after {}, when the trial has "
                     "ended. If they probe it with requests, its outage repeats each time",
                     reports::exact_duration(course.timers().late_probes.count())));
   }
   if (trial.sustained == Verdict::kMet && outage.drains_in > 0s) {
-    notes.emplace_back(
+    notices.add(
+        NoticeCode::kUnjudged,
+        "the backlog",
         "Not judged: the lag after a backlog has drained. It was still shrinking when the trial "
         "ended, so its end is extrapolated; more --effort follows it further");
   }
-  for (const ModelCaveat& caveat : course.caveats()) {
-    add_once(notes, caveat.text);
+  notices.merge(course.notices());
+  notices.merge(trial.result.notices);
+  return notices;
+}
+
+/// Gives a long outage its cause, and judges it by the user's limit.
+void judge_length(const FailureCase& failure, const TrialCourse& course, FaultTrial& trial) {
+  const Outage& outage = trial.outage;
+  if (trial.sustained != Verdict::kMissed && outage.length > failure.outage_max) {
+    trial.sustained = Verdict::kMissed;
+    trial.shortfall = {
+        .unmet = ExpectationResult{.text = "outage <= " + format_quantity(failure.outage_max),
+                                   .value = static_cast<double>(outage.length.count()),
+                                   .comparison = "<=",
+                                   .limit = static_cast<double>(failure.outage_max.count()),
+                                   .unit = "ns",
+                                   .verdict = Verdict::kMissed},
+        .run = course.last_harm()};
+  } else if (trial.sustained == Verdict::kMet && outage.is_long()) {
+    trial.shortfall.run = course.last_harm();
   }
-  return notes;
 }
 
 /// A zone or a region without servers can be lost without harm. Removes the missed objective that a
@@ -66,7 +87,7 @@ bool excuse_empty_places(const ScenarioPlan& plan, RunResult& result) {
     places = joined(std::move(places), zones_of(region));
   }
   const auto is_excused = [&places](const TimelineEvent& event) {
-    return event.happened || std::ranges::count(places, event.target) > 0;
+    return !event.outcome.is_missed() || std::ranges::count(places, event.target) > 0;
   };
   const auto is_of_timeline = [](const ExpectationResult& one) { return one.comparison.empty(); };
   return std::ranges::all_of(result.timeline, is_excused) &&
@@ -223,15 +244,14 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     }
     find_cause_of_delay(settings, trial);
   }
-  trial.notes = notes_on(trial, course);
+  judge_length(failure, course, trial);
+  trial.result.notices = notices_on(trial, course);
   if (fails_without_fault(settings, trial)) {
-    trial.notes.insert(
-        trial.notes.begin(),
+    trial.result.notices.add(
+        NoticeCode::kFailsAnyway,
+        outage.operation,
         fmt::format("In a run of this length, {} also fails without any fault; mend that first",
                     outage.operation));
-  }
-  for (const std::string& warning : std::exchange(trial.result.warnings, trial.notes)) {
-    add_once(trial.result.warnings, warning);
   }
   return trial;
 }

@@ -27,8 +27,6 @@ struct FaultTrial {
   Experiment experiment{};
   Verdict sustained = Verdict::kInconclusive;  ///< whether the remaining system sustains the load
   Shortfall shortfall{};
-  /// Caveats about the trial and its products. They are also among the warnings.
-  std::vector<std::string> notes{};
 };
 
 /// A failure comes after the warm-up, and after the planned changes that stay.

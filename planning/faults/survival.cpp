@@ -29,7 +29,7 @@ Survival survival_of(const FailureCase& failure, const FaultTrial& trial) {
           .outage = trial.outage,
           .shortfall = trial.shortfall,
           .experiment = trial.experiment,
-          .warnings = result.warnings,
+          .notices = result.notices.only(&Notice::is_remark),
           .runs = result.replications};
 }
 
@@ -146,6 +146,11 @@ SurvivalReport find_survival(Trials& trials,
       }
     }
     report.cases = collected(by_index, [](const auto& one) { return one.second; });
+    Notices notices;
+    for (const Survival& one : report.cases) {
+      notices.merge(one.notices);
+    }
+    trials.keep(notices);
     report.unjudged = failures.cases.size() - report.cases.size();
     if (!stop_reason.empty()) {
       throw SearchStopped({.complete = false, .incomplete_reason = stop_reason});

@@ -21,9 +21,9 @@ struct Survival {
   Shortfall shortfall{};
   Experiment experiment{};  ///< the worse one of the two manners
   std::string decisive{};  ///< "web.work=7ms" if this end of an uncertain input changes the verdict
-  std::vector<std::string> warnings{};  ///< of its run, such as the gaps of a product
-  std::uint32_t runs = 0;               ///< of that manner; more than one if its verdict was close
-  std::string same_as{};  ///< the equal case whose trials stand for this one; else empty
+  Notices notices{};       ///< of its run, such as the gaps of a product
+  std::uint32_t runs = 0;  ///< of that manner; more than one if its verdict was close
+  std::string same_as{};   ///< the equal case whose trials stand for this one; else empty
 };
 
 /// The answer to "what may fail?".

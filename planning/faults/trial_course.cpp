@@ -61,9 +61,8 @@ void TrialCourse::note(RunResult& stretch) {
   if (state_.looks.empty()) {
     state_.timers = timers_of(plan_, stretch);
   }
-  for (const ModelCaveat& caveat : stretch.caveats) {
-    add_once(state_.caveats, caveat);
-  }
+  state_.notices.merge(stretch.notices.only(&Notice::is_of_model));
+  const auto harm = stretch.causes.empty() ? nullptr : summary_of(stretch);
   state_.draining.clear();
   state_.drains_in = 0s;
   state_.lacks_effort = false;
@@ -81,6 +80,9 @@ void TrialCourse::note(RunResult& stretch) {
   stretch.expectations = std::move(afterwards);
   state_.looks.push_back(look_at(stretch, state_.looks.empty() ? nullptr : &state_.looks.back()));
   state_.outage = outage_in(state_.looks, look_at(calm_, nullptr), rules());
+  if (harm && (!state_.last_harm || state_.outage.is_lasting)) {
+    state_.last_harm = harm;
+  }
   const Duration observed = state_.outage.observed;
   for (const OperationResult& operation : stretch.operations) {
     const Duration oldest{std::max(operation.open.max(), operation.latency.max())};

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -51,8 +52,13 @@ class TrialCourse {
   /// The first stretch that has missed a limit on a count, such as lost writes. It has the cause.
   [[nodiscard]] const std::optional<RunResult>& first_loss() const { return state_.first_loss; }
 
-  /// Of all stretches.
-  [[nodiscard]] const std::vector<ModelCaveat>& caveats() const { return state_.caveats; }
+  /// The last stretch that shows a cause while requests suffer; null if there is none.
+  [[nodiscard]] const std::shared_ptr<const RunResult>& last_harm() const {
+    return state_.last_harm;
+  }
+
+  /// The notices about the models, from all stretches.
+  [[nodiscard]] const Notices& notices() const { return state_.notices; }
 
   [[nodiscard]] const SystemTimers& timers() const { return state_.timers; }
 
@@ -72,7 +78,8 @@ class TrialCourse {
     Duration stuck_for{0};  ///< of a request that the fault has caught, once that takes minutes
     bool lacks_effort = false;
     std::optional<RunResult> first_loss{};
-    std::vector<ModelCaveat> caveats{};
+    std::shared_ptr<const RunResult> last_harm{};
+    Notices notices{};
   };
 
   void note(RunResult& stretch);

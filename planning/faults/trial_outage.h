@@ -34,6 +34,9 @@ struct Outage {
   /// A backlog still shrinks at the end, and needs this further time. `length` includes it.
   Duration drains_in{0};
   bool lacks_effort = false;  ///< the trial has ended before it could tell whether service returns
+
+  /// True if it ends, but takes longer than a usual failover.
+  [[nodiscard]] bool is_long() const { return !is_lasting && !has_no_end && length >= 1min; }
 };
 
 struct OutageRules {

@@ -175,9 +175,7 @@ class MovePlanning {
       report_.objectives.push_back(judge_over_move(
           written_.plan.expectations[index], index, report_.stretches, report_.calendar));
     }
-    for (const ModelCaveat& caveat : report_.stretches.copy.caveats) {
-      trials_.add_note(caveat.text);
-    }
+    trials_.keep(report_.stretches.copy.notices.only(&Notice::is_of_model));
   }
 
   /// Moves the bound of the search that this rate improves.

@@ -10,6 +10,7 @@
 #include "reports/files/json.h"
 #include "reports/former_names.h"
 #include "reports/move_text.h"
+#include "reports/notice_text.h"
 #include "reports/spread_json.h"
 #include "sim/base/ranges.h"
 #include "sim/stats/operation_windows.h"
@@ -205,7 +206,9 @@ Json component(const ComponentResult& component) {
 
 Json timeline_event(const TimelineEvent& event) {
   return Json::Object{{"happened", event.happened},
+                      {"outcome", to_string(event.outcome.state)},
                       {"planned", event.verb.is_planned},
+                      {"reason", event.outcome.reason},
                       {"since_ns", event.since.count()},
                       {"target", event.target},
                       {"text", event.text},
@@ -357,7 +360,7 @@ Json document(const RunResult& result) {
   const auto own = [&result](const ReplicationResult& one) { return replication(one, result); };
   const std::vector<NamedValue> values =
       joined(with_former_names(result.values, result.components), occupancies(result.components));
-  return Json::Object{{"assumptions", result.assumptions},
+  return Json::Object{{"assumptions", result.notices.only(NoticeCode::kAssumption).texts()},
                       {"audit", collected(result.audit, audit_line)},
                       {"bottleneck", result.bottleneck ? bottleneck(*result.bottleneck) : Json()},
                       {"causes", collected(result.causes, cause)},
@@ -376,6 +379,7 @@ Json document(const RunResult& result) {
                       {"incomplete_reason", result.incomplete_reason},
                       {"operations", operations(result)},
                       {"moves", moves_json(result)},
+                      {"notices", notices_json(result.notices)},
                       {"overloads", collected(result.overloads, overload)},
                       {"replication", result.replication},
                       {"replications", collected(result.replicated, own)},
@@ -386,14 +390,14 @@ Json document(const RunResult& result) {
                       {"stopping_rule", result.stopping_rule},
                       {"theory", collected(result.theory, theory_line)},
                       {"timeline", collected(result.timeline, timeline_event)},
-                      {"too_short", result.too_short},
+                      {"too_short", result.notices.only(NoticeCode::kTooShort).texts()},
                       {"tool_version", result.tool_version},
                       {"traces", collected(result.traces, trace)},
                       {"values", collected(values, named_value)},
                       {"warm_up_ns", result.warm_up.count()},
                       {"warm_up_refused", result.warm_up_refused},
                       {"warm_up_rule", result.warm_up_rule},
-                      {"warnings", result.warnings}};
+                      {"warnings", result.warnings()}};
 }
 
 std::vector<OutputFile> render_result_json(const RunResult& result) {

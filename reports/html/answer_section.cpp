@@ -9,6 +9,7 @@
 #include "reports/cause_text.h"
 #include "reports/html/markup.h"
 #include "reports/html/sections.h"
+#include "reports/notice_text.h"
 #include "reports/objectives.h"
 #include "reports/terminal/over_time.h"
 #include "reports/verdicts.h"
@@ -101,8 +102,21 @@ std::string notices(const RunResult& result) {
       add("missed", fmt::format("Audit failed: {}: {}", line.name, line.detail));
     }
   }
-  for (const std::string& warning : result.warnings) {
-    add("open", warning + ".");
+  constexpr std::size_t kShownMax = 2;
+  const std::vector<Notice> ranked = untold_notices(result).ranked();
+  std::size_t shown = 0;
+  for (; shown < std::min(ranked.size(), kShownMax) && ranked[shown].is_prominent(); ++shown) {
+    add("open", notice_sentence(ranked[shown]));
+  }
+  if (const std::size_t rest = ranked.size() - shown; rest > 0) {
+    markup += fmt::format("<details><summary>{} {}note{}</summary>\n",
+                          rest,
+                          shown > 0 ? "more " : "",
+                          rest == 1 ? "" : "s");
+    for (; shown < ranked.size(); ++shown) {
+      add("open", notice_sentence(ranked[shown]));
+    }
+    markup += "</details>\n";
   }
   return markup;
 }

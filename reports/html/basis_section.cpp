@@ -77,7 +77,7 @@ std::string basis_section(const RunView& view) {
       "<div><div class=\"top\"><h2>Run it again</h2><p class=\"how\">The same scenario and seed "
       "give the same fingerprint on every machine.</p></div>\n"
       "<pre>{}</pre><table class=\"facts\"><tbody>{}</tbody></table></div></div></section>\n",
-      list_markup(joined(assumptions, result.assumptions)),
+      list_markup(joined(assumptions, result.notices.only(NoticeCode::kAssumption).texts())),
       defaults_markup(result.defaults),
       escaped(command_line("napkin run", result.scenario.file_name, result.scenario.settings),
               1000),

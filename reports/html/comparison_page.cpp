@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/change_text.h"
 #include "reports/html/markup.h"
 #include "reports/html/page.h"
 #include "reports/html/run_view.h"
@@ -21,82 +22,11 @@ namespace napkin::reports::html {
 
 namespace {
 
-bool is_real(const Change& change) {
-  return change.verdict == ChangeVerdict::kWorse || change.verdict == ChangeVerdict::kBetter ||
-         change.verdict == ChangeVerdict::kChange;
-}
-
-/// "p99(view)" is "Slowest 1% (p99) of view".
-std::string measure_text(const Change& change) {
-  static constexpr std::pair<std::string_view, std::string_view> kNames[] = {
-      {"mean", "Mean latency of"},
-      {"p50", "Typical latency (p50) of"},
-      {"p99", "Slowest 1% (p99) of"},
-      {"p99.9", "Slowest 0.1% (p99.9) of"},
-      {"rate", "Completed requests of"},
-      {"error_rate", "Failed requests of"}};
-  const MeasureName& text = change.measure;
-  for (const auto& [function, words] : kNames) {
-    if (text.function == function && !text.target.empty()) {
-      return fmt::format("{} {}", words, text.target);
-    }
-  }
-  return change.name;
-}
-
 /// The difference in percent of the first value; its amount if the first value is 0.
 std::string difference_text(const Change& change, double difference) {
   const std::string size = change.first == 0 ? with_unit(std::abs(difference), change.unit)
                                              : percent(std::abs(difference / change.first));
   return (difference < 0 ? "−" : difference > 0 ? "+" : "") + size;
-}
-
-/// The most important change: the worst, else the best one. Prefers p99.
-const Change* main_change(const std::vector<Change>& changes) {
-  const Change* found = nullptr;
-  const auto rank = [](const Change& change) {
-    return std::tuple(change.verdict == ChangeVerdict::kWorse,
-                      is_real(change),
-                      change.measure.function == "p99",
-                      change.relative());
-  };
-  for (const Change& change : changes) {
-    if (is_real(change) && (found == nullptr || rank(change) > rank(*found))) {
-      found = &change;
-    }
-  }
-  return found;
-}
-
-/// "The slowest 1% of view requests take 20% longer." Other measures: their name, with both values.
-std::string change_text(const Change& change) {
-  static constexpr std::pair<std::string_view, std::string_view> kRequests[] = {
-      {"mean", "On average, {} requests take"},
-      {"p50", "Typical {} requests take"},
-      {"p99", "The slowest 1% of {} requests take"},
-      {"p99.9", "The slowest 0.1% of {} requests take"}};
-  const MeasureName& text = change.measure;
-  const double difference = *change.difference.value;
-  for (const auto& [function, words] : kRequests) {
-    if (text.function == function && !text.target.empty() && change.first > 0 &&
-        std::isfinite(difference)) {
-      const double more = std::round(std::abs(100 * difference / change.first));
-      return fmt::format("{} {:.0f}% {}.",
-                         fmt::format(fmt::runtime(words), text.target),
-                         more,
-                         difference > 0 ? "longer" : "less time");
-    }
-  }
-  if (text.function == "error_rate" && !text.target.empty()) {
-    return fmt::format("{} of {} requests fail, instead of {}.",
-                       with_unit(change.second, change.unit),
-                       text.target,
-                       with_unit(change.first, change.unit));
-  }
-  return fmt::format("{}: {} instead of {}.",
-                     measure_text(change),
-                     with_unit(change.second, change.unit),
-                     with_unit(change.first, change.unit));
 }
 
 struct Headline {

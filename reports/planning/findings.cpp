@@ -40,6 +40,12 @@ void Findings::add(Kind kind, const std::string& text, Shown shown) {
   }
 }
 
+void Findings::qualify(const std::string& clause) {
+  if (!clause.empty() && !parts_.empty()) {
+    parts_.front().text += " However, " + clause + ".";
+  }
+}
+
 void Findings::add(Table table, Shown shown) {
   if (!table.empty()) {
     parts_.push_back({.kind = Kind::kTable, .table = {std::move(table)}, .shown = shown});

@@ -23,6 +23,9 @@ class Findings {
   /// Puts a sentence before all others.
   void say_first(const std::string& text) { parts_.insert(parts_.begin(), Part{.text = text}); }
 
+  /// Adds a doubt to the first sentence; an empty one adds nothing.
+  void qualify(const std::string& clause);
+
   /// Adds a sentence in small print.
   void note(const std::string& text, Shown shown = Shown::kEverywhere) {
     add(Kind::kNote, text, shown);

@@ -159,6 +159,11 @@ Findings findings_of(const GateReport& report) {
   for (const std::string& line : lines) {
     answer.add_command(line);
   }
+  const auto doubtful = std::ranges::find_if(
+      report.designs, [](const GatedDesign& one) { return !one.doubt.empty(); });
+  if (doubtful != report.designs.end() && report.verdict() == Verdict::kMet) {
+    answer.qualify(doubtful->doubt);
+  }
   return answer;
 }
 

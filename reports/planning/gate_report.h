@@ -39,6 +39,7 @@ struct GatedDesign {
   std::vector<GateRow> rows{};
   std::vector<std::string> notes{};
   std::string error{};  ///< why it was not judged
+  std::string doubt{};  ///< a clause for the headline
 
   [[nodiscard]] Verdict verdict() const;
 };

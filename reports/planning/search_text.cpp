@@ -10,6 +10,7 @@
 
 #include "reports/bottleneck_text.h"
 #include "reports/cause_text.h"
+#include "reports/notice_text.h"
 #include "reports/planning/availability_findings.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -107,12 +108,10 @@ Json guess_json(const std::optional<planning::Guess>& guess) {
                                     {"settings", guess->settings}});
 }
 
-void add_warnings(const std::vector<std::string>& warnings, Findings& answer) {
-  constexpr std::size_t kWarningsMax = 6;
-  for (std::size_t index = 0; index < std::min(warnings.size(), kWarningsMax); ++index) {
-    answer.note(printable(warnings[index]) + ".");
+void add_notices(const Notices& notices, Findings& answer) {
+  for (const std::string& sentence : folded_notices(notices, "--json")) {
+    answer.note(printable(sentence));
   }
-  answer.note(warnings.size() > kWarningsMax ? "--json has further warnings of these runs." : "");
 }
 
 std::string stopped_text(const std::string& reason) {

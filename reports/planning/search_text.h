@@ -83,7 +83,7 @@ using AnswerText = std::function<std::string(double answer)>;
 
 [[nodiscard]] Json json_of(const planning::UncertainAnswer& uncertain);
 
-/// Adds the first few warnings of the trials with faults as notes.
-void add_warnings(const std::vector<std::string>& warnings, Findings& answer);
+/// Adds the notices that matter, and counts the others.
+void add_notices(const Notices& notices, Findings& answer);
 
 }  // namespace napkin::reports

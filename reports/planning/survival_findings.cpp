@@ -146,6 +146,18 @@ Table table_of(const std::vector<Survival>& survivals) {
   return table;
 }
 
+/// The case with the longest outage that is long, and survived; null if there is none.
+const Survival* longest_outage(const std::vector<Survival>& cases) {
+  const Survival* longest = nullptr;
+  for (const Survival& one : cases) {
+    if (one.verdict == Verdict::kMet && one.outage.is_long() &&
+        (longest == nullptr || one.outage.length > longest->outage.length)) {
+      longest = &one;
+    }
+  }
+  return longest;
+}
+
 /// "Survives any 1 of web: ...".
 std::string survival_headline(const planning::SurvivalReport& report) {
   const auto count = [&report](Verdict verdict) {
@@ -165,6 +177,14 @@ std::string survival_headline(const planning::SurvivalReport& report) {
   const std::int64_t met = count(Verdict::kMet);
   const std::int64_t open = count(Verdict::kInconclusive);
   const auto all = static_cast<std::int64_t>(report.cases.size());
+  if (const Survival* const slow = longest_outage(report.cases);
+      slow != nullptr && met == all && report.slice.empty()) {
+    return fmt::format("Survives {}, but only after an outage of {} if {} {}.",
+                       report.question,
+                       length_text(slow->outage.length),
+                       slow->failure.text(),
+                       planning::is_silent(slow->experiment) ? "falls silent" : "dies");
+  }
   const std::string cases = report.samples.empty() ? "cases" : "sampled cases";
   const std::string counts = met == all && all != 1 ? fmt::format("all {} {}", all, cases)
                                                     : fmt::format("{} of {} {}", met, all, cases);
@@ -177,7 +197,10 @@ std::string survival_headline(const planning::SurvivalReport& report) {
                      answer,
                      report.question,
                      counts,
-                     met == all ? "meet the objectives afterwards" : "recover",
+                     met == all ? "meet the objectives afterwards"
+                     : report.cases.front().failure.outage_max == Duration::max()
+                         ? "recover"
+                         : "recover in time",
                      open > 0 ? fmt::format(", {} are inconclusive", open) : "");
 }
 
@@ -208,24 +231,6 @@ std::string outage_text(const std::vector<Survival>& cases) {
       outage.slow > 0 ? fmt::format(" and {} slow", requests_text(outage.slow)) : "");
 }
 
-/// Of warnings that differ only in the name of the dead part, the first one stands for all.
-std::vector<std::string> warnings_of(const std::vector<Survival>& cases) {
-  std::vector<std::string> warnings;
-  std::set<std::string> seen;
-  for (const Survival& one : cases) {
-    for (const std::string& warning : one.warnings) {
-      std::string common = warning;
-      for (const std::string& address : one.failure.addresses) {
-        common.erase(std::min(common.find(address), common.size()), address.size());
-      }
-      if (seen.insert(common).second) {
-        warnings.push_back(warning);
-      }
-    }
-  }
-  return warnings;
-}
-
 /// How many runs the verdicts rest on.
 std::string runs_text(const std::vector<Survival>& cases) {
   std::uint32_t most = 0;
@@ -249,7 +254,15 @@ std::string runs_text(const std::vector<Survival>& cases) {
 Findings findings_of(const planning::SurvivalReport& report) {
   Findings answer;
   answer.say(survival_headline(report));
-  answer.say(outage_text(report.cases));
+  const bool is_told = report.verdict() == Verdict::kMet && longest_outage(report.cases) != nullptr;
+  answer.say(is_told ? "" : outage_text(report.cases));
+  if (const Survival* const slow = longest_outage(report.cases)) {
+    answer.say(why_not_text(slow->shortfall));
+    answer.say(
+        slow->failure.outage_max == Duration::max()
+            ? fmt::format("To accept no such outage, ask for \"{} within 30s\".", report.question)
+            : "");
+  }
   add_causes(report.cases, answer);
   answer.add(table_of(report.cases));
   if (std::ranges::any_of(report.cases, has_slow_requests)) {
@@ -257,7 +270,6 @@ Findings findings_of(const planning::SurvivalReport& report) {
         "Harmed requests fail or are slow: they take over five times the p99 without the fault, "
         "plus 200ms.");
   }
-  add_warnings(warnings_of(report.cases), answer);
   for (const InstanceSample& sample : report.samples) {
     answer.note(fmt::format(
         "A sample of {} stands for the {} instances of {}. It has the busiest one and every role.",
@@ -278,7 +290,8 @@ Json json_of(const planning::SurvivalReport& report) {
   const Json::Array cases = collected(report.cases, [](const Survival& one) -> Json {
     const planning::Outage& outage = one.outage;
     return Json::Object{
-        {"cause", one.verdict == Verdict::kMissed ? why_not_text(one.shortfall) : ""},
+        {"cause",
+         one.verdict == Verdict::kMissed || outage.is_long() ? why_not_text(one.shortfall) : ""},
         {"depends_on", one.decisive},
         {"down_seconds", to_seconds(outage.down)},
         {"failed_requests", outage.is_lasting ? Json() : Json(outage.failed)},
@@ -289,7 +302,7 @@ Json json_of(const planning::SurvivalReport& report) {
         {"same_as", one.same_as},
         {"still_harmed", outage.still_harmed},
         {"failed", one.failed},
-        {"warnings", one.warnings},
+        {"warnings", one.notices.only(&Notice::is_warning).texts()},
         {"kills", one.failure.addresses},
         {"manner", planning::is_silent(one.experiment) ? "silent" : "refuses"},
         {"setting", one.experiment.as_change().text()},

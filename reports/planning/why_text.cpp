@@ -9,11 +9,11 @@
 #include "reports/answer.h"
 #include "reports/cause_json.h"
 #include "reports/cause_text.h"
+#include "reports/notice_text.h"
 #include "reports/planning/cure_text.h"
 #include "reports/planning/search_text.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
-#include "reports/warnings.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
@@ -63,15 +63,19 @@ bool is_a_miss(const ExplainedObjective& one) {
   return one.cause.objective && one.objective.verdict == Verdict::kMissed;
 }
 
+/// A checker describes its first wrong answer in a notice.
+bool describes(const Notice& notice, const ExplainedObjective& one) {
+  return notice.code == NoticeCode::kWrongAnswers && is_about_correctness(one.objective) &&
+         notice.subject == one.objective.measure.target;
+}
+
 /// The trigger and the mechanism.
 std::vector<std::string> facts_of(const RunResult& result, const ExplainedObjective& one) {
   constexpr std::size_t kStatementsMax = 7;
   std::vector<std::string> lines = victim_story(result, one.cause);
-  // A checker describes its first wrong answer in a warning.
-  for (const std::string& warning : result.warnings) {
-    if (is_about_correctness(one.objective) &&
-        warning.starts_with(one.objective.measure.target + " ")) {
-      lines.push_back(warning + ".");
+  for (const Notice& notice : result.notices.all) {
+    if (describes(notice, one)) {
+      lines.push_back(notice.text + ".");
     }
   }
   if (const std::string cause = cause_text(result, one.cause, false);
@@ -205,12 +209,10 @@ std::vector<Group> groups_of(const planning::WhyReport& report) {
 
 std::string why_text(const planning::WhyReport& report, std::size_t width) {
   std::string text;
-  std::vector<std::string> told;
   const auto say = [&](const std::string& line) { text += wrap(printable(line), width) + "\n"; };
   const auto list = [&](const std::vector<std::string>& lines) {
     for (const std::string& line : lines) {
       text += "  " + wrap(printable(line), width, 4, 2) + "\n";
-      told.push_back(line);
     }
   };
   if (!report.stop_reason.empty()) {
@@ -238,11 +240,11 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
         "{} {}{}", answer.word, answer.headline, is_all ? " There is no cause to explain." : ""));
     list(has_cliffs ? cliffs_of(report.weaknesses) : std::vector<std::string>());
   }
-  for (const std::string& warning : first_warnings(report.result, "run -v")) {
-    if (find_in(told, warning) == nullptr) {
-      say(warning);
-    }
-  }
+  const Notices others = untold_notices(report.result).only([&report](const Notice& notice) {
+    return std::ranges::none_of(report.explained,
+                                [&notice](const auto& one) { return describes(notice, one); });
+  });
+  std::ranges::for_each(folded_notices(others, "run -v"), say);
   return text;
 }
 
@@ -271,6 +273,7 @@ Json why_json(const planning::WhyReport& report) {
   return Json::Object{{"cliffs", collected(found.cliffs, cliff)},
                       {"events", found.effort.events},
                       {"explained", collected(report.explained, explained)},
+                      {"notices", notices_json(report.result.notices)},
                       {"schema_version", 1},
                       {"stop_reason", report.stop_reason},
                       {"untried", static_cast<std::uint64_t>(found.untried)},

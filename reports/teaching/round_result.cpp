@@ -51,7 +51,9 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
     if (result.overloads.empty()) {
       result.bottleneck.reset();
     }
-    result.warnings.emplace_back(
+    result.notices.add(
+        NoticeCode::kAdvice,
+        "",
         "The \"real\" figures are calculated for the size of the story. All others show the run, "
         "which has only a part of that load");
   } else if (round.flaw == planning::RoundFlaw::kRealData && planning::keep_all(verdict.stores)) {
@@ -63,7 +65,7 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
   if (round.verdict == Verdict::kMissed &&
       find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) == nullptr) {
     result.expectations.push_back(at_most("broken rules of the round", 1, 0, ""));
-    result.warnings.insert(result.warnings.begin(), round_text(verdict, round));
+    result.notices.add(NoticeCode::kRuleOfRound, round.name, round_text(verdict, round));
   }
   return result;
 }

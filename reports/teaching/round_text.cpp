@@ -58,11 +58,12 @@ std::string budget_text(const DesignVerdict& verdict, const JudgedRound& round) 
                      item_price(verdict, most));
 }
 
-/// A checker describes its first wrong answer in a warning, which begins with its name.
+/// A checker describes its first wrong answer in a notice.
 std::string wrong_answer_text(const RunResult& result, const ExpectationResult& objective) {
-  for (const std::string& warning : result.warnings) {
-    if (warning.starts_with(objective.measure.target + " ")) {
-      return "The check " + warning + ".";
+  for (const Notice& notice : result.notices.ranked()) {
+    if (notice.subject == objective.measure.target &&
+        (notice.code == NoticeCode::kWrongAnswers || notice.code == NoticeCode::kUnjudged)) {
+      return "The check " + notice.text + ".";
     }
   }
   return value_and_limit_text(objective);

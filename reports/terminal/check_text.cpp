@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "reports/notice_text.h"
 #include "reports/text/table.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
@@ -67,10 +68,10 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
                         : table.render({.width = options.width,
                                         .colour = options.colour,
                                         .lines_max = kSummaryLinesMax / 2});
-  for (const Warning& warning : verdict_warnings(scenario.result)) {
+  for (const Warning& warning : verdict_warnings(scenario.result, options.details ? "" : "-v")) {
     text += coloured(wrap(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
   }
-  if (!scenario.range_ends.empty() && range_warnings(scenario).empty()) {
+  if (!scenario.range_ends.empty() && range_notices(scenario).all.empty()) {
     text += "The verdicts are the same at both ends of each range.\n";
   }
   return text;
@@ -95,9 +96,14 @@ std::string check_text(std::span<const CheckedScenario> rows, const SummaryOptio
       }
     }
   }
+  std::string notices;
+  for (const std::string& sentence :
+       options.details ? all_notices(notices_of(rows)) : folded_notices(notices_of(rows), "-v")) {
+    notices += coloured(wrap(sentence, options.width, 2), Colour::kYellow, options.colour) + "\n";
+  }
   const std::string file = printable(rows.front().file);
   return coloured(shorten_middle(file, options.width), Colour::kBold, options.colour) + "\n" +
-         table.render({.width = options.width, .colour = options.colour});
+         table.render({.width = options.width, .colour = options.colour}) + notices;
 }
 
 std::string check_totals(std::span<const CheckedScenario> scenarios) {
@@ -107,13 +113,17 @@ std::string check_totals(std::span<const CheckedScenario> scenarios) {
   }
   const std::string errors =
       counts.errors == 0 ? std::string() : fmt::format(", {} failed to run", counts.errors);
-  return fmt::format("{} met, {} missed, {} inconclusive, in {} scenario{}{}\n",
-                     counts.met,
-                     counts.missed,
-                     counts.inconclusive,
-                     scenarios.size(),
-                     scenarios.size() == 1 ? "" : "s",
-                     errors);
+  const std::string totals = fmt::format("{} met, {} missed, {} inconclusive, in {} scenario{}{}",
+                                         counts.met,
+                                         counts.missed,
+                                         counts.inconclusive,
+                                         scenarios.size(),
+                                         scenarios.size() == 1 ? "" : "s",
+                                         errors);
+  return wrap(totals + (counts.missed > 0 ? "" : printable(doubt_of_totals(scenarios))),
+              SummaryOptions().width,
+              2) +
+         "\n";
 }
 
 }  // namespace napkin::reports

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "reports/change_text.h"
 #include "reports/files/json.h"
 #include "reports/text/table.h"
 #include "sim/base/numbers.h"
@@ -99,10 +100,12 @@ std::string comparison_summary(const ComparisonText& text,
                             ? "with one seed; components with other names draw other random numbers"
                             : "under common random numbers")
           : "independent samples: seeds or replications differ, so noise does not cancel";
+  const Change* const main = main_change(changes);
   std::string result =
-      wrap(fmt::format("{} -> {}: {}.", printable(text.first), printable(text.second), how),
-           options.width) +
-      "\n\n";
+      main == nullptr ? "" : wrap(printable(change_text(*main)), options.width) + "\n";
+  result += wrap(fmt::format("{} -> {}: {}.", printable(text.first), printable(text.second), how),
+                 options.width) +
+            "\n\n";
   Table table({{"Value", Table::Align::kLeft, 16},
                {"first", Table::Align::kRight},
                {"second", Table::Align::kRight},

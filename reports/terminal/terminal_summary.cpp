@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "reports/answer.h"
+#include "reports/notice_text.h"
 #include "reports/objectives.h"
 #include "reports/terminal/over_time.h"
 #include "reports/terminal/summary_tables.h"
@@ -103,9 +104,11 @@ std::string audit(const RunResult& result) {
 }
 
 std::string small_print(const RunResult& result, const SummaryOptions& options) {
-  std::string text = listed(result.assumptions, options, [&](const std::string& assumption) {
-    return prose("- " + one_line(assumption), options.width, 2) + "\n";
-  });
+  std::string text = listed(result.notices.only(NoticeCode::kAssumption).texts(),
+                            options,
+                            [&](const std::string& assumption) {
+                              return prose("- " + one_line(assumption), options.width, 2) + "\n";
+                            });
   if (!text.empty()) {
     text = "\nAssumed:\n" + text;
   }
@@ -223,12 +226,14 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
       lines,
       wrapped(
           fmt::format("{}{}{}", answer.story, space, answer.time_spent), options, Colour::kNone));
+  const std::vector<std::string> notices =
+      folded_notices(untold_notices(result), options.details ? "below" : "-v");
   if (!answer.events.empty()) {
     lines.emplace_back();
     append(lines, story_lines(answer.events, options));
-    lines.resize(lines.size() + (result.warnings.empty() ? 0 : 1));
+    lines.resize(lines.size() + (notices.empty() ? 0 : 1));
   }
-  for (const std::string& warning : first_warnings(result, options.details ? "below" : "-v")) {
+  for (const std::string& warning : notices) {
     append(lines, wrapped(warning, options, Colour::kYellow));
   }
   return lines;

@@ -49,7 +49,9 @@ timeline:
   - {at: 20s, partition: [east, west]}
 
 expect:
-  - "completed(limits.take) == {4 * limit}"                       # four windows of ten seconds
+  - "completed(limits.take, 0s..20s) == {2 * limit}"              # two windows of ten seconds
+  - "completed(limits.take, 20s..30s) <= {limit}"                 # the partition swallows some answers
+  - "completed(limits.take, 30s..40s) == {limit}"
 
 claims:
   - {says: data centres with their own counters admit twice the limit, from: the estimate,

@@ -64,7 +64,7 @@ expect:
   - error_rate(blind) == 0%
   - error_rate(told) == 0%
   - failed(polite.connect) < 1200
-  - failed(plain.connect) > 4k
+  - failed(plain[0]) > 4k                           # an instance counts each attempt
   - max_throughput(polite.connect) <= 110/s         # the limit and the burst
   - max_throughput(plain.connect) <= 110/s
   - max(told) < 11s
@@ -90,4 +90,4 @@ questions:
     answer: The last one is served sooner, and the server refuses more attempts.
     runs:
       - set: [components.blind_devices.retry.cap=2s]
-        shows: {max(blind): 10.8s, failed(plain.connect): 7.5k}
+        shows: {max(blind): 10.8s, "failed(plain[0])": 7.5k}

@@ -8,6 +8,7 @@ components:
     arrivals: {poisson: 50/s}
     calls: groups.publish
     users: 100k
+    key: {zipf: {n: 1000}}  # the channel
   groups:
     kind: channel_service
     channels: 1k

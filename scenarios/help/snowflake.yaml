@@ -17,5 +17,5 @@ run: {seed: 1, duration: 10s}
 timeline:
   - {at: 5s, step_clock: "ids.shard[0]", by: -1s}
 expect:
-  - error_rate(ids) > 1%
+  - error_rate(ids.shard[0]) > 1%   # the retries go to the other shard
   - error_rate(post) < 1%

@@ -25,7 +25,7 @@ def simulated_sections(job: Job, only: str) -> dict[Path, str]:
     # A fingerprint also changes if all values stay.
     sections = sections_of(re.sub(r", fingerprint [0-9a-f]+", "", done.stdout))
     heading = heading_of(read_rows("".join(sections.values())))
-    if not done.stdout.startswith(heading + "\n"):
+    if not done.stdout.startswith((heading + "\n", heading + ", but ")):
         raise RenewError(f"the rows of napkin trust add up to '{heading}', but it prints:\n{done.stdout[:200]}")
     if done.returncode != MET:
         job.problems.append(f"napkin does not confirm all results of theory and publications:\n{done.stderr}")

@@ -131,6 +131,9 @@ std::string quote(std::string_view text, std::size_t length_max) {
 }
 
 std::size_t columns_of(std::string_view text) {
+  if (std::ranges::all_of(text, [](char one) { return one >= ' ' && one <= '~'; })) {
+    return text.size();
+  }
   std::size_t columns = 0;
   while (!text.empty()) {
     const CodePoint point = first_code_point(text);

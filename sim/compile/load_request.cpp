@@ -132,7 +132,9 @@ Diagnostic warning_about(const ValueRange& range, const ScenarioPlan& plan) {
           fmt::format("{} stands for {}, the middle of this range",
                       printable(range.node.text()),
                       format_quantity(range.middle())),
-          std::string(plan.cases.empty() ? kHintOfRanges : "the cases try no other value")};
+          plan.cases.empty() ? "napkin check tries both ends" : "the cases try no other value",
+          NoticeCode::kRange,
+          range.path};
 }
 
 }  // namespace
@@ -155,7 +157,8 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
         {loaded.plan.root.mark(),
          1,
          "there is no file " + quote(request.file) + ", so napkin reads its shipped scenario",
-         {}});
+         {},
+         NoticeCode::kShippedFile});
   }
   check_measured_components(loaded.plan, diagnostics);
   for (const ValueRange& range : loaded.tree.ranges) {

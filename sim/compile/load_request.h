@@ -25,9 +25,6 @@ using PlanCheck = std::function<std::vector<KeyChange>(ScenarioPlan&, Diagnostic
 /// absent after a mistake. Returns a check for the plan of this scenario, or an empty function.
 using TreeRewrite = std::function<PlanCheck(Node& root, Diagnostics&)>;
 
-/// The hint of the warning that a range stands for its middle.
-inline constexpr std::string_view kHintOfRanges = "napkin check tries both ends";
-
 /// A scenario and the changes that its user asks for.
 struct LoadRequest {
   std::string file{};

@@ -62,6 +62,12 @@ class MeasuredNames {
     return mistake ? mistake : refuse_kind(measure);
   }
 
+  /// True for a measure of components whose target is only an operation of users.
+  [[nodiscard]] bool has_no_value(const Measure& measure) const {
+    return measure.info.source != MeasureSource::kRequests && is_operation(measure.target.text()) &&
+           book_.find_parts(measure.target).empty() && !book_.is_in_region(measure.target);
+  }
+
  private:
   using Calls = std::set<std::pair<const ScenarioPlan::Part*, std::string>>;
 
@@ -278,6 +284,18 @@ void check_measure_targets(ScenarioPlan& plan, bool parts_are_sound, Diagnostics
   const auto check = [&](Measure& measure, const Mark& mark, std::size_t length) {
     if (std::optional<Mistake> mistake = names.complete(measure)) {
       diagnostics.add({mark, length, std::move(mistake->message), std::move(mistake->hint)});
+    } else if (names.has_no_value(measure)) {
+      const std::vector<std::string>& kinds = measure.info.kinds;
+      plan.warnings.push_back(
+          {mark,
+           length,
+           fmt::format("{} can have no value, because {} is an operation",
+                       to_text(measure),
+                       measure.target.text()),
+           kinds.empty() ? "name a component"
+                         : fmt::format("name a component of the kind {}", fmt::join(kinds, " or ")),
+           NoticeCode::kNoValue,
+           to_text(measure)});
     }
   };
   for_each_measure(plan, check);

@@ -142,12 +142,17 @@ void check_times(ScenarioPlan& plan, Diagnostics& diagnostics) {
   };
   for (const TimelineEntry& entry : plan.keys.timeline) {
     const std::optional<Duration> first = entry.when.at ? entry.when.at : entry.when.every;
-    if (first && *first >= end) {
+    if (first && *first >= end && entry.verb) {
       const Node node = entry.node.at(entry.when.at ? "at" : "every");
       report({node.mark(),
               node.length(),
-              fmt::format("this never happens: the run ends at {}", format_quantity(end)),
-              "make run.duration longer"});
+              fmt::format("this never happens: the run ends at {}, before {} at {}",
+                          format_quantity(end),
+                          entry.describe(),
+                          format_quantity(*first)),
+              "make run.duration longer",
+              NoticeCode::kEventNotReached,
+              entry.verb->target()});
     }
   }
   const auto check = [&](const TimeWindow& window, const Mark& mark, std::size_t length) {

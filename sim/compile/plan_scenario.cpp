@@ -6,6 +6,7 @@
 
 #include "sim/base/nearest_name.h"
 #include "sim/compile/connection_checks.h"
+#include "sim/compile/load_checks.h"
 #include "sim/compile/measure_targets.h"
 #include "sim/compile/part_reader.h"
 #include "sim/compile/places.h"
@@ -55,22 +56,12 @@ void check_links(const ScenarioPlan& plan, Diagnostics& diagnostics) {
 
 /// Reads the objectives. The examples in the hints of mistakes name an operation of this scenario.
 std::vector<Expectation> read_objectives(const ScenarioPlan& plan, Diagnostics& diagnostics) {
-  constexpr std::string_view kExample = "(send_message)";
-  std::string own;
   for (const ScenarioPlan::Part& part : plan.parts) {
-    const std::vector<std::string>& measured = part.plan.profile.measured;
-    own = own.empty() && !measured.empty() ? "(" + measured.front() + ")" : own;
-  }
-  Diagnostics mistakes;
-  std::vector<Expectation> objectives = read_expectations(plan.keys.expect, mistakes);
-  for (Diagnostic mistake : mistakes.sorted()) {
-    const std::size_t place = mistake.hint.find(kExample);
-    if (place != std::string::npos && !own.empty()) {
-      mistake.hint.replace(place, kExample.size(), own);
+    if (const std::vector<std::string>& measured = part.plan.profile.measured; !measured.empty()) {
+      return read_expectations(plan.keys.expect, diagnostics, measured.front());
     }
-    diagnostics.add(std::move(mistake));
   }
-  return objectives;
+  return read_expectations(plan.keys.expect, diagnostics);
 }
 
 void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagnostics) {
@@ -108,6 +99,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
     check_memory(plan, diagnostics);
     check_circles(plan, diagnostics);
     check_planning(plan, diagnostics);
+    check_loads(plan);
   }
   if (plan.keys.run.warm_up.length >= plan.keys.run.duration && diagnostics.empty()) {
     diagnostics.error(plan.root.at("run"),

@@ -20,8 +20,7 @@ bool is_only_out_of_bounds(const Node& value, const std::vector<Diagnostic>& mis
     if (mistake.mark.source != value.mark().source) {
       continue;
     }
-    if (!mistake.message.starts_with("expected at most ") &&
-        mistake.message.find(" is less than ") == std::string::npos) {
+    if (!mistake.is_out_of_bounds) {
       return false;
     }
     is_refused = true;

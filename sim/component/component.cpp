@@ -83,6 +83,19 @@ std::optional<double> Component::set(std::string_view key, double value) {
   return before;
 }
 
+std::string Component::size_limit(bool grows) const {
+  return grows ? "it has no room for more"
+               : "it keeps one instance, and one for each copy of its data";
+}
+
+EventProgress Component::follow_change() {
+  changes_ += is_changing() ? 0 : 1;
+  return [this, number = changes_] {
+    return EventOutcome{number == changes_ && is_changing() ? EventState::kUnderWay
+                                                            : EventState::kDone};
+  };
+}
+
 std::int64_t Component::resize(std::int64_t) {
   return 0;
 }
@@ -118,7 +131,7 @@ void Component::restart_peaks() {
   }
 }
 
-void Component::report_warnings(std::vector<std::string>&) const {}
+void Component::report_notices(Notices&) const {}
 
 void Component::report_assumptions(std::vector<std::string>&) const {}
 

@@ -123,6 +123,15 @@ class Component : public Target {
   /// change.
   virtual std::int64_t resize(std::int64_t by);
 
+  /// Why `resize` goes no further in this direction, as a clause.
+  [[nodiscard]] virtual std::string size_limit(bool grows) const;
+
+  /// True while instances join, leave or are replaced. Only reports call it.
+  [[nodiscard]] virtual bool is_changing() const { return false; }
+
+  /// The progress of a change that is about to begin: it is under way until `is_changing` ends.
+  [[nodiscard]] EventProgress follow_change();
+
   /// The number of endpoints that get requests, counted from the first one.
   [[nodiscard]] virtual std::size_t instances_in_use() const { return endpoints_.size(); }
 
@@ -159,8 +168,8 @@ class Component : public Target {
   /// Begins a new interval for maxima (see Peak). Overrides must call it.
   virtual void restart_peaks();
 
-  /// Adds warnings about probable mistakes of the scenario, one sentence each.
-  virtual void report_warnings(std::vector<std::string>& warnings) const;
+  /// Adds probable mistakes of the scenario, and other facts that qualify the result.
+  virtual void report_notices(Notices& notices) const;
 
   /// Changes of its keys that the advice may name. Called at the end of the run.
   [[nodiscard]] virtual std::vector<Safeguard> safeguards() const { return {}; }
@@ -229,6 +238,7 @@ class Component : public Target {
   std::vector<Endpoint*> endpoints_;
   std::vector<std::unique_ptr<OperationRecorder>> recorders_;
   std::span<const PartMeasure> measures_;
+  std::size_t changes_ = 0;  // those that overlap count as one
 };
 
 /// The zone for instance `index` of a component: one after the other, so that replicas are spread.

@@ -117,6 +117,18 @@ void OperationRecorder::count_failure(Time intended, Time now) {
   batches_.failures.add(now);
 }
 
+void OperationRecorder::drop(Time intended, bool is_undelivered) {
+  const Time now = region_.kernel().now();
+  ++arrived_;
+  ++given_up_;
+  if (is_undelivered) {
+    batches_.failures.add(now);
+  } else {
+    arrivals_.add(now);
+    count_failure(intended, now);
+  }
+}
+
 void OperationRecorder::deliver(Time intended, Time arrival) {
   ++arrived_;
   ++by_status_[static_cast<std::size_t>(Status::kOk)];

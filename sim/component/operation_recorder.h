@@ -45,6 +45,15 @@ class OperationRecorder {
   /// Counts a message that arrives at `arrival`: a request that begins and ends at once.
   void deliver(Time intended, Time arrival);
 
+  /// Counts a message that will never arrive. The series of failures leave out one that
+  /// `OperationResult::undelivered` has, so that it is in one episode only.
+  void drop(Time intended, bool is_undelivered);
+
+  /// Marks requests that its component sends.
+  void set_sent() { sent_ = true; }
+
+  [[nodiscard]] bool is_sent() const { return sent_; }
+
   /// A consumer has got a message again at this time.
   void count_repeated(Time time) { repeated_.add(time); }
 
@@ -143,6 +152,7 @@ class OperationRecorder {
   bool tracing_ = false;
   bool closed_loop_ = false;
   bool background_ = false;
+  bool sent_ = false;
 };
 
 }  // namespace napkin

@@ -3,10 +3,12 @@
 #include <any>
 #include <functional>  // function, invoke
 #include <string>      // string
-#include <utility>     // move
-#include <vector>      // vector
+#include <type_traits>
+#include <utility>  // move
+#include <vector>   // vector
 
 #include "sim/schema/declaration.h"
+#include "sim/stats/timeline_event.h"
 
 namespace napkin {
 
@@ -21,7 +23,7 @@ struct PartAction {
   /// The keys of `with`, and the call that performs the action with them.
   struct Order {
     std::any keys;
-    std::function<void(Component&)> perform;
+    std::function<EventProgress(Component&)> perform;
   };
 
   std::function<Order(const Node& with, const ReadContext& context)> read{};
@@ -41,7 +43,8 @@ inline void declare(Declaration<NoKeys>& keys) {
 ///     }
 ///
 /// An action with keys is a member function that takes them, `void reshard(const ReshardKeys&)`;
-/// ReshardKeys has its own `declare`.
+/// ReshardKeys has its own `declare`. An action that may be refused returns an EventProgress; an
+/// empty one stands for that of `Component::follow_change`.
 template <class Part>
 class Actions {
  public:
@@ -59,25 +62,33 @@ class Actions {
     PartAction& action_;
   };
 
-  Row add(std::string name, void (Part::*perform)()) {
-    return add<NoKeys>(std::move(name),
-                       [perform](Part& part, const NoKeys&) { (part.*perform)(); });
+  template <class Result>
+  Row add(std::string name, Result (Part::*perform)()) {
+    return add_with<NoKeys>(std::move(name),
+                            [perform](Part& part, const NoKeys&) { return (part.*perform)(); });
   }
 
-  template <class Keys>
-  Row add(std::string name, void (Part::*perform)(const Keys&)) {
-    return add<Keys>(std::move(name), std::mem_fn(perform));
+  template <class Keys, class Result>
+  Row add(std::string name, Result (Part::*perform)(const Keys&)) {
+    return add_with<Keys>(std::move(name), std::mem_fn(perform));
   }
 
   [[nodiscard]] std::vector<PartAction> take() && { return std::move(actions_); }
 
  private:
   template <class Keys, class Perform>
-  Row add(std::string name, Perform perform) {
+  Row add_with(std::string name, Perform perform) {
     const auto read = [perform](const Node& with, const ReadContext& context) {
       const Keys keys = declaration_of<Keys>().read(with, context);
       return PartAction::Order{
-          keys, [perform, keys](Component& part) { perform(static_cast<Part&>(part), keys); }};
+          keys, [perform, keys](Component& part) -> EventProgress {
+            if constexpr (std::is_void_v<std::invoke_result_t<Perform, Part&, const Keys&>>) {
+              perform(static_cast<Part&>(part), keys);
+              return {};
+            } else {
+              return perform(static_cast<Part&>(part), keys);
+            }
+          }};
     };
     const auto keys = +[]() -> const DeclarationInfo& { return declaration_of<Keys>().info(); };
     return Row(actions_.emplace_back(PartAction{std::move(name), {}, keys, read}));

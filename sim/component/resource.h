@@ -14,6 +14,7 @@
 #include "sim/net/host.h"
 #include "sim/station/pool.h"
 #include "sim/station/station.h"
+#include "sim/stats/notice.h"
 #include "sim/stats/run_result.h"
 #include "sim/yaml/node.h"
 
@@ -62,8 +63,8 @@ class HostResource {
   /// False if the host only keeps the object, and nothing waits for it.
   [[nodiscard]] virtual bool is_limit() const { return true; }
 
-  /// Adds warnings that `warnings` does not have yet, one sentence each.
-  virtual void report_warnings(std::vector<std::string>&) const {}
+  /// Adds what the run has shown about it.
+  virtual void report_notices(Notices&) const {}
 };
 
 /// Without a key and an address.

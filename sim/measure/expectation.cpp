@@ -115,10 +115,12 @@ bool holds(double value, Comparison comparison, double limit) {
 
 }  // namespace
 
-std::optional<Expectation> read_expectation(const Node& node, Diagnostics& diagnostics) {
+std::optional<Expectation> read_expectation(const Node& node,
+                                            Diagnostics& diagnostics,
+                                            std::string_view example) {
   return read_scalar<Expectation>(
       node, diagnostics, [&](std::string_view text, std::size_t& position) {
-        Expectation result{.measure = read_measure(text, position),
+        Expectation result{.measure = read_measure(text, position, example),
                            .limit = {},
                            .text = std::string(text),
                            .mark = node.mark()};
@@ -129,13 +131,15 @@ std::optional<Expectation> read_expectation(const Node& node, Diagnostics& diagn
       });
 }
 
-std::vector<Expectation> read_expectations(const Node& node, Diagnostics& diagnostics) {
+std::vector<Expectation> read_expectations(const Node& node,
+                                           Diagnostics& diagnostics,
+                                           std::string_view example) {
   std::vector<Expectation> result;
   if (!node || node.is_null() || !check_list(node, {.type = ValueType::kList}, diagnostics)) {
     return result;
   }
   for (const Node& item : node.items()) {
-    if (std::optional<Expectation> expectation = read_expectation(item, diagnostics)) {
+    if (std::optional<Expectation> expectation = read_expectation(item, diagnostics, example)) {
       result.push_back(std::move(*expectation));
     }
   }

@@ -42,12 +42,12 @@ struct PrecisionGoal {
 
 /// Reads one expectation from a scalar; a mistake is reported with its position in the text. The
 /// limit must have the unit of the measure.
-[[nodiscard]] std::optional<Expectation> read_expectation(const Node& node,
-                                                          Diagnostics& diagnostics);
+[[nodiscard]] std::optional<Expectation> read_expectation(
+    const Node& node, Diagnostics& diagnostics, std::string_view example = kExampleOperation);
 
 /// Reads the list under `expect:`; an absent node is an empty list.
-[[nodiscard]] std::vector<Expectation> read_expectations(const Node& node,
-                                                         Diagnostics& diagnostics);
+[[nodiscard]] std::vector<Expectation> read_expectations(
+    const Node& node, Diagnostics& diagnostics, std::string_view example = kExampleOperation);
 
 /// Reads a measure without a limit, as in claims: `max_throughput(threads.shard[0])`.
 [[nodiscard]] std::optional<Measure> read_measure(const Node& node, Diagnostics& diagnostics);

@@ -66,12 +66,12 @@ std::string usual_name(std::string_view written) {
   return name == "median" ? "p50" : is_among(name, "avg average") ? "mean" : name;
 }
 
-Measure read_function(std::string_view text, std::size_t& position) {
+Measure read_function(std::string_view text, std::size_t& position, std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
   const std::string name = usual_name(take_until(text, position, kNameEnd));
   if (name.empty()) {
-    throw Mistake{"expected a measure", "such as p99(send_message)", start};
+    throw Mistake{"expected a measure", fmt::format("such as p99({})", example), start};
   }
   Measure measure{
       .function = name == "utilization" ? "utilisation" : name, .target = {}, .window = {}};
@@ -86,14 +86,14 @@ Measure read_function(std::string_view text, std::size_t& position) {
   return measure;
 }
 
-Address read_target(std::string_view text, std::size_t& position) {
+Address read_target(std::string_view text, std::size_t& position, std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
   const std::string_view word = take_until(text, position, kArgumentEnd);
   Parsed<Address> read = parse_address(word);
   if (!read) {
     throw Mistake{word.empty() ? "the measure has no target" : read.mistake.message,
-                  "an operation or a component, such as p99(send_message)",
+                  fmt::format("an operation or a component, such as p99({})", example),
                   start + read.mistake.position,
                   1};
   }
@@ -134,7 +134,10 @@ TimeWindow read_window(std::string_view word, std::size_t start) {
 }
 
 /// Everything behind the target: a window, `ok` or `end`.
-void read_argument(std::string_view text, std::size_t& position, Measure& measure) {
+void read_argument(std::string_view text,
+                   std::size_t& position,
+                   Measure& measure,
+                   std::string_view example) {
   skip_spaces(text, position);
   const std::size_t start = position;
   const std::string_view word = take_until(text, position, kArgumentEnd);
@@ -154,7 +157,7 @@ void read_argument(std::string_view text, std::size_t& position, Measure& measur
   }
   if (!measure.quantile) {
     throw Mistake{fmt::format("{} does not accept \"ok\"", measure.function),
-                  "only percentiles accept it: p99(send_message, ok)",
+                  fmt::format("only percentiles accept it: p99({}, ok)", example),
                   start,
                   word.size()};
   }
@@ -163,14 +166,14 @@ void read_argument(std::string_view text, std::size_t& position, Measure& measur
 
 }  // namespace
 
-Measure read_measure(std::string_view text, std::size_t& position) {
-  Measure measure = read_function(text, position);
-  const std::string hint = fmt::format("write {}(send_message)", measure.function);
+Measure read_measure(std::string_view text, std::size_t& position, std::string_view example) {
+  Measure measure = read_function(text, position, example);
+  const std::string hint = fmt::format("write {}({})", measure.function, example);
   expect(text, position, '(', hint);
-  measure.target = read_target(text, position);
+  measure.target = read_target(text, position, example);
   while (position < text.size() && text[position] == ',') {
     ++position;
-    read_argument(text, position, measure);
+    read_argument(text, position, measure, example);
   }
   expect(text, position, ')', "close it with )");
   return measure;

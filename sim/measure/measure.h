@@ -16,6 +16,9 @@
 
 namespace napkin {
 
+/// The operation in the examples of hints, if the scenario has none.
+inline constexpr std::string_view kExampleOperation = "send_message";
+
 /// A span of a run: from `start` (included) to `end` (not included), both since the start of the
 /// run.
 struct TimeWindow {
@@ -43,7 +46,9 @@ struct Measure {
 /// Reads `function(target)` at the front of a text, where the target may be followed by a window
 /// (`20s..25s`, `before 20s`, `after 40s`) and, for a percentile, by `ok`, or for a level by `end`.
 /// `position` is moved behind it. Throws Mistake.
-[[nodiscard]] Measure read_measure(std::string_view text, std::size_t& position);
+[[nodiscard]] Measure read_measure(std::string_view text,
+                                   std::size_t& position,
+                                   std::string_view example = kExampleOperation);
 
 /// The measure as it is written.
 [[nodiscard]] std::string to_text(const Measure& measure);

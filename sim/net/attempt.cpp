@@ -48,6 +48,9 @@ void Attempt::end(Host& caller, CallId id, const Reply& reply, Time when) {
                         .ended_at = when,
                         .served = reply.served});
   }
+  if (region.sender_book().is_open() && to.server != nullptr) [[unlikely]] {
+    region.sender_book().add_attempt(*to.server, operation_, reply);
+  }
   if (WaitBook::has_tick(sent_, when)) [[unlikely]] {
     const Target* const callee = to.server == nullptr ? to.callee() : to.server->host().owner();
     region.waits().add(caller.owner(), callee, sent_, when);

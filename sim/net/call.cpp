@@ -117,8 +117,13 @@ bool post(Host& sender, Target& receiver, const Request& request) {
     to.server = to.target->route(request, sender, nullptr);
     if (to.server == nullptr) {
       region.one_way().end(to.target->serial(), Status::kUnavailable);
+      CountedCall(sender, *to.callee(), request.operation, request)
+          .end(Reply::failed(Status::kUnavailable));
       return false;
     }
+  }
+  if (region.sender_book().is_open() && to.callee()->is_judged()) [[unlikely]] {
+    ++region.sender_book().of({to.callee()->serial(), nullptr, request.operation}).sent;
   }
   Packet::make(sender, request)->post(to);
   return true;

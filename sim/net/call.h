@@ -2,8 +2,10 @@
 
 #include <coroutine>  // coroutine_handle
 #include <string>     // string
+#include <utility>
 
 #include "sim/net/attempt.h"
+#include "sim/net/counted_call.h"
 
 namespace napkin {
 
@@ -35,6 +37,12 @@ class Call final : public Event, public PendingCall {
        const Endpoint* avoid = nullptr)
       : Call(caller, {.target = &target.client_for(caller, request)}, request, end, avoid) {}
 
+  /// The only attempt of a call, which also ends its count.
+  Call(Host& caller, Target& target, const Request& request, Time end, CountedCall counted)
+      : Call(caller, target, request, end) {
+    counted_ = std::move(counted);
+  }
+
   /// Calls an instance of `target` that is chosen already. `target` itself learns the outcome.
   Call(Host& caller, Target& target, Endpoint& chosen, const Request& request, Time end)
       : Call(caller, {.server = &chosen, .target = &target}, request, end, nullptr) {}
@@ -45,7 +53,12 @@ class Call final : public Event, public PendingCall {
 
   bool await_suspend(std::coroutine_handle<> waiting);
 
-  Reply await_resume() const noexcept { return reply_; }
+  Reply await_resume() {
+    if (counted_.is_open()) [[unlikely]] {
+      counted_.end(reply_, server());
+    }
+    return reply_;
+  }
 
   /// The chosen instance; null if there is none, or if another region chooses it.
   [[nodiscard]] const Endpoint* server() const { return attempt_.to.server; }
@@ -93,6 +106,7 @@ class Call final : public Event, public PendingCall {
   bool blames_ = true;
   bool held_ = false;  // the timeout was due while the host was paused
   Reply reply_;
+  CountedCall counted_;
 };
 
 /// Sends a one-way message to an instance, as the protocols between servers do.

@@ -72,6 +72,7 @@ void Endpoint::restart_statistics() {
     counts.arrived = counts.in_flight;
     counts.by_status.fill(0);
     counts.killed = 0;
+    counts.late = 0;
     counts.volume = {};
     counts.latency.clear();
     counts.keys = {};

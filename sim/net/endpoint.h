@@ -29,7 +29,8 @@ struct alignas(64) OperationCounts {
   /// Nanoseconds from arrival to reply, of replies that are answers. The host's `latency_digits`
   /// sets the precision.
   DeferredHistogram latency{2};
-  FrequentKeys keys{};  ///< of a sample of the requests
+  FrequentKeys keys{};    ///< of a sample of the requests
+  std::int64_t late = 0;  ///< answers after the timeout of their caller
 };
 
 class Packet;
@@ -177,6 +178,16 @@ inline OperationCounts& Endpoint::count_reply(OperationId operation,
   return counts;
 }
 
+/// A request that has not succeeded, after all its retries.
+struct FailedRequest {
+  OperationId operation{};
+  std::uint64_t user = 0;
+  Time intended{0};
+  Status status = Status::kUnavailable;
+  bool is_lost = false;         ///< it was a one-way message, and has not reached its receiver
+  bool is_undelivered = false;  ///< `OneWayBook::undelivered` has it too
+};
+
 /// The target of a request, which chooses the instance that serves it: a component, or the client
 /// that one host has for a component.
 class Target {
@@ -244,7 +255,20 @@ class Target {
   /// True if each request waits for a round trip that opens its connection.
   [[nodiscard]] bool connects_first() const { return connects_first_; }
 
+  /// True if an objective needs the counts of its callers, see SenderBook.
+  [[nodiscard]] bool is_judged() const { return is_judged_; }
+
+  void set_judged() { is_judged_ = true; }
+
+  /// Tells a component of a one-way message that has failed in the region `here`, and also of a
+  /// call if it `hears_of_failures`. A real one does not learn this, so it may change only reports.
+  virtual void on_failed(Region& /*here*/, const FailedRequest&) const {}
+
+  [[nodiscard]] bool hears_of_failures() const { return hears_of_failures_; }
+
  protected:
+  void hear_of_failures() { hears_of_failures_ = true; }
+
   void set_serial(std::uint32_t serial) { serial_ = serial; }
 
   void set_connects_first(bool connects) { connects_first_ = connects; }
@@ -252,6 +276,8 @@ class Target {
  private:
   std::uint32_t serial_ = 0;
   bool connects_first_ = false;
+  bool is_judged_ = false;
+  bool hears_of_failures_ = false;
 };
 
 }  // namespace napkin

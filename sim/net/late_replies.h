@@ -25,6 +25,28 @@ inline void count_late_reply(const Host& caller, const Endpoint* server, const R
   }
 }
 
+/// Counts an answer that left its server in time, but was lost or delayed on its way. The
+/// SenderBook keeps these without a callee.
+inline void count_lost_answer(Region& here,
+                              const Endpoint* server,
+                              OperationId operation,
+                              const Reply& reply) {
+  if (server != nullptr && is_answer(reply.status)) {
+    ++here.sender_book().of({0, server, operation}).failed;
+  }
+}
+
+/// Since the start of the run.
+[[nodiscard]] inline std::int64_t lost_answers_of(const Endpoint& server, OperationId operation) {
+  std::int64_t answers = 0;
+  for (const auto& region : server.host().region().world().regions()) {
+    const auto& all = region->sender_book().all();
+    const auto found = all.find({0, &server, operation});
+    answers += found == all.end() ? 0 : found->second.failed;
+  }
+  return answers;
+}
+
 /// The answers of `component` that found no waiting caller, since the end of the warm-up.
 [[nodiscard]] inline std::int64_t late_answers_of(const Target& component, World& world) {
   std::int64_t answers = 0;

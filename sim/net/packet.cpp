@@ -130,6 +130,9 @@ void Packet::get_lost(Region& here, bool is_blocked) {
   if (stage_ == Stage::kRequest) {
     miss_server(here, !is_blocked);
   } else {
+    if (call_.expects_reply() && arrived_ + reply_.served <= waiting_.until) {
+      count_lost_answer(here, to_.server, request_.operation, reply_);
+    }
     settle(here, static_cast<std::size_t>(reply_.status));
     end_unheard(here);
   }
@@ -282,8 +285,11 @@ void Packet::answer(const Reply& reply) {
     prefetch_caller();  // it may note the reply
   }
   const Time now = server.host().kernel().now();
-  server.count_reply(request_.operation, reply.status, now - arrived_).volume.reply_bytes +=
-      call_.expects_reply() ? reply.bytes : 0;
+  OperationCounts& counts = server.count_reply(request_.operation, reply.status, now - arrived_);
+  counts.volume.reply_bytes += call_.expects_reply() ? reply.bytes : 0;
+  if (now > waiting_.until) [[unlikely]] {
+    counts.late += is_answer(reply.status) && is_abandoned() ? 1 : 0;
+  }
   if (!routed_on_arrival_ || !is_routed_again(reply)) {
     send_back(reply);
   }
@@ -329,6 +335,11 @@ void Packet::tell_target(const Reply& reply) {
   if (std::exchange(routed_on_arrival_, false)) {
     Region& region = to_.server->host().region();
     to_.target->on_outcome(caller_, *to_.server, reply, region.kernel().now() - arrived_);
+    if (region.sender_book().is_open() && call_.expects_reply()) [[unlikely]] {
+      Reply timed = reply;
+      timed.served = region.kernel().now() - arrived_;
+      region.sender_book().add_attempt(*to_.server, request_.operation, timed);
+    }
   }
 }
 
@@ -370,6 +381,9 @@ void Packet::arrive_at_caller() {
   if (waiting == nullptr) [[unlikely]] {
     if (call_.expects_reply()) {
       count_late_reply(caller_, to_.server, reply_);
+      if (arrived_ + reply_.served <= waiting_.until && waiting_.until <= region.kernel().now()) {
+        count_lost_answer(region, to_.server, request_.operation, reply_);
+      }
       end_unheard(region);
     } else {
       bring_news();

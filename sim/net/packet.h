@@ -100,7 +100,7 @@ class Packet final : public Event, public TaskObserver<Reply> {
 
   /// Destroys a packet that will not be sent.
   void drop() {
-    settle(caller_.region(), OneWayBook::kUnreachable);
+    count_end(caller_.region(), OneWayBook::kUnreachable);
     end();
   }
 
@@ -212,8 +212,18 @@ class Packet final : public Event, public TaskObserver<Reply> {
   /// A one-way message has been served or refused. False if its sender gets no news of this.
   [[nodiscard]] bool ends_with_news(const Reply& reply);
 
-  /// Counts the end of a one-way message, unless it is counted.
+  /// Counts and reports the end of a one-way message, unless it is counted.
   void settle(Region& here, std::size_t how) {
+    if (counted_for_ != 0 && (how != static_cast<std::size_t>(Status::kOk) ||
+                              here.sender_book().is_open())) [[unlikely]] {
+      report_end(here, how);
+    }
+    count_end(here, how);
+  }
+
+  void report_end(Region& here, std::size_t how) const;
+
+  void count_end(Region& here, std::size_t how) {
     if (counted_for_ != 0) {
       ++here.one_way().of(counted_for_).ended[how];
       if (how == OneWayBook::kUnreachable) [[unlikely]] {

@@ -67,6 +67,10 @@ void Packet::miss_server(Region& here, bool was_lost) {
   if (connects_for == kNever) {
     arrived_ = here.kernel().now();
     report_silence(here, false);
+    if (routed_on_arrival_ && call_.expects_reply()) {
+      here.sender_book().add_attempt(
+          *to_.server, request_.operation, Reply::failed(Status::kTimeout));
+    }
     tell_target(Reply::failed(Status::kRejected));
     settle(here, OneWayBook::kUnreachable);
     end();
@@ -164,6 +168,29 @@ void Packet::bring_news() {
 
   needs_receipt_ = to_.target->on_posted(caller_, *next);
   send_again(*next);
+}
+
+void Packet::report_end(Region& here, std::size_t how) const {
+  const bool is_unreachable = how == OneWayBook::kUnreachable;
+  const Reply reply{
+      .status = is_unreachable ? Status::kUnavailable : static_cast<Status>(how),
+      .served = stage_ == Stage::kServing ? here.kernel().now() - arrived_ : Duration{0}};
+  const Target& callee = *to_.callee();
+  if (callee.is_judged()) {
+    here.sender_book().of({callee.serial(), nullptr, request_.operation}).end(reply);
+  }
+  if (to_.server != nullptr && here.sender_book().is_open()) {
+    here.sender_book().add_attempt(*to_.server, request_.operation, reply);
+  }
+  if (!reply.ok()) {
+    callee.on_failed(here,
+                     {request_.operation,
+                      request_.user,
+                      request_.intended,
+                      reply.status,
+                      is_unreachable || stage_ != Stage::kServing,
+                      is_unreachable});
+  }
 }
 
 }  // namespace napkin

@@ -12,9 +12,9 @@ namespace {
 /// Messages of a host with faults pass the tap; others take a shorter way.
 const CardFaults kTapped;
 
-class Notice final : public Event {
+class Notification final : public Event {
  public:
-  explicit Notice(std::function<void()> action) : action_(std::move(action)) {}
+  explicit Notification(std::function<void()> action) : action_(std::move(action)) {}
 
   void run() override {
     const std::function<void()> action = std::move(action_);
@@ -27,7 +27,7 @@ class Notice final : public Event {
   [[nodiscard]] std::string describe() const override { return "news for a client"; }
 
  private:
-  ~Notice() = default;
+  ~Notification() = default;
 
   std::function<void()> action_;
 };
@@ -70,7 +70,7 @@ void Region::pass(Event& event, Region& to, Duration delay) {
 }
 
 void Region::notify(Region& to, Duration delay, std::function<void()> action) {
-  pass(*new Notice(std::move(action)), to, delay);
+  pass(*new Notification(std::move(action)), to, delay);
 }
 
 void Region::destroy_processes() {

@@ -16,6 +16,7 @@
 #include "sim/net/link.h"
 #include "sim/net/machine.h"
 #include "sim/net/one_way_book.h"
+#include "sim/net/sender_book.h"
 #include "sim/net/span_log.h"
 #include "sim/net/tap.h"
 #include "sim/net/wait_book.h"
@@ -95,6 +96,8 @@ class Region {
 
   [[nodiscard]] OneWayBook& one_way() { return one_way_; }
 
+  [[nodiscard]] SenderBook& sender_book() { return sender_book_; }
+
   [[nodiscard]] DecisionLog& decisions() { return decisions_; }
 
   [[nodiscard]] MessageCounts& messages() { return messages_; }
@@ -159,6 +162,7 @@ class Region {
   SpanLog spans_;
   FailureBook failures_;
   OneWayBook one_way_;
+  SenderBook sender_book_;
   MessageCounts messages_;
   std::map<RegionId, Line> lines_;
   std::vector<Outgoing> outbox_;

@@ -222,11 +222,11 @@ void collect_traces(const std::vector<std::unique_ptr<Component>>& components, R
   });
 }
 
-void add_warnings(const Component& component, std::vector<std::string>& warnings) {
-  component.report_warnings(warnings);
+void add_notices(const Component& component, Notices& notices) {
+  component.report_notices(notices);
   for (Host* const host : component.hosts()) {
     for (const auto& resource : host->resources()) {
-      resource->report_warnings(warnings);
+      resource->report_notices(notices);
     }
   }
 }
@@ -272,7 +272,7 @@ void collect_after(const std::function<void()>& action,
   const auto add_to = [&components](RunResult& into) {
     for (const Component* const component : components) {
       add_values(*component, into.values);
-      add_warnings(*component, into.warnings);
+      add_notices(*component, into.notices);
     }
   };
   RunResult before;
@@ -280,8 +280,8 @@ void collect_after(const std::function<void()>& action,
   for (const NamedValue& value : before.values) {
     std::erase(result.values, value);
   }
-  for (const std::string& warning : before.warnings) {
-    std::erase(result.warnings, warning);
+  for (const Notice& notice : before.notices.all) {
+    std::erase(result.notices.all, notice);
   }
   action();
   add_to(result);
@@ -320,15 +320,17 @@ RunResult collect(const ScenarioPlan& plan,
     add_values(*component, result.values);
     add_dropped(collected, result.values);
     add_abandoned(*component, world, result.values);
-    add_warnings(*component, result.warnings);
+    add_notices(*component, result.notices);
     if (const std::string draw = component->lasting_draw(); !draw.empty()) {
-      add_once(result.lasting_draws, draw);
+      result.notices.add(NoticeCode::kLastingDraw, component->name(), draw);
     }
     if (std::ranges::any_of(world.regions(), [&component](const auto& region) {
           return region->decisions().has_path(component.get(), "bound_connections");
         })) {
-      result.lasting_draws.push_back("which instances of " + component->name() +
-                                     " the open connections stay with");
+      result.notices.add(
+          NoticeCode::kLastingDraw,
+          component->name(),
+          "which instances of " + component->name() + " the open connections stay with");
     }
   }
   add_calls(plan, result.components);
@@ -336,7 +338,9 @@ RunResult collect(const ScenarioPlan& plan,
   load.add_resources(result);
   remove_outsiders(plan, result);
   add_decisions(world, result);
-  result.assumptions = assumptions_of(plan, components);
+  for (std::string& text : assumptions_of(plan, components)) {
+    result.notices.add(NoticeCode::kAssumption, "", std::move(text));
+  }
   collect_traces(components, result);
   return result;
 }

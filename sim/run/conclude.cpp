@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -20,50 +19,17 @@
 #include "sim/run/bottleneck.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/lasting_draws.h"
+#include "sim/run/validity.h"
 #include "sim/run/watch/hidden_overload.h"
 #include "sim/spec/evidence_keys.h"
-#include "sim/spec/timeline_entry.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/pooled_result.h"
 #include "sim/stats/run_episodes.h"
 #include "sim/stats/run_result.h"
-#include "sim/stats/warning_phrases.h"
 
 namespace napkin {
 
 namespace {
-
-/// A component with hosts in several regions has an event in each of them. Leaves out those where
-/// no host had the address, if another region had one.
-void drop_other_regions(std::vector<TimelineEvent>& events) {
-  std::set<std::pair<std::size_t, Time>> happened;
-  for (const TimelineEvent& event : events) {
-    if (event.happened) {
-      happened.emplace(event.entry, event.since);
-    }
-  }
-  std::erase_if(events, [&happened](const TimelineEvent& event) {
-    return !event.happened && happened.contains({event.entry, event.since});
-  });
-}
-
-/// Adds a missed objective for each event of the timeline that found no host: a drill that did not
-/// happen proves nothing.
-void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& result) {
-  drop_other_regions(result.timeline);
-  for (const TimelineEvent& event : result.timeline) {
-    if (event.happened) {
-      continue;
-    }
-    const TimelineEntry& entry = timeline.at(event.entry);
-    ExpectationResult missed;
-    missed.text = entry.describe();
-    missed.position = position_of(entry.mark());
-    missed.verdict = Verdict::kMissed;
-    missed.reason = "did not happen: there was no such host at " + format_quantity(event.since);
-    result.expectations.push_back(std::move(missed));
-  }
-}
 
 void explain_unjudged_histories(const ScenarioPlan& plan, RunResult& result) {
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
@@ -212,10 +178,9 @@ std::string shortage_of(const OperationResult& operation) {
 
 void warn_of_space(const ScenarioPlan& plan, RunResult& result) {
   for (const SpaceWarning& warning : space_warnings(plan, result)) {
-    add_once(result.warnings, warning.text);
-    if (warning.is_exceeded) {
-      result.caveats.push_back({warning.component, warning.component, true, warning.text, true});
-    }
+    result.notices.add(warning.is_exceeded ? NoticeCode::kNoSpace : NoticeCode::kSpaceNeeded,
+                       warning.component,
+                       warning.text);
   }
 }
 
@@ -231,29 +196,38 @@ void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
   const double highest =
       std::max(load, result.bottleneck ? result.bottleneck->full_at.value_or(0) : 0);
   if (const std::optional<double> failed = failed_load(plan); failed && load >= *failed) {
-    result.warnings.push_back("The real system has missed these objectives at " +
-                              format_quantity(QuantityKind::kRate, *failed));
+    result.notices.add(NoticeCode::kEvidence,
+                       "",
+                       "The real system has missed these objectives at " +
+                           format_quantity(QuantityKind::kRate, *failed));
   }
   if (!evidence.waits.empty() && unknown.empty() && highest > evidence.waits.front().second) {
-    result.warnings.push_back(
+    result.notices.add(
+        NoticeCode::kEvidence,
+        "",
         fmt::format("{} is unknown, so this wait may be the limit from {} on",
                     evidence.waits.front().first,
                     format_quantity(QuantityKind::kRate, evidence.waits.front().second)));
   }
   if (!unknown.empty()) {
-    result.warnings.push_back(unknown);
+    result.notices.add(NoticeCode::kEvidence, "", unknown);
   } else if (!evidence.fixed_hit_ratios.empty()) {
-    result.warnings.push_back(fixed_hit_ratios_text(evidence));
+    result.notices.add(NoticeCode::kEvidence, "", fixed_hit_ratios_text(evidence));
   }
   if (!result.bottleneck || !result.bottleneck->full_at) {
     return;
   }
   const LowLoadCpu* const low = find_in(cpus, result.bottleneck->component, &LowLoadCpu::component);
-  if (!unknown.empty() || std::ranges::any_of(result.caveats, &ModelCaveat::hides_limit)) {
+  if (!unknown.empty() || std::ranges::any_of(result.notices.all, [](const Notice& one) {
+        return one.hides_limit() || one.code == NoticeCode::kMissingChannels ||
+               one.code == NoticeCode::kMissingRecipients;
+      })) {
     result.bottleneck->full_at.reset();
     result.bottleneck->times_the_load = 0;
   } else if (low != nullptr && result.bottleneck->resource == "cores") {
-    result.warnings.push_back(
+    result.notices.add(
+        NoticeCode::kLowLoadCpu,
+        low->component,
         fmt::format("The CPU time of {} was measured at {:.0f}% utilisation, so it may be full "
                     "only at a higher load",
                     low->component,
@@ -271,13 +245,10 @@ void demote_idle_assumptions(RunResult& result) {
   if (std::ranges::any_of(result.timeline, is_wide)) {
     return;
   }
-  const auto is_idle = [](const std::string& one) { return one.ends_with(kProviderOutlives); };
-  for (const std::string& warning : result.warnings) {
-    if (is_idle(warning)) {
-      add_once(result.assumptions, warning);
-    }
+  for (Notice& notice : std::exchange(result.notices.all, {})) {
+    notice.code = notice.code == NoticeCode::kProvider ? NoticeCode::kAssumption : notice.code;
+    result.notices.add(std::move(notice));
   }
-  std::erase_if(result.warnings, is_idle);
 }
 
 }  // namespace
@@ -289,7 +260,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     operation.estimates =
         estimates_of(ClusteredOperation(replications, operation.name), operation.evidence());
     if (std::string shortage = shortage_of(operation); !shortage.empty()) {
-      result.too_short.push_back(std::move(shortage));
+      result.notices.add(NoticeCode::kTooShort, operation.name, std::move(shortage));
     }
   }
   for (std::size_t index = 0; index < replications.size(); ++index) {
@@ -298,7 +269,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
   judge_expectations(plan.expectations, replications, result);
   add_spreads(plan.expectations, replications, result);
   explain_unjudged_histories(plan, result);
-  judge_timeline(plan.keys.timeline, result);
+  judge_validity(plan, replications, result);
   judge_claims(plan.claims, replications, result);
   if (!std::ranges::all_of(result.audit, &AuditLine::ok)) {
     withdraw_verdicts("the audit failed", result);

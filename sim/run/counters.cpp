@@ -6,10 +6,12 @@
 
 #include "sim/base/ranges.h"
 #include "sim/component/cpu_quota.h"
+#include "sim/net/late_replies.h"
 #include "sim/run/abandoned.h"
 #include "sim/run/collect.h"
 #include "sim/run/instances.h"
 #include "sim/run/one_way_messages.h"
+#include "sim/run/sender_counts.h"
 #include "sim/run/watch/load_watch.h"
 
 namespace napkin {
@@ -69,11 +71,22 @@ bool is_zero_without_requests(const Measure& measure) {
          (measure.kind == QuantityKind::kCount || measure.kind == QuantityKind::kRate);
 }
 
+/// Only measures of time need the latencies, which take long to copy.
+Counter counter_of(std::string name, const Measure& measure, Evidence evidence) {
+  const std::int64_t overdue = evidence.overdue();
+  if (measure.kind != QuantityKind::kDuration) {
+    evidence.latency = Histogram();
+    evidence.open = Histogram();
+  }
+  return {std::move(name), std::move(evidence), overdue};
+}
+
 /// Reads one part of a measure at one component.
 class MeasureReader {
  public:
-  MeasureReader(const Measure& measure, World& world, Duration measured, Counters& counters)
-      : measure_(measure), world_(world), measured_(measured), counters_(counters) {}
+  MeasureReader(
+      const Measure& measure, World& world, Duration measured, CountedBy side, Counters& counters)
+      : measure_(measure), world_(world), measured_(measured), side_(side), counters_(counters) {}
 
   void read(const Address& target, const Component& component) {
     if (measure_.info.source == MeasureSource::kValue) {
@@ -135,10 +148,44 @@ class MeasureReader {
     counters_.all.push_back({std::move(name), std::move(evidence)});
   }
 
+  /// The name of users stands for the requests that they send. False for other components.
+  bool read_users(const Address& target, const Component& component) {
+    std::size_t number = 0;
+    for (const auto& recorder : component.recorders()) {
+      if (recorder->is_sent() && matches(target, component.name())) {
+        counters_.all.push_back(counter_of(
+            fmt::format("{} {}", component.name(), number++), measure_, recorder->evidence()));
+      }
+    }
+    return number > 0;
+  }
+
+  void read_senders(const Address& target, const Component& component) {
+    const auto names_a_part = [&component](const Address& address) {
+      return matches(address, component.name()) ||
+             std::ranges::any_of(component.endpoints(), [&address](const Endpoint* one) {
+               return matches(address, one->address());
+             });
+    };
+    if (names_a_part(target)) {
+      counters_.all.push_back(sent_to(component, target, ""));
+    } else if (const std::optional<Split> named = split(target);
+               named && names_a_part(named->holder)) {
+      counters_.all.push_back(sent_to(component, named->holder, named->last));
+    }
+  }
+
   void read_requests(const Address& target, const Component& component) {
+    if (side_ == CountedBy::kSenders && read_users(target, component)) {
+      return;
+    }
     if (is_zero_without_requests(measure_) && !component.endpoints().empty() &&
         component.is_named_by(target)) {
       add(component.name() + " idle", {});  // an operation has no counts before its first request
+    }
+    if (side_ == CountedBy::kSenders && component.is_judged() && counts_failures(measure_)) {
+      read_senders(target, component);
+      return;
     }
     const std::optional<Split> operation = split(target);
     for (const Endpoint* const endpoint : component.endpoints()) {
@@ -152,6 +199,11 @@ class MeasureReader {
         const std::string& name = world_.operations().name(counts.operation);
         if (is_named || (may_be_operation && name == operation->last)) {
           add(endpoint->address() + " " + name, evidence_of(counts));
+          if (side_ == CountedBy::kSenders && is_zero_without_requests(measure_)) {
+            const std::int64_t unheard = counts.late + lost_answers_of(*endpoint, counts.operation);
+            counters_.all.back().evidence.completed -= unheard;
+            counters_.all.back().evidence.failed += unheard;
+          }
         }
       }
     }
@@ -304,18 +356,9 @@ class MeasureReader {
   const Measure& measure_;
   World& world_;
   Duration measured_;
+  CountedBy side_;
   Counters& counters_;
 };
-
-/// Only measures of time need the latencies, which take long to copy.
-Counter counter_of(std::string name, const Measure& measure, Evidence evidence) {
-  const std::int64_t overdue = evidence.overdue();
-  if (measure.kind != QuantityKind::kDuration) {
-    evidence.latency = Histogram();
-    evidence.open = Histogram();
-  }
-  return {std::move(name), std::move(evidence), overdue};
-}
 
 }  // namespace
 
@@ -333,7 +376,8 @@ std::optional<Reading> read_component(const Component& component, const PartMeas
 Counters read_counters(const Measure& measure,
                        World& world,
                        const std::vector<std::unique_ptr<Component>>& components,
-                       Duration measured) {
+                       Duration measured,
+                       CountedBy side) {
   Counters counters{.pooling = measure.info.pooling, .all = {}, .rule = measure.info.rule};
   const std::string name = measure.target.text();
   for (const bool in_background : {false, true}) {
@@ -351,7 +395,7 @@ Counters read_counters(const Measure& measure,
       return counters;
     }
   }
-  MeasureReader reader(measure, world, measured, counters);
+  MeasureReader reader(measure, world, measured, side, counters);
   reader.read_links();
   for (const auto& component : components) {
     if (measure.parts.empty()) {

@@ -24,7 +24,9 @@ bool has_hash_ring(const ComponentModel& component) {
 }  // namespace
 
 void name_lasting_draws(const ScenarioPlan& plan, RunResult& result) {
-  std::vector<std::string>& draws = result.lasting_draws;
+  std::vector<std::string> draws = result.notices.only(NoticeCode::kLastingDraw).texts();
+  std::erase_if(result.notices.all,
+                [](const Notice& one) { return one.code == NoticeCode::kLastingDraw; });
   if (std::ranges::any_of(result.timeline, &TimelineEvent::is_fault) && !result.decisions.empty()) {
     draws.emplace_back("the phases of timers at a fault");
   }
@@ -43,7 +45,12 @@ void name_lasting_draws(const ScenarioPlan& plan, RunResult& result) {
     draws.emplace_back("other tokens of a hash ring");
   }
   if (!draws.empty()) {
-    result.assumptions.push_back(fmt::format("the intervals leave out {}", fmt::join(draws, "; ")));
+    for (const std::string& draw : draws) {
+      result.notices.add(NoticeCode::kLastingDraw, "", draw);
+    }
+    result.notices.add(NoticeCode::kAssumption,
+                       "",
+                       fmt::format("the intervals leave out {}", fmt::join(draws, "; ")));
   }
 }
 

@@ -6,7 +6,7 @@
 
 namespace napkin {
 
-/// Leaves in `result.lasting_draws` those that its intervals do not cover, and adds an assumption.
+/// Keeps the notices of the draws that its intervals do not cover, and adds an assumption.
 void name_lasting_draws(const ScenarioPlan& plan, RunResult& result);
 
 }  // namespace napkin

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <utility>
 
 #include "sim/base/ranges.h"
 #include "sim/history/history_recorder.h"
 #include "sim/measure/answers_unit.h"
 #include "sim/run/counters.h"
+#include "sim/run/sender_counts.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin {
@@ -90,6 +92,7 @@ class Measurement::Question {
   void forget_evidence() {
     intervals_kept_.clear();
     by_resource_.clear();
+    down_ = {};
     level_.reset();
   }
 
@@ -186,6 +189,13 @@ class Measurement::Question {
         interval.merge(evidence);
       }
     }
+    // An answer may be sent in one interval, and be lost in the next.
+    interval.completed = std::max<std::int64_t>(interval.completed, 0);
+    const bool is_down =
+        !counters.all.empty() && std::ranges::all_of(counters.all, &Counter::is_down);
+    if (std::exchange(was_down_, is_down) && is_down && readings_ > 0) {
+      down_ += {static_cast<double>(interval.arrived), interval.seconds};
+    }
     // An instance has no counter for an operation before its first request.
     if (readings_ > 0 &&
         (!counters.all.empty() || measure_.info.source == MeasureSource::kRequests)) {
@@ -207,7 +217,8 @@ class Measurement::Question {
   [[nodiscard]] const Measure& measure() const { return measure_; }
 
   [[nodiscard]] MeasureRecord record() const {
-    MeasureRecord record{to_text(measure_), pooling_, intervals_kept_, level_, unjudged_};
+    MeasureRecord record{
+        to_text(measure_), pooling_, intervals_kept_, level_, unjudged_, uncalled_share()};
     const auto has_checks = [](const Evidence& interval) { return interval.value.size > 0; };
     const bool has_no_target =
         measure_.info.source == MeasureSource::kRequests && previous_.empty();
@@ -225,6 +236,18 @@ class Measurement::Question {
   }
 
  private:
+  /// A count of failures stays true if callers avoid a dead target, but a share does not.
+  [[nodiscard]] double uncalled_share() const {
+    constexpr double kHardlyAny = 0.25;  // of the mean rate
+    Fraction all;
+    for (const Evidence& interval : intervals_kept_) {
+      all += {static_cast<double>(interval.arrived), interval.seconds};
+    }
+    return measure_.kind != QuantityKind::kCount && down_.value() < kHardlyAny * all.value()
+               ? down_.size / all.size
+               : 0;
+  }
+
   /// True if a store could not judge its history, and no store has found a violation.
   [[nodiscard]] bool is_unknown(const Counters& counters) const {
     const auto is_unjudged = [](const Counter& one) { return one.evidence.value.size == 0; };
@@ -281,6 +304,8 @@ class Measurement::Question {
   Time sample_due_ = kTimeMax;
   std::optional<LevelRange> level_;
   std::int64_t unjudged_ = 0;
+  bool was_down_ = false;
+  Fraction down_;  // the calls and the seconds of the intervals in which the target was down
   std::map<std::string, Evidence> previous_;
   std::vector<Evidence> intervals_kept_;
   std::map<std::string, std::vector<Evidence>> by_resource_;
@@ -292,6 +317,7 @@ Measurement::Measurement(
     : plan_(plan), world_(world), components_(components), duration_(end) {
   for (const Measure* const measure : plan.measures()) {
     refine_latencies(*measure, components);
+    count_at_senders(*measure, world, components);
     const Counters first = read_counters(*measure, world, components, Duration{0});
     questions_.push_back(std::make_unique<Question>(*measure, first.pooling, warm_up, duration_));
     if (first.pooling == Pooling::kLatest && first.rule != LevelRule::kFinal && !measure->at_end) {

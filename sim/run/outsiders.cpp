@@ -28,9 +28,12 @@ void remove_outsiders(const ScenarioPlan& plan, RunResult& result) {
     const ComponentResult outsider = std::move(*found);
     result.components.erase(found);
     if (std::ranges::any_of(outsider.instances, is_nearly_full)) {
-      result.warnings.push_back(fmt::format(
-          "{} is outside of the system, but so busy that it delays requests; raise its cores",
-          part.name));
+      result.notices.add(
+          NoticeCode::kBusyOutsider,
+          part.name,
+          fmt::format(
+              "{} is outside of the system, but so busy that it delays requests; raise its cores",
+              part.name));
     }
     for (ComponentResult& caller : result.components) {
       const auto is_to_outsider = [&part](const auto& call) { return call.first == part.name; };

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/measure/verdicts.h"
 #include "sim/model/component_model.h"
 #include "sim/model/part_product.h"
 #include "sim/net/model_path.h"
@@ -84,11 +85,12 @@ class TakenPaths {
              const RunResult& result)
       : plan_(plan), components_(components), result_(result) {}
 
-  [[nodiscard]] bool raise(const Gap& gap, std::size_t part) const {
+  [[nodiscard]] bool raise(const Gap& gap, std::size_t part, bool only_events = false) const {
     const auto meets_a_condition = [&](std::size_t one) {
       return std::ranges::any_of(gap.when, [&](const GapCondition& condition) {
-        return std::ranges::all_of(condition.terms,
-                                   [&](const auto& term) { return holds(term, one); });
+        return std::ranges::all_of(condition.terms, [&](const auto& term) {
+          return holds(term, one) && !(only_events && term.name.starts_with("busy_"));
+        });
       });
     };
     return gap.is_behind
@@ -208,18 +210,20 @@ void warn_of_gaps(const ScenarioPlan& plan,
                   const std::vector<std::unique_ptr<Component>>& components,
                   RunResult& result) {
   const TakenPaths paths(plan, components, result);
+  Notices of_load;  // a gap that a fault or a change has reached says more, so these come last
   for (std::size_t part = 0; part < plan.parts.size(); ++part) {
     const ScenarioPlan::Part& own = plan.parts[part];
-    const auto warn = [&result](ModelCaveat caveat) {
-      add_once(result.warnings, caveat.text);
-      result.caveats.push_back(std::move(caveat));
-    };
     const auto check = [&](const Gap& gap, const std::string& subject) {
       if (paths.raise(gap, part)) {
         std::string text =
             fmt::format("The run has reached a gap in the model of {}: {}", subject, gap.what);
         text.erase(text.find_last_not_of(".\n ") + 1);
-        warn({subject, own.name, true, text, gap.hides_limit});
+        const bool is_of_change = paths.raise(gap, part, true);
+        (is_of_change ? result.notices : of_load)
+            .add({gap.hides_limit ? NoticeCode::kLimitGap : NoticeCode::kGap,
+                  subject,
+                  text,
+                  position_of(own.mark())});
       }
     };
     for (const Gap& gap : gaps_of_kinds()) {
@@ -234,11 +238,11 @@ void warn_of_gaps(const ScenarioPlan& plan,
         continue;
       }
       if (model->checked_by.empty() && paths.depend_on(part)) {
-        warn({model->name,
-              own.name,
-              false,
-              fmt::format("No measurement checks the model of {}, on which this result depends",
-                          model->name)});
+        result.notices.add(
+            {NoticeCode::kUnmeasuredModel,
+             model->name,
+             fmt::format("No measurement checks the model of {}, on which this result depends",
+                         model->name)});
       }
       for (const Gap& gap : model->gaps) {
         check(gap, model->name);
@@ -248,11 +252,14 @@ void warn_of_gaps(const ScenarioPlan& plan,
         product != nullptr && product->kind == own.kind && !product->client.empty();
     if ((library != nullptr || has_client) && paths.depend_on(part)) {
       const std::string& client = library != nullptr ? library->title : product->client;
-      add_once(result.assumed_clients, client.substr(0, client.find(',')));
-      add_once(result.assumptions,
-               fmt::format("callers of {} use {}", plan.common_name(own), client));
+      const std::string name = client.substr(0, client.find(','));
+      result.notices.add(NoticeCode::kAssumedClient, name, "Assumed client: " + name);
+      result.notices.add(NoticeCode::kAssumption,
+                         own.name,
+                         fmt::format("callers of {} use {}", plan.common_name(own), client));
     }
   }
+  result.notices.merge(of_load);
 }
 
 }  // namespace napkin

@@ -40,6 +40,7 @@ RunResult Replications::run_one(std::uint32_t number, int threads) {
     nothing.scenario.name = plan_.keys.name;
     nothing.seed = options_.seed;
     nothing.complete = false;
+    nothing.lacks_memory = cause == StopCause::kMemory;
     nothing.incomplete_reason = in_words(*cause, plan_.keys.run.budget);
     return nothing;
   }
@@ -121,6 +122,7 @@ std::vector<RunResult> Replications::usable() && {
                                return !one.complete;
                              })->incomplete_reason;
   const bool is_unfair = std::ranges::any_of(results_, has_reached_limit);
+  const bool lacks_memory = std::ranges::any_of(results_, &RunResult::lacks_memory);
   std::vector<RunResult> whole;
   for (RunResult& one : results_) {
     if (one.complete) {
@@ -134,6 +136,7 @@ std::vector<RunResult> Replications::usable() && {
     return {std::move(begun == results_.end() ? results_.front() : *begun)};
   }
   whole.front().complete = false;
+  whole.front().lacks_memory = lacks_memory;
   if (is_unfair) {  // the replications that stayed below the limit are no fair sample
     whole.front().evidence.clear();
   }

@@ -272,6 +272,7 @@ RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm
     complete = false;
   }
   result.complete = complete;
+  result.lacks_memory = !complete && guard_->stop() && guard_->stop()->cause == StopCause::kMemory;
   result.incomplete_reason = std::move(reason);
   result.steady = is_steady();
   result.replay = replay_ ? replay_->finish() : Replay{};

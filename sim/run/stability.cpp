@@ -27,16 +27,25 @@ bool limits_rejections(const Expectation& objective) {
                   "error_rate availability failed completed rate throughput dropped");
 }
 
-/// A full queue that rejects the excess stays as it is, so a longer run has the same verdicts.
-bool is_described(const ScenarioPlan& plan, const Overload& overload) {
-  constexpr double kJitter = 0.1;  // of the length of a full queue
-  const bool is_shedding =
-      overload.queue_growth_per_second <= kJitter * overload.turned_away_per_second;
-  return !plan.claims.empty() || std::ranges::any_of(plan.expectations, demands_bad_value) ||
-         (is_shedding && std::ranges::any_of(plan.expectations, limits_rejections));
+/// Nobody waits for a one-way message, so an objective on other requests cannot see its loss.
+bool sees_rejections(const ScenarioPlan& plan, const RunResult& result, const Overload& overload) {
+  const auto* const part = find_in(result.components, overload.component, &ComponentResult::name);
+  const bool drops = part != nullptr && part->one_way.failed_total() > 0;
+  return std::ranges::any_of(plan.expectations, [&](const Expectation& objective) {
+    const auto* const own =
+        find_in(result.operations, objective.name.target, &OperationResult::name);
+    return limits_rejections(objective) &&
+           (!drops || own == nullptr || own->tally.error_ratio() > 0);
+  });
 }
 
 }  // namespace
+
+/// An overload that sheds its excess has the same verdicts in a longer run.
+bool is_described(const ScenarioPlan& plan, const RunResult& result, const Overload& overload) {
+  return !plan.claims.empty() || std::ranges::any_of(plan.expectations, demands_bad_value) ||
+         (overload.is_shedding() && sees_rejections(plan, result, overload));
+}
 
 void judge_stability(const ScenarioPlan& plan, RunResult& result) {
   const auto is_met = [](const ExpectationResult& one) { return one.verdict == Verdict::kMet; };
@@ -44,7 +53,7 @@ void judge_stability(const ScenarioPlan& plan, RunResult& result) {
     return;
   }
   for (Overload& overload : result.overloads) {
-    overload.is_expected = is_described(plan, overload);
+    overload.is_expected = is_described(plan, result, overload);
   }
   if (const Overload* const overload = find_in(result.overloads, false, &Overload::is_expected)) {
     result.expectations.push_back(

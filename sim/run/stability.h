@@ -5,6 +5,11 @@
 
 namespace napkin {
 
+/// True if the objectives or claims of the scenario are about this overload.
+[[nodiscard]] bool is_described(const ScenarioPlan& plan,
+                                const RunResult& result,
+                                const Overload& overload);
+
 /// The objectives of an overloaded system may hold only because the run is short. Adds an
 /// inconclusive verdict for such a run, unless the scenario describes the overload.
 void judge_stability(const ScenarioPlan& plan, RunResult& result);

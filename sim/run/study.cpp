@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
@@ -169,11 +168,13 @@ void decide(const ScenarioPlan& plan,
 }  // namespace
 
 void note_spent_time(std::size_t runs, RunResult& result) {
-  add_once(result.warnings,
-           fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
-                       "--max-wall allows more",
-                       runs,
-                       runs == 1 ? "" : "s"));
+  result.notices.add(
+      NoticeCode::kFewRuns,
+      "",
+      fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
+                  "--max-wall allows more",
+                  runs,
+                  runs == 1 ? "" : "s"));
 }
 
 RunResult run_study(const ScenarioPlan& plan,

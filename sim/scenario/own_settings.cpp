@@ -120,7 +120,9 @@ class SettingTranslator {
                 ? fmt::format("{} has no effect: napkin does not model it; see napkin help {}",
                               name,
                               owner.name)
-                : fmt::format("{} has no effect without like: {}", name, fmt::join(needs, " or ")));
+                : fmt::format("{} has no effect without like: {}", name, fmt::join(needs, " or ")),
+            NoticeCode::kIgnoredSetting,
+            fmt::format("{}.{}{}", component_.key, place, name));
       }
     }
   }

@@ -89,6 +89,15 @@ void KeyPlaces::error(std::string_view key, std::string message, std::string hin
   context_.diagnostics.error(value ? value : node_, std::move(message), std::move(hint));
 }
 
+void KeyPlaces::out_of_bounds(std::string_view key, std::string message, std::string hint) const {
+  const Node value = node_.at(key) ? node_.at(key) : node_;
+  context_.diagnostics.add({.mark = value.mark(),
+                            .length = value.length(),
+                            .message = std::move(message),
+                            .hint = std::move(hint),
+                            .is_out_of_bounds = true});
+}
+
 void KeyPlaces::warn_if_overridden(std::string_view key,
                                    const Node& by,
                                    std::string_view name) const {

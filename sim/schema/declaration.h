@@ -82,7 +82,10 @@ class KeyPlaces final {
   /// Reports a mistake at the value of a key, or at the map if the key is missing.
   void error(std::string_view key, std::string message, std::string hint = {}) const;
 
-  /// The same at a value whose node was kept.
+  /// The same for a time that other keys make too long or too short.
+  void out_of_bounds(std::string_view key, std::string message, std::string hint = {}) const;
+
+  /// Reports a mistake at a value whose node was kept.
   void error_at(const Node& value, std::string message, std::string hint = {}) const;
 
   /// Warns if the scenario, and not a product, writes `key`, and another value overrides it.

@@ -42,6 +42,9 @@ struct ScenarioPlan {
     std::vector<std::size_t> machines{};
     std::string path{};  ///< of its entry: "components.web", "groups.cell.components.web"
     std::shared_ptr<const Population> population{};  ///< set if it has the users of one place
+
+    /// Its place in the file.
+    [[nodiscard]] const Mark& mark() const { return node.mark(); }
   };
 
   /// A part that gets some of the calls to a component.

@@ -22,10 +22,12 @@ class TimelineCheck;
 /// The effect of a timeline event in one region.
 struct Effect {
   Region* region = nullptr;
-  /// Starts it. May set `happened` to false, or `text` to a note such as " (2 of them)".
+  /// Starts it. May set `happened` and `outcome`, or `text` to a note such as " (2 of them)".
   std::function<void(TimelineEvent&)> start;
   std::function<void()> end{};  ///< undoes it; empty: it cannot be undone
   std::string host{};           ///< a host with its own times; empty: the times of the entry
+  /// Where `start` leaves the progress of an operation; null if its outcome is known at once.
+  std::shared_ptr<EventProgress> progress{};
 };
 
 using Effects = std::vector<Effect>;

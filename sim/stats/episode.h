@@ -52,6 +52,8 @@ struct Episode {
   std::optional<std::size_t> began_with{};   ///< an index into the timeline of the result
   std::optional<std::size_t> ended_after{};  ///< an index into its decisions
   EpisodeKind kind = EpisodeKind::kRequests;
+  double usually_failed = 0;  ///< the failed requests that `failed` leaves out; in no result file
+  double failed_share_after = 0;  ///< outside of episodes, after its end; in no result file
 
   [[nodiscard]] std::chrono::nanoseconds length() const { return until - since; }
 

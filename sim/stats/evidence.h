@@ -122,6 +122,8 @@ struct MeasureRecord {
   std::vector<Evidence> intervals{};
   std::optional<LevelRange> level{};  ///< of a state that was read throughout
   std::int64_t unjudged = 0;          ///< overdue requests or open checks at the end of the window
+  double uncalled_share =
+      0;  ///< of the window, in which its target was down and got hardly any calls
 
   friend bool operator==(const MeasureRecord&, const MeasureRecord&) = default;
 };

@@ -318,6 +318,11 @@ std::vector<Episode> episodes_in(std::span<const ServedWindow> windows,
         .slow_after_ns = usual.slow_after_ns,
         .state = state_of(period.of(windows), windows.subspan(period.end))};
     episode.down = std::min(down, episode.length());
+    episode.usually_failed = sum.failed / replications - episode.failed;
+    const std::span<const ServedWindow> later = windows.subspan(period.end);
+    const ServedWindow after =
+        sum_of({later.begin(), std::ranges::find(later, true, &ServedWindow::is_harmed)});
+    episode.failed_share_after = after.failed / std::max(after.ended, 1.0);
     // One harmed request in a run is no episode, unless it has waited while no other one ended.
     constexpr std::chrono::seconds kHangMin{3};
     if (sum.harmed() > replications || (sum.slow > 0 && episode.down >= kHangMin)) {

@@ -165,10 +165,15 @@ RunResult pool_results(std::span<const RunResult> replications) {
     merge_named(pooled.values, other.values, &NamedValue::name, merge_value);
     merge_named(pooled.theory, other.theory, &TheoryResult::what, merge_theory);
     merge_audit(pooled, other);
-    for (const ModelCaveat& caveat : other.caveats) {
-      add_once(pooled.caveats, caveat);
-      add_once(pooled.warnings, caveat.text);
-    }
+    pooled.notices.merge(other.notices);
+    merge_named(pooled.overloads,
+                other.overloads,
+                &Overload::component,
+                [](Overload& one, const Overload& two) {
+                  if (one.is_shedding() && !two.is_shedding()) {
+                    one = two;
+                  }
+                });
   }
   if (replications.size() > 1) {
     divide_averages(pooled);

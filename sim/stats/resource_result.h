@@ -109,6 +109,12 @@ struct Overload {
   std::string resource{};    // "cores"; empty for a backlog that no full resource explains
   bool is_expected = false;  // by the objectives or claims that `check` judges; in no result file
 
+  /// True for a full queue that rejects the excess, and so stays as it is.
+  [[nodiscard]] bool is_shedding() const {
+    constexpr double kJitter = 0.1;  // of the length of a full queue
+    return queue_growth_per_second <= kJitter * turned_away_per_second;
+  }
+
   friend bool operator==(const Overload&, const Overload&) = default;
 };
 

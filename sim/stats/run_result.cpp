@@ -98,4 +98,8 @@ double RunResult::per_second(std::int64_t count) const {
                           : static_cast<double>(count) * 1e9 / static_cast<double>(nanoseconds);
 }
 
+std::vector<std::string> RunResult::warnings() const {
+  return notices.only(&Notice::is_warning).texts();
+}
+
 }  // namespace napkin

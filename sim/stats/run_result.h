@@ -21,6 +21,7 @@
 #include "sim/stats/histogram.h"
 #include "sim/stats/kept_trace.h"
 #include "sim/stats/measure_name.h"
+#include "sim/stats/notice.h"
 #include "sim/stats/replay.h"
 #include "sim/stats/resource_result.h"
 #include "sim/stats/series.h"
@@ -210,15 +211,6 @@ struct ComponentResult {
   friend bool operator==(const ComponentResult&, const ComponentResult&) = default;
 };
 
-/// A position in a file: line and column, counted from one; 0 if unknown.
-struct SourcePosition {
-  std::string file{};
-  int line = 0;
-  int column = 0;
-
-  friend bool operator==(const SourcePosition&, const SourcePosition&) = default;
-};
-
 /// The values of single replications, of which some keep a limit and others do not.
 struct RunSpread {
   double lowest = 0;
@@ -246,6 +238,7 @@ struct ExpectationResult {
   MeasureName measure{};    // in no result file; empty for an event that did not happen
   std::optional<double> failed_share{};  // set if `failed` and missed; in no result file
   std::optional<RunSpread> spread{};     // if the system changes by plan, and the runs disagree
+  std::optional<NoticeCode> invalid{};   // why the runs have not tested it; in no result file
 
   friend bool operator==(const ExpectationResult&, const ExpectationResult&) = default;
 };
@@ -297,17 +290,6 @@ struct AuditLine {
   friend bool operator==(const AuditLine&, const AuditLine&) = default;
 };
 
-/// A warning about the model of a kind or a product, and not about the scenario.
-struct ModelCaveat {
-  std::string subject{};  // the product; for a gap of a kind, the component
-  std::string component{};
-  bool is_gap = true;        // false: no measurement checks the model
-  std::string text{};        // as in the warnings
-  bool hides_limit = false;  // the real system may be full at a lower load
-
-  friend bool operator==(const ModelCaveat&, const ModelCaveat&) = default;
-};
-
 /// The scenario of a run.
 struct ScenarioIdentity {
   std::string name{};
@@ -347,17 +329,13 @@ struct RunResult {
   bool steady = true;  // no planned changes during the measurement: no timeline, constant load
   bool complete = true;
   std::string incomplete_reason{};  // "stopped by max_events"; empty when complete
+  bool lacks_memory = false;        // that was the reason; in no result file
   std::string fingerprint{};        // hash over every executed event, hex digits
   std::uint64_t events = 0;
   std::uint64_t events_pending_maximum = 0;
-  std::vector<std::string> too_short{};      // measures that need a longer run, with advice
-  std::vector<std::string> lasting_draws{};  // that no interval covers; files have an assumption
-  std::vector<std::string> warnings{};       // probable mistakes in the scenario, one sentence each
-  std::vector<ModelCaveat> caveats{};        // some of the warnings; in no result file
-  std::vector<std::string> assumptions{};    // simplifications of the model, one sentence each
-  std::vector<std::string> assumed_clients{};  // some of them: of the components that had a fault
-  std::vector<std::string> defaults{};         // "api.queue = 1000"
-  double default_zone_latency_ns = 0;  // 0 if the scenario sets or needs none; in no result file
+  Notices notices{};                    // of all replications
+  std::vector<std::string> defaults{};  // "api.queue = 1000"
+  double default_zone_latency_ns = 0;   // 0 if the scenario sets or needs none; in no result file
   std::vector<OperationResult> operations{};
   std::vector<ComponentResult> components{};
   std::vector<MeasureRecord> evidence{};  // for the measures in the scenario; in no report
@@ -378,6 +356,9 @@ struct RunResult {
   std::vector<AuditLine> audit{};
   std::vector<Trace> traces{};
   Replay replay{};  // of the first replication; only in the page
+
+  /// The texts of the notices for the field `warnings`.
+  [[nodiscard]] std::vector<std::string> warnings() const;
 
   /// The measured time: the duration without the warm-up, never negative.
   [[nodiscard]] std::chrono::nanoseconds measured() const;

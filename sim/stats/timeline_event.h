@@ -3,10 +3,12 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace napkin {
 
@@ -41,13 +43,40 @@ struct EventWords {
   friend bool operator==(const EventWords&, const EventWords&) = default;
 };
 
+enum class EventState : std::uint8_t { kDone, kUnderWay, kWaiting, kRefused };
+
+[[nodiscard]] constexpr std::string_view to_string(EventState state) {
+  constexpr std::string_view kTexts[] = {"done", "under_way", "waiting", "refused"};
+  return kTexts[static_cast<std::size_t>(state)];
+}
+
+/// What has become of an event.
+struct EventOutcome {
+  EventState state = EventState::kDone;
+  std::string reason{};  ///< why it waits or was refused
+
+  /// True if the run has not tested the event as it is written.
+  [[nodiscard]] bool is_missed() const {
+    return state == EventState::kWaiting || state == EventState::kRefused;
+  }
+
+  friend bool operator==(const EventOutcome&, const EventOutcome&) = default;
+};
+
+/// Gives the present outcome of an operation, as long as its component lives. Only reports call it.
+using EventProgress = std::function<EventOutcome()>;
+
+[[nodiscard]] inline EventProgress refused_because(std::string reason) {
+  return [outcome = EventOutcome{EventState::kRefused, std::move(reason)}] { return outcome; };
+}
+
 /// An event of the timeline: a fault, an added part, a change of load.
 struct TimelineEvent {
   std::chrono::nanoseconds since{};
   std::optional<std::chrono::nanoseconds> until{};  // none: instantaneous, or until the end
   std::string text{};                               // "kill threads.shard[3].primary"
   std::size_t entry{};                              // index into the timeline of the scenario
-  bool happened = true;                             // false if the host did not exist
+  bool happened = true;                             // false if not even a part of it did
   std::string target{};                             // "threads.shard[3].primary"
   VerbTraits verb{};                                // in no result file
   std::string name{};                               // of the verb: "kill"
@@ -56,6 +85,7 @@ struct TimelineEvent {
   std::set<std::string> hosts{};
   std::set<std::string> components{};
   std::set<std::string> regions{};  // at the ends of a line
+  EventOutcome outcome{};           // at the end of the run
 
   /// Events without a target are notes, such as those of a controller.
   [[nodiscard]] bool is_fault() const { return happened && !verb.is_planned && !target.empty(); }

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/tree_edits.h"
-#include "sim/stats/warning_phrases.h"
 
 namespace napkin {
 
@@ -48,11 +47,8 @@ std::string reason_to_stay_down(const Trial& trial,
       return fmt::format("a disk had the only copy of some data, see {}", value.name);
     }
   }
-  const auto lacks_majority = [](const std::string& warning) {
-    return warning.find(kNoMajority) != warning.npos;
-  };
-  const auto warning = std::ranges::find_if(result.warnings, lacks_majority);
-  return (loses_disk || !hit.empty()) && warning != result.warnings.end() ? *warning : "";
+  const Notice* const notice = result.notices.find(NoticeCode::kNoMajority);
+  return (loses_disk || !hit.empty()) && notice != nullptr ? notice->text : "";
 }
 
 std::vector<SimplerSystem> simpler_systems(const ScenarioTree& system) {

@@ -50,6 +50,7 @@ void SwarmReport::add(std::uint64_t seed, TrialOutcome outcome) {
   ++seeds;
   effort += outcome.effort;
   is_complete = is_complete && outcome.is_complete;
+  has_fault = has_fault || outcome.has_fault;
   has_defect = has_defect || outcome.is_defect;
   for (const auto& [name, count] : outcome.events) {
     events[name] += count;

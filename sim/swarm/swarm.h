@@ -37,6 +37,7 @@ struct SwarmReport {
   /// For each objective, the seeds in which it is missed even without faults.
   std::map<std::string, std::int64_t> missed_anyway{};
   std::map<std::string, std::int64_t> unjudged{};  ///< the same for what could not be judged
+  bool has_fault = false;                          ///< one of the events is no change of load
 
   void add(std::uint64_t seed, TrialOutcome outcome);
 };

@@ -185,6 +185,7 @@ TrialOutcome outcome_of_run(const Trial& trial, const RunResult& result) {
   for (const TimelineEvent& event : result.timeline) {
     if (event.happened && event.entry < trial.events.size()) {
       ++outcome.events[trial.events[event.entry].name];
+      outcome.has_fault = outcome.has_fault || trial.events[event.entry].is_fault;
     }
   }
   return outcome;

@@ -36,6 +36,7 @@ struct TrialOutcome {
   std::uint64_t effort = 0;             ///< the simulated events of the run with faults
   std::string explanation{};            ///< of the first broken objective; may be empty
   std::vector<std::string> unjudged{};  ///< objectives and operations
+  bool has_fault = false;               ///< one of the events is no change of load
 };
 
 /// The trial as a scenario. `base` has no timeline and no objectives. `planned` are further entries

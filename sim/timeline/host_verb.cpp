@@ -1,5 +1,7 @@
 #include "sim/timeline/host_verb.h"
 
+#include "sim/base/quantity.h"
+
 namespace napkin {
 
 Effect effect_on_hosts(Region& region,
@@ -9,7 +11,12 @@ Effect effect_on_hosts(Region& region,
   const auto affected = std::make_shared<RunningSystem::Hosts>();
   const auto start_all = [=](TimelineEvent& event) {
     *affected = find();
-    event.happened = !affected->empty();
+    if (affected->empty()) {
+      event.happened = false;
+      event.text = " (there is no such host)";
+      event.outcome = {EventState::kRefused,
+                       "there was no such host at " + format_quantity(event.since)};
+    }
     for (Host* const host : *affected) {
       start(*host);
       event.hosts.insert(host->name());

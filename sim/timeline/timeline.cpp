@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -10,8 +11,7 @@ namespace napkin {
 
 namespace {
 
-constexpr std::size_t kEventsMax = 100;        // of one entry
-constexpr std::size_t kEventsOfAllMax = 1000;  // a timeline may have thousands of entries
+constexpr std::size_t kEventsMax = 100;  // of one entry
 
 }  // namespace
 
@@ -45,6 +45,8 @@ class Timeline::Recurrence final : public Event {
       event.name = entry_.kind->name();
       event.words = entry_.verb->words();
       events_.push_back(std::move(event));
+      progress_.push_back(effect_.progress ? std::exchange(*effect_.progress, {})
+                                           : EventProgress());
     }
     if (span_.end && *span_.end != kTimeMax && effect_.end) {
       is_on_ = true;
@@ -68,8 +70,15 @@ class Timeline::Recurrence final : public Event {
   /// The first ones. Their texts follow the description of the entry.
   [[nodiscard]] const std::vector<TimelineEvent>& events() const { return events_; }
 
-  [[nodiscard]] std::string text_of(const TimelineEvent& event) const {
-    return text_ + (event.happened ? event.text : " (there is no such host)");
+  /// One of its events with its whole text, and its outcome so far.
+  [[nodiscard]] TimelineEvent completed(std::size_t index) const {
+    TimelineEvent event = events_[index];
+    event.text = text_ + event.text;
+    if (progress_[index]) {
+      event.outcome = progress_[index]();
+      event.happened = !event.outcome.is_missed();
+    }
+    return event;
   }
 
  private:
@@ -90,6 +99,7 @@ class Timeline::Recurrence final : public Event {
   bool is_on_ = false;
   std::int64_t times_ = 0;
   std::vector<TimelineEvent> events_;
+  std::vector<EventProgress> progress_;  // of each event; may be empty
 };
 
 /// The effects of one entry have the same times in every region, because their streams have the
@@ -140,11 +150,11 @@ std::vector<TimelineEvent> Timeline::events() const {
 
 /// One entry may act in several regions or directions at the same times: that is one event.
 void Timeline::add_events(const Recurrences& of_one_entry, std::vector<TimelineEvent>& events) {
-  std::multimap<Time, std::pair<const TimelineEvent*, const Recurrence*>> all;
+  std::multimap<Time, std::pair<std::size_t, const Recurrence*>> all;
   std::int64_t times = 0;
   for (const auto& recurrence : of_one_entry) {
-    for (const TimelineEvent& event : recurrence->events()) {
-      all.emplace(event.since, std::pair(&event, recurrence.get()));
+    for (std::size_t index = 0; index < recurrence->events().size(); ++index) {
+      all.emplace(recurrence->events()[index].since, std::pair(index, recurrence.get()));
     }
     times = recurrence->is_of_one_host() ? times + recurrence->times()
                                          : std::max(times, recurrence->times());
@@ -154,8 +164,7 @@ void Timeline::add_events(const Recurrences& of_one_entry, std::vector<TimelineE
     if (events.size() - before == kEventsMax) {
       break;
     }
-    TimelineEvent event = *one.first;
-    event.text = one.second->text_of(event);
+    TimelineEvent event = one.second->completed(one.first);
     const auto identity = [](const TimelineEvent& of) {
       return std::tie(of.since, of.until, of.text, of.happened, of.target);
     };
@@ -168,6 +177,7 @@ void Timeline::add_events(const Recurrences& of_one_entry, std::vector<TimelineE
     } else {
       same->hosts.merge(event.hosts);
       same->components.merge(event.components);
+      same->outcome = event.outcome.state > same->outcome.state ? event.outcome : same->outcome;
     }
   }
   const std::int64_t left_out = times - static_cast<std::int64_t>(events.size() - before);

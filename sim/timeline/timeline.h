@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <memory>  // unique_ptr
 #include <vector>  // vector
 
@@ -13,6 +14,8 @@ namespace napkin {
 /// it affects.
 class Timeline {
  public:
+  static constexpr std::size_t kEventsOfAllMax = 1000;  // a timeline may have thousands of entries
+
   /// Schedules every entry. All arguments must outlive the timeline.
   Timeline(const ScenarioPlan& plan,
            World& world,

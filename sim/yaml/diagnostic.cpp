@@ -125,10 +125,18 @@ void Diagnostics::error(const Mark& at, std::string message, std::string hint) {
   add({at, 1, std::move(message), std::move(hint)});
 }
 
-void Diagnostics::warn(const NodeEntry& at, std::string message) {
+void Diagnostics::warn(const NodeEntry& at,
+                       std::string message,
+                       NoticeCode code,
+                       std::string subject) {
   const auto is_here = [&at](const Diagnostic& other) { return is_at(other, at.mark); };
   if (warnings_.size() < kKeptMax && std::ranges::none_of(warnings_, is_here)) {
-    warnings_.push_back({at.mark, at.key.size(), std::move(message), {}});
+    warnings_.push_back({at.mark,
+                         at.key.size(),
+                         std::move(message),
+                         {},
+                         code,
+                         subject.empty() ? at.key : std::move(subject)});
   }
 }
 

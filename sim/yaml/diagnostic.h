@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/parsed.h"
+#include "sim/stats/notice_code.h"
 #include "sim/yaml/node.h"
 
 namespace napkin {
@@ -17,6 +18,9 @@ struct Diagnostic {
   std::size_t length = 1;  ///< bytes to underline
   std::string message;     ///< `unknown key "capasity"`
   std::string hint;        ///< `did you mean "capacity"?`, or the expected value; may be empty
+  NoticeCode code = NoticeCode::kInput;  ///< of a warning, which becomes a notice of each run
+  std::string subject{};                 ///< of that notice
+  bool is_out_of_bounds = false;         ///< other keys make the value too large or too small
 };
 
 /// Thrown by `Diagnostics::add` when a scenario has too many mistakes to continue. The reader of a
@@ -45,7 +49,10 @@ class Diagnostics final {
   void error(const Node& at, const Mistake& mistake) { error(at, mistake.message, mistake.hint); }
 
   /// Notes a probable mistake that does not prevent a run. Repeating it at one place has no effect.
-  void warn(const NodeEntry& at, std::string message);
+  void warn(const NodeEntry& at,
+            std::string message,
+            NoticeCode code = NoticeCode::kInput,
+            std::string subject = {});
 
   /// Takes back a warning that another part of the scenario refutes.
   void withdraw(const NodeEntry& at, const std::string& message);

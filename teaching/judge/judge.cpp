@@ -21,7 +21,7 @@ constexpr std::uint64_t kRoundEffort = 2'000'000;
 /// An event that finds no server counts as a missed objective. But a design may leave a zone empty.
 void excuse_empty_zones(const ScenarioPlan& plan, RunResult& result) {
   const bool is_excused = std::ranges::all_of(result.timeline, [](const TimelineEvent& event) {
-    return event.happened || event.target.find(".zone[") != std::string::npos;
+    return !event.outcome.is_missed() || event.target.find(".zone[") != std::string::npos;
   });
   if (is_excused && result.expectations.size() > plan.expectations.size()) {
     result.expectations.resize(plan.expectations.size());

@@ -238,7 +238,7 @@ function(napkin_add_generator name script)
 endfunction()
 
 # scripts/generated tries all combinations, and more ordinary scenarios.
-napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 2400k long 6M)
+napkin_add_generator(Generated.FeaturesWorkTogether generators/combinations.py gate 3M long 6M)
 napkin_add_generator(Generated.EveryCommandAnswers generators/ordinary_scenarios.py usual 5k long 75k)
 # Its budget counts systems.
 napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 15 long 300)

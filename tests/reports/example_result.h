@@ -145,7 +145,7 @@ inline RunResult example_result() {
   result.fingerprint = "0123456789abcdef";
   result.events = 12'345'678;
   result.events_pending_maximum = 4321;
-  result.assumptions = {"Clocks of hosts agree."};
+  result.notices.add(NoticeCode::kAssumption, "", "Clocks of hosts agree.");
   result.defaults = {"api.queue = 1000", "threads.lag = 5ms"};
   result.operations = {example_operation()};
   ComponentResult api{.name = "api", .kind = "service"};

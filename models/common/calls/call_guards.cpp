@@ -81,16 +81,18 @@ class RetryBudgets::FloorWatch final : public SharedState {
     by_floor_ += is_by_floor ? 1 : 0;
   }
 
-  void report_warnings(std::vector<std::string>& warnings) const override {
+  void report_notices(Notices& notices) const override {
     constexpr std::int64_t kNotable = 200;
     if (owner_ != nullptr && by_floor_ >= kNotable && 2 * by_floor_ > retries_) {
-      add_once(warnings,
-               fmt::format("The retry budget of {} hardly limits its {}: most retries passed only "
-                           "because each budget allows {:g}/s on top of its share; lower "
-                           "retry.budget_floor",
-                           owner_->name(),
-                           purpose_,
-                           floor_));
+      notices.add(
+          NoticeCode::kLooseBudget,
+          owner_->name(),
+          fmt::format("The retry budget of {} hardly limits its {}: most retries passed only "
+                      "because each budget allows {:g}/s on top of its share; lower "
+                      "retry.budget_floor",
+                      owner_->name(),
+                      purpose_,
+                      floor_));
     }
   }
 

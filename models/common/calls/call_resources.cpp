@@ -83,12 +83,13 @@ bool ConnectionPool::fleet_reaches(const Endpoint& instance) const {
 }
 
 /// The first host of a component reports for all of them.
-void ConnectionPool::report_warnings(std::vector<std::string>& warnings) const {
+void ConnectionPool::report_notices(Notices& notices) const {
   const auto& owner = *static_cast<const Component*>(host_.owner());
   for (const auto& connections : connections_) {
     if (connections->misdirected() > 0) {
-      add_once(
-          warnings,
+      notices.add(
+          NoticeCode::kStaleConnections,
+          owner.name(),
           fmt::format("calls from {0} failed at a former primary of {1}, because their connections "
                       "stayed with it; shorten their max_age, or set {1}.client.next_server",
                       owner.name(),
@@ -108,13 +109,15 @@ void ConnectionPool::report_warnings(std::vector<std::string>& warnings) const {
       }
     }
     if (unused > 0 && unused < live) {
-      add_once(warnings,
-               fmt::format("{} of the {} instances of {} get no calls from {}, whose connections "
-                           "stay with their instances; give them a max_age, or open more of them",
-                           unused,
-                           live,
-                           callee.name(),
-                           owner.name()));
+      notices.add(
+          NoticeCode::kStaleConnections,
+          callee.name(),
+          fmt::format("{} of the {} instances of {} get no calls from {}, whose connections "
+                      "stay with their instances; give them a max_age, or open more of them",
+                      unused,
+                      live,
+                      callee.name(),
+                      owner.name()));
     }
   }
 }

@@ -59,7 +59,7 @@ class ConnectionPool final : public HostResource {
 
   [[nodiscard]] bool is_limit() const override { return !keys_.is_multiplexed(); }
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   /// For reports: true if a pool of the same component has a connection to `instance`.

@@ -115,10 +115,12 @@ void Caller::make_guards() {
   breaks_by_server_ = !policy_.hedge_after && !writes_ && connections_ == nullptr &&
                       &client().entrance(host_.region()) == &host_.region();
   if (!breaks_by_server_) {
-    host_.resources().push_back(std::make_shared<CallWarning>(
+    host_.resources().push_back(std::make_shared<CallWarning>(Notice{
+        NoticeCode::kNoEffect,
+        target_.component->name(),
         "The " + purpose +
-        " have one breaker for all servers: scope: server does not work with hedge_after, "
-        "tcp, connections that stay with a server, or a callee in another region"));
+            " have one breaker for all servers: scope: server does not work with hedge_after, "
+            "tcp, connections that stay with a server, or a callee in another region"}));
   }
 }
 
@@ -134,7 +136,7 @@ Time Caller::end_of_attempt(const Request& request, Duration timeout) const {
 
 Call Caller::attempt(const Request& request, Duration timeout) {
   count_single();
-  return Call(host_, client(), prepare(request), end_after(timeout));
+  return Call(host_, client(), prepare(request), end_after(timeout), count(request));
 }
 
 Call Caller::attempt_directly(const Request& request, Duration timeout, const Endpoint* avoid) {
@@ -167,12 +169,13 @@ Task<bool> Caller::wait_to_send(const Request& request, Lease& connection) {
 
 Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** last) {
   ++counts_.requests;
+  CountedCall counted = count(request);
   if (request.bytes > client_.keys->bytes_max.value_or(request.bytes)) [[unlikely]] {
-    co_return reject_for_size(request);
+    co_return counted.end(reject_for_size(request));
   }
   const Lease slot = slots_ == nullptr ? Lease() : slots_->take();
   if (slots_ != nullptr && !slot.held()) {
-    co_return reject(request, slots_->holdup());
+    co_return counted.end(reject(request, slots_->holdup()));
   }
   Kernel& kernel = host_.kernel();
   if (policy_.deadline) {
@@ -182,7 +185,7 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
   Lease connection;
   if (pool_ != nullptr || client_.keys->linger) {
     if (!co_await wait_to_send(request, connection)) {
-      co_return host_.failure_of(*target_.component, Status::kTimeout);
+      co_return counted.end(host_.failure_of(*target_.component, Status::kTimeout));
     }
   }
   if (budget_) {
@@ -204,17 +207,17 @@ Task<Reply> Caller::call(Request request, Duration timeout, const Endpoint** las
       tried = call.server();
     }
     if (is_final(reply.status)) {
-      co_return reply;
+      co_return counted.end(reply, tried);
     }
     const double uniform = random_.uniform();
     const std::optional<Duration> wait = schedule_->next(progress, uniform);
     const bool in_time = wait && request.deadline - *wait > kernel.now();
     if (!in_time) {
-      co_return reply;
+      co_return counted.end(reply, tried);
     }
     if (budget_ && !budget_->try_retry(request)) {
       note_guard(host_, policy_.retry->budget_scope);
-      co_return reply;
+      co_return counted.end(reply, tried);
     }
     const Time since = kernel.now();
     co_await host_.sleep(*wait);
@@ -232,9 +235,11 @@ Reply Caller::reject_for_size(const Request& request) {
   if (!std::exchange(has_met_size_limit_, true)) {
     const auto most = static_cast<double>(client_.keys->bytes_max.value_or(0));
     host_.resources().push_back(std::make_shared<CallWarning>(
-        fmt::format("Messages to {0} were rejected for their size: {0}.bytes_max is {1}",
-                    target_.component->name(),
-                    format_quantity(QuantityKind::kBytes, most))));
+        Notice{NoticeCode::kRejections,
+               target_.component->name(),
+               fmt::format("Messages to {0} were rejected for their size: {0}.bytes_max is {1}",
+                           target_.component->name(),
+                           format_quantity(QuantityKind::kBytes, most))}));
   }
   return reject(request, kBySize);
 }

@@ -39,6 +39,11 @@ class alignas(64) Caller {
 
   [[nodiscard]] Call attempt(const Request& request, Duration timeout);
 
+  /// Begins the count of a call that is sent without `call` and `attempt`.
+  [[nodiscard]] CountedCall count(const Request& request) const {
+    return {host_, *target_.component, target_.operation, request};
+  }
+
   /// The end of the wait for an attempt that starts now.
   [[nodiscard]] Time end_of_attempt(const Request& request, Duration timeout) const;
 

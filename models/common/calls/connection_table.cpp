@@ -137,9 +137,11 @@ ResourceState ConnectionTable::state(Time now) const {
                   .needed = static_cast<double>(needed_)}};
 }
 
-void ConnectionTable::report_warnings(std::vector<std::string>& warnings) const {
+void ConnectionTable::report_notices(Notices& notices) const {
   if (refused() > 0 && idle_at_refusal_ > 0) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kRejections,
+        host_.name(),
         fmt::format("{} refused {} connections, although {} of its {} max_connections were idle in "
                     "pools; make the pools smaller",
                     host_.name(),

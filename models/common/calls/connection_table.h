@@ -71,7 +71,7 @@ class ConnectionTable final : public HostResource, private HostListener {
   void restart_statistics() { refused_before_ = refused_; }
 
   [[nodiscard]] ResourceState state(Time now) const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   /// Changes the numbers of a client, and the sums.

@@ -79,8 +79,12 @@ CallClient::CallClient(Host& caller, Component& callee, const std::optional<Clie
     target = &known->add_client(caller, keys);
   }
   for (const std::string& name : own->unused_with(choices)) {
-    caller.resources().push_back(std::make_shared<CallWarning>(fmt::format(
-        "client.{} has no effect in a call to {}; see napkin help client", name, callee.name())));
+    caller.resources().push_back(std::make_shared<CallWarning>(
+        Notice{NoticeCode::kNoEffect,
+               callee.name(),
+               fmt::format("client.{} has no effect in a call to {}; see napkin help client",
+                           name,
+                           callee.name())}));
   }
 }
 

@@ -44,7 +44,7 @@ void declare(Declaration<RetrySchedule::Options>& keys) {
   keys.duration("cap", &RetrySchedule::Options::cap).otherwise("20s").help("the longest wait");
   keys.check([](const RetrySchedule::Options& options, const KeyPlaces& places) {
     if (options.cap < options.base) {
-      places.error("cap", "cap is less than base", "make cap at least base");
+      places.out_of_bounds("cap", "cap is less than base", "make cap at least base");
     }
     if (options.jitter == Jitter::kDecorrelated && options.backoff != Backoff::kExponential) {
       places.error("jitter",

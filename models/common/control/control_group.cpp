@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "sim/net/region.h"
-#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -126,25 +125,33 @@ std::vector<Host*> ControlGroup::find_hosts(std::span<const AddressStep> steps) 
 }
 
 std::string ControlGroup::assumption() const {
-  return fmt::format("The failover of {} assumes that {}", store_.name(), kProviderOutlives);
+  return fmt::format(
+      "The failover of {} assumes that the control plane of its provider outlives each zone and "
+      "region",
+      store_.name());
 }
 
-void ControlGroup::report_warnings(std::vector<std::string>& warnings) const {
+void ControlGroup::report_notices(Notices& notices) const {
   const auto has_failed_over = [](const PrimaryRecord& shard) { return shard.fail_overs > 0; };
   if (places_.is_of_provider && std::ranges::any_of(record_, has_failed_over)) {
-    warnings.push_back(assumption());
+    notices.add(NoticeCode::kProvider, store_.name(), assumption());
   }
   if (std::ranges::any_of(record_, &PrimaryRecord::lacked_votes)) {
-    warnings.push_back(fmt::format("{} {} {} of its {} primaries",
-                                   store_.name(),
-                                   kNoMajority,
-                                   record_.size() / 2 + 1,
-                                   record_.size()));
+    notices.add(
+        NoticeCode::kNoMajority,
+        store_.name(),
+        fmt::format(
+            "{} could not fail over, because that needs the votes of {} of its {} primaries",
+            store_.name(),
+            record_.size() / 2 + 1,
+            record_.size()));
   }
   const auto voters = std::ranges::count_if(
       hosts_, [](const auto& host) { return host->host().up() && host->has_vote(); });
   if (2 * voters <= size()) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kNoPrimary,
+        store_.name(),
         fmt::format("{0} has no primary at the end of the run, because only {1} of the {2} hosts "
                     "of {0}.{3} is up and has kept its disk",
                     store_.name(),

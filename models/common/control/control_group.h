@@ -64,7 +64,7 @@ class ControlGroup {
   /// The sentence that names the provider.
   [[nodiscard]] std::string assumption() const;
 
-  void report_warnings(std::vector<std::string>& warnings) const;
+  void report_notices(Notices& notices) const;
 
  private:
   ControlHost& add_host(std::uint32_t number, const algorithms::RaftOptions& options);

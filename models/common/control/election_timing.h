@@ -32,10 +32,10 @@ struct ElectionTiming {
 
   void check(const KeyPlaces& places) const {
     if (heartbeat_every && *heartbeat_every > shortest() / 2) {
-      places.error("heartbeat_every",
-                   places.given("election_jitter")
-                       ? "expected at most half of the shortest election timeout"
-                       : "expected at most a quarter of fail_over_after");
+      places.out_of_bounds("heartbeat_every",
+                           places.given("election_jitter")
+                               ? "expected at most half of the shortest election timeout"
+                               : "expected at most a quarter of fail_over_after");
     }
   }
 };

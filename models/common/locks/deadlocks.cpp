@@ -80,9 +80,9 @@ std::string Deadlocks::describe() const {
                                      fmt::join(waits, ", while others "));
 }
 
-void Deadlocks::report_warnings(std::vector<std::string>& warnings) const {
+void Deadlocks::report_notices(Notices& notices) const {
   if (const std::string text = first_.empty() ? describe() : first_; !text.empty()) {
-    add_once(warnings, text);
+    notices.add(NoticeCode::kDeadlock, name(), text);
   }
 }
 

@@ -33,7 +33,7 @@ class Deadlocks final : public SharedState {
 
   void remove(std::uint64_t number, Time now);
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   /// Returns the deadlocked claims.

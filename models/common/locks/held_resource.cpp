@@ -45,10 +45,11 @@ ResourceState HeldResource::state(Time now) const {
   return state;
 }
 
-void HeldResource::report_warnings(std::vector<std::string>& warnings) const {
+void HeldResource::report_notices(Notices& notices) const {
   if (was_too_small_) {
-    add_once(
-        warnings,
+    notices.add(
+        NoticeCode::kRejections,
+        deadlocks_->name(),
         fmt::format("Requests to {} failed because their amount exceeds the whole capacity of {}",
                     deadlocks_->name(),
                     name()));

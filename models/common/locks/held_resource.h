@@ -39,7 +39,7 @@ class HeldResource final : public SharedState {
 
   [[nodiscard]] bool is_limit() const override { return true; }
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   struct KeyPool {

@@ -135,12 +135,12 @@ void check_times(const ReplicationKeys& keys, const KeyPlaces& places) {
   if (!keys.replication) {
     ElectionTiming{keys.fail_over_after, keys.election_jitter, keys.heartbeat_every}.check(places);
   } else if (keys.heartbeat_every && *keys.heartbeat_every > keys.fail_over_after / 2) {
-    places.error("heartbeat_every", "expected at most half of fail_over_after");
+    places.out_of_bounds("heartbeat_every", "expected at most half of fail_over_after");
   }
   if (keys.demote_after && *keys.demote_after > keys.fail_over_after) {
-    places.error("demote_after",
-                 "expected at most fail_over_after, when a replica is promoted",
-                 "for a primary that goes on, write fencing: false instead");
+    places.out_of_bounds("demote_after",
+                         "expected at most fail_over_after, when a replica is promoted",
+                         "for a primary that goes on, write fencing: false instead");
   }
 }
 

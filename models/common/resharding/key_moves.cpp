@@ -37,10 +37,35 @@ void KeyMoves::add_member(StoreMember& member) {
   setup_.movers.back().push_back(movers_.back().get());
 }
 
-void KeyMoves::begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan) {
+EventProgress KeyMoves::begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan) {
   ++order_.number;
   order_.next = std::move(placement);
   order_.plan = std::move(plan);
+  return progress_of_order();
+}
+
+EventProgress KeyMoves::roll_back() {
+  ++order_.number;
+  order_.next = nullptr;
+  return progress_of_order();
+}
+
+bool KeyMoves::is_busy() const {
+  return map().plan.order < order_.number || map().stage != ShardMap::Stage::kSettled;
+}
+
+/// A move is done with its cut-over.
+EventProgress KeyMoves::progress_of_order() const {
+  return [this, number = order_.number]() -> EventOutcome {
+    const ShardMap& now = map();
+    if (now.plan.order < number) {
+      return {EventState::kWaiting,
+              "the hosts that control the shards had not taken the order by the end of the run"};
+    }
+    const bool is_over = now.plan.order > number || now.stage == ShardMap::Stage::kSettled ||
+                         now.stage == ShardMap::Stage::kKeep;
+    return {is_over ? EventState::kDone : EventState::kUnderWay};
+  };
 }
 
 const ShardMap& KeyMoves::map() const {

@@ -9,6 +9,7 @@
 #include "models/common/control/control_group.h"
 #include "models/common/resharding/key_mover.h"
 #include "models/common/resharding/shard_maps.h"
+#include "sim/stats/timeline_event.h"
 
 namespace napkin::components {
 
@@ -28,10 +29,13 @@ class KeyMoves {
   [[nodiscard]] std::size_t members() const { return movers_.size(); }
 
   /// Orders a move to another placement. Its shards exist already.
-  void begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan);
+  [[nodiscard]] EventProgress begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan);
 
   /// Orders a rollback.
-  void roll_back() { ++order_.number, order_.next = nullptr; }
+  [[nodiscard]] EventProgress roll_back();
+
+  /// True from an order until the old shards have deleted their rows, as the operator sees it.
+  [[nodiscard]] bool is_busy() const;
 
   /// The newest map that the control group has decided, for reports.
   [[nodiscard]] const ShardMap& map() const;
@@ -61,6 +65,7 @@ class KeyMoves {
   [[nodiscard]] std::vector<DataMove> records() const;
 
  private:
+  [[nodiscard]] EventProgress progress_of_order() const;
   [[nodiscard]] const KeyMover& last_primary(std::size_t shard) const;
   void add_streams(const ShardMap& first, DataMove& move) const;
 

@@ -39,14 +39,14 @@ double busiest_share(const FleetKeys& keys) {
              : 0;
 }
 
-void warn_of_unused_weights(const FleetKeys& keys,
-                            const std::string& component,
-                            std::vector<std::string>& warnings) {
+void warn_of_unused_weights(const FleetKeys& keys, const std::string& component, Notices& notices) {
   const bool are_unused = keys.balance == "by_number" ||
                           (keys.is_round_robin() && std::ranges::count(keys.weights, 0) == 0);
   if (!keys.weights.empty() && are_unused) {
-    warnings.push_back(component + ".weights has no effect with balance: " +
-                       keys.balance.value_or("round_robin") + "; write balance: weighted");
+    notices.add(NoticeCode::kNoEffect,
+                component,
+                component + ".weights has no effect with balance: " +
+                    keys.balance.value_or("round_robin") + "; write balance: weighted");
   }
 }
 

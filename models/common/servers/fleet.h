@@ -6,6 +6,7 @@
 
 #include "models/common/client/client_keys.h"
 #include "models/common/servers/host_keys.h"
+#include "sim/stats/notice.h"
 
 namespace napkin::components {
 
@@ -27,8 +28,6 @@ void declare(Declaration<FleetKeys>& keys);
 [[nodiscard]] double busiest_share(const FleetKeys& keys);
 
 /// Warns about weights that `balance` ignores. `component` is the name of the owner of the keys.
-void warn_of_unused_weights(const FleetKeys& keys,
-                            const std::string& component,
-                            std::vector<std::string>& warnings);
+void warn_of_unused_weights(const FleetKeys& keys, const std::string& component, Notices& notices);
 
 }  // namespace napkin::components

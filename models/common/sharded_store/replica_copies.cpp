@@ -71,4 +71,8 @@ std::vector<DataMove> ShardedStore::replica_copies() const {
   return moves;
 }
 
+bool ShardedStore::is_changing() const {
+  return std::ranges::any_of(replica_copies(), [](const DataMove& copy) { return !copy.ended_at; });
+}
+
 }  // namespace napkin::components

@@ -10,17 +10,22 @@
 namespace napkin::components {
 
 /// New shards are built at once, and get their keys later.
-void ShardedStore::reshard(std::size_t shards, MovePlan plan) {
+EventProgress ShardedStore::reshard(std::size_t shards, MovePlan plan) {
+  if (moves_ && moves_->is_busy()) {
+    return refused_because(moves_->map().stage == ShardMap::Stage::kKeep
+                               ? "the old shards still keep the rows of the previous move; begin "
+                                 "later, or shorten its keep"
+                               : "the previous move has not ended; begin later");
+  }
   auto next = std::make_shared<const KeyPlacement>(placement().resized(shards));
   if (!control_) {
     add_control_group();
   }
   const std::size_t before = this->shards();
   if (plan.splits && !split(*next)) {
-    refusal_ =
+    return refused_because(
         "by: splitting needs replicas, and a new shard for each half of an old one, such as "
-        "twice the shards with shard_by: modulo";
-    return;
+        "twice the shards with shard_by: modulo");
   }
   while (this->shards() < shards) {
     add_shard();
@@ -35,7 +40,7 @@ void ShardedStore::reshard(std::size_t shards, MovePlan plan) {
   for (std::size_t index = moves_->members(); index < members_.size(); ++index) {
     moves_->add_member(*members_[index]);
   }
-  moves_->begin(std::move(next), std::move(plan));
+  return moves_->begin(std::move(next), std::move(plan));
 }
 
 bool ShardedStore::split(const KeyPlacement& next) {
@@ -78,10 +83,10 @@ const KeyPlacement& ShardedStore::placement() const {
   return moves_ ? *moves_->map().current : *placement_;
 }
 
-void ShardedStore::roll_back() {
-  if (moves_) {
-    moves_->roll_back();
-  }
+EventProgress ShardedStore::roll_back() {
+  return moves_ && moves_->is_busy()
+             ? moves_->roll_back()
+             : refused_because("no move is under way, and no old shard keeps its rows");
 }
 
 }  // namespace napkin::components

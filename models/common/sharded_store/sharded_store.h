@@ -66,6 +66,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   /// Starts so many spare replicas in each shard.
   std::int64_t resize(std::int64_t by) override;
+  [[nodiscard]] bool is_changing() const override;
 
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   [[nodiscard]] bool run_regions_apart(std::size_t first) override;
@@ -104,7 +105,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   void report(ComponentResult& result) const override;
   [[nodiscard]] std::vector<Backlog> backlogs() const override;
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
   /// No two primaries of a shard acknowledge changes in one term.
@@ -149,8 +150,8 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   virtual void equip(StoreMember&) {}
 
   /// Moves the keys to another number of shards. The reason appears in a warning if it cannot.
-  void reshard(std::size_t shards, MovePlan plan);
-  void roll_back();
+  [[nodiscard]] EventProgress reshard(std::size_t shards, MovePlan plan);
+  [[nodiscard]] EventProgress roll_back();
 
   /// Makes backups from now on. `bytes`: those of the rows that exist from the start.
   void keep_backups(Duration every, double bytes);
@@ -230,7 +231,6 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   bool callers_choose_;
   std::shared_ptr<const KeyPlacement> placement_;      // at the start
   std::vector<Entrance> entrances_;                    // by region if callers choose; otherwise one
-  std::string refusal_;                                // why keys have not moved
   ShardList addresses_;                                // by shard
   std::vector<std::unique_ptr<StoreMember>> members_;  // by shard, then by number
   std::unique_ptr<KeyMoves> moves_;                    // null if keys have never moved

@@ -14,7 +14,6 @@
 #include "sim/base/numbers.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -28,9 +27,9 @@ std::string text_of(Duration time) {
 
 }  // namespace
 
-void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
+void ShardedStore::report_notices(Notices& notices) const {
   if (control_) {
-    control_->report_warnings(warnings);
+    control_->report_notices(notices);
   }
   for (std::size_t shard = 0; uses_raft() && replicas() > 1 && shard < shards(); ++shard) {
     std::size_t voters = 0;
@@ -41,23 +40,27 @@ void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
       has_leader = has_leader || one.leads();
     }
     if (!has_leader && 2 * voters <= replicas()) {
-      add_once(warnings,
-               fmt::format("{} {} {} of the {} members of a shard, and a member that has lost its "
-                           "disk has no vote",
-                           name(),
-                           kNoMajority,
-                           replicas() / 2 + 1,
-                           replicas()));
+      notices.add(NoticeCode::kNoMajority,
+                  name(),
+                  fmt::format("{} could not fail over, because that needs the votes of {} of the "
+                              "{} members of a shard, and a member that has lost its "
+                              "disk has no vote",
+                              name(),
+                              replicas() / 2 + 1,
+                              replicas()));
     }
   }
   for (std::size_t shard = 0; shard < shards(); ++shard) {
     if (const std::string text = lack_of_copies(shard); !text.empty()) {
-      add_once(warnings, text);
+      notices.add(NoticeCode::kFewCopies, name(), text);
     }
   }
   if (moves_ && moves_->differences() > 0) {
-    warnings.push_back(fmt::format(
-        "{} has copied rows again, because digests showed differences between shards", name()));
+    notices.add(
+        NoticeCode::kRecopied,
+        name(),
+        fmt::format("{} has copied rows again, because digests showed differences between shards",
+                    name()));
   }
   for (std::size_t shard = 0; !options_.regions.members.empty() && shard < shards(); ++shard) {
     if (const Region& now = primary(shard).host().region(); &now != &region()) {
@@ -66,23 +69,24 @@ void ShardedStore::report_warnings(std::vector<std::string>& warnings) const {
         const Host& host = member(shard, number).host();
         at_home += number > 0 && &host.region() == &region() && host.up() ? 1 : 0;
       }
-      add_once(warnings,
-               fmt::format(
-                   "The primary of {} has moved from {} to {}, so each of its calls from {} "
-                   "crosses regions and takes {} longer{}",
-                   name(),
-                   region().name(),
-                   now.name(),
-                   region().name(),
-                   text_of(Law::to_duration(2 * region().line_to(now.id()).options.latency.mean())),
-                   uses_raft() || at_home == 0 ? "" : "; promote: same_region prevents this"));
+      notices.add(
+          NoticeCode::kDistantPrimary,
+          name(),
+          fmt::format(
+              "The primary of {} has moved from {} to {}, so each of its calls from {} "
+              "crosses regions and takes {} longer{}",
+              name(),
+              region().name(),
+              now.name(),
+              region().name(),
+              text_of(Law::to_duration(2 * region().line_to(now.id()).options.latency.mean())),
+              uses_raft() || at_home == 0 ? "" : "; promote: same_region prevents this"));
     }
   }
   if (const std::string stall = moves_ ? moves_->stall() : ""; !stall.empty()) {
-    warnings.push_back(fmt::format("The resharding of {} is stuck: {}", name(), stall));
-  }
-  if (!refusal_.empty()) {
-    warnings.push_back(fmt::format("{} has not moved any keys: {}", name(), refusal_));
+    notices.add(NoticeCode::kUnfinished,
+                name(),
+                fmt::format("The resharding of {} is stuck: {}", name(), stall));
   }
 }
 

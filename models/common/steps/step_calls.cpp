@@ -107,10 +107,25 @@ Task<Reply> StepRunner::call_for_keys(const StepAction& action,
     }
   } while (co_await wait_for_retry(
       retries_[action.number].get(), progress, frame, round.request.deadline));
+  count_keys(target, round.request, round.keys, Reply::failed(Status::kUnavailable));
   round.replies.insert(round.replies.end(), round.failures.begin(), round.failures.end());
   Reply reply = structures::merged(round.replies, action.step->first.value_or(Arguments::kAll));
   reply.inherited = !round.keys.empty();
   co_return reply;
+}
+
+/// Objectives count each key as a call, as results do.
+void StepRunner::count_keys(const MessageTarget& target,
+                            Request request,
+                            const List& keys,
+                            const Reply& reply) const {
+  if (reply.ok() && !target.call.component->is_judged()) [[likely]] {
+    return;
+  }
+  for (const std::uint64_t key : keys) {
+    request.*target.place = key;
+    CountedCall(host_, *target.call.component, target.call.operation, request).end(reply);
+  }
 }
 
 /// Sends the keys of the round once. Those remain that a server has refused, and that the client
@@ -137,6 +152,7 @@ Task<void> StepRunner::ask_for_keys(const MessageTarget& target, KeysRound& roun
       client.on_outcome(host_, *share.server, news, host_.kernel().now() - since);
     }
     if (is_final(round.step, reply.status)) {
+      count_keys(target, round.request, share.keys, reply);
       round.replies.push_back(share.server != nullptr ? reply
                                                       : reply_to_single(target, reply, share));
       continue;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
+#include <vector>
 
 #include "models/algorithms/overload/scalability_law.h"
 #include "sim/component/critical_path.h"
@@ -255,6 +257,7 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
                                            Time deadline) {
   const StepActions& actions = action.children;
   Gather calls(host_, actions.size());
+  std::vector<std::pair<std::size_t, CountedCall>> counted;
   Time latest{0};
   for (const StepAction& child : actions) {
     const Caller& caller = *callers_[child.number];
@@ -264,9 +267,15 @@ Task<Status> StepRunner::run_calls_at_once(const StepAction& action,
     const Time end = caller.end_of_attempt(sent, timeout);
     latest = std::max(latest, end);
     calls.leave_at(end);
+    if (CountedCall one = caller.count(sent); one.is_open()) [[unlikely]] {
+      counted.emplace_back(calls.size(), std::move(one));
+    }
     calls.send(caller.client(), sent);
   }
   co_await calls.until_all_ended(latest);
+  for (auto& [index, one] : counted) {
+    one.end(calls.reply(index), calls.server(index));
+  }
   for (std::size_t index = 0; index < calls.size(); ++index) {
     const Status status = calls.ended(index) ? calls.reply(index).status : Status::kTimeout;
     if (status != Status::kOk && status != Status::kNotFound) {

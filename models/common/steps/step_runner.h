@@ -140,6 +140,10 @@ class StepRunner {
   [[nodiscard]] std::vector<Share> shares_of(const MessageTarget& target,
                                              Request request,
                                              const structures::List& keys);
+  void count_keys(const MessageTarget& target,
+                  Request request,
+                  const structures::List& keys,
+                  const Reply& reply) const;
   void send_share(Gather& calls, const MessageTarget& target, Request request, const Share& share);
   [[nodiscard]] static Reply reply_to_single(const MessageTarget& target,
                                              const Reply& reply,

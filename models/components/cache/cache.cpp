@@ -225,11 +225,30 @@ void declare(Measures<Cache>& measures) {
       .help("price of the data that a cache with transfer_price sent");
 }
 
-void Cache::report_warnings(std::vector<std::string>& warnings) const {
-  WithClients::report_warnings(warnings);
+void Cache::report_notices(Notices& notices) const {
+  WithClients::report_notices(notices);
+  constexpr std::int64_t kReadsMin = 20;
+  const auto is_only_read = [this](const Endpoint* server) {
+    return std::ranges::none_of(server->counts(), [this](const OperationCounts& one) {
+      return region().world().operations().name(one.operation) == "put";
+    });
+  };
+  if (const CacheCounts sum = counts();
+      !options_.behind && sum.misses >= std::max(kReadsMin, sum.hits) &&
+      sum.objects <= first_objects_ && std::ranges::all_of(endpoints(), is_only_read)) {
+    notices.add(NoticeCode::kUnfilledCache,
+                name(),
+                fmt::format("nothing fills {0}, so {1:.0f}% of its reads miss; call {0}.put after "
+                            "a miss, or write behind",
+                            name(),
+                            100 * static_cast<double>(sum.misses) /
+                                static_cast<double>(sum.hits + sum.misses)));
+  }
   if (options_.copies == 1 && servers_.size() > 1 &&
       std::ranges::any_of(servers_, [](const auto& one) { return !one->host().up(); })) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kAdvice,
+        name(),
         fmt::format("The replicas of {} are shards, so only one of them has each key; copies: 2 "
                     "would keep a second copy",
                     name()));
@@ -239,11 +258,14 @@ void Cache::report_warnings(std::vector<std::string>& warnings) const {
     unanswered += server->counts().unanswered;
   }
   if (unanswered > 0) {
-    warnings.push_back(fmt::format(
-        "The servers of {} gave up {} requests to each other after a fixed timeout of {:.0f}s",
+    notices.add(
+        NoticeCode::kRejections,
         name(),
-        unanswered,
-        to_seconds(CacheServer::kAskTimeout)));
+        fmt::format(
+            "The servers of {} gave up {} requests to each other after a fixed timeout of {:.0f}s",
+            name(),
+            unanswered,
+            to_seconds(CacheServer::kAskTimeout)));
   }
 }
 

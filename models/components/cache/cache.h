@@ -45,7 +45,7 @@ class Cache : public WithClients<>, public ShowsInside {
   void restart_statistics() override;
   void report(ComponentResult& result) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
   [[nodiscard]] RingState key_owners() const override;

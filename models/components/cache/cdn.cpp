@@ -99,7 +99,7 @@ Cdn::Cdn(const ComponentContext& context, const Options& options)
 }
 
 void declare(Actions<Cdn>& actions) {
-  actions.add("clear", &Cdn::clear).help("all edges lose their objects, as after a purge");
+  actions.add<void>("clear", &Cdn::clear).help("all edges lose their objects, as after a purge");
 }
 
 void declare(Measures<Cdn>& measures) {

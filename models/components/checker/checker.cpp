@@ -292,22 +292,28 @@ std::int64_t Checker::open_checks() const {
   return promise_->open();
 }
 
-void Checker::report_warnings(std::vector<std::string>& warnings) const {
+void Checker::report_notices(Notices& notices) const {
   const checking::AnswerTally& all = tally();
   if (all.checked == 0) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kUnjudged,
+        name(),
         fmt::format("{} checked nothing: no answer had to show an acknowledged write", name()));
   } else if (wrong_in(all) > 0) {
-    warnings.push_back(fmt::format("{} found wrong answers, first at {}: {}",
-                                   name(),
-                                   checking::moment_text(all.first_at),
-                                   all.first));
+    notices.add(NoticeCode::kWrongAnswers,
+                name(),
+                fmt::format("{} found wrong answers, first at {}: {}",
+                            name(),
+                            checking::moment_text(all.first_at),
+                            all.first));
   }
   if (const std::int64_t open = open_checks(); open > 0) {
-    warnings.push_back(fmt::format(
-        "{} could not judge {} of its messages: they were not shown, but stale_for was not over",
-        name(),
-        open));
+    notices.add(NoticeCode::kUnjudged,
+                name(),
+                fmt::format("{} could not judge {} of its messages: they were not shown, but "
+                            "stale_for was not over",
+                            name(),
+                            open));
   }
 }
 

@@ -56,7 +56,7 @@ class Checker final : public Component, public Witness {
   void start() override;
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   void restart_statistics() override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   void close_checks() override;
   [[nodiscard]] std::int64_t open_checks() const override;
 

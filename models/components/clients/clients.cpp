@@ -143,6 +143,7 @@ void Clients::connect(const Directory& directory) {
     kind.keys = request;
     kind.target = directory.resolve(request.call);
     kind.recorder = &add_recorder(request.name());
+    kind.recorder->set_sent();
     if (options_.population) {
       kind.recorder->set_closed_loop();
     }
@@ -206,9 +207,20 @@ void Clients::report_assumptions(std::vector<std::string>& assumptions) const {
   }
 }
 
-void Clients::report_warnings(std::vector<std::string>& warnings) const {
+void Clients::report_notices(Notices& notices) const {
+  if (const Duration ramp = options_.ramp_up; ramp > kernel().now()) {
+    notices.add(NoticeCode::kLaterPeak,
+                name(),
+                fmt::format("the run ends at {}, before all of {} have begun; to include them: "
+                            "--set run.duration={}",
+                            format_quantity(kernel().now()),
+                            name(),
+                            format_quantity(ramp)));
+  }
   if (const auto& load = options_.arrivals; load && load->recorded_until() > kernel().now()) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kLaterPeak,
+        name(),
         fmt::format("{}: the run ends at {}, but the recorded load lasts {}; raise run.duration",
                     name(),
                     format_quantity(kernel().now()),

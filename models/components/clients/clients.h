@@ -81,7 +81,8 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   std::optional<double> set(std::string_view key, double value) override;
   [[nodiscard]] bool varies() const override;
   void report_assumptions(std::vector<std::string>& assumptions) const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
+  void on_failed(Region& here, const FailedRequest& request) const override;
   [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
 
   /// There is nothing to choose, so a sender in any region addresses the devices itself.

@@ -75,4 +75,17 @@ OperationRecorder& Clients::Devices::recorder_of(OperationId operation) {
   return *recorder;
 }
 
+void Clients::Devices::count_lost(const FailedRequest& message) {
+  recorder_of(message.operation).drop(message.intended, message.is_undelivered);
+}
+
+/// A message that has arrived is counted by its steps, and a call by its caller.
+void Clients::on_failed(Region& here, const FailedRequest& request) const {
+  if (request.is_lost && &here == &region()) {
+    devices_->count_lost(request);
+  } else if (request.is_lost) {
+    here.notify(region(), Duration::zero(), [this, request] { devices_->count_lost(request); });
+  }
+}
+
 }  // namespace napkin::components

@@ -46,6 +46,7 @@ class Clients::Devices final : public Endpoint {
   [[nodiscard]] const Held& held() const { return *held_; }
 
   void restart_counts();
+  void count_lost(const FailedRequest& message);
   void add_watcher(const std::string& operation, OperationWatcher& watcher);
 
   std::optional<Status> absorb(const Request& request, Time arrival) override;

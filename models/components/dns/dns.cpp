@@ -294,17 +294,30 @@ bool Dns::has_healthy_address(int aliases_left) const {
   });
 }
 
-void Dns::report_warnings(std::vector<std::string>& warnings) const {
+void Dns::report_notices(Notices& notices) const {
+  if (!hosts().front()->up() || region().decisions().has_path(this, "came_back")) {
+    notices.add(NoticeCode::kEventNotReached,
+                name(),
+                "the death of " + name() +
+                    " stopped no lookup, because napkin's name servers never fail; kill the "
+                    "servers behind the name instead");
+  }
   if (has_loop_) {
-    warnings.push_back(name() + " leads to names that lead to each other, so calls fail");
+    notices.add(NoticeCode::kUnreachable,
+                name(),
+                name() + " leads to names that lead to each other, so calls fail");
   }
   if (addresses_.empty()) {
-    warnings.push_back(name() + " has no address, so all calls fail; name servers in its key to");
+    notices.add(NoticeCode::kUnreachable,
+                name(),
+                name() + " has no address, so all calls fail; name servers in its key to");
   }
   if (has_distant_callers_) {
-    warnings.push_back(name() +
-                       " has callers in other regions, which get no answer; call the name without "
-                       "a region");
+    notices.add(NoticeCode::kUnreachable,
+                name(),
+                name() +
+                    " has callers in other regions, which get no answer; call the name without "
+                    "a region");
   }
 }
 

@@ -65,7 +65,7 @@ class Dns final : public WithClients<> {
 
   void connect(const Directory& directory) override;
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::string lasting_draw() const override;
 
  private:

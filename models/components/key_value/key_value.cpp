@@ -277,13 +277,16 @@ std::string KeyValue::layout() const {
   return fmt::format("{} nodes", in_use_);
 }
 
-void KeyValue::report_warnings(std::vector<std::string>& warnings) const {
+void KeyValue::report_notices(Notices& notices) const {
   constexpr std::int64_t kReadsMin = 100;
   if (!is_settled() && std::ranges::all_of(moves(), [](const DataMove& one) {
         return one.ended_at || one.is_interrupted;
       })) {
-    warnings.push_back(fmt::format(
-        "the added or removed nodes of {} have not taken over by the end of the run", name()));
+    notices.add(
+        NoticeCode::kUnfinished,
+        name(),
+        fmt::format("the added or removed nodes of {} have not taken over by the end of the run",
+                    name()));
   }
   std::int64_t reads = 0;
   std::int64_t not_found = 0;
@@ -297,17 +300,19 @@ void KeyValue::report_warnings(std::vector<std::string>& warnings) const {
   }
   reads += not_found;
   if (reads >= kReadsMin && 2 * not_found > reads) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kEmptyReads,
+        name(),
         fmt::format("{:.0f}% of the reads of {} found nothing: only written keys and those below "
                     "{}.rows exist",
                     100 * static_cast<double>(not_found) / static_cast<double>(reads),
                     name(),
                     name()));
   }
-  report_siblings(warnings);
+  report_siblings(notices);
 }
 
-void KeyValue::report_siblings(std::vector<std::string>& warnings) const {
+void KeyValue::report_siblings(Notices& notices) const {
   constexpr std::size_t kSiblingsMax = 20;  // conflicts between clients that read first have fewer
   const WriteObserver::SiblingWrites& writes = observer_.siblings_written();
   std::size_t most = 0;
@@ -319,14 +324,18 @@ void KeyValue::report_siblings(std::vector<std::string>& warnings) const {
     }
   }
   if (most > kSiblingsMax) {
-    warnings.push_back(fmt::format(
-        "a key of {0} has {1} conflicting versions, because {2:.0f}% of the writes do not say "
-        "which "
-        "ones they replace; read first, and pass the reply on: {{call: {0}.get, as: old}}, {{call: "
-        "{0}.put, value: old}}",
+    notices.add(
+        NoticeCode::kSiblings,
         name(),
-        most,
-        100 * static_cast<double>(writes.blind) / static_cast<double>(writes.all)));
+        fmt::format(
+            "a key of {0} has {1} conflicting versions, because {2:.0f}% of the writes do not say "
+            "which "
+            "ones they replace; read first, and pass the reply on: {{call: {0}.get, as: old}}, "
+            "{{call: "
+            "{0}.put, value: old}}",
+            name(),
+            most,
+            100 * static_cast<double>(writes.blind) / static_cast<double>(writes.all)));
   }
 }
 

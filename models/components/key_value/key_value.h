@@ -44,6 +44,8 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   /// Adds or removes nodes: an order to the control group, or to these nodes themselves.
   std::int64_t resize(std::int64_t by) override;
 
+  [[nodiscard]] bool is_changing() const override { return !is_settled(); }
+
   /// `carts.control[1]` is a host of the control group, and `carts.control.leader` its leader.
   [[nodiscard]] std::vector<Host*> find_hosts(const Address& address) const override;
 
@@ -73,7 +75,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
 
   void report(ComponentResult& result) const override { result.moves = moves(); }
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
@@ -111,7 +113,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] Reading restore_time() const;
   /// Adds a warning if clients write without reading, so that the versions of a key pile up.
   [[nodiscard]] std::vector<DataMove> moves() const;
-  void report_siblings(std::vector<std::string>& warnings) const;
+  void report_siblings(Notices& notices) const;
   /// The sum of the work of the storage engines of all nodes.
   [[nodiscard]] EngineCounts engine_counts() const;
   /// The versions that nodes keep for owners that missed them.

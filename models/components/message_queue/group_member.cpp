@@ -283,8 +283,10 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
       busy = attempt > 1 ? Stretch{asked} : busy;
       trace.note(host(), holdup_in(busy, asked), busy.since);
     }
+    CountedCall counted(host(), *target_.component, request.operation, request);
     const Reply reply =
         co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));
+    counted.end(reply);
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     trace.end(request.operation, reply.status);

@@ -216,7 +216,6 @@ void MessageQueue::add_elections(const Content& first) {
 /// terms that the brokers have counted for themselves.
 std::int64_t MessageQueue::resize(std::int64_t by) {
   if (options_.uses_raft()) {
-    has_refused_resize_ = true;
     return 0;
   }
   const std::int64_t before = order_.brokers;

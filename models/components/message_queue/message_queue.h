@@ -164,6 +164,9 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
 
   /// Adds or removes brokers: an order to the control group, which moves the partitions.
   std::int64_t resize(std::int64_t by) override;
+  [[nodiscard]] std::string size_limit(bool grows) const override;
+
+  [[nodiscard]] bool is_changing() const override { return !order_.is_done; }
 
   [[nodiscard]] std::size_t instances_in_use() const override { return order_.brokers; }
 
@@ -185,7 +188,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   [[nodiscard]] std::vector<Backlog> backlogs() const override;
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void audit(std::vector<AuditLine>& lines) const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
@@ -260,7 +263,6 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   std::vector<std::unique_ptr<Broker>> brokers_;
   std::vector<Endpoint*> ports_;                     // of the brokers, for messages between them
   std::vector<std::vector<Endpoint*>> raft_groups_;  // by partition; none without Raft
-  bool has_refused_resize_ = false;
   QueueOrder order_;
   std::unique_ptr<ControlGroup> control_;  // null without elections and consumer groups
   std::vector<std::unique_ptr<QueueControl>> elections_;  // by control host, or none

@@ -7,7 +7,6 @@
 #include "models/common/control/control_group.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
-#include "sim/stats/warning_phrases.h"
 
 namespace napkin::components {
 
@@ -128,10 +127,16 @@ void MessageQueue::Broker::mark_kept(std::map<std::uint32_t, bool>& is_kept) con
   }
 }
 
-void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
-  Component::report_warnings(warnings);
+std::string MessageQueue::size_limit(bool grows) const {
+  return options_.uses_raft() ? "partitions do not move with replication: raft"
+         : grows              ? "napkin adds brokers only up to the number of partitions"
+                              : Component::size_limit(grows);
+}
+
+void MessageQueue::report_notices(Notices& notices) const {
+  Component::report_notices(notices);
   if (options_.has_provider) {
-    warnings.push_back(control_->assumption());
+    notices.add(NoticeCode::kProvider, name(), control_->assumption());
   }
   std::int64_t unreplicated = 0;
   std::map<std::uint32_t, bool> is_kept;
@@ -141,13 +146,17 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
   }
   if (layout_.replicas > 1 &&
       std::ranges::any_of(is_kept, [](const auto& one) { return !one.second; })) {
-    warnings.push_back(fmt::format(
-        "All copies of a partition of {0} have lost their disks; lost({0}) may be too low, because "
-        "it counts the messages only when the partition has a leader again",
-        name()));
+    notices.add(NoticeCode::kUnjudged,
+                name(),
+                fmt::format("All copies of a partition of {0} have lost their disks; lost({0}) may "
+                            "be too low, because "
+                            "it counts the messages only when the partition has a leader again",
+                            name()));
   }
   if (unreplicated > 0) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kRejections,
+        name(),
         fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
                     "sync than in_sync_min ({})",
                     name(),
@@ -155,25 +164,28 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
                     options_.in_sync_min));
   }
   if (std::ranges::any_of(raft_groups_, &Broker::lacks_majority)) {
-    warnings.push_back(fmt::format(
-        "{} {} {} of the {} copies of a partition, and a broker that has lost its disk has no vote",
+    notices.add(
+        NoticeCode::kNoMajority,
         name(),
-        kNoMajority,
-        layout_.replicas / 2 + 1,
-        layout_.replicas));
-  }
-  if (has_refused_resize_) {
-    warnings.push_back(
-        name() + " has kept its brokers, because partitions do not move with replication: raft");
+        fmt::format("{} could not fail over, because that needs the votes of {} of the {} copies "
+                    "of a partition, and a broker that has lost its disk has no vote",
+                    name(),
+                    layout_.replicas / 2 + 1,
+                    layout_.replicas));
   }
   if (!order_.is_done) {
-    warnings.push_back(fmt::format(
-        "the added or removed brokers of {} have not taken over by the end of the run", name()));
+    notices.add(
+        NoticeCode::kUnfinished,
+        name(),
+        fmt::format("the added or removed brokers of {} have not taken over by the end of the run",
+                    name()));
   }
   for (std::size_t consumer = 0; consumer < has_members_.size(); ++consumer) {
     const ConsumerKeys& keys = options_.consumers[consumer];
     if (keys.has_group() && !has_members(consumer)) {
-      warnings.push_back(
+      notices.add(
+          NoticeCode::kNoEffect,
+          name(),
           fmt::format("{}: group has no effect, because {} is not a service of the same region",
                       name(),
                       keys.call.component));
@@ -184,7 +196,7 @@ void MessageQueue::report_warnings(std::vector<std::string>& warnings) const {
                                             keys.group ? "max_poll_interval" : "timeout",
                                             keys.group ? "max_poll_records" : "batch",
                                             book_.duplicated() > 0)) {
-      warnings.push_back(*late);
+      notices.add(NoticeCode::kLateBatches, name(), *late);
     }
   }
 }

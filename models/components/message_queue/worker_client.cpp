@@ -157,6 +157,7 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
   const std::size_t index = receiver_->index();
   const std::int64_t refusals = refusals_[index];
   ++places_.instances[index].sent;
+  CountedCall counted(host(), component(), message.operation, message);
   Gather& call = worker.message_.emplace(host(), 1);
   call.send(*this, message);
   const Time end = add_checked(now(), timeout);
@@ -164,6 +165,7 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
     const bool was_lost = co_await is_lost(worker, end, silent_for.value_or(kNever));
     if (was_lost) {
       host().blame(&component(), Status::kReset);
+      counted.end(Reply::failed(Status::kReset));
       worker.end_message();
       co_return Outcome::kFailed;
     }
@@ -171,13 +173,16 @@ Task<WorkerClient::Outcome> WorkerClient::hand_over(QueueWorker& worker,
   co_await call.until_all_ended(end);
   if (!call.ended(0)) {
     host().blame(&component(), Status::kTimeout);
+    counted.end(call.reply(0));
     co_return Outcome::kLate;
   }
-  const Status status = call.reply(0).status;
+  const Reply reply = call.reply(0);
+  const Status status = reply.status;
   worker.end_message();
   if (status == Status::kRefused && refusals_[index] > refusals) {
     co_return Outcome::kNotTaken;
   }
+  counted.end(reply);
   co_return is_answer(status) ? Outcome::kDone : Outcome::kFailed;
 }
 

@@ -1,9 +1,11 @@
 // How users leave a push server: it drains, it dies, or it misses their heartbeats.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 #include <vector>
 
 #include "models/components/push_service/push_server.h"
+#include "sim/net/counted_call.h"
 
 namespace napkin::components {
 
@@ -89,12 +91,43 @@ void PushService::Server::host_restarted() {
   service_.connections_.disconnect_all(number_ | kBroken);
 }
 
-void PushService::note_push(std::uint64_t user, std::optional<std::uint32_t> entry) {
+bool PushService::lacks_connection(std::uint64_t user, std::optional<std::uint32_t> entry) const {
   const Host* const server = entry ? &servers_[*entry & ~kBroken]->host() : nullptr;
   const bool is_out =
       server != nullptr && (!server->up() || (server->paused() && !server->pauses_itself()));
   const bool is_returning = entry ? (*entry & kBroken) != 0 : returning_.contains(user);
-  if (is_out || (is_returning && other_home(user) == nullptr)) [[unlikely]] {
+  return is_out || (is_returning && other_home(user) == nullptr);
+}
+
+/// A push to a user who is offline by choice is no failed delivery.
+void PushService::on_failed(Region& here, const FailedRequest& request) const {
+  if (request.operation != push_ || (&here != &region() && is_answer(request.status))) {
+    return;
+  }
+  if (&here != &region()) {
+    here.notify(region(), Duration::zero(), [this, request] { on_failed(region(), request); });
+    return;
+  }
+  const std::optional<std::uint32_t> entry = connections_.server_of(request.user);
+  const bool is_cut_off = lacks_connection(request.user, entry);
+  if (!is_cut_off && entry && request.status == Status::kTimeout &&
+      servers_[*entry & ~kBroken]->in_flight() > 0) {
+    return;  // it waits at a busy server, and will arrive late
+  }
+  if (is_cut_off ||
+      (!is_answer(request.status) && (entry || other_home(request.user) != nullptr))) {
+    CountedCall(*hosts().front(), *deliver_.component, deliver_.operation, {})
+        .end(Reply::failed(Status::kUnavailable));
+    deliver_.component->on_failed(
+        here,
+        {deliver_.operation, request.user, request.intended, request.status, true, is_cut_off});
+  }
+}
+
+void PushService::note_push(std::uint64_t user, std::optional<std::uint32_t> entry) {
+  ++pushes_;
+  pushes_to_nobody_ += !entry && std::cmp_greater_equal(user, options_.users) ? 1 : 0;
+  if (lacks_connection(user, entry)) [[unlikely]] {
     region()
         .one_way()
         .undelivered(deliver_.component->serial(), deliver_.operation)

@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "models/components/push_service/push_server.h"
 #include "sim/base/ranges.h"
 
@@ -120,16 +122,30 @@ void PushService::learn(std::uint64_t user, std::size_t from, bool is_there) {
   }
 }
 
-void PushService::report_warnings(std::vector<std::string>& warnings) const {
+void PushService::report_notices(Notices& notices) const {
+  constexpr double kStrayShare = 0.05;
+  if (const double share =
+          static_cast<double>(pushes_to_nobody_) / std::max(static_cast<double>(pushes_), 1.0);
+      share > kStrayShare) {
+    notices.add(NoticeCode::kMissingRecipients,
+                name(),
+                fmt::format("{:.0f}% of the pushes are for users beyond the {} of {}.users, and "
+                            "reach no device; give the senders the same users",
+                            100 * share,
+                            options_.users,
+                            name()));
+  }
   if (has_strangers_) {
-    add_once(warnings,
-             "push services with one name have different users, so no user moves between them; "
-             "give all the same deliver, users and connected");
+    notices.add(NoticeCode::kUnreachable,
+                name(),
+                "push services with one name have different users, so no user moves between them; "
+                "give all the same deliver, users and connected");
   }
   if (lacks_name_) {
-    add_once(warnings,
-             "the users of push services have no name server, so they stay with the first one; "
-             "add their region to regions of the dns");
+    notices.add(NoticeCode::kUnreachable,
+                name(),
+                "the users of push services have no name server, so they stay with the first one; "
+                "add their region to regions of the dns");
   }
 }
 

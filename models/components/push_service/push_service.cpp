@@ -113,6 +113,7 @@ PushService::PushService(const ComponentContext& context, const Options& options
       options_(options),
       device_keys_(std::make_shared<const ClientKeys>(device_keys_of(options))),
       waits_(random("reconnect")) {
+  hear_of_failures();
   add_first_replicas();
 }
 

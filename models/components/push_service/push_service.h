@@ -76,7 +76,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
 
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
+  void on_failed(Region& here, const FailedRequest& request) const override;
   void reach_by(const Name& name) override;
 
  private:
@@ -118,6 +119,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   void learn(std::uint64_t user, std::size_t from, bool is_there);
 
   /// Records a push that cannot reach a user who wants to be online. It decides nothing.
+  [[nodiscard]] bool lacks_connection(std::uint64_t user, std::optional<std::uint32_t> entry) const;
   void note_push(std::uint64_t user, std::optional<std::uint32_t> entry);
 
   /// An entry has left the connection map.
@@ -145,6 +147,8 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   RandomStream waits_;
   /// The users that have lost their entry in the map, and will connect again. Never iterated.
   std::unordered_set<std::uint64_t> returning_;
+  std::int64_t pushes_ = 0;
+  std::int64_t pushes_to_nobody_ = 0;  // beyond `users`
 
   std::vector<Component*> users_;  // by place
   std::vector<Devices> devices_;   // likewise

@@ -43,10 +43,10 @@ void declare(Actions<Sql>& actions) {
       .help("replaces all rows by those of the last backup; needs the key backup");
 }
 
-void Sql::reshard(const ReshardKeys& keys) {
+EventProgress Sql::reshard(const ReshardKeys& keys) {
   if (tables_.empty()) {
-    lacks_rows_ = true;
-    return;
+    return refused_because("there is nothing to move; add rows or tables to " + name() +
+                           ", such as rows: 10M");
   }
   auto [rows, bytes] = start_size();
   constexpr std::int64_t kLargeRowsMax = 10'000;
@@ -62,7 +62,7 @@ void Sql::reshard(const ReshardKeys& keys) {
       bytes -= static_cast<double>(table.rows * table.bytes);
     }
   }
-  ShardedStore::reshard(
+  return ShardedStore::reshard(
       static_cast<std::size_t>(keys.shards),
       {.splits = keys.splits,
        .rows = rows,

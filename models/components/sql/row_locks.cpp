@@ -156,7 +156,7 @@ ResourceState RowLocks::state(Time now) const {
 }
 
 /// Only the whole sample tells a hot key from chance, so the path is noted at the end.
-void RowLocks::report_warnings(std::vector<std::string>&) const {
+void RowLocks::report_notices(Notices&) const {
   if (unlocked_.is_hot()) {
     note_path(host_, "unlocked_hot_key");
   }

@@ -36,7 +36,7 @@ class RowLocks final : public HostResource, public WriteGuard {
 
   [[nodiscard]] bool is_limit() const override { return !loads_.empty(); }
 
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
 
  private:
   class Transaction;

@@ -270,27 +270,18 @@ void declare(Measures<Sql>& measures) {
 }
 
 /// Idle standby copies cause a warning only if the primary is too busy.
-void Sql::report_warnings(std::vector<std::string>& warnings) const {
+void Sql::report_notices(Notices& notices) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;
-  if (lacks_rows_) {
-    warnings.push_back(fmt::format(
-        "{0}.reshard has moved nothing: add rows or tables to {0}, such as rows: 10M", name()));
-  }
-  if (has_refused_restore_) {
-    warnings.push_back(fmt::format(
-        "{0}.restore has restored nothing: {1}",
-        name(),
-        options_.backup ? "the backup has the rows of other shards, or replication is raft"
-                        : "add backup: {every: 1d} to " + name()));
-  }
-  ShardedStore::report_warnings(warnings);
+  ShardedStore::report_notices(notices);
   std::int64_t scattered = 0;
   for (std::size_t index = 0; index < shards() * replicas(); ++index) {
     scattered += member(index / replicas(), index % replicas()).scattered();
   }
   if (scattered > 0) {
-    warnings.push_back(
+    notices.add(
+        NoticeCode::kRejections,
+        name(),
         fmt::format("{} refused {} transactions with rows in several shards: change only rows of "
                     "one key, or write shards: 1",
                     name(),
@@ -311,7 +302,9 @@ void Sql::report_warnings(std::vector<std::string>& warnings) const {
       copies = std::max(copies, host == server ? 0 : utilisation(host));
     }
     if (utilisation(server) > kBusy && copies < kIdle) {
-      warnings.push_back(
+      notices.add(
+          NoticeCode::kAdvice,
+          name(),
           fmt::format("{} is {:.0f}% busy and answers all reads, while its copies are idle: write "
                       "read_from: replicas",
                       server->name(),

@@ -52,16 +52,16 @@ class Sql final : public ShardedStore {
   };
 
   /// Moves the rows to another number of shards while clients use them.
-  void reshard(const ReshardKeys& keys);
+  EventProgress reshard(const ReshardKeys& keys);
 
   /// Ends the present move, and gives the old shards their rows back.
-  void roll_back() { ShardedStore::roll_back(); }
+  EventProgress roll_back() { return ShardedStore::roll_back(); }
 
   /// Replaces all rows by those of the last backup.
-  void restore_backup();
+  EventProgress restore_backup();
 
   void restart_statistics() override;
-  void report_warnings(std::vector<std::string>& warnings) const override;
+  void report_notices(Notices& notices) const override;
   [[nodiscard]] Reading violations() const override;
 
  private:
@@ -77,8 +77,6 @@ class Sql final : public ShardedStore {
   Options options_;
   TableList tables_;
   OperationKeys named_rows_;
-  bool lacks_rows_ = false;  // a resharding was ordered, but there are no rows
-  bool has_refused_restore_ = false;
 
   /// The first row that a transaction changes decides about its shard.
   [[nodiscard]] std::optional<std::size_t> shard_of(const Request& request,

@@ -48,8 +48,14 @@ Sql::StartSize Sql::start_size() const {
   return size;
 }
 
-void Sql::restore_backup() {
-  has_refused_restore_ |= !restore();
+EventProgress Sql::restore_backup() {
+  if (restore()) {
+    return {};
+  }
+  return refused_because(
+      !options_.backup     ? "there is no backup; add backup: {every: 1d} to " + name()
+      : moves() != nullptr ? "the backup has the rows of the shards before the move"
+                           : "napkin restores no backup with replication: raft");
 }
 
 void Sql::restart_statistics() {

@@ -30,7 +30,8 @@ class IntervalReader {
 
   /// Keeps the part of the interval that the counters are about to forget.
   void carry_over(Time now) {
-    const Counters counters = read_counters(measure_, world_, components_, now - began_);
+    const Counters counters =
+        read_counters(measure_, world_, components_, now - began_, CountedBy::kServers);
     for (Counter counter : is_state(counters) ? std::vector<Counter>() : counters.all) {
       counter.evidence.subtract(previous_[counter.name]);
       counter.evidence.open.clear();
@@ -42,7 +43,8 @@ class IntervalReader {
   void resume(Time now) {
     began_ = now;
     previous_.clear();
-    for (const Counter& counter : read_counters(measure_, world_, components_, Duration{0}).all) {
+    for (const Counter& counter :
+         read_counters(measure_, world_, components_, Duration{0}, CountedBy::kServers).all) {
       previous_[counter.name] = counter.evidence;
     }
   }
@@ -50,7 +52,8 @@ class IntervalReader {
   /// Nothing if there were no requests. The utilisation is the mean over the live instances in
   /// use, as autoscalers measure it.
   std::optional<double> read(Time now) {
-    const Counters counters = read_counters(measure_, world_, components_, now - began_);
+    const Counters counters =
+        read_counters(measure_, world_, components_, now - began_, CountedBy::kServers);
     const bool is_resource = measure_.info.source == MeasureSource::kResource;
     const std::set<std::string> absent = is_resource ? absent_instances() : std::set<std::string>();
     std::set<std::string> live;

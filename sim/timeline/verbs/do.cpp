@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <memory>
 
 #include <fmt/format.h>
 
@@ -61,11 +62,14 @@ struct Do final : TimelineVerb {
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {
     Effects effects;
     for (Component* const component : system.find_components(action.component)) {
-      const auto start = [this, component](TimelineEvent& event) {
+      const auto progress = std::make_shared<EventProgress>();
+      const auto start = [this, component, progress](TimelineEvent& event) {
         event.components = {component->name()};
-        orders.at(component->kind()).perform(*component);
+        const EventProgress usual = component->follow_change();
+        const EventProgress own = orders.at(component->kind()).perform(*component);
+        *progress = own ? own : usual;
       };
-      effects.push_back({.region = &component->region(), .start = start});
+      effects.push_back({.region = &component->region(), .start = start, .progress = progress});
     }
     return effects;
   }

@@ -1,5 +1,8 @@
 #include "sim/timeline/verbs/resize.h"
 
+#include <cstdlib>
+#include <memory>
+
 #include <fmt/format.h>
 
 #include "sim/timeline/running_system.h"
@@ -90,13 +93,27 @@ Effects ResizeVerb::effects(RunningSystem& system, const OccurrenceKeys&) const 
   Effects effects;
   for (Component* const component : system.find_components(change().component)) {
     const auto done = std::make_shared<std::int64_t>(0);
-    const auto start = [component, by, done](TimelineEvent& event) {
+    const auto progress = std::make_shared<EventProgress>();
+    const auto start = [component, by, done, progress](TimelineEvent& event) {
       event.components = {component->name()};
+      *progress = component->follow_change();
       *done = component->resize(by);
-      event.text = *done == by ? "" : fmt::format(" ({} of them)", *done < 0 ? -*done : *done);
+      if (*done != by) {
+        *progress = {};
+        event.happened = *done != 0;
+        event.text = fmt::format(" ({} of them)", std::abs(*done));
+        event.outcome = {EventState::kRefused,
+                         fmt::format("{} could {} {} of the {}, because {}",
+                                     component->name(),
+                                     by > 0 ? "add" : "remove",
+                                     *done == 0 ? "none" : fmt::format("only {}", std::abs(*done)),
+                                     std::abs(by),
+                                     component->size_limit(by > 0))};
+      }
     };
     const auto end = [component, done] { component->resize(-*done); };
-    effects.push_back({.region = &component->region(), .start = start, .end = end});
+    effects.push_back(
+        {.region = &component->region(), .start = start, .end = end, .progress = progress});
   }
   return effects;
 }

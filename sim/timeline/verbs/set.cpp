@@ -64,7 +64,11 @@ struct Set final : TimelineVerb {
       const auto start = [this, component, before](TimelineEvent& event) {
         event.components = {component->name()};
         *before = component->set(setting.name, value);
-        event.text = *before ? "" : " (rejected: the component does not accept this value)";
+        if (!*before) {
+          event.happened = false;
+          event.text = " (rejected: the component does not accept this value)";
+          event.outcome = {EventState::kRefused, component->name() + " does not accept this value"};
+        }
       };
       const auto end = [this, component, before] {
         if (*before) {

@@ -108,6 +108,23 @@ class Comparison(Folder):
         self.assertRegex(self.compare(3, orders(2, slowness=1.5)), "^CANNOT TELL.*1.5.*machine or shared code")
         self.assertIn("5 times", self.compare(1, orders(2, queries=5, slowness=1.5)))
 
+    def test_errors_fail_although_they_raise_the_capacity(self):
+        broken = orders(2)
+        for at in range(700, 600_000, 1000):
+            broken.add("web", None, SERVER, "GET /orders", at, at + 1, {"http.response.status_code": 500})
+        self.assertRegex(self.compare(1, broken), "^FAILED.*requests fail")
+
+    def test_a_new_operation_is_part_of_the_load(self):
+        grown = orders(2)
+        for at in range(700, 600_000, 2000):
+            root = grown.add("web", None, SERVER, "GET /tips", at, at + 32)
+            grown.add("web", root, CLIENT, "select tips", at + 1, at + 31, POSTGRES)
+        self.assertRegex(self.compare(1, grown), "^FAILED.*GET /tips")
+
+    def test_budgets_apply(self):
+        self.compare(4, orders(2), "--max-events=1k")
+        self.compare(2, orders(2), "--max-wall=banana")
+
     def test_few_traces_cannot_tell(self):
         self.assertIn("Record about 200", self.compare(3, orders(2, count=30)))
 

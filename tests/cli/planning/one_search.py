@@ -153,6 +153,7 @@ def check_the_command_that_repeats_the_largest_load():
            keep: 60%, change: web.replicas, from: 2, to: 8}
 run:""")
     command = napkin(0, scaled, "plan", "--max=load", "--effort=0").stdout.split("Check: napkin check it.yaml")[1]
+    command = command.split("\n\n")[0]  # notices follow
     assert "web.replicas=8" in command, command
     napkin(0, scaled, "check", *command.replace("\\", "").split())
 

@@ -129,8 +129,8 @@ class OwnSettings(unittest.TestCase):
 
     def test_an_answer_about_a_fault_names_the_library(self):
         fault = {"timeline": [{"at": "1s", "kill": "it", "for": "1s"}]}
-        self.assertRegex(output_of(scenario_with("redis", fault), "run"), r"Assumed\sclient:\sredis-py")
-        self.assertRegex(output_of(with_library("ioredis", {}, **fault), "run"), r"Assumed\sclient:\sioredis")
+        self.assertRegex(output_of(scenario_with("redis", fault), "run", "-v"), r"Assumed\sclient:\sredis-py")
+        self.assertRegex(output_of(with_library("ioredis", {}, **fault), "run", "-v"), r"Assumed\sclient:\sioredis")
         self.assertIn("gap in the model of ioredis",
                       " ".join(result_of(with_library("ioredis", {}, **fault))["warnings"]))
         self.assertNotIn("Assumed", output_of(scenario_with("redis", {}), "run"))

@@ -39,6 +39,7 @@ RUNS = [
         "timeline=[{at: 2s, add: {to: api, replicas: 1}}, {at: 5s, pause: api, for: 500ms}]"]),
     ("first/failover.yaml", ["run.replications=5", "expect=[failed(view) < 1280]"]),  # the runs disagree
     ("help/reshard.yaml", []),
+    ("help/reshard.yaml", ["timeline=[{at: 1s, do: db.restore}]", "run.duration=2s"]),  # a refused event
     ("help/reshard.yaml", ["db.row_bytes=1MB"]),  # the writes outrun the copy
     ("help/reshard.yaml", [
         "db.rows=10k", "timeline=[{at: 1s, do: db.reshard, with: {shards: 4, step: 1s}}, {at: 9s, do: db.roll_back}]"]),

@@ -226,7 +226,8 @@ class OnDemand(unittest.TestCase):
 class Credits(unittest.TestCase):
     def machine(self, keys, seconds, measures=(), command="run"):
         return Run("machine: box, on: {get: [{work: 1s}]}", "constant: 1.3/s", seconds, measures,
-                   top=f"machines: {{box: {{type: t4g.small{keys}}}}}", command=command)
+                   top=f"machines: {{box: {{type: t4g.small{keys}}}}}", command=command,
+                   settings=["users.timeout=1h"])  # a late answer would not count in the rate
 
     def test_tells_an_end_after_the_run(self):
         # 576 min / (1.3 - 0.4 vCPUs) = 10.7 h

@@ -35,3 +35,5 @@ esac
 result=$(find "$scratch/out" -name result.json)
 ! grep -q '"ok": false' "$result" || fail "the audit does not hold"
 grep -q '"complete": true' "$result" || fail "the result is not complete"
+[[ ${settings[*]-} = *run.duration* ]] || ! grep -q '"consequence": "invalid"' "$result" ||
+  fail "the run did not test an objective"

@@ -56,7 +56,7 @@ ends 1 check late.yaml --junit late.xml && says 'missed: did not happen' late.xm
 ends 1 run late.yaml --quiet
 ends 3 check good.yaml --set run.duration=20s --set users.arrivals.constant=500/s --set 'expect=[rate(page) > 90/s]'
 says 'warning: not stable' err && says 'NOT STABLE: load 1.25 at web'
-ends 0 check late.yaml --set run.duration=500ms --set 'expect=[rate(page) > 1/s]' &&
+ends 3 check late.yaml --set run.duration=500ms --set 'expect=[rate(page) > 1/s]' &&
   says 'warning: this never happens' err
 
 # For CI: JUnit and Markdown, for all scenarios together, also of those that could not be run.

@@ -257,6 +257,17 @@ def check_a_new_design_is_no_renamed_one():
     assert gate(1, "other")["other/shop.yaml"]["old_file"] == SHOP
 
 
+def check_a_changed_link_to_a_folder():
+    link = pathlib.Path("current")
+    link.symlink_to("designs")
+    commit({"next/shop.yaml": SLOWER[SHOP]})
+    gate(0, "current/shop.yaml")
+    link.unlink()
+    link.symlink_to("next")
+    for path in ("current/shop.yaml", "current", "."):
+        assert gate(1, path)["next/shop.yaml"]["old_file"] == SHOP
+
+
 def check_submodule():
     git("init", "--quiet", "--initial-branch=main", "designs/shared")
     os.chdir("designs/shared")

@@ -101,8 +101,10 @@ class Windows(Case):
 
     def test_requests_that_hang_in_a_component(self):
         hang = "web.on.save=[{branch: [{share: 30%, steps: [{wait: 1h}]}, {share: 70%, steps: [{work: 1ms}]}]}]"
+        patient = ("users.timeout=1h", "users.calls=web.save")
         for objective in ("error_rate(web) < 5%", "p90(web) < 1s"):
-            self.assertEqual(judged("rare", objective, hang)["verdict"], "inconclusive", objective)
+            self.assertEqual(judged("rare", objective, hang, *patient)["verdict"], "inconclusive", objective)
+            self.assertEqual(judged("rare", objective, hang)["verdict"], "missed", objective)  # the callers give up
             self.assertEqual(judged("rare", objective)["verdict"], "met", objective)
 
     def test_requests_that_succeed_after_their_window_are_judged(self):

@@ -126,9 +126,10 @@ components:
   db: {kind: sql, like: patroni, replicas: 2}
 run: {duration: 3s}
 )";
-  EXPECT_THAT(run(system + "timeline: [{at: 1s, pause: \"db.shard[0].primary\"}]").result.warnings,
-              testing::Contains(testing::HasSubstr("a gap in the model of patroni")));
-  EXPECT_THAT(run(system + "timeline: [{at: 1s, pause: other}]").result.warnings,
+  EXPECT_THAT(
+      run(system + "timeline: [{at: 1s, pause: \"db.shard[0].primary\"}]").result.warnings(),
+      testing::Contains(testing::HasSubstr("a gap in the model of patroni")));
+  EXPECT_THAT(run(system + "timeline: [{at: 1s, pause: other}]").result.warnings(),
               testing::IsEmpty());
 }
 

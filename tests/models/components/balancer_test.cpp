@@ -188,7 +188,7 @@ TEST(HealthCheck, FailsOpenBelowItsThreshold) {
 TEST(BalancerKeys, WeightsAreThoseOfTheInstancesBehindIt) {
   const Outcome outcome = run(balanced("balance: weighted, weights: [5, 1, 1, 1]", ""));
   EXPECT_NEAR(static_cast<double>(outcome.arrived_at("web[0]", "page")), 1200 * 5.0 / 8, 2);
-  EXPECT_THAT(run(balanced("weights: [5, 1]", "")).result.warnings,
+  EXPECT_THAT(run(balanced("weights: [5, 1]", "")).result.warnings(),
               testing::IsSupersetOf({HasSubstr("front.weights has no effect with balance"),
                                      HasSubstr("has 2 weights for the 4 instances of web")}));
 }
@@ -204,7 +204,7 @@ TEST(BalancerKeys, ThoseThatCannotActAreReported) {
   EXPECT_THAT(mistakes_in(balanced("check: {call: web.health}", "")), HasSubstr("health"));
   std::string scenario = balanced("cost: 0s", "");
   scenario.insert(scenario.find("replicas:"), "balance: random\n    ");
-  EXPECT_THAT(run(scenario).result.warnings, Contains(HasSubstr("web.balance has no effect")));
+  EXPECT_THAT(run(scenario).result.warnings(), Contains(HasSubstr("web.balance has no effect")));
 }
 
 TEST(BalancerProducts, RecoverFromRepeatedFaults) {

@@ -63,11 +63,11 @@ RunResult full_result() {
   result.components.at(0).calls = {{"archive", "read"}};
   result.operations.at(0).estimates = {{"p99", "ns", {.value = 1.0, .withheld = "too few"}}};
   result.replicated = {{0, "0123456789abcdef", 10, {{"p99(send_message)", 1.0, "ns"}}}};
-  result.too_short = {"p99 of send_message"};
+  result.notices.add(NoticeCode::kTooShort, "send_message", "p99 of send_message");
   for (ExpectationResult& objective : result.expectations) {
     objective.spread = RunSpread{.highest = 1, .runs = 5, .missed = 4};
   }
-  result.warnings = {"90% of the reads of store found nothing"};
+  result.notices.add(NoticeCode::kEmptyReads, "store", "90% of the reads of store found nothing");
   for (ComponentResult& component : result.components) {
     component.moves = {DataMove{}};
     component.series = {{"lag", "ns", {0}, {1.5}}};

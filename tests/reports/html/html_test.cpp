@@ -69,10 +69,10 @@ TEST(HtmlReport, EscapesHostileTexts) {
     result.operations[0].time_spent[0].quantile = 0.5;
     result.components[0].name = result.components[0].kind = text;
     result.components[1].instances[0].address = result.traces[0].spans[1].address = text;
-    result.timeline[0].text = result.assumptions[0] = result.defaults[0] = text;
+    result.timeline[0].text = result.notices.all[0].text = result.defaults[0] = text;
     result.timeline[0].target = result.expectations[0].measure.target = text;
     result.expectations[0].text = result.expectations[1].reason = text;
-    result.warnings = {text};
+    result.notices.add(NoticeCode::kEmptyReads, "store", text);
     const std::string page = page_of(result);
     // One script runs. The others carry data, which contains no markup.
     EXPECT_EQ(count_of(page, "<script"), count_of(page, R"(<script type="application/json")") + 1)

@@ -174,7 +174,8 @@ TEST(TerminalSummary, SaysHowExactlyValuesAreKnown) {
       {"p50", "ns", {.value = 50e6, .lowest = 49e6, .highest = 51e6}},
       {"p99", "ns", {.value = 99e6, .withheld = "too few", .times_longer = 3}},
       {"rate", "1/s", {.value = 100, .lowest = 99.5, .highest = 100.5}}};
-  result.too_short = {"p99 of send_message: run about 3 times as long"};
+  result.notices.add(
+      NoticeCode::kTooShort, "send_message", "p99 of send_message: run about 3 times as long");
   const std::string text = terminal_summary(result, {.details = true});
   EXPECT_THAT(text, testing::ContainsRegex("a warm-up of 10s, 5[ \n]replications"));
   EXPECT_THAT(text, testing::ContainsRegex("  \\+- at 95% +0.5% +- +2% +- +- +-\n"));

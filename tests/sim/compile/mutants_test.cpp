@@ -250,6 +250,8 @@ void print(const Tally& tally) {
 
 TEST(Mutants, AreRefusedWithKeyAndLineOrValid) {
   Tally tally;
+  const std::size_t step = std::getenv("NAPKIN_SAMPLE") != nullptr ? 10 : 1;
+  std::size_t seen = 0;
   for (const fs::path& file : shipped_scenarios()) {
     Diagnostics diagnostics;
     const Node root = load_file(file, diagnostics);
@@ -259,12 +261,14 @@ TEST(Mutants, AreRefusedWithKeyAndLineOrValid) {
     // Questions are free text, and Scenario.VariationsAreValid tries their settings.
     const std::vector<Mutant> mutants = mutants_of(without_variations(root));
     for (std::size_t index = share_to_try(); index < mutants.size(); index += kShares) {
-      judge(mutants[index], file, extends, tally);
+      if (seen++ % step == 0) {
+        judge(mutants[index], file, extends, tally);
+      }
     }
   }
   print(tally);
   EXPECT_THAT(tally.unexplained, ::testing::IsEmpty());
-  EXPECT_GT(tally.mutants, 4'000U);
+  EXPECT_GT(tally.mutants, 4'000U / step);
   EXPECT_GE(static_cast<double>(tally.named), 0.95 * static_cast<double>(tally.refused));
 }
 

@@ -64,7 +64,7 @@ expect: [p50(get) < 1s]
   EXPECT_TRUE(result.complete);
   EXPECT_EQ(result.replications, 3);
   EXPECT_EQ(result.expectations.at(0).verdict, Verdict::kMet);
-  EXPECT_THAT(result.warnings, ::testing::Contains(HasSubstr("3 runs")));
+  EXPECT_THAT(result.warnings(), ::testing::Contains(HasSubstr("3 runs")));
   EXPECT_FALSE(until_run(1).complete);
 }
 

@@ -36,7 +36,7 @@ TEST(Measure, TheHighestThroughputOfInstancesIsThatOfAllTogether) {
   EXPECT_EQ(measured("max_throughput(api[0]) == 0/s").value, 15);
   EXPECT_EQ(measured("max_throughput(api[0], after 7s) == 0/s").value, 5);
   EXPECT_EQ(measured("max_throughput(api) == 0/s", "7s").value, 10);
-  EXPECT_EQ(measured("max_throughput(users) == 0/s").value, 0);  // it serves no requests
+  EXPECT_EQ(measured("max_throughput(users) == 0/s").value, 30);  // the requests that they send
 }
 
 TEST(Measure, AValueIsWhatInstancesReportAddedUp) {

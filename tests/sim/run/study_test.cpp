@@ -210,7 +210,7 @@ run: {duration: 20s, warm_up: auto}
 )");
   EXPECT_TRUE(result.warm_up_refused);
   EXPECT_EQ(result.warm_up.count(), 0);
-  EXPECT_FALSE(result.too_short.empty());
+  EXPECT_NE(result.notices.find(NoticeCode::kTooShort), nullptr);
   EXPECT_FALSE(result.operations[0].find_estimate("mean")->has_interval());
 }
 

@@ -150,7 +150,7 @@ TEST(Resharding, CopiesRowsAgainThatDigestsShowToDiffer) {
   ScenarioPlan plan = plan_scenario(tree, diagnostics);
   diagnostics.throw_if_any();
   const auto warnings = [&plan] {
-    return Simulation(plan, {.seed = 1, .go_on = {}, .trace = false}).simulate().warnings;
+    return Simulation(plan, {.seed = 1, .go_on = {}, .trace = false}).simulate().warnings();
   };
   const auto says = testing::Contains(testing::HasSubstr("has copied rows again"));
   EXPECT_THAT(warnings(), testing::Not(says));

@@ -22,6 +22,8 @@ class ReplicaSet : public WithClients<>, public Roster {
 
   std::int64_t resize(std::int64_t by) final;
 
+  [[nodiscard]] bool is_changing() const final { return rollout_.has_value(); }
+
   [[nodiscard]] std::size_t instances_in_use() const final { return in_use_; }
 
   [[nodiscard]] const std::vector<Listing>& subscribe(Duration delay) final;

@@ -32,13 +32,13 @@ TEST(BudgetScope, TheFloorCountsOnceForEachBudget) {
     };
     const Outcome usual = with_budget(step, "");
     EXPECT_NEAR(attempts(usual), 18'750, 400);  // 1 + 1/2 + 1/4 + 1/8, as without a budget
-    EXPECT_THAT(usual.result.warnings, floor_warning);
+    EXPECT_THAT(usual.result.warnings(), floor_warning);
     const Outcome strict = with_budget(step, ", budget_floor: 0/s");
     EXPECT_NEAR(attempts(strict), 11'000, 100);
-    EXPECT_THAT(strict.result.warnings, Not(floor_warning));
+    EXPECT_THAT(strict.result.warnings(), Not(floor_warning));
     const Outcome shared = with_budget(step, ", budget_scope: component");
     EXPECT_NEAR(attempts(shared), 11'250, 100);
-    EXPECT_THAT(shared.result.warnings, Not(floor_warning));
+    EXPECT_THAT(shared.result.warnings(), Not(floor_warning));
     // No key comes ten times, so none earns a retry.
     EXPECT_NEAR(attempts(with_budget(step, ", budget_floor: 0/s, budget_scope: key")), 10'000, 2);
   }

@@ -153,7 +153,7 @@ TEST(Connections, StayWithTheirInstancesUntilTheirMaximumAge) {
   const std::string growth = "add: {to: api, replicas: 2}";
   const Outcome stuck = multiplexed("", growth);
   EXPECT_EQ(stuck.arrived_at("api[2]", "get") + stuck.arrived_at("api[3]", "get"), 0);
-  EXPECT_THAT(stuck.result.warnings,
+  EXPECT_THAT(stuck.result.warnings(),
               Contains(HasSubstr("2 of the 4 instances of api get no calls from web")));
   const Outcome renewed = multiplexed(", max_age: 60s", growth);
   // Each of the 100 callers chooses by itself: 25 connections, with a standard deviation of 4.3.

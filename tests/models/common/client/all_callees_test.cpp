@@ -79,7 +79,7 @@ TEST(AllCallees, ANameMayLeadToAName) {
   EXPECT_GT(outcome.arrived_at("web[0]", "get"), 70);
   EXPECT_EQ(outcome.operation("get").failures.total(0s, 20s), 0);
   EXPECT_EQ(outcome.operation("get").failures.total(35s, 60s), 0);
-  EXPECT_THAT(behind_names("to: [inner.get]", "outer.get").result.warnings,
+  EXPECT_THAT(behind_names("to: [inner.get]", "outer.get").result.warnings(),
               testing::Contains(testing::HasSubstr("lead to each other")));
 }
 

@@ -303,7 +303,8 @@ components:
 run: {duration: 1.05s}
 )");
   EXPECT_EQ(outcome.failed("get", "unavailable"), 10);
-  EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("lead to each other")));
+  EXPECT_THAT(outcome.result.warnings(),
+              testing::Contains(testing::HasSubstr("lead to each other")));
 }
 
 TEST(Client, FindsTheNewPrimaryAlsoIfEachCallOpensAConnection) {

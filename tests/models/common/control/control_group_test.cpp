@@ -88,12 +88,12 @@ TEST(ControlGroup, KnowsItsDecisionsAfterAPowerFailure) {
                   {at: 12.005s, kill: "db.shard[0].primary"})");
   EXPECT_EQ(failed_requests(outcome, 14s, 20s), 0);
   EXPECT_EQ(outcome.value("lost(db)"), 0);
-  EXPECT_THAT(outcome.result.warnings, IsEmpty());
+  EXPECT_THAT(outcome.result.warnings(), IsEmpty());
 }
 
 TEST(ControlGroup, SaysThatItHasLostItsLog) {
   const Outcome outcome = write_to("{at: 5s, kill: db.control, disk_lost: true, for: 1s}");
-  EXPECT_THAT(outcome.result.warnings, testing::Contains(HasSubstr("only 0 of the 3 hosts")));
+  EXPECT_THAT(outcome.result.warnings(), testing::Contains(HasSubstr("only 0 of the 3 hosts")));
 }
 
 }  // namespace

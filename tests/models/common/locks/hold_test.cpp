@@ -77,7 +77,7 @@ std::string either(const std::string& one, const std::string& other) {
 }
 
 auto warnings_of_holds(const std::string& resources, const std::string& steps) {
-  return run(holding(resources, steps)).result.warnings;
+  return run(holding(resources, steps)).result.warnings();
 }
 
 TEST(Hold, ReportsADeadlock) {
@@ -104,7 +104,7 @@ TEST(Hold, AWaitThatCanEndIsNoDeadlock) {
         std::pair("{a: {}}", fmt::format("{{parallel: [{0}, {0}]}}", brief))}) {
     const Outcome outcome = run(holding(resources, steps));
     EXPECT_GT(outcome.failed("get", "time_out"), 0) << steps;
-    EXPECT_THAT(outcome.result.warnings, Not(Contains(HasSubstr("deadlock")))) << steps;
+    EXPECT_THAT(outcome.result.warnings(), Not(Contains(HasSubstr("deadlock")))) << steps;
   }
 }
 
@@ -132,7 +132,7 @@ TEST(Hold, AnAmountBeyondTheCapacityFailsAtOnce) {
   const Outcome outcome =
       run(holding("{a: {capacity: 3}}", "{hold: a, amount: key, steps: [{wait: 10ms}]}"));
   EXPECT_GT(outcome.failed("get", "overloaded"), 500);
-  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("exceeds the whole capacity of a")));
+  EXPECT_THAT(outcome.result.warnings(), Contains(HasSubstr("exceeds the whole capacity of a")));
 }
 
 TEST(Hold, TheBusiestKeyIsTheBottleneck) {

@@ -106,7 +106,7 @@ TEST(Backup, IsRestoredAlthoughAServerIsCutOffOrCrashesMeanwhile) {
 }
 
 TEST(Backup, SaysThatThereIsNone) {
-  EXPECT_THAT(run_with("cores: 4", "{at: 70s, do: db.restore}").result.warnings,
+  EXPECT_THAT(run_with("cores: 4", "{at: 70s, do: db.restore}").result.warnings(),
               Contains(HasSubstr("add backup: {every: 1d} to db")));
 }
 

@@ -152,7 +152,7 @@ TEST(Splitting, WaitsForTheReplicasOfRaftGroups) {
 
 TEST(Splitting, SaysWhenAShardHasNoHalfToGive) {
   for (const char* const with : {"shards: 3, by: splitting", "shards: 1, by: splitting"}) {
-    EXPECT_THAT(reshard(kCopies, "", with).result.warnings,
+    EXPECT_THAT(reshard(kCopies, "", with).result.warnings(),
                 testing::Contains(testing::HasSubstr("by: splitting needs")));
   }
 }
@@ -247,7 +247,7 @@ components:
 run: {duration: 10s}
 timeline: [{at: 1s, do: db.reshard, with: {shards: 3}}]
 )");
-  EXPECT_THAT(outcome.result.warnings,
+  EXPECT_THAT(outcome.result.warnings(),
               testing::Contains(testing::HasSubstr("add rows or tables to db")));
 }
 

@@ -156,7 +156,7 @@ TEST(DataSize, AnOldPrimaryRewinds) {
   EXPECT_NEAR(find_named(outcome.result.values, "lost(rows)", &NamedValue::name).value, 125, 3);
   EXPECT_LT(megabytes_between_zones(outcome), 5);
   EXPECT_LT(lag_seconds(outcome), 0.1);
-  EXPECT_THAT(outcome.result.warnings, IsEmpty());
+  EXPECT_THAT(outcome.result.warnings(), IsEmpty());
 }
 
 TEST(DataSize, AStatedLogThatIsTooShortLeadsToAFullCopy) {
@@ -191,7 +191,7 @@ TEST(DataSize, AnUnfinishedCopyTellsItsTimeAndHardlyDelaysUsers) {
       large_database("rows: 1G, replicas: 2",
                      "[{at: 1s, kill: 'rows.shard[0].node[1]', disk_lost: true, for: 1s}]",
                      "20s");
-  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("new copy of 1TB")));
+  EXPECT_THAT(outcome.result.warnings(), Contains(HasSubstr("new copy of 1TB")));
   EXPECT_NEAR(
       outcome.result.components.back().moves.at(0).streams.at(0).copy_seconds() / 3600, 2.3, 0.05);
   EXPECT_LT(outcome.max_ms("write"), 10);

@@ -36,7 +36,7 @@ TEST(Voters, NeedAThirdZoneOrAProvider) {
   EXPECT_EQ(late_failures(without_zone(0, 3, "write", store)), 0);
   const Outcome managed = without_zone(0, 2, "write", store + ", control: provider");
   EXPECT_EQ(late_failures(managed), 0);
-  EXPECT_THAT(managed.result.warnings, Contains(HasSubstr("control plane of its provider")));
+  EXPECT_THAT(managed.result.warnings(), Contains(HasSubstr("control plane of its provider")));
 }
 
 TEST(Voters, OfAQueueOutliveThePartitionOfEachRegion) {
@@ -84,7 +84,7 @@ TEST(SlowResharding, CopiesAQuarterOfTheRows) {
 
 TEST(SlowResharding, SaysWhyItIsStuck) {
   const Outcome outcome = with_fourth_shard("1ms", "5ms", R"({at: 61s, pause: "db.shard[1]"})");
-  EXPECT_THAT(outcome.result.warnings,
+  EXPECT_THAT(outcome.result.warnings(),
               Contains(testing::ContainsRegex("stuck: .* from shard 1 .* no primary answers")));
 }
 

@@ -56,7 +56,7 @@ components:
                rows + R"(}
 run: {duration: 10s}
 )")
-        .result.warnings;
+        .result.warnings();
   };
   EXPECT_THAT(warnings("1M"), testing::IsEmpty());
   EXPECT_THAT(warnings("0"),

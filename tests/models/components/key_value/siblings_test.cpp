@@ -155,7 +155,7 @@ components:
   kv: {kind: key_value, rows: 0, versions: vector_clock}
 run: {duration: 10s}
 )")
-        .result.warnings;
+        .result.warnings();
   };
   EXPECT_THAT(warnings("old"), IsEmpty());
   EXPECT_THAT(warnings("0"),

@@ -41,7 +41,8 @@ TEST(PollInterval, RepeatsALongerMessageForEver) {
   EXPECT_EQ(outcome.completed("process"), 0);
   EXPECT_EQ(outcome.decisions(DecisionType::kLeftGroup), 5);  // every 50 s, from 60 s on
   EXPECT_EQ(outcome.value("duplicated(jobs)"), 5);
-  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("longer than max_poll_interval (50s)")));
+  EXPECT_THAT(outcome.result.warnings(),
+              Contains(HasSubstr("longer than max_poll_interval (50s)")));
 }
 
 TEST(PollInterval, LetsAShorterMessageEndOnce) {
@@ -79,7 +80,8 @@ TEST(Batch, ReturnsTheMessagesThatAreUnfinishedAtTheTimeoutOfItsFetch) {
   EXPECT_EQ(late.decisions(DecisionType::kBatchExpired), 1);
   EXPECT_EQ(late.value("duplicated(jobs)"), 0);  // no other worker could fetch them
   EXPECT_EQ(late.completed("process"), 11);
-  EXPECT_THAT(late.result.warnings, Contains(HasSubstr("longer than timeout (6.5s); the longest")));
+  EXPECT_THAT(late.result.warnings(),
+              Contains(HasSubstr("longer than timeout (6.5s); the longest")));
   EXPECT_EQ(with_timeout("10.5s").decisions(DecisionType::kBatchExpired), 0);
 }
 
@@ -91,7 +93,7 @@ TEST(Batch, RepeatsOnlyWhatAnotherWorkerFetchesBeforeTheLateAcknowledgement) {
   EXPECT_EQ(outcome.value("duplicated(jobs)"), 3);
   EXPECT_EQ(outcome.completed("process"), 12);
   EXPECT_EQ(outcome.value("jobs[0]", "delivered"), 12);
-  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("so the work was repeated")));
+  EXPECT_THAT(outcome.result.warnings(), Contains(HasSubstr("so the work was repeated")));
 }
 
 // The limits are those of the drills with NATS JetStream in docs/accuracy.md.

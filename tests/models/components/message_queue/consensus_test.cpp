@@ -54,9 +54,9 @@ TEST(QueueConsensus, TheLostDisksOfAMajorityAreNamed) {
   const auto names_votes = testing::Contains(testing::HasSubstr("votes of 2 of the 3 copies"));
   const std::string one = R"({at: 10s, kill: "log[0]", disk_lost: true, for: 1s})";
   const std::string two = one + R"(, {at: 10s, kill: "log[1]", disk_lost: true, for: 1s})";
-  EXPECT_THAT(quorum_queue(one).result.warnings, testing::Not(names_votes));
-  EXPECT_THAT(quorum_queue(two).result.warnings, names_votes);
-  EXPECT_THAT(quorum_queue("{at: 10s, kill: log, disk_lost: true}").result.warnings,
+  EXPECT_THAT(quorum_queue(one).result.warnings(), testing::Not(names_votes));
+  EXPECT_THAT(quorum_queue(two).result.warnings(), names_votes);
+  EXPECT_THAT(quorum_queue("{at: 10s, kill: log, disk_lost: true}").result.warnings(),
               testing::Contains(testing::HasSubstr("lost(log) may be too low")));
 }
 

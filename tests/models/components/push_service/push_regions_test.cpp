@@ -82,7 +82,7 @@ components:
   push: {kind: push_service, regions: [east, west], deliver: phones.deliver}
 run: {duration: 1s}
 )");
-  EXPECT_THAT(outcome.result.warnings,
+  EXPECT_THAT(outcome.result.warnings(),
               testing::Contains(testing::HasSubstr("have different users")));
 }
 

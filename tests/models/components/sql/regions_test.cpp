@@ -40,7 +40,7 @@ TEST(SqlInRegions, MovesItsPrimaryToTheMajorityOfTheControlGroup) {
   EXPECT_NEAR(outcome.mean_ms("push"), kRemoteRequestMs, 1);
   // The old primary serves 10/s until its lease of 10 s ends.
   EXPECT_NEAR(outcome.value("lost(mysql)"), 100, 10);
-  EXPECT_THAT(outcome.result.warnings, Contains(HasSubstr("has moved from east to west")));
+  EXPECT_THAT(outcome.result.warnings(), Contains(HasSubstr("has moved from east to west")));
 }
 
 TEST(SqlInRegions, KeepsItsPrimaryInItsRegionIfTheRuleSaysSo) {

@@ -100,7 +100,7 @@ TEST(RowLocks, OtherWritesDoNotWait) {
                                  writing("key: 7", "call: db.write", "like: etcd"),
                                  writing("key: 7", "call: db.write_orders", kTwoTables)}) {
     EXPECT_NEAR(static_cast<double>(outcome.completed("buy")), 5000, 10);
-    EXPECT_THAT(outcome.result.warnings, Not(Contains(HasSubstr("row lock"))));
+    EXPECT_THAT(outcome.result.warnings(), Not(Contains(HasSubstr("row lock"))));
   }
 }
 
@@ -108,8 +108,8 @@ TEST(RowLocks, APopularKeyWithoutALockIsNamedAsAGap) {
   const auto gap = Contains(HasSubstr("row lock over half busy"));
   const Outcome hot = writing("users: 3", "call: db.write");  // 83% for each key
   EXPECT_NEAR(static_cast<double>(hot.completed("buy")), 5000, 10);
-  EXPECT_THAT(hot.result.warnings, gap);
-  EXPECT_THAT(writing("users: 8", "call: db.write").result.warnings, Not(gap));  // 31%
+  EXPECT_THAT(hot.result.warnings(), gap);
+  EXPECT_THAT(writing("users: 8", "call: db.write").result.warnings(), Not(gap));  // 31%
 }
 
 TEST(RowLocks, TransfersInBothDirectionsDoNotDeadlock) {

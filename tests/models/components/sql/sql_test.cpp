@@ -246,7 +246,7 @@ TEST(Sql, WarnsIfThePrimaryIsBusyWhileItsReplicasAreIdle) {
                "}, calls: db.read}\n  db: {kind: sql, cores: 1, replicas: 3, read: 1ms, "
                "read_from: " +
                read_from + "}\nrun: {duration: 10s}\n")
-        .result.warnings;
+        .result.warnings();
   };
   EXPECT_THAT(warnings("900/s", "primary"),
               testing::ElementsAre(HasSubstr("write read_from: replicas")));

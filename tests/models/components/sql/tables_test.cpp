@@ -133,7 +133,7 @@ components:
 run: {{duration: 5s}}
 )",
                                             replication));
-    EXPECT_THAT(outcome.result.warnings, testing::Contains(testing::HasSubstr("several shards")))
+    EXPECT_THAT(outcome.result.warnings(), testing::Contains(testing::HasSubstr("several shards")))
         << replication;
   }
 }

@@ -30,7 +30,7 @@ void expect_complete(const Outcome& outcome) {
   EXPECT_GT(moved(outcome), 0);
   EXPECT_EQ(outcome.value("at_risk(kv)"), 0);  // every owner has the last version of each key
   EXPECT_EQ(outcome.value("lost(kv)"), 0);
-  EXPECT_THAT(outcome.result.warnings, IsEmpty());
+  EXPECT_THAT(outcome.result.warnings(), IsEmpty());
 }
 
 TEST(KeyValueRingChange, AddedNodesGetWhatWasWrittenBefore) {
@@ -70,7 +70,7 @@ TEST(KeyValueRingChange, NeedsMostHostsOfTheControlGroup) {
         "}\n  - {at: 6s, add: {to: kv, nodes: 2}}\n");
   };
   expect_complete(with_one_host(", for: 10s"));
-  EXPECT_THAT(with_one_host("").result.warnings, ElementsAre(HasSubstr("have not taken over")));
+  EXPECT_THAT(with_one_host("").result.warnings(), ElementsAre(HasSubstr("have not taken over")));
 }
 
 TEST(KeyValueRingChange, TheLastOfSeveralOrdersHolds) {
@@ -86,9 +86,9 @@ TEST(KeyValueRingChange, TheLastOfSeveralOrdersHolds) {
 TEST(KeyValueRingChange, ByGossipAllNodesHaveTheSameRingAfterSomePeriods) {
   expect_complete(after_writes("  - {at: 6s, add: {to: kv, nodes: 2}}\n", "topology: gossip"));
   expect_complete(after_writes("  - {at: 6s, remove: {from: kv, nodes: 1}}\n", "topology: gossip"));
-  EXPECT_THAT(
-      after_writes("  - {at: 29s, add: {to: kv, nodes: 2}}\n", "topology: gossip").result.warnings,
-      ElementsAre(HasSubstr("have not taken over")));
+  EXPECT_THAT(after_writes("  - {at: 29s, add: {to: kv, nodes: 2}}\n", "topology: gossip")
+                  .result.warnings(),
+              ElementsAre(HasSubstr("have not taken over")));
 }
 
 TEST(KeyValueRingChange, ByGossipAllOwnersOfAKeyMayLeaveAtOnce) {
@@ -131,7 +131,7 @@ TEST(KeyValueRingChange, WaitsForANodeThatIsDownAndSaysSo) {
   const Outcome outcome = after_writes(
       "  - {at: 6s, add: {to: kv, nodes: 2}}\n"
       "  - {at: 6.5s, kill: \"kv[0]\"}\n");
-  EXPECT_THAT(outcome.result.warnings, ElementsAre(HasSubstr("have not taken over")));
+  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("have not taken over")));
   EXPECT_EQ(outcome.value("lost(kv)"), 0);
 }
 
@@ -233,7 +233,7 @@ TEST(KeyValueRingChange, ByGossipNobodyWaitsForANodeThatIsDown) {
 )",
                                        "topology: gossip");
   EXPECT_GT(moved(outcome), 400);
-  EXPECT_THAT(outcome.result.warnings, IsEmpty());
+  EXPECT_THAT(outcome.result.warnings(), IsEmpty());
 }
 
 TEST(KeyValueRingChange, GoesOnSoonAfterANodeIsBack) {
@@ -249,16 +249,17 @@ TEST(KeyValueRingChange, WaitsForDeadNodesIfTheOthersAreNotEnough) {
   const std::string one_copy = "r: 3, w: 1, dead_after: 2s";
   const std::string dead = "  - {at: 6s, kill: \"kv[0]\"}\n";
   const std::string add = "  - {at: 6s, add: {to: kv, nodes: 2}}\n";
-  EXPECT_THAT(after_writes(dead + add, one_copy).result.warnings, unfinished);
+  EXPECT_THAT(after_writes(dead + add, one_copy).result.warnings(), unfinished);
   expect_complete(
       after_writes(dead + add + "  - {at: 15s, remove: {from: kv, nodes: 1}}\n", one_copy));
   // Two nodes have no room for three copies of a key.
   const std::string more_dead = dead + "  - {at: 6s, kill: \"kv[1]\"}\n";
   const std::string remove = "  - {at: 7s, remove: {from: kv, nodes: 1}}\n";
-  EXPECT_THAT(after_writes(more_dead + remove, "dead_after: 2s").result.warnings, unfinished);
+  EXPECT_THAT(after_writes(more_dead + remove, "dead_after: 2s").result.warnings(), unfinished);
   // Both copies of a write may be on the dead nodes, and the operator has removed only one.
   const std::string six = "  - {at: 500ms, add: {to: kv, nodes: 2}}\n";
-  EXPECT_THAT(after_writes(six + more_dead + remove, "dead_after: 2s").result.warnings, unfinished);
+  EXPECT_THAT(after_writes(six + more_dead + remove, "dead_after: 2s").result.warnings(),
+              unfinished);
   expect_complete(after_writes(six + more_dead + remove + remove, "dead_after: 2s"));
 }
 
@@ -270,7 +271,7 @@ TEST(KeyValueRingChange, DoesNotAddUpTheTimesInWhichANodeIsDown) {
   - {at: 25s, add: {to: kv, nodes: 1}}
 )",
                                        "dead_after: 10s");
-  EXPECT_THAT(outcome.result.warnings, ElementsAre(HasSubstr("have not taken over")));
+  EXPECT_THAT(outcome.result.warnings(), ElementsAre(HasSubstr("have not taken over")));
 }
 
 /// A node cannot reach the control group, but all clients and other nodes can reach it. It comes
@@ -296,7 +297,7 @@ timeline:
   EXPECT_EQ(outcome.value("violations(kv)"), 0);
   EXPECT_EQ(outcome.value("lost(kv)"), 0);
   EXPECT_GT(outcome.value("kv[0]", "moved"), 0) << "it has joined again, and copies its keys";
-  EXPECT_THAT(outcome.result.warnings, IsEmpty());
+  EXPECT_THAT(outcome.result.warnings(), IsEmpty());
 }
 
 TEST(KeyValueRingChange, NoAcknowledgedWriteIsLostWhileNodesComeAndGoAndFail) {

@@ -1,0 +1,150 @@
+#include "sim/compile/load_checks.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/component/part_names.h"
+
+namespace napkin {
+
+namespace {
+
+class LoadCheck {
+ public:
+  LoadCheck(ScenarioPlan& plan, const ScenarioPlan::Part& part)
+      : plan_(plan), part_(part), name_(plan.common_name(part)) {}
+
+  void check_spikes(const LoadShape& load) {
+    const RunKeys& run = plan_.keys.run;
+    for (const LoadShape::Spike& spike : load.spikes) {
+      const Time end = add_saturating(spike.at, spike.lasting);
+      if (spike.times > 1 && end - spike.lasting / 2 > run.duration && spike.at > Time{0}) {
+        const bool has_begun = spike.at < run.duration;
+        warn(has_begun ? NoticeCode::kLaterPeak : NoticeCode::kLoadNotReached,
+             "arrivals",
+             fmt::format("the run ends at {}, {} the spike of {} at {}",
+                         format_quantity(run.duration),
+                         has_begun ? "early in" : "before",
+                         name_,
+                         format_quantity(spike.at)),
+             "to include it: --set run.duration=" +
+                 format_quantity(add_saturating(end, spike.lasting)));
+      } else if (spike.times > 1 && end <= run.warm_up.length) {
+        warn(NoticeCode::kLoadNotReached,
+             "arrivals",
+             fmt::format("the spike of {} at {} ends within the warm-up, which is not measured",
+                         name_,
+                         format_quantity(spike.at)),
+             "to include it: --set run.warm_up=" + format_quantity(spike.at));
+      }
+    }
+  }
+
+  /// The clients themselves report a recording that is cut off.
+  void check_curve(const LoadShape& load) {
+    if (const Time end = plan_.keys.run.duration; !load.is_recorded && load.peak_at > end) {
+      warn(NoticeCode::kLaterPeak,
+           "arrivals",
+           fmt::format("the run ends at {}, before the load of {} has its peak",
+                       format_quantity(end),
+                       name_),
+           "to include it: --set run.duration=" + format_quantity(load.peak_at));
+    }
+  }
+
+  /// A hot key is usually written as a small number, or beside requests with other keys.
+  void check_key(const Profile::Source& source) {
+    constexpr double kCountMin = 1000;
+    if (const double key = source.constant_key.value_or(0); key >= kCountMin) {
+      warn(NoticeCode::kConstantKey,
+           "key",
+           fmt::format(
+               "all requests of {} to {} have the one key {:.0f}", name_, source.to.text(), key),
+           fmt::format("for so many keys, write key: {{zipf: {{n: {:.0f}}}}}", key));
+    }
+  }
+
+  /// The limits of a consumer hold for all of its replicas together.
+  void check_workers(const Profile::Call& call, const ScenarioPlan::Part& callee) {
+    const Profile& profile = callee.plan.profile;
+    if (profile.servers.empty() || !profile.are_instances_interchangeable ||
+        profile.starts_on_demand) {
+      return;
+    }
+    const Profile::Servers& servers = profile.servers.front();
+    const auto cores = static_cast<double>(servers.instances * servers.each);
+    double at_once = cores;
+    std::vector<std::string> keys;
+    for (const Profile::Limit& limit : call.limits) {
+      if (!limit.is_of_instance && !limit.key.empty() && limit.size < cores) {
+        at_once = std::min(at_once, limit.size);
+        keys.push_back(limit.key);
+      }
+    }
+    if (at_once < static_cast<double>(servers.instances)) {
+      warn(NoticeCode::kIdleReplicas,
+           "consumers",
+           fmt::format("{} keeps at most {:.0f} of the {} replicas of {} busy",
+                       name_,
+                       at_once,
+                       servers.instances,
+                       plan_.common_name(callee)),
+           fmt::format("for all their cores, raise {} to {:.0f}", fmt::join(keys, " and "), cores));
+    }
+  }
+
+ private:
+  /// The copies of a component in several regions share one warning.
+  void warn(NoticeCode code, const char* key, std::string message, std::string hint) {
+    if (find_in(plan_.warnings, message, &Diagnostic::message) == nullptr) {
+      const Node place = part_.node.at(key) ? part_.node.at(key) : part_.node;
+      plan_.warnings.push_back({place.mark(), 1, std::move(message), std::move(hint), code, name_});
+    }
+  }
+
+  ScenarioPlan& plan_;
+  const ScenarioPlan::Part& part_;
+  std::string name_;
+};
+
+}  // namespace
+
+void check_loads(ScenarioPlan& plan) {
+  const PartIndex index = plan.part_index();
+  const bool has_many_keys = std::ranges::any_of(plan.parts, [](const ScenarioPlan::Part& part) {
+    return std::ranges::any_of(part.plan.profile.sources,
+                               [](const Profile::Source& one) { return !one.constant_key; });
+  });
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const Profile& profile = part.plan.profile;
+    LoadCheck check(plan, part);
+    if (profile.load) {
+      check.check_spikes(*profile.load);
+      check.check_curve(*profile.load);
+    }
+    for (const Profile::Source& source : profile.sources) {
+      if (!has_many_keys) {
+        check.check_key(source);
+      }
+    }
+    for (const Profile::Operation& operation : profile.operations) {
+      for (const Profile::Call& call : operation.calls) {
+        if (const auto callee = call.is_awaited
+                                    ? std::nullopt
+                                    : index.resolve(call.to.component, plan.scope_of(part))) {
+          check.check_workers(call, plan.parts[*callee]);
+        }
+      }
+    }
+  }
+}
+
+}  // namespace napkin

@@ -1,0 +1,212 @@
+#include "sim/run/validity.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "sim/base/quantity.h"
+#include "sim/base/ranges.h"
+#include "sim/measure/verdicts.h"
+#include "sim/run/stability.h"
+#include "sim/spec/timeline_entry.h"
+#include "sim/timeline/timeline.h"
+
+namespace napkin {
+
+namespace {
+
+/// A component with hosts in several regions has an event in each of them. Leaves out those where
+/// no host had the address, if another region had one.
+std::vector<TimelineEvent> without_other_regions(std::vector<TimelineEvent> events) {
+  std::set<std::pair<std::size_t, Time>> happened;
+  for (const TimelineEvent& event : events) {
+    if (event.happened) {
+      happened.emplace(event.entry, event.since);
+    }
+  }
+  std::erase_if(events, [&happened](const TimelineEvent& event) {
+    return !event.happened && event.components.empty() &&
+           happened.contains({event.entry, event.since});
+  });
+  return events;
+}
+
+/// The events of the first replication, and one of each entry that has failed only in another one.
+std::vector<TimelineEvent> events_of_all(std::span<const RunResult> replications) {
+  std::vector<TimelineEvent> events = without_other_regions(replications.front().timeline);
+  for (const RunResult& other : replications.subspan(1)) {
+    for (TimelineEvent& event : without_other_regions(other.timeline)) {
+      const auto is_known = [&event](const TimelineEvent& one) {
+        return one.entry == event.entry && one.outcome.is_missed();
+      };
+      if (event.outcome.is_missed() && std::ranges::none_of(events, is_known)) {
+        event.outcome.reason += fmt::format(" (in replication {})", other.replication);
+        event.happened = false;
+        events.push_back(std::move(event));
+      }
+    }
+  }
+  return events;
+}
+
+/// A drill that did not happen proves nothing.
+void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& result) {
+  for (const TimelineEvent& event : result.timeline) {
+    if (!event.outcome.is_missed() ||
+        (event.outcome.state == EventState::kWaiting && !result.complete)) {
+      continue;
+    }
+    const TimelineEntry& entry = timeline.at(event.entry);
+    const ExpectationResult& missed = result.expectations.emplace_back(ExpectationResult{
+        .text = entry.describe(),
+        .position = position_of(entry.mark()),
+        .verdict = Verdict::kMissed,
+        .reason = (event.happened ? "happened only in part: " : "did not happen: ") +
+                  event.outcome.reason});
+    if (event.verb.is_planned) {
+      result.notices.add({NoticeCode::kRefusedEvent,
+                          event.target,
+                          missed.text + " " + missed.reason,
+                          missed.position});
+    }
+  }
+}
+
+/// A random fault may not have come, and a change may not have ended. A move of data has a
+/// forecast.
+void note_open_events(const std::vector<TimelineEntry>& timeline,
+                      std::span<const RunResult> replications,
+                      RunResult& result) {
+  std::set<std::size_t> begun;
+  for (const RunResult& one : replications) {
+    for (const TimelineEvent& event : one.timeline) {
+      if (!event.name.empty()) {
+        begun.insert(event.entry);
+      }
+    }
+  }
+  for (std::size_t index = 0;
+       index < timeline.size() && result.timeline.size() < Timeline::kEventsOfAllMax;
+       ++index) {
+    if (const TimelineEntry& entry = timeline[index]; entry.when.mtbf && !begun.contains(index)) {
+      result.notices.add(
+          {NoticeCode::kUnjudged,
+           "the fault of " + entry.verb->target(),
+           entry.describe() +
+               " came in no run; make run.duration longer than its mtbf, or write at",
+           position_of(entry.mark())});
+    }
+  }
+  for (const TimelineEvent& event : result.timeline) {
+    for (const ComponentResult& part : result.components) {
+      if (event.outcome.state == EventState::kUnderWay && event.components.contains(part.name) &&
+          part.moves.empty() && result.notices.find(NoticeCode::kUnfinished) == nullptr) {
+        result.notices.add({NoticeCode::kUnfinished,
+                            part.name,
+                            event.text + " was still under way at the end of the run",
+                            position_of(timeline.at(event.entry).mark())});
+      }
+    }
+  }
+}
+
+/// The pooled requests of the healthy runs can hide those of a run that has collapsed.
+void note_collapses(const ScenarioPlan& plan,
+                    std::span<const RunResult> replications,
+                    RunResult& result) {
+  const auto collapsed = std::ranges::count_if(
+      replications, [](const RunResult& one) { return !one.overloads.empty(); });
+  for (const Overload& overload : result.overloads) {
+    if (collapsed < std::ssize(replications) && !is_described(plan, result, overload)) {
+      result.notices.add(
+          NoticeCode::kCollapsed,
+          overload.component,
+          fmt::format("the system is not stable: {} of {} runs end in an overload, such as that of "
+                      "{}; lower the load, or add capacity",
+                      collapsed,
+                      replications.size(),
+                      overload.component));
+      return;
+    }
+  }
+}
+
+/// A share of calls says nothing about a time in which callers avoided their callee.
+void note_uncalled(const Expectation& objective,
+                   std::span<const RunResult> replications,
+                   RunResult& result) {
+  double share = 0;
+  for (const RunResult& one : replications) {
+    const auto* const record =
+        find_in(one.evidence, to_text(objective.measure), &MeasureRecord::measure);
+    share = std::max(share, record == nullptr ? 0 : record->uncalled_share);
+  }
+  if (share > 0) {
+    result.notices.add(
+        {NoticeCode::kUncalled,
+         to_text(objective.measure),
+         fmt::format("{} was down and got hardly any calls for {:.0f}% of the window of {}; judge "
+                     "an operation of users, or a window without that time",
+                     objective.name.target,
+                     100 * share,
+                     objective.name.text),
+         position_of(objective.mark)});
+  }
+}
+
+bool invalidates(const Notice& notice, const Measure& measure, const RunResult& result) {
+  if (notice.code == NoticeCode::kNoValue || notice.code == NoticeCode::kUncalled) {
+    return notice.subject == to_text(measure);
+  }
+  if (notice.code == NoticeCode::kLoadNotReached || notice.code == NoticeCode::kEventNotReached) {
+    return measure.window.end.value_or(kTimeMax) > result.duration;
+  }
+  return notice.consequence() == Consequence::kInvalid;
+}
+
+}  // namespace
+
+void judge_validity(const ScenarioPlan& plan,
+                    std::span<const RunResult> replications,
+                    RunResult& result) {
+  for (Notice& notice : result.notices.all) {
+    if (const ScenarioPlan::Part* const part = plan.find_part(notice.subject);
+        part != nullptr && notice.position.line == 0) {
+      notice.position = position_of(part->mark());
+    }
+  }
+  for (const Diagnostic& warning : plan.warnings) {
+    result.notices.add(
+        {warning.code,
+         warning.subject,
+         warning.hint.empty() ? warning.message : warning.message + "; " + warning.hint,
+         position_of(warning.mark)});
+  }
+  note_collapses(plan, replications, result);
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    ExpectationResult& objective = result.expectations[index];
+    if (objective.verdict == Verdict::kMissed) {
+      continue;
+    }
+    note_uncalled(plan.expectations[index], replications, result);
+    const auto notice = std::ranges::find_if(result.notices.all, [&](const Notice& one) {
+      return invalidates(one, plan.expectations[index].measure, result);
+    });
+    if (notice != result.notices.all.end()) {
+      objective.verdict = Verdict::kInconclusive;
+      objective.reason = notice->text;
+      objective.times_longer = 0;
+      objective.invalid = notice->code;
+    }
+  }
+  result.timeline = events_of_all(replications);
+  judge_timeline(plan.keys.timeline, result);
+  note_open_events(plan.keys.timeline, replications, result);
+}
+
+}  // namespace napkin

@@ -1,0 +1,181 @@
+#include "sim/stats/notice.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <utility>
+
+#include "sim/base/ranges.h"
+
+namespace napkin {
+
+namespace {
+
+/// The last four are all notes, and differ in where they are shown.
+enum class NoticeWeight : std::uint8_t { kInvalid, kDoubt, kFinding, kWarning, kNote, kBasis };
+
+struct NoticeType {
+  NoticeCode code;
+  std::string_view name;
+  NoticeWeight weight;
+};
+
+constexpr NoticeType kNoticeTypes[] = {
+    {NoticeCode::kLoadNotReached, "load_not_reached", NoticeWeight::kInvalid},
+    {NoticeCode::kEventNotReached, "event_not_reached", NoticeWeight::kInvalid},
+    {NoticeCode::kMissingChannels, "missing_channels", NoticeWeight::kInvalid},
+    {NoticeCode::kCollapsed, "collapsed", NoticeWeight::kInvalid},
+    {NoticeCode::kNoValue, "no_value", NoticeWeight::kInvalid},
+    {NoticeCode::kUncalled, "uncalled", NoticeWeight::kInvalid},
+    {NoticeCode::kFailsAnyway, "fails_anyway", NoticeWeight::kFinding},
+    {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},
+    {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kDoubt},
+    {NoticeCode::kUnfilledCache, "unfilled_cache", NoticeWeight::kDoubt},
+    {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kDoubt},
+    {NoticeCode::kWrongAnswers, "wrong_answers", NoticeWeight::kDoubt},
+    {NoticeCode::kLeak, "leak", NoticeWeight::kDoubt},
+    {NoticeCode::kNoSpace, "no_space", NoticeWeight::kDoubt},
+    {NoticeCode::kEvidence, "evidence", NoticeWeight::kDoubt},
+    {NoticeCode::kRangeEnd, "range_end", NoticeWeight::kDoubt},
+    {NoticeCode::kLaterPeak, "later_peak", NoticeWeight::kDoubt},
+    {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kDoubt},
+    {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kDoubt},
+    {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kDoubt},
+    {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kDoubt},
+    {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kDoubt},
+    {NoticeCode::kRuleOfRound, "rule_of_round", NoticeWeight::kFinding},
+    {NoticeCode::kNoMajority, "no_majority", NoticeWeight::kFinding},
+    {NoticeCode::kNoPrimary, "no_primary", NoticeWeight::kFinding},
+    {NoticeCode::kFewCopies, "few_copies", NoticeWeight::kFinding},
+    {NoticeCode::kDeadlock, "deadlock", NoticeWeight::kFinding},
+    {NoticeCode::kRejections, "rejections", NoticeWeight::kFinding},
+    {NoticeCode::kLateBatches, "late_batches", NoticeWeight::kFinding},
+    {NoticeCode::kStaleConnections, "stale_connections", NoticeWeight::kFinding},
+    {NoticeCode::kUnreachable, "unreachable", NoticeWeight::kFinding},
+    {NoticeCode::kDistantPrimary, "distant_primary", NoticeWeight::kFinding},
+    {NoticeCode::kSiblings, "siblings", NoticeWeight::kFinding},
+    {NoticeCode::kLooseBudget, "loose_budget", NoticeWeight::kFinding},
+    {NoticeCode::kBusyOutsider, "busy_outsider", NoticeWeight::kFinding},
+    {NoticeCode::kAdvice, "advice", NoticeWeight::kFinding},
+    {NoticeCode::kGap, "gap", NoticeWeight::kDoubt},
+    {NoticeCode::kProvider, "provider", NoticeWeight::kDoubt},
+    {NoticeCode::kSpaceNeeded, "space_needed", NoticeWeight::kFinding},
+    {NoticeCode::kLowLoadCpu, "low_load_cpu", NoticeWeight::kFinding},
+    {NoticeCode::kRefusedEvent, "refused_event", NoticeWeight::kFinding},
+    {NoticeCode::kNoEffect, "no_effect", NoticeWeight::kWarning},
+    {NoticeCode::kRecopied, "recopied", NoticeWeight::kWarning},
+    {NoticeCode::kUnmeasuredModel, "unmeasured_model", NoticeWeight::kWarning},
+    {NoticeCode::kIdleReplicas, "idle_replicas", NoticeWeight::kNote},
+    {NoticeCode::kInput, "input", NoticeWeight::kNote},
+    {NoticeCode::kRange, "range", NoticeWeight::kNote},
+    {NoticeCode::kAssumedClient, "assumed_client", NoticeWeight::kNote},
+    {NoticeCode::kShippedFile, "shipped_file", NoticeWeight::kBasis},
+    {NoticeCode::kAssumption, "assumption", NoticeWeight::kBasis},
+    {NoticeCode::kLastingDraw, "lasting_draw", NoticeWeight::kBasis},
+    {NoticeCode::kTooShort, "too_short", NoticeWeight::kBasis},
+};
+static_assert(std::size(kNoticeTypes) == static_cast<std::size_t>(NoticeCode::kTooShort) + 1);
+static_assert(std::ranges::is_sorted(kNoticeTypes, {}, &NoticeType::code));
+
+const NoticeType& type_of(NoticeCode code) {
+  return kNoticeTypes[static_cast<std::size_t>(code)];
+}
+
+/// True if the text has no measured figure, so that another text is another notice.
+bool has_fixed_text(NoticeCode code) {
+  return code == NoticeCode::kGap || code == NoticeCode::kLimitGap ||
+         type_of(code).weight == NoticeWeight::kBasis;
+}
+
+}  // namespace
+
+std::string_view to_string(Consequence consequence) {
+  constexpr std::string_view kTexts[] = {"invalid", "doubt", "note"};
+  return kTexts[static_cast<std::size_t>(consequence)];
+}
+
+std::string_view to_string(NoticeCode code) {
+  return type_of(code).name;
+}
+
+Consequence Notice::consequence() const {
+  const NoticeWeight weight = type_of(code).weight;
+  return weight == NoticeWeight::kInvalid ? Consequence::kInvalid
+         : weight == NoticeWeight::kDoubt ? Consequence::kDoubt
+                                          : Consequence::kNote;
+}
+
+bool Notice::is_prominent() const {
+  return type_of(code).weight <= NoticeWeight::kFinding;
+}
+
+bool Notice::is_warning() const {
+  return type_of(code).weight <= NoticeWeight::kWarning;
+}
+
+bool Notice::is_remark() const {
+  return type_of(code).weight != NoticeWeight::kBasis;
+}
+
+bool Notice::hides_limit() const {
+  return code == NoticeCode::kLimitGap || code == NoticeCode::kNoSpace;
+}
+
+bool Notice::is_of_model() const {
+  return hides_limit() || code == NoticeCode::kGap || code == NoticeCode::kUnmeasuredModel;
+}
+
+void Notices::add(Notice notice) {
+  if (std::ranges::none_of(all, [&notice](const Notice& known) {
+        return known.code == notice.code && known.text == notice.text;
+      })) {
+    all.push_back(std::move(notice));
+  }
+}
+
+void Notices::add(NoticeCode code, std::string subject, std::string text) {
+  add({code, std::move(subject), std::move(text)});
+}
+
+void Notices::merge(const Notices& other) {
+  const auto known = std::ssize(all);
+  for (const Notice& notice : other.all) {
+    const auto is_same = [&notice](const Notice& one) {
+      return one.code == notice.code && one.subject == notice.subject &&
+             one.position == notice.position;
+    };
+    if (has_fixed_text(notice.code) || std::none_of(all.begin(), all.begin() + known, is_same)) {
+      add(notice);
+    }
+  }
+}
+
+const Notice* Notices::find(NoticeCode code) const {
+  return find_in(all, code, &Notice::code);
+}
+
+Notices Notices::only(const Filter& filter) const {
+  Notices some;
+  std::ranges::copy_if(all, std::back_inserter(some.all), filter);
+  return some;
+}
+
+Notices Notices::only(NoticeCode code) const {
+  return only([code](const Notice& one) { return one.code == code; });
+}
+
+std::vector<Notice> Notices::ranked() const {
+  std::vector<Notice> remarks;
+  for (const Notice& notice : all) {
+    if (notice.is_remark()) {
+      remarks.insert(std::ranges::upper_bound(remarks, notice.code, {}, &Notice::code), notice);
+    }
+  }
+  return remarks;
+}
+
+std::vector<std::string> Notices::texts() const {
+  return collected(all, &Notice::text);
+}
+
+}  // namespace napkin

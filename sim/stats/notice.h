@@ -1,0 +1,78 @@
+// Everything that qualifies a result is a notice: a load that never came, an ignored setting, a gap
+// in a model, an assumption. A result has one list of them, which all outputs read. Code reacts to
+// the code of a notice, and never to its text.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/stats/notice_code.h"
+#include "sim/stats/source_position.h"
+
+namespace napkin {
+
+enum class Consequence : std::uint8_t {
+  kInvalid,  ///< the run has not tested an objective, which is then not met
+  kDoubt,    ///< a figure may be too hopeful; the verdict stays
+  kNote,
+};
+
+[[nodiscard]] std::string_view to_string(Consequence consequence);
+[[nodiscard]] std::string_view to_string(NoticeCode code);
+
+struct Notice {
+  NoticeCode code = NoticeCode::kInput;
+  std::string subject{};  ///< a component, a product, a key or a measure; may be empty
+  std::string text{};     ///< a sentence without its full stop
+  SourcePosition position{};
+
+  [[nodiscard]] Consequence consequence() const;
+
+  /// True if it may stand on a first screen: all but the notes that explain nothing in the run.
+  [[nodiscard]] bool is_prominent() const;
+
+  /// True if it belongs to the field `warnings` of the JSON.
+  [[nodiscard]] bool is_warning() const;
+
+  /// False for the basis that even a harmless run has, such as its assumptions.
+  [[nodiscard]] bool is_remark() const;
+
+  /// True if the real system may be full at a lower load.
+  [[nodiscard]] bool hides_limit() const;
+
+  /// True if it is about the model of a kind or a product, and not about the scenario.
+  [[nodiscard]] bool is_of_model() const;
+
+  friend bool operator==(const Notice&, const Notice&) = default;
+};
+
+struct Notices {
+  using Filter = std::function<bool(const Notice&)>;
+
+  std::vector<Notice> all{};
+
+  /// Without effect if the list has this code with this text.
+  void add(Notice notice);
+  void add(NoticeCode code, std::string subject, std::string text);
+
+  /// Adds the notices of another run, except those that differ from a known one only in figures.
+  void merge(const Notices& other);
+
+  /// The first one; null if there is none.
+  [[nodiscard]] const Notice* find(NoticeCode code) const;
+
+  [[nodiscard]] Notices only(const Filter& filter) const;
+  [[nodiscard]] Notices only(NoticeCode code) const;
+
+  /// The remarks, the most important first.
+  [[nodiscard]] std::vector<Notice> ranked() const;
+
+  [[nodiscard]] std::vector<std::string> texts() const;
+
+  friend bool operator==(const Notices&, const Notices&) = default;
+};
+
+}  // namespace napkin

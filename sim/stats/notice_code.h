@@ -1,0 +1,63 @@
+#pragma once
+
+#include <cstdint>
+
+namespace napkin {
+
+/// What a notice is about, the most important first. notice.cpp has the consequence of each.
+enum class NoticeCode : std::uint8_t {
+  kLoadNotReached,
+  kEventNotReached,
+  kMissingChannels,
+  kCollapsed,
+  kNoValue,
+  kUncalled,
+  kFailsAnyway,
+  kIgnoredSetting,
+  kMissingRecipients,
+  kUnfilledCache,
+  kConstantKey,
+  kWrongAnswers,
+  kLeak,
+  kNoSpace,
+  kEvidence,
+  kRangeEnd,
+  kLaterPeak,
+  kFewRuns,
+  kUnjudged,
+  kUnfinished,
+  kEmptyReads,
+  kLimitGap,
+  kRuleOfRound,
+  kNoMajority,
+  kNoPrimary,
+  kFewCopies,
+  kDeadlock,
+  kRejections,
+  kLateBatches,
+  kStaleConnections,
+  kUnreachable,
+  kDistantPrimary,
+  kSiblings,
+  kLooseBudget,
+  kBusyOutsider,
+  kAdvice,
+  kGap,
+  kProvider,
+  kSpaceNeeded,
+  kLowLoadCpu,
+  kRefusedEvent,
+  kNoEffect,
+  kRecopied,
+  kUnmeasuredModel,
+  kIdleReplicas,
+  kInput,
+  kRange,
+  kAssumedClient,
+  kShippedFile,
+  kAssumption,
+  kLastingDraw,
+  kTooShort,
+};
+
+}  // namespace napkin

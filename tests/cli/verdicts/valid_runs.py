@@ -1,0 +1,265 @@
+"""valid_runs.py NAPKIN [TEST...]: MET means that the written system was tested, and each output says what qualifies it."""
+
+import html
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import yaml
+
+NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
+SCENARIOS = pathlib.Path(__file__).resolve().parents[3] / "scenarios"
+
+WEB = """
+components:
+  users: {kind: clients, arrivals: {constant: 100/s}, calls: web.view}
+  web: {kind: service, replicas: 3, on: {view: [{work: 2ms}]}}
+run: {duration: 20s}
+expect: [p50(view) < 1s]
+"""
+ROOM = """
+components:
+  users: {kind: clients, users: 100, arrivals: {constant: 10/s}, key: 0, calls: room.publish}
+  room: {kind: channel_service, channels: 1, members: 100, users: 100, users_online: 100, push: ws.push}
+  ws: {kind: push_service, cores: 1, users: 100, connected: 100, deliver: users.deliver}
+run: {duration: 10s}
+expect: [error_rate(deliver) < 1%]
+"""
+STORE = """
+components:
+  users: {kind: clients, users: 1k, arrivals: {poisson: 20/s}, calls: db.write}
+  db: {kind: sql, shards: 2, rows: 1k}
+run: {duration: 20s}
+expect: [failed(write) == 0]
+"""
+JOBS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 20/s}, calls: jobs.publish}
+  jobs: {kind: queue, brokers: 3, replicas: 3, partitions: 3, consumers: [{call: pods.handle}]}
+  pods: {kind: service, on: {handle: [{work: 1ms}]}}
+run: {duration: 10s}
+expect: [failed(publish) == 0]
+"""
+LEAK = "web.memory={limit: 1GB, base: 200MB, leak: 5kB}"
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = pathlib.Path(scratch.name)
+
+    def napkin(self, status, command, scenario, *settings):
+        """The standard output with single spaces. A status of None allows any verdict."""
+        (self.folder / "x.yaml").write_text("napkin: 1\nname: Test\n" + scenario)
+        name, *options = command.split() if isinstance(command, str) else command
+        done = subprocess.run([NAPKIN, name, "x.yaml", "-q", "-j1", *options, *(f"--set={one}" for one in settings)],
+                              cwd=self.folder, capture_output=True, text=True, timeout=120, check=False)
+        self.assertIn(done.returncode, (0, 1, 3) if status is None else (status,), done.stdout + done.stderr)
+        return " ".join(done.stdout.split())
+
+    def check(self, status, scenario, *settings):
+        return json.loads(self.napkin(status, "check --json --effort 0", scenario, *settings))["scenarios"][0]
+
+    def values(self, scenario, measures, *settings):
+        units = {"rate": "/s", "error_rate": "%", "availability": "%"}
+        expect = json.dumps([f"{one} > 0{units.get(one.split('(')[0], '')}" for one in measures])
+        return [one["value"] for one in self.check(None, scenario, "expect=" + expect, *settings)["objectives"]]
+
+    def notices(self, status, scenario, *settings):
+        return {one["code"]: one["consequence"] for one in self.check(status, scenario, *settings)["notices"]}
+
+
+class Senders(Case):
+    def test_each_kind_that_is_dead_for_half_of_a_run_misses(self):
+        """The example of each kind gives its keys and a called operation."""
+        listed = subprocess.check_output([NAPKIN, "list", "kinds"], text=True)
+        uncalled = set()
+        for kind in re.findall(r"(?m)^  (\w+)", listed):
+            text = (SCENARIOS / f"help/{kind}.yaml").read_text()
+            example = yaml.load(text, yaml.CBaseLoader)
+            written = example["components"]
+            held = {key: one for part in written.values() for key, one in part.get("holds", {}).items()}
+            calls = [(name, found[0]) for name, one in (written | held).items() if one.get("kind") == kind
+                     if (found := re.search(rf'(?<="){name}\.[a-z_]+', json.dumps(written)))]
+            if not calls:
+                uncalled.add(kind)
+                continue
+            name, call = calls[0]
+            parts = {key: one | ({"arrivals": {"constant": "1/s"}} if "arrivals" in one else {})
+                     for key, one in example["components"].items()}
+            if name in held:
+                parts = {name: held[name]}
+            parts["probe"] = {"kind": "clients", "arrivals": {"constant": "50/s"}, "key": "1", "calls": call}
+            system = {key: example[key] for key in ("params", "regions", "links") if key in example} | {
+                "components": parts, "run": {"duration": "8s"}, "timeline": [{"at": "4s", "kill": name}],
+                "expect": [f"availability({name}) > 99%", f"error_rate({call}) < 1%", f"p99({name}) < 1h",
+                           f"failed({name}) == 0"]}
+            verdict = "inconclusive" if kind == "dns" else "missed"  # the model has no failed lookup
+            with self.subTest(kind):
+                file = "".join(f"{key}: {json.dumps(value)}\n" for key, value in system.items())
+                objectives = self.check(None, file, "run.replications=5")["objectives"]
+                self.assertEqual([one["verdict"] for one in objectives], [verdict] * 4, objectives)
+        self.assertLessEqual(uncalled, {"clients", "checker", "controller"})
+
+    def test_each_way_of_sending_counts_each_call_once(self):
+        steps = ("{call: web.view}", "{call: web.view, retry: {retries: 3, base: 1ms}}", "{publish: web.view}",
+                 "{call: web.view, hedge_after: 1ms}", "{parallel: [{call: web.view}, {call: front.other}]}",
+                 "{call: web.view, connections: {max: 200}}")
+        fronts = [f"kind: service, on: {{view: [{step}], other: [{{work: 1ms}}]}}" for step in steps]
+        for front in (*fronts, "kind: balancer, to: [web.view]", "kind: dns, to: [web.view]",
+                      "kind: limiter, limit: 1k, to: [web.view]"):
+            with self.subTest(front):
+                share, failed = self.values(WEB, ["availability(web)", "failed(web.view)"], "users.calls=front.view",
+                                            f"components.front={{{front}}}", "timeline=[{at: 10s, kill: web}]")
+                self.assertAlmostEqual(share, 0.5, delta=0.01)
+                self.assertAlmostEqual(failed, 1000, delta=10)
+
+    def test_a_retry_that_succeeds_fails_only_at_its_instance(self):
+        whole, users, instance = self.values(WEB, ["failed(web)", "failed(users)", "failed(web[0])"],
+                                             "users.retry={retries: 2}", 'timeline=[{at: 10s, kill: "web[0]"}]')
+        self.assertEqual((whole, users), (0, 0))
+        self.assertGreater(instance, 0)
+
+    def test_a_late_answer_has_failed(self):
+        self.assertEqual(self.values(WEB, ["error_rate(web)", "error_rate(users)", "rate(web)"],
+                                     "web.on.view=[{wait: 2s}]", "users.timeout=1s"), [1, 1, 0])
+
+    def test_a_lost_answer_has_only_failed(self):
+        completed, failed = self.values(WEB, ["completed(web)", "failed(web)"], "users.timeout=1s",
+                                        "timeline=[{at: 5s, partition: [web, users], one_way: true, for: 5s}]")
+        self.assertAlmostEqual(completed, 1500, delta=5)
+        self.assertAlmostEqual(failed, 500, delta=5)
+
+    def test_a_dead_consumer_is_not_available(self):
+        checked = self.check(None, JOBS, "timeline=[{at: 5s, kill: pods}]", "expect=[availability(pods) > 90%]")
+        self.assertNotEqual(checked["verdict"], "met")
+
+    def test_each_member_gets_each_message_or_the_delivery_fails(self):
+        measures = ["completed(deliver)", "failed(deliver)", "failed(users.deliver)"]
+        for setting, lost in (("run.seed=1", 0), ("ws.requests=60", 4000), ("timeline=[{at: 5s, kill: ws}]", 5000)):
+            with self.subTest(setting):
+                completed, failed, by_address = self.values(ROOM, measures, "ws.push=900us", setting)
+                self.assertEqual(by_address, failed)
+                self.assertAlmostEqual(completed + failed, 10_000, delta=200)
+                self.assertAlmostEqual(failed, lost, delta=0.05 * lost)
+
+    def test_a_push_to_an_offline_user_is_no_failure(self):
+        self.assertEqual(self.notices(0, ROOM, "ws.connected=50"), {})
+
+
+class Events(Case):
+    def outcomes(self, status, scenario, timeline, *settings):
+        result = json.loads(self.napkin(status, "run --json --force", scenario, f"timeline=[{timeline}]", *settings))
+        return [one["outcome"] for one in result["timeline"] if one["verb"]]
+
+    def test_a_move_has_each_outcome(self):
+        def move(at, shards, keys="step: 1s, keep: 1s"):
+            return f"{{at: {at}s, do: db.reshard, with: {{shards: {shards}, {keys}}}}}"
+
+        self.assertEqual(self.outcomes(0, STORE, f"{move(1, 4)}, {move(12, 8, 'step: 1h')}"), ["done", "under_way"])
+        self.assertEqual(self.outcomes(1, STORE, f"{move(1, 4, 'step: 1s')}, {move(12, 8)}"), ["done", "refused"])
+        self.assertEqual(self.outcomes(1, STORE, f"{{at: 1s, kill: db.control}}, {move(2, 4)}", "db.replicas=2",
+                                       "expect=[]"), ["done", "waiting"])
+
+    def test_an_operation_that_did_not_happen_is_missed(self):
+        for scenario, event in ((STORE, "do: db.restore"), (STORE, "do: db.roll_back"),
+                                (JOBS, "add: {to: jobs, nodes: 3}"), (WEB, "remove: {from: web, replicas: 3}")):
+            with self.subTest(event):
+                self.assertEqual(self.outcomes(1, scenario, f"{{at: 5s, {event}}}"), ["refused"])
+                told = self.napkin(1, "run --force", scenario, f"timeline=[{{at: 5s, {event}}}]")
+                self.assertNotRegex(told, "began to|grew|shrank")
+
+    def test_the_story_counts_the_usual_failures_too(self):
+        told = self.napkin(None, "run", WEB, "timeline=[{at: 8s, kill: web, for: 5s}]",
+                           "web.on.view=[{branch: [{share: 30%, steps: [{fail: unavailable}]}, {share: 70%}]}]")
+        self.assertAlmostEqual(int(re.search(r"about (\d+) view requests failed", told)[1]), 520, delta=60)
+        self.assertNotIn("ervice returned", told)
+
+
+class Notices(Case):
+    def test_an_untested_objective_is_inconclusive(self):
+        spike = "users.arrivals={constant: null, poisson: 100/s, spikes: [{at: %s, for: 2s, times: 2}]}"
+        for code, scenario, *settings in (
+                ("load_not_reached", WEB, spike % "2min"), ("load_not_reached", WEB, spike % "1s", "run.warm_up=5s"),
+                ("event_not_reached", WEB + "timeline: [{at: 15s, kill: web}]", "run.duration=10s"),
+                ("missing_channels", ROOM, "users.key={uniform: {low: 0, high: 5}}"),
+                ("no_value", WEB, "expect=[utilisation(view) < 50%]")):
+            with self.subTest(code):
+                self.assertEqual(self.notices(3, scenario, *settings), {code: "invalid"})
+        self.check(0, WEB, spike % "5s")
+        self.check(0, WEB, spike % "2min", 'expect=["p50(view, before 10s) < 1s"]')
+        self.check(1, WEB, spike % "2min", "expect=[p50(view) < 100us]")
+
+    def test_a_doubt_keeps_the_status_and_is_in_the_headline(self):
+        memo = "components.memo={kind: cache}"
+        for code, scenario, *settings in (
+                ("unfilled_cache", WEB, memo, "web.on.view=[{call: memo.get}]"), ("constant_key", WEB, "users.key=1M"),
+                ("missing_recipients", ROOM, "ws.users=50", "ws.connected=50"), ("leak", WEB, LEAK),
+                ("unjudged", WEB, "timeline=[{kill: web, mtbf: 30d, mttr: 10s}]"),
+                ("unfinished", WEB, "timeline=[{at: 5s, do: web.roll, with: {start_up: 1h}}]"),
+                ("later_peak", WEB,
+                 "users={arrivals: null, population: 10k, users: 10k, think_time: 1s, ramp_up: 1h}"),
+                ("later_peak", WEB, "users.arrivals={constant: null, ramp: {from: 50/s, to: 100/s, over: 1h}}")):
+            with self.subTest(code):
+                self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
+                self.assertRegex(self.napkin(0, "run --force", scenario, *settings), "^MET The objective [^.]*, but")
+        self.assertEqual(self.notices(0, WEB, memo, "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"), {})
+
+    def test_replicas_without_a_worker_get_a_note(self):
+        self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {"idle_replicas": "note"})
+        self.assertEqual(self.notices(0, JOBS, "pods.replicas=3", "jobs.consumers[0].workers=3"), {})
+
+    def test_a_collapse_counts_in_any_replication(self):
+        """With the seed 9 the first run collapses, and with 3 two later ones."""
+        storm = """components:
+  users: {kind: clients, arrivals: {poisson: 75/s}, timeout: 300ms, retry: {retries: 3}, calls: web.get}
+  web: {kind: service, cores: 1, on: {get: [{work: {exponential: 10ms}}]}}
+run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
+        for seed in (3, 9):
+            self.assertEqual(self.notices(3, storm, f"run.seed={seed}"), {"collapsed": "invalid"})
+
+    def test_each_output_has_the_same_notices(self):
+        settings = (LEAK, "components.front={kind: balancer, like: nginx, to: [web.view], max_conns: 2}",
+                    "users.calls=front.view", "web.balance=random")
+        checked = self.check(0, WEB, *settings)
+        self.assertEqual([one["code"] for one in checked["notices"]], ["ignored_setting", "leak", "no_effect"])
+        outputs = {one: self.napkin(0, one, WEB, *settings)
+                   for one in ("check -v", "check --junit -", "check --markdown -", "run -v --out out", "why --json")}
+        outputs |= {one: (self.folder / "out" / one).read_text() for one in ("result.json", "report.html")}
+        for name, text in outputs.items():
+            for notice in checked["notices"]:
+                self.assertTrue(notice["text"] in html.unescape(text.replace("\\", "")), (name, notice))
+        self.assertRegex(self.napkin(0, "check", WEB, *settings), "1 more note: -v .* but napkin ignores front.max_conns")
+
+    def test_searches_keep_the_notices_of_their_runs(self):
+        for command, work in (("plan --max load", 20), ("plan --min cost --vary web.replicas=2..3", 20),
+                              ("plan --fix", 40), ("sweep --vary web.cores=1,2", 20)):
+            with self.subTest(command):
+                self.assertIn("the leak of web", self.napkin(0, command, WEB, LEAK, "web.cores=1", "run.duration=10s",
+                                                             f"web.on.view=[{{work: {work}ms}}]"))
+
+
+class Outages(Case):
+    def test_a_long_one_is_in_the_headline_and_can_be_limited(self):
+        def survive(status, limit):
+            return self.napkin(status, ["plan", "--survive", "any 1 of db" + limit], STORE, "db.shards=1",
+                               "db.replicas=2", "db.fail_over_after=90s", "expect=[p50(write) < 1s]")
+
+        self.assertRegex(survive(0, ""), r"^Survives any 1 of db, but only after an outage of \d\ds .*Cause")
+        self.assertRegex(survive(1, " within 30s"), "^Does not survive.*Cause")
+        survive(0, " within 3min")
+        survive(2, " within reason")
+
+
+class Comparisons(Case):
+    def test_they_lead_with_what_users_notice_most(self):
+        failing = WEB.replace("{work: 2ms}", "{work: 2ms}, {branch: [{share: 17%, steps: [{fail: unavailable}]}, {share: 83%}]}")
+        self.assertRegex(self.napkin(1, "compare", failing, "web.on.view=[{work: 4ms}]"), "^0% of view requests fail")
+
+
+unittest.main()
