@@ -1,4 +1,4 @@
-"""valid_runs.py NAPKIN [TEST...]: MET means that the written system was tested, and each output says what qualifies it."""
+"""valid_runs.py NAPKIN [TEST...]: MET means that the written system was tested, and each output has its notices."""
 
 import html
 import json
@@ -208,7 +208,8 @@ class Notices(Case):
             with self.subTest(code):
                 self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
                 self.assertRegex(self.napkin(0, "run --force", scenario, *settings), "^MET The objective [^.]*, but")
-        self.assertEqual(self.notices(0, WEB, memo, "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"), {})
+        filled = "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"
+        self.assertEqual(self.notices(0, WEB, memo, filled), {})
 
     def test_replicas_without_a_worker_get_a_note(self):
         self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {"idle_replicas": "note"})
@@ -234,7 +235,8 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
         for name, text in outputs.items():
             for notice in checked["notices"]:
                 self.assertTrue(notice["text"] in html.unescape(text.replace("\\", "")), (name, notice))
-        self.assertRegex(self.napkin(0, "check", WEB, *settings), "1 more note: -v .* but napkin ignores front.max_conns")
+        self.assertRegex(self.napkin(0, "check", WEB, *settings),
+                         "1 more note: -v .* but napkin ignores front.max_conns")
 
     def test_searches_keep_the_notices_of_their_runs(self):
         for command, work in (("plan --max load", 20), ("plan --min cost --vary web.replicas=2..3", 20),
@@ -258,7 +260,8 @@ class Outages(Case):
 
 class Comparisons(Case):
     def test_they_lead_with_what_users_notice_most(self):
-        failing = WEB.replace("{work: 2ms}", "{work: 2ms}, {branch: [{share: 17%, steps: [{fail: unavailable}]}, {share: 83%}]}")
+        failing = WEB.replace("{work: 2ms}",
+                              "{work: 2ms}, {branch: [{share: 17%, steps: [{fail: unavailable}]}, {share: 83%}]}")
         self.assertRegex(self.napkin(1, "compare", failing, "web.on.view=[{work: 4ms}]"), "^0% of view requests fail")
 
 
