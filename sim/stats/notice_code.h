@@ -4,7 +4,7 @@
 
 namespace napkin {
 
-/// What a notice is about, the most important first. notice.cpp has the consequence of each.
+/// The types of notice, in order of importance. notice.cpp assigns a consequence to each type.
 enum class NoticeCode : std::uint8_t {
   kLoadNotReached,
   kEventNotReached,
