@@ -127,7 +127,11 @@ napkin_add_sampled_test(Kinds.NeedEventsInProportionToLoadAndFleet
 napkin_add_cli_test(CommandLine.PlansWithUncertainInputs planning/planning_ranges.sh)
 napkin_add_test_with(python:pandas CommandLine.PlansGrowthAndBills
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
-          check_the_plan check_pandas check_the_bill)
+          check_the_plan check_pandas)
+add_test(NAME CommandLine.BillsTrafficAndProducts
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+          check_the_bill)
+napkin_set_tier(gate CommandLine.BillsTrafficAndProducts)
 add_test(NAME CommandLine.PlansWithConditionsAndDeadEnds
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planning/whole_plan.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
           check_impossible_plans check_combined_questions)
@@ -195,6 +199,13 @@ add_test(NAME Reports.ShowTheSameNumbers/all
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/results/one_definition.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME Keys.ActOrAreReported/some
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR} limiter)
+# These keys were once ignored without a message.
+add_test(NAME Keys.ActOrAreReported/corrected
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR}
+          codes.expected key_value.heartbeat push_service.client.linger queue.publisher.retry.conflicts
+          clients.breaker.calls_min clients.breaker.window clients.tcp.delayed_ack clients.tcp.no_delay
+          queue.fail_over_after station.cancel station.choose station.need)
+napkin_set_tier(gate Keys.ActOrAreReported/corrected)
 add_test(NAME Keys.ActOrAreReported/all
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/every_key.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_set_tier(long Keys.ActOrAreReported/all Reports.ShowTheSameNumbers/all)

@@ -14,7 +14,7 @@ import tempfile
 
 NAPKIN = str(pathlib.Path(sys.argv[1]).resolve())
 TIMES = 8
-FLEETS = [TIMES] if "NAPKIN_SAMPLE" in os.environ else [TIMES, 1]
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 # A larger ring has fewer local copies, and a larger fleet fewer requests for each batch.
 TIMES_MAX = 1.25 * TIMES
 SYSTEM = """
@@ -80,6 +80,8 @@ with tempfile.TemporaryDirectory() as folder:
         text = SYSTEM.replace("ENTRY", call if is_at_edge else "web.get").replace("KEYS", keys)
         pathlib.Path(folder, "it.yaml").write_text(text.replace("CALL", "back.run" if is_at_edge else call))
         first = events_of(1, 1)
-        ratios += [events_of(fleet, TIMES) / first for fleet in FLEETS]
-        print(*(f"{ratio:5.1f}" for ratio in ratios[-len(FLEETS):]), keys)
+        # The events of Raft and of replicated queues once grew faster than the load, so the sample has both forms.
+        fleets = [TIMES] if IS_SAMPLE and not keys.endswith(("raft", "in_sync_min: 2")) else [TIMES, 1]
+        ratios += [events_of(fleet, TIMES) / first for fleet in fleets]
+        print(*(f"{ratio:5.1f}" for ratio in ratios[-len(fleets):]), keys)
     assert max(ratios) <= TIMES_MAX

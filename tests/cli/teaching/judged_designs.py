@@ -7,7 +7,7 @@ tests/cli/teaching/designs/QUESTION.yaml has changes of the reference design, ea
 "--- # NAME: passes" or "--- # NAME: loses ROUND: PATTERN OF THE CAUSE". With "ROUND or ROUND", chance decides whether
 the first one already shows the flaw.
 
-first:  the reference and the design that stores nothing, in the round `answers`.
+first:  the reference and the design that stores nothing, in the round `answers`, and the designs of CORRECTED.
 all:    each design in all rounds. A wrong design passes the rounds before the one that it loses.
 seeds:  two further seeds give the same verdicts.
 """
@@ -20,6 +20,15 @@ import tempfile
 
 napkin, source, mode = sys.argv[1], pathlib.Path(sys.argv[2]), sys.argv[3]
 REQUIRED = ["stores nothing", "one server", "loses acknowledged writes", "too expensive"]
+# These designs guard corrections of the judge or of a question, each in the round that was wrong.
+CORRECTED = {
+    "key_value": {"a cache that writes delete": "answers", "a primary without fencing": "split",
+                  "a primary that goes on alone": "split"},
+    "notifications": {"flushes its queue once a second": "power"},
+    "rate_limiter": {"two balancers in front, whose users do not retry": "parts",
+                     "gives each user less than promised": "peak"},
+    "shortener": {"draws codes without a check": "answers"},
+}
 assert mode in ("first", "all", "seeds"), mode
 failures = []
 
@@ -54,6 +63,8 @@ def check_question(question):
     parts = re.split(r"^--- # (.*)\n", (source / f"tests/cli/teaching/designs/{question}.yaml").read_text(), flags=re.M)
     designs = {"the reference: passes": "", **dict(zip(parts[1::2], parts[2::2]))}
     assert all(any(head.startswith(name) for head in designs) for name in REQUIRED), question
+    first_rounds = {"the reference": "answers", "stores nothing": "answers", **CORRECTED.get(question, {})}
+    assert set(first_rounds) <= {head.split(": ")[0] for head in designs}, question
     assert sum(head.endswith(": passes") for head in designs) >= 2, question
     for head, change in designs.items():
         (folder / "design.yaml").write_text("extends: reference.yaml\n" + change)
@@ -61,8 +72,8 @@ def check_question(question):
         only = ["--round", round_name.split(" or ")[-1]] if round_name else []
         if mode == "all":
             expect(f"{question}, {name}", judge("design.yaml"), round_name, pattern)
-        elif mode == "first" and name in ("the reference", "stores nothing"):
-            expect(f"{question}, {name}", judge("design.yaml", "--round", "answers"), round_name, pattern)
+        elif mode == "first" and name in first_rounds:
+            expect(f"{question}, {name}", judge("design.yaml", "--round", first_rounds[name]), round_name, pattern)
         for seed in ["2", "3"] if mode == "seeds" else []:
             expect(f"{question}, {name}, seed {seed}", judge("design.yaml", "--seed", seed, *only), round_name)
 

@@ -3,10 +3,11 @@
 In edition 2, the reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
 A change with `round: all` is another right design, which must pass each round.
+A change with `corrected: true` guards the correction of a wrong result, so CI must judge it.
 
-day:       only the reference, in the round `day`.
-reference: the reference in all rounds.
-all:       also its changes.
+day:       the reference in the round `day`, and the corrected changes.
+reference: the reference in all rounds, and the corrected changes.
+all:       also the other changes.
 hints:     the report of each lost round says so, and the last hint mends each design that differs in one value.
 """
 import json
@@ -79,15 +80,14 @@ def mistakes(seed):
         [day] = judge("reference.yaml", "--seed", seed, "--round", "day")["rounds"]
         if day["verdict"] != "met":
             yield f"the reference, day: {day['text']}"
-        return
-    if MODE != "hints":
+    elif MODE != "hints":
         yield from mistakes_of_reference(seed)
     # As nodes, the changes keep words such as `on`, which YAML 1.1 would read as true.
     cases = yaml.compose((Path(__file__).parent / "real_size" / f"{QUESTION}.yaml").read_text(encoding="utf-8"))
     for node in cases.value:
         case = {key.value: value for key, value in node.value}
         is_whole = case["round"].value == "all"
-        if MODE == "reference":
+        if MODE in ("day", "reference") and "corrected" not in case:
             continue
         design = yaml.compose("extends: reference.yaml")
         design.value += case["change"].value if "change" in case else []

@@ -46,7 +46,9 @@
             - {call: sockets.push, keys: members}
             - {for_each_of: members, at_once: 30, steps: [{call: phones.receipt, user: item}]}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: chat, components: {front: null}}}
+- {about: A partition that waits for the network is not full, corrected: true, round: split, verdict: met}
 - about: Two small servers for all connections
+  corrected: true
   round: peak
   verdict: missed
   says: sockets.memory would be

@@ -28,6 +28,11 @@
       done: {kind: members, replicas: 2, cores: 1}
       turns: {kind: limits, limit: 1, per: 550ms, replicas: 2, cores: 1}
 - {about: A frontier with shards, round: all, verdict: met, change: {components: {frontier: {shards: 2}}}}
+- about: The crawlers return to a shard of the frontier after its failover
+  corrected: true
+  round: parts
+  verdict: met
+  change: {components: {frontier: {shards: 2}}}
 - about: A site gets no rest
   round: manners
   verdict: missed

@@ -65,6 +65,7 @@
             - {return: ok, keys: [pushed, pulled], first: 10}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: web, components: {front: null}}}
 - about: An ordered queue, since no post of a celebrity is copied
+  corrected: true
   round: hot_key
   verdict: met
   change:

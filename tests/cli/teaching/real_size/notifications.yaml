@@ -41,11 +41,13 @@
       api: {on: {notify: [{call: quota.take, on: {rate_limited: [{return: rate_limited}]}}, {call: outbox.publish}]}}
       quota: {kind: limits, like: redis, limit: 50, per: 1s, shards: 10, replicas: 2}
 - about: With a group that waits 45 s for a dead member
+  corrected: true
   round: zone
   verdict: missed
   says: still waited in their queue
   change: {components: {outbox: {partitions: 256, consumers: [{call: senders.send, workers: 60, group: {}, attempts: 20}]}}}
 - about: With a group whose last messages are handled, but not yet committed
+  corrected: true
   round: split
   verdict: met
   change:
@@ -53,6 +55,7 @@
       outbox: {partitions: 256, consumers: [{call: senders.send, workers: 400, group: {session_timeout: 3s}, attempts: 20}]}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: api, components: {front: null}}}
 - about: A queue that holds only the backlog of the small run
+  corrected: true
   round: outage
   verdict: missed
   says: outbox.length would be

@@ -53,12 +53,14 @@
         holds: {near: {kind: cache, behind: {call: popular.get}}}
         on: {open: [{call: near.get, as: url, not_found: [{return: not_found}]}, {return: ok, value: url}]}
 - about: With many servers of the cache, but one copy of the link; 52,000 clicks of 50 us need 2.6 cores
+  corrected: true
   round: hot_key
   verdict: missed
   says: popular.cores would be 2[56].% busy
   change: {components: {popular: {replicas: 12, copies: 1}}}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: web, components: {front: null}}}
 - about: Unchecked random codes from a range that the story exhausts
+  corrected: true
   round: years
   verdict: missed
   says: links_open found wrong answers
@@ -72,6 +74,7 @@
             - {call: links.write, key: code, value: key}
             - {return: ok, value: code}
 - about: All links in Redis
+  corrected: true
   round: years
   verdict: missed
   says: keeps all data in memory
