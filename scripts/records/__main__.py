@@ -8,7 +8,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import availability, coverage, figures, gaps, instructions, ladder, manual, reference, shows, transcripts, trust
+from . import (availability, coverage, faults, figures, gaps, instructions, ladder, manual, reference, shows,
+               transcripts, trust)
 from .job import ROOT, Job, RenewError
 from .record import Record, read
 
@@ -39,7 +40,8 @@ PARTS = {
     "transcripts": Part("the output of commands in the pages of scenarios", transcripts.records, True,
                         transcripts.pages),
     "plans": Part("the output in the guides on planning and calibration", manual.slow_records, True, manual.slow_pages),
-    "availability": Part("the table of faults in docs/accuracy.md", availability.records, True),
+    "faults": Part("the table of drills in docs/accuracy.md", faults.records, True),
+    "availability": Part("the table of availability in docs/accuracy.md", availability.records, True),
     "verdicts": Part("the coverage of objectives in docs/method.md", coverage.of_objectives, True),
     "coverage": Part("the coverage of reported values in docs/method.md", coverage.of_values, True),
     "instructions": Part("tests/bench/instructions.csv; --check allows 5% more", instructions.records, True),

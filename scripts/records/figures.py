@@ -2,6 +2,7 @@
 
 import csv
 import math
+import os
 import re
 import statistics
 from collections import Counter
@@ -54,10 +55,9 @@ class Count:
 
 @dataclass
 class RecordedDrill:
-    """A drill that napkin trust does not repeat. The counts of napkin are those of the day of the drill."""
+    """The real counts of a drill, beside those of one version of napkin."""
     title: str
-    is_blind: bool
-    has_product: bool  # for the tested server
+    is_blind: bool  # and part of the score
     counts: dict[str, Count]  # by their names, such as "lost writes"
 
     def agrees(self) -> bool:
@@ -69,7 +69,7 @@ def read_recorded_drills() -> list[RecordedDrill]:
     with open(ROOT / "scenarios/drills/recorded.csv", encoding="utf-8") as file:
         for row in csv.DictReader(file):
             title = row["drill"]
-            drill = drills.setdefault(title, RecordedDrill(title, row["blind"] == "yes", row["product"] == "yes", {}))
+            drill = drills.setdefault(title, RecordedDrill(title, row["blind"] == "yes", {}))
             drill.counts[row["count"]] = Count([int(one) for one in row["real"].split()],
                                                statistics.mean(map(int, row["napkin"].split())))
     return list(drills.values())
@@ -79,19 +79,23 @@ def title_of(scenario: Path) -> str:
     return str(re.findall(r"^name: (.*)", read(scenario), re.M)[0])
 
 
+def link_to(scenario: Path) -> str:
+    return f"[{title_of(scenario)}]({os.path.relpath(scenario, ROOT / 'docs')})"
+
+
 def read_ledger(ledger: Ledger) -> list[RecordedDrill]:
     """The measured drills, each with its first prediction."""
     drills = []
     for name, first in ledger.predictions().items():
         if runs := ledger.runs(name):
             scenario = ledger.scenario(name)
-            title = f"[{title_of(scenario)}](../{BLIND}/{scenario.name})"
+            title = link_to(scenario)
             if ledger.has_changed(name):
                 title += " (edited after the prediction)"
             counts = {MEASURES[measure]: Count([run.counts[measure][0] for run in runs],
                                                statistics.mean(first.counts.get(measure, [0])))
                       for measure in runs[0].counts}
-            drills.append(RecordedDrill(title, True, "like:" in read(scenario), counts))
+            drills.append(RecordedDrill(title, True, counts))
     return drills
 
 
@@ -151,18 +155,6 @@ def headline(systems: list[System]) -> str:
             f"{statistics.median(latencies):.0%} in the median.")
 
 
-def drills_of(rows: list[Row]) -> dict[str, list[Row]]:
-    drills: dict[str, list[Row]] = {}
-    for row in rows:
-        if row.file.startswith("drills/"):
-            drills.setdefault(Path(row.file).stem, []).append(row)
-    return drills
-
-
-def agrees(drill: list[Row]) -> bool:
-    return all(row.verdict == "met" for row in drill)
-
-
 def agreeing(drills: list[RecordedDrill]) -> int:
     return sum(drill.agrees() for drill in drills)
 
@@ -181,13 +173,8 @@ def verdict_cell(is_agreed: bool) -> str:
     return "yes" if is_agreed else "**no**"
 
 
-def blind_table(drills: list[RecordedDrill]) -> str:
-    with_product = [drill for drill in drills if drill.has_product]
-    summary = f"{agreeing(drills)} of {len(drills)} drills agree."
-    if with_product != drills:
-        summary += (f" In {len(with_product)} drills, napkin had a product for the tested server, and "
-                    f"{agreeing(with_product)} of these agree.")
-    lines = [summary, "",
+def drills_table(drills: list[RecordedDrill]) -> str:
+    lines = [f"{agreeing(drills)} of {len(drills)} drills agree.", "",
              "| drill | failed requests, real | napkin | lost writes, real | napkin | duplicates, real | napkin "
              "| agrees |", "|---|---:|---:|---:|---:|---:|---:|---|"]
     for drill in drills:
@@ -196,26 +183,6 @@ def blind_table(drills: list[RecordedDrill]) -> str:
             cells += drill.counts[name].cells() if name in drill.counts else ["", ""]
         cells.append(verdict_cell(drill.agrees()))
         lines.append(f"| {' | '.join(cells)} |")
-    return "\n".join(lines)
-
-
-def drills_table(drills: dict[str, list[Row]], recorded: list[RecordedDrill]) -> str:
-    lines = ["| drill | failed requests, real | napkin | lost writes, real | napkin | agrees |",
-             "|---|---:|---:|---:|---:|---|"]
-    with open(ROOT / "scenarios/drills/measured.csv", encoding="utf-8") as file:
-        real = {name: counts for name, *counts in csv.reader(file)}
-    for name, drill in drills.items():
-        path = f"scenarios/drills/{name}.yaml"
-        cells = [f"[{title_of(ROOT / path)}](../{path})"]
-        for measure, counts in zip(("failed", "lost"), real[name]):
-            simulated = next((row.cells[1] for row in drill if row.cells[0].startswith(measure)), "")
-            cells += [counts.replace(" ", ", "), simulated]
-        lines.append(f"| {' | '.join(cells)} | {verdict_cell(agrees(drill))} |")
-    for one in recorded:
-        cells = [one.title]
-        for name in ("failed requests", "lost writes"):
-            cells += one.counts[name].cells() if name in one.counts else ["", ""]
-        lines.append(f"| {' | '.join(cells)} | {verdict_cell(one.agrees())} |")
     return "\n".join(lines)
 
 
@@ -240,14 +207,9 @@ def errors_table(systems: list[System]) -> str:
 def records(_: Job) -> Iterator[Record]:
     rows = read_rows(read(TRUST))
     systems = read_systems(rows)
-    drills = drills_of(rows)
-    recorded = read_recorded_drills()
-    known = [drill for drill in recorded if not drill.is_blind]
-    blind = [drill for drill in recorded if drill.is_blind]
+    blind = [drill for drill in read_recorded_drills() if drill.is_blind]
     latest = read_ledger(Ledger(ROOT / BLIND))
     yield marked_record(TRUST, {"counts": counts_table(rows)})
     yield marked_record(ROOT / "README.md", {"headline": headline(systems) + "\n" + drills_headline(blind + latest)})
     yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind, latest)}**",
-                                                    "latest": blind_table(latest),
-                                                    "blind": blind_table(blind), "drills": drills_table(drills, known),
                                                     "errors": f"{errors_table(systems)}\n\n{headline(systems)}"})

@@ -67,7 +67,7 @@ class BlindDrills(unittest.TestCase):
         self.assertIn("the scenario has changed since", self.output.getvalue())
         recorded = figures.read_ledger(self.ledger)
         self.assertRegex(figures.score([], recorded), "^0 of 1 first predictions")
-        self.assertRegex(figures.blind_table(recorded), r"edited after the prediction\) \| 200, 200 .*\*\*no")
+        self.assertRegex(figures.drills_table(recorded), r"edited after the prediction\) \| 200, 200 .*\*\*no")
 
     def test_nothing_is_measured_without_a_prediction(self) -> None:
         self.ledger.scenario("slow").write_text("napkin: 1\ncomponents: 3\n")
