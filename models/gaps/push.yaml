@@ -1,4 +1,4 @@
-# "What is not" in docs/models/push.md. docs/reference/product_files.md has the format.
+# Warnings for the limitations in docs/models/push.md. docs/reference/product_files.md has the format.
 gaps:
   - what: >-
       Finding the server of a user is free, and also works during a partition. A real system needs a directory, which
@@ -15,12 +15,6 @@ gaps:
       reads too slowly.
     kinds: [push_service]
     when: [slow_device, callee_hung]
-  - what: Devices acknowledge no message, and no server keeps a message for an offline user.
-    harmless: Such messages count as not delivered. Write an inbox as steps, and fetch it with `on_connect`.
-  - what: Users do not come and go by themselves.
-    harmless: >-
-      That is part of the load: calls of `connect` and `disconnect`. `idle_after`, faults and removed servers end
-      connections too.
   - what: >-
       Devices know the list of servers and their numbers of connections, as if an ideal balancer stood in front. A real
       one may send them to a hung server for longer: name it in `through`.

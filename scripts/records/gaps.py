@@ -24,5 +24,7 @@ def item_of(gap: dict[str, Any]) -> str:
 
 def records(_: Job) -> Iterator[Record]:
     for path in sorted((ROOT / "models/gaps").glob("*.yaml")):
-        items = "\n".join(item_of(gap) for gap in yaml.safe_load(read(path))["gaps"])
-        yield marked_record(ROOT / f"docs/models/{path.stem}.md", {"gaps": items})
+        page = ROOT / f"docs/models/{path.stem}.md"
+        if "## What is not" in read(page):
+            items = "\n".join(item_of(gap) for gap in yaml.safe_load(read(path))["gaps"])
+            yield marked_record(page, {"gaps": items})
