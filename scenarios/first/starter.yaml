@@ -28,7 +28,8 @@ components:
       view: [{work: {exponential: 2ms}}, {call: cache.get}]
       edit: [{work: {exponential: 4ms}}, {call: rows.write}]
 
-  cache: {kind: cache, capacity: 20k, ttl: 30s, behind: {call: rows.read}}
+  # warm: settled fills the cache as a long run at this load would; otherwise it starts empty
+  cache: {kind: cache, capacity: 20k, ttl: 30s, warm: settled, behind: {call: rows.read}}
 
   rows:
     kind: sql

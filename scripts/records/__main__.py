@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import (availability, coverage, faults, figures, gaps, instructions, ladder, manual, reference, shows,
+from . import (availability, coverage, faults, figures, instructions, ladder, manual, reference, shows,
                transcripts, trust)
 from .job import ROOT, Job, RenewError
 from .record import Record, read
@@ -29,7 +29,6 @@ PARTS = {
     "examples": Part("`shows` of the help and of the short incidents", shows.examples),
     "shows": Part("`shows` of all scenarios, if off by more than 3%", shows.records, True, shows.scenarios),
     "reference": Part("docs/reference and docs/scenarios.md", reference.pages),
-    "gaps": Part("the limits of the models in docs/models", gaps.records),
     "schema": Part("scenarios/napkin.schema.json", reference.schema),
     "sample": Part("the output in README.md", transcripts.sample),
     "manual": Part("the output in the tutorial, the guides and the recipes", manual.records, files=manual.pages),

@@ -105,8 +105,24 @@ def topic_pages(helps: dict[str, str]) -> dict[str, tuple[str, str]]:
     return bodies
 
 
+def topic_index(listing: str) -> str:
+    """The topics of the help with their descriptions, in groups that begin at these topics."""
+    titles = {"clients": "Common kinds of component", "scenario": "Sections of a scenario",
+              "laws": "Distributions and units", "client": "Calls, load and steps",
+              "auto_increment": "Structures and other kinds", "aws_alb": "Products", "go_http": "Client libraries"}
+    text = ""
+    for name, about in re.findall(r"^  (\w+) {2,}(?:product: |library: )?(.*(?:\n {4}.*)*)", listing, re.M):
+        if name in titles:
+            text += f"\n## {titles.pop(name)}\n\n"
+        text += f"- [{name}](topics/{name}.md): {' '.join(about.split())}\n"
+    if titles:
+        raise RenewError(f"expected the topics {', '.join(titles)} in the help")
+    return text.lstrip()
+
+
 def generate(job: Job) -> dict[Path, str]:
-    topics = names_in(job.output("help", "--all"))
+    listing = job.output("help", "--all")
+    topics = names_in(listing)
     bodies = topic_pages({name: job.output("help", name, "--all") for name in topics})
     commands = names_in(job.output("--help"))
     bodies["options.md"] = ("Options of the commands", "\n".join(
@@ -115,13 +131,13 @@ def generate(job: Job) -> dict[Path, str]:
     bodies["glossary.md"] = ("Glossary", glossary())
     bodies["library_only.md"] = ("Library only", library_only())
     bodies["README.md"] = ("Reference", "- [Commands](commands.md)\n- [Glossary](glossary.md)\n"
+                           "- [Formulas and conditions](formulas.md)\n"
                            "- [Result files](files.md)\n- [Result fields](results.md)\n"
                            "- [JSON of the commands](json.md)\n- [Input formats](inputs.md)\n"
                            "- [Product files](product_files.md)\n- [Question files](question_files.md)\n"
                            "- [Options of the commands](options.md)\n- [Lists](lists.md)\n"
                            "- [Shared keys](shared_keys.md)\n- [Library only](library_only.md)\n\n"
-                           "## Kinds of component, sections and products\n\n"
-                           + "".join(f"- [{name}](topics/{name}.md)\n" for name in topics))
+                           + topic_index(listing))
     bodies["../scenarios.md"] = ("Shipped scenarios", scenario_tables(job.output("list", "scenarios")))
     return {(REFERENCE / path).resolve(): f"# {title}\n\n{MARK}\n\n{body}" for path, (title, body) in bodies.items()}
 

@@ -31,8 +31,8 @@ class KindGaps(unittest.TestCase):
     def test_the_manual_has_a_limitation_for_each_warning(self) -> None:
         for page, gaps in GAPS.items():
             text = (SOURCE / f"docs/models/{page}.md").read_text(encoding="utf-8")
-            section = re.findall(r"## (?:Limitations|What is not)\n(.*?)\n## ", text, re.S)[0]
-            self.assertEqual(len(re.findall(r"A\s+run\s+\[?warns", section)), sum("when" in gap for gap in gaps), page)
+            section = re.findall(r"## Limitations\n(.*?)\n## ", text, re.S)[0]
+            self.assertEqual(len(re.findall(r"A\s+run\s+warns", section)), sum("when" in gap for gap in gaps), page)
 
     def test_the_same_systems_get_no_warning_without_the_condition(self) -> None:
         for name in TABLE["systems"]:
