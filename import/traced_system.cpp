@@ -30,7 +30,7 @@ Spans read_traces_or_logs(const ImportOptions& options) {
     const auto is_log = [&own](const auto& file) { return find_in(own, file) != nullptr; };
     if (own.empty()) {
       only_traces = &path;
-    } else if (std::ranges::all_of(files_below(path, kTraceExtensions), is_log)) {
+    } else if (std::ranges::all_of(trace_files_below(path), is_log)) {
       only_logs = &path;
     } else {
       has_json = true;

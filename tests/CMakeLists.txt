@@ -29,7 +29,7 @@ napkin_add_long_cases(swarm_tests
   Flaws/MuseumDeathTest.TheSwarmFindsTheFlaw/ReplacesNewerVersions)
 napkin_add_long_cases(coverage_tests
   Coverage.RunsLongEnoughForTheirMeanAreNotCalledTooShort
-  Coverage.ARunMayBeTooShortForItsTailAndLongEnoughForItsMiddle)
+  Coverage.ALongRunShowsItsTail)
 
 option(NAPKIN_LIBRARY_TESTS "Build and run the tests of models/algorithms" ON)
 if(NAPKIN_LIBRARY_TESTS)

@@ -1,6 +1,7 @@
 #include "import/formats/spans.h"
 
 #include <algorithm>
+#include <fstream>
 #include <map>
 #include <optional>
 #include <set>
@@ -18,6 +19,8 @@
 namespace napkin::traced {
 
 namespace {
+
+constexpr const char* kTraceExtensions = ".json .jsonl .ndjson";
 
 constexpr std::string_view kTraceFormats = "traces in OTLP/JSON, or from Jaeger, Tempo or Zipkin";
 constexpr std::string_view kInstanceKeys = "service.instance.id k8s.pod.name";
@@ -299,11 +302,28 @@ std::uint32_t Texts::number_of(const std::string& text) {
   return found->second;
 }
 
+std::vector<std::filesystem::path> trace_files_below(const std::string& path) {
+  constexpr std::size_t kStartBytes = 64;
+  std::vector<std::filesystem::path> files = files_below(path, kTraceExtensions);
+  for (const std::filesystem::path& log : files_below(path, ".log .txt .out")) {
+    std::string start(kStartBytes, ' ');
+    std::ifstream(log, std::ios::binary).read(start.data(), kStartBytes);
+    if (start.starts_with('{') && start.find("\"resourceSpans\"") != std::string::npos) {
+      files.push_back(log);
+    }
+  }
+  return files;
+}
+
 Spans read_spans(const std::vector<std::string>& paths,
                  const std::function<void(std::size_t)>& progress) {
   Spans spans;
   SpanReader reader(spans, progress);
-  const std::vector<std::filesystem::path> files = files_of(paths, kTraceExtensions);
+  std::vector<std::filesystem::path> files;
+  for (const std::string& path : paths) {
+    const std::vector<std::filesystem::path> below = trace_files_below(path);
+    files = joined(std::move(files), below.empty() ? files_of({path}, kTraceExtensions) : below);
+  }
   std::vector<std::string> empty;
   for (const std::filesystem::path& file : files) {
     if (!reader.read(file)) {

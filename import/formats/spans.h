@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
@@ -81,7 +82,9 @@ struct Spans {
   std::vector<std::string> notes;  ///< about the files, one sentence each
 };
 
-inline constexpr const char* kTraceExtensions = ".json .jsonl .ndjson";
+/// The files below a folder that may have traces: JSON, and logs into which a collector has written
+/// OTLP. Empty for a file.
+[[nodiscard]] std::vector<std::filesystem::path> trace_files_below(const std::string& path);
 
 /// Reads OTLP/JSON and the JSON of Jaeger, Tempo and Zipkin (version 2) from files and folders.
 /// `progress` receives the number of spans after each 100,000. Throws ScenarioError.

@@ -75,6 +75,9 @@ TEST(Coverage, ARunMayBeTooShortForItsTailAndLongEnoughForItsMiddle) {
   const auto middling = repeat(0.5, 2'000, kRuns);
   EXPECT_LE(middling.at("p99").shown, kStray);
   EXPECT_GE(middling.at("p50").shown, kRuns - kStray);
+}
+
+TEST(Coverage, ALongRunShowsItsTail) {
   EXPECT_GE(repeat(0.5, 100'000, kRuns).at("p99").shown, kRuns - kStray);
 }
 

@@ -38,6 +38,11 @@ class Conclusions(Case):
         self.assertIn("access.log", self.napkin("init", "x", "--force", "--from-traces", "out"))
         self.assertAlmostEqual(self.load(), 5, delta=1.5)
 
+    def test_a_collector_may_write_its_traces_into_a_log(self) -> None:
+        self.write("out/otel.log", web(rate=5))
+        self.napkin("init", "x", "--from-traces", "out")
+        self.assertAlmostEqual(self.load(), 5, delta=1.5)
+
     def test_probes_are_no_load(self) -> None:
         traces = web(rate=5)
         users = len(traces.spans) / 20

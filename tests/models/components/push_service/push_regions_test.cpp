@@ -58,6 +58,28 @@ TEST(PushRegions, TakeTheUsersOfADeadRegionWithTheirMissedMessages) {
   }
 }
 
+TEST(PushDevices, OutliveTheServerThatStandsForThem) {
+  const Outcome outcome = run(R"(components:
+  senders: {kind: clients, arrivals: {constant: 50/s}, calls: push.push, users: 100}
+  phones: {kind: service, replicas: 2, on: {deliver: [{work: 1ms}]}}
+  push: {kind: push_service, replicas: 2, users: 100, connected: 100, deliver: phones.deliver,
+         reconnect_after: 1s, client: {check: {every: 1s}}}
+run: {duration: 40s, warm_up: 30s}
+timeline: [{at: 1s, kill: "phones[0]"}, {at: 2s, kill: "push[0]"}]
+)");
+  EXPECT_EQ(outcome.sum("push", "connections"), 100);
+}
+
+TEST(PushDevices, StopDiallingASilentServer) {
+  const Outcome outcome = run(R"(components:
+  phones: {kind: clients, arrivals: {constant: 20/s}, calls: push.connect, users: 100, timeout: 200ms}
+  push: {kind: push_service, replicas: 2, users: 100, connected: 0, deliver: phones.deliver}
+run: {duration: 40s, warm_up: 20s}
+timeline: [{at: 0s, kill: "push[0]", power_fails: true}]
+)");
+  EXPECT_LT(outcome.operation("connect").tally.error_ratio(), 0.25);  // half would go there
+}
+
 TEST(PushRegions, KnowThatAUserOfADeadRegionWasOffline) {
   const Outcome outcome = run(R"(regions: {east: {}, west: {}}
 places: {boston: {latency: {east: 5ms}}}
