@@ -9,7 +9,7 @@
 
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
-#include "sim/model/forecast.h"
+#include "sim/model/steady_loads.h"
 #include "teaching/shipped_scenarios.h"
 
 namespace napkin::cli {
@@ -76,8 +76,9 @@ void print_warnings(const ScenarioPlan& plan) {
     print_warning(warning.mark,
                   warning.hint.empty() ? warning.message : warning.message + "; " + warning.hint);
   }
-  for (const ForecastLoad& overload : forecast_overloads(plan)) {
-    print_warning(overload.part->node.mark(), "not stable: " + overload.in_words());
+  for (const ResourceForecast& overload : forecast_overloads(plan)) {
+    print_warning(overload.part == nullptr ? plan.root.at("links").mark() : overload.part->mark(),
+                  "not stable: " + overload.in_words());
   }
 }
 

@@ -15,20 +15,6 @@ namespace napkin::planning {
 
 namespace {
 
-double rate_without_spikes(const LoadShape& load, const Profile::Source& source, Time now) {
-  if (load.curve.empty()) {
-    return source.per_second;
-  }
-  now = load.day > Duration{0} ? (now + load.day_start) % load.day : now;
-  const auto after = std::ranges::upper_bound(load.curve, now, {}, &LoadShape::Point::at);
-  if (after == load.curve.begin() || after == load.curve.end()) {
-    return source.share * (after == load.curve.end() ? load.curve.back() : *after).rate;
-  }
-  const auto before = after - 1;
-  const double part = to_seconds(now - before->at) / to_seconds(after->at - before->at);
-  return source.share * (before->rate + part * (after->rate - before->rate));
-}
-
 Time time_between(Time since, Time until, double part) {
   return since + Law::to_duration(1e9 * to_seconds(until - since) * part);
 }
@@ -88,54 +74,6 @@ double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part) {
     sum += part == nullptr || operation.part == part ? operation.requests : 0;
   }
   return sum;
-}
-
-double busy_instances(const Traffic& traffic, const ScenarioPlan::Part& part) {
-  const std::vector<ForecastLoad> loads = forecast_loads(traffic);
-  const ForecastLoad* const own = find_in(loads, &part, &ForecastLoad::part);
-  return own == nullptr ? 0 : own->load * static_cast<double>(own->servers->instances);
-}
-
-const Control* autoscaler_of(const ScenarioPlan& plan, const std::string& part) {
-  const auto found = std::ranges::find_if(plan.controls, [&part](const Control& one) {
-    return one.is_size && matches(one.component, part);
-  });
-  return found == plan.controls.end() ? nullptr : &*found;
-}
-
-std::optional<double> settled_size(const Control& control, double busy_instances) {
-  if (!control.keep || control.measure.function != "utilisation" ||
-      control.measure.target.text() != control.component.text()) {
-    return std::nullopt;
-  }
-  return std::clamp(std::ceil(busy_instances / *control.keep - 0.01), control.from, control.to);
-}
-
-std::vector<std::string> settled_settings(const ScenarioPlan& plan) {
-  if (plan.controls.empty()) {
-    return {};
-  }
-  const Traffic first(plan, [](const LoadShape& load, const Profile::Source& source) {
-    return rate_without_spikes(load, source, Time{0});
-  });
-  const SystemModel model(plan);
-  std::map<std::string, double> sizes;
-  for (const ComponentModel& component : model.components()) {
-    const Control* const control = autoscaler_of(plan, component.name());
-    if (control == nullptr || !control->keep || component.sizes.empty()) {
-      continue;
-    }
-    const double busy = busy_instances(first, *component.part);
-    const double size =
-        settled_size(*control, busy)
-            .value_or(std::clamp(std::ceil(busy / kBusyMost), control->from, control->to));
-    if (const Fact<double>& written = component.sizes.front();
-        size > written.value && !written.key.empty()) {
-      sizes[written.key] = std::max(sizes[written.key], size);
-    }
-  }
-  return collected(sizes,
-                   [](const auto& one) { return fmt::format("{}={:.0f}", one.first, one.second); });
 }
 
 }  // namespace napkin::planning

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/model/autoscaling.h"
 #include "sim/model/traffic.h"
 
 namespace napkin::planning {
@@ -28,18 +29,5 @@ namespace napkin::planning {
 
 /// The requests per second of a part; of all parts if it is null.
 [[nodiscard]] double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part = nullptr);
-
-/// The number of instances of a part that its work would keep busy.
-[[nodiscard]] double busy_instances(const Traffic& traffic, const ScenarioPlan::Part& part);
-
-/// The controller that resizes the part; null if there is none.
-[[nodiscard]] const Control* autoscaler_of(const ScenarioPlan& plan, const std::string& part);
-
-/// The size at which an autoscaler comes to rest, if it keeps the utilisation of its own fleet.
-[[nodiscard]] std::optional<double> settled_size(const Control& control, double busy_instances);
-
-/// The overrides that start each autoscaled fleet with at least the size that the first load of the
-/// run needs. A real fleet has followed its load for hours.
-[[nodiscard]] std::vector<std::string> settled_settings(const ScenarioPlan& plan);
 
 }  // namespace napkin::planning

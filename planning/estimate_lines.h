@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/model/forecast.h"
+#include "sim/model/leeway.h"
 #include "sim/model/resource_forecast.h"
 #include "sim/scenario/workload.h"
 #include "sim/scenario/workload_figures.h"
@@ -20,6 +21,7 @@ struct EstimateLine {
   std::string formula;      ///< "23.1k/s × 5"
   std::string component{};  ///< empty if the line is not about one component
   std::string resource{};   ///< of the component, for a load: "cores"
+  Leeway bound{};
 };
 
 /// Data of at least this size counts as a file. Files are kept in object storage, not in a cache.
@@ -35,23 +37,5 @@ inline constexpr double kSecondsPerDay = 86'400;
 
 /// Rates, bandwidth, storage and hot data of each operation of the workload, in its order.
 [[nodiscard]] std::vector<EstimateLine> workload_lines(const Workload& workload);
-
-/// The utilisation of each component under the load of the scenario, and the number of cores that
-/// keeps it at 70%.
-[[nodiscard]] std::vector<EstimateLine> load_lines(const std::vector<ForecastLoad>& loads);
-
-/// "rows: full at 920/s, 2 times this load", and the component after it. Empty if no component has
-/// a load. The rates are those of all users.
-[[nodiscard]] std::string first_limit(const Traffic& traffic,
-                                      const std::vector<ForecastLoad>& cores,
-                                      const std::vector<ResourceForecast>& others);
-
-/// The utilisation of the other resources, if it is 1% or more.
-[[nodiscard]] std::vector<EstimateLine> resource_lines(
-    const ScenarioPlan& plan, const std::vector<ResourceForecast>& resources);
-
-/// Notes on traffic that the loads omit: closed loops, and requests that are known only after a
-/// run.
-[[nodiscard]] std::string missing_load(const Traffic& traffic);
 
 }  // namespace napkin::planning

@@ -9,6 +9,7 @@
 
 #include "planning/changing_load.h"
 #include "planning/judgement.h"
+#include "planning/settled_start.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/slice.h"
 #include "sim/measure/pooled_evidence.h"
@@ -184,10 +185,24 @@ CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& setting
   if (!peaks.empty()) {
     scenario = load_as_written(joined(settings, peaks), slice, experiment);
   }
-  const std::vector<std::string> sizes = settled_settings(scenario.plan);
+  const std::vector<std::string> sizes = settled_sizes(scenario.plan);
   if (!sizes.empty() && slice.empty()) {
-    scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
+    try {
+      scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
+    } catch (const ScenarioError& error) {  // an event may name an instance of the written fleet
+      const Diagnostic& obstacle = error.diagnostics().front();
+      scenario.plan.warnings.push_back(
+          {obstacle.mark,
+           1,
+           fmt::format("the fleets begin as written, because {} fails: {}",
+                       fmt::join(sizes, ", "),
+                       obstacle.message),
+           {},
+           NoticeCode::kUnjudged,
+           "the settled fleet"});
+    }
   }
+  scenario.plan.starts_settled = settles_caches_;
   // A search places the peaks itself, and an experiment chooses its own length.
   std::erase_if(scenario.plan.warnings, [&experiment](const Diagnostic& one) {
     return one.code == NoticeCode::kLoadNotReached || one.code == NoticeCode::kLaterPeak ||
@@ -346,8 +361,9 @@ RunResult Trials::run(const CompiledScenario& scenario,
   RunResult result = options_.runner.run(scenario, effort, steering);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
-           one.code == NoticeCode::kConstantKey || one.code == NoticeCode::kMissingRecipients ||
-           one.code == NoticeCode::kMissingChannels || one.code == NoticeCode::kEventNotReached;
+           one.code == NoticeCode::kUnsettledCache || one.code == NoticeCode::kConstantKey ||
+           one.code == NoticeCode::kMissingRecipients || one.code == NoticeCode::kMissingChannels ||
+           one.code == NoticeCode::kEventNotReached;
   }));
   if (effort_.variants == 0) {
     notices_.merge(result.notices.only(NoticeCode::kRefusedEvent));

@@ -45,10 +45,10 @@ class Trials {
 
   /// The scenario with further settings. Without objectives, it gets one for each operation: less
   /// than 1% of the requests fail. Peaks of the load beyond its end are moved into it, and
-  /// autoscaled fleets begin settled. Throws ScenarioError.
+  /// caches and autoscaled fleets begin settled. Throws ScenarioError.
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
 
-  /// Without these changes of the load and of the fleets.
+  /// Without these changes of the load and of the start.
   [[nodiscard]] CompiledScenario written(const std::vector<std::string>& settings) const {
     return load_as_written(settings, "");
   }
@@ -108,6 +108,9 @@ class Trials {
   /// From now on, also a large variant with a timeline gets its second replication only if the
   /// first one does not decide.
   void save_events() { saves_events_ = true; }
+
+  /// From now on, caches begin as the scenario says, as they do in a load test.
+  void keep_written_caches() { settles_caches_ = false; }
 
   void announce(const Guess& guess) const { options_.runner.announce(guess); }
 
@@ -186,6 +189,7 @@ class Trials {
   bool own_objectives_ = true;
   bool moves_peaks_ = false;
   bool saves_events_ = false;
+  bool settles_caches_ = true;
   std::optional<double> failed_load_;
   std::map<std::string, double> failed_sizes_;
   double highest_load_ = 0;

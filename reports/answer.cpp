@@ -14,6 +14,7 @@
 #include "reports/bottleneck_text.h"
 #include "reports/cause_text.h"
 #include "reports/episode_text.h"
+#include "reports/event_text.h"
 #include "reports/instance_text.h"
 #include "reports/notice_text.h"
 #include "reports/unseen_harm.h"
@@ -302,7 +303,10 @@ Answer answer_of(const RunResult& result) {
           ? ""
           : cause_text(result, *cause, true, is_of_other ? cause->victim->operation : "");
   if (cause != nullptr && why.empty() && result.overloads.empty() && result.episodes.empty() &&
-      std::ranges::any_of(result.timeline, &TimelineEvent::is_fault)) {
+      std::ranges::any_of(result.timeline, &TimelineEvent::is_fault) &&
+      std::ranges::none_of(result.timeline, [&result](const TimelineEvent& one) {
+        return missed_at_target(result, one) != nullptr;
+      })) {
     why = "This run does not show the cause; napkin why tests each fault.";
   }
   // Without a known cause, an overload is still worth its advice.

@@ -39,7 +39,8 @@ bool is_behind_a_cache(const RunResult& result, const std::string& name) {
   };
   const auto asks_expiring_cache = [&result, &name](const auto& call) {
     const auto* const callee = find_in(result.components, call.first, &ComponentResult::name);
-    const double ttl = callee != nullptr && callee->fill ? callee->fill->ttl_seconds : 0;
+    const double ttl =
+        callee != nullptr && !callee->caches.empty() ? callee->caches.front().ttl_seconds : 0;
     return call.first != name && ttl > 0 &&
            1e9 * ttl < static_cast<double>(result.duration.count());
   };
@@ -94,6 +95,9 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
     if (instance != nullptr && std::ranges::any_of(instance->resources, limits_batches)) {
       text += ", or far earlier if a backlog slows its batches; plan --max tests that";
     }
+  } else if (resource != nullptr && resource->role == ResourceRole::kHeld &&
+             resource->key.needed > 0 && !resource->key.is_duration && !is_missed) {
+    text += "; a backlog would slow its batches, so only plan --max finds the load that fills it";
   } else if (limit.is_unsure) {
     text += "; too many requests fail to tell when it would be full";
   }

@@ -68,7 +68,8 @@ std::string holders_text(const RunResult& result, const VictimStop& stop) {
 }
 
 std::string timed_event(const RunResult& result, const TimelineEvent& event) {
-  return with_role(result, event_text(event), event.target) + " at " + moment_text(event.since);
+  return event_text(event, [&result](const std::string& one) { return role_of(result, one); }) +
+         " at " + moment_text(event.since);
 }
 
 std::string loss_clause(const RunResult& result, const Cause& cause) {

@@ -78,6 +78,19 @@ std::string default_text(const RunResult& result,
   return text.empty() ? text : text + ")";
 }
 
+/// Fills the places {0} and {1} of a verb's words with the first and the last address of its
+/// target.
+std::string with_targets(std::string words, const TimelineEvent& event, const ServerName& name) {
+  const std::string& all = event.target;
+  for (const auto& [place, address] : {std::pair("{0}", all.substr(0, all.find(' '))),
+                                       std::pair("{1}", all.substr(all.rfind(' ') + 1))}) {
+    if (const std::size_t at = words.find(place); at != std::string::npos) {
+      words.replace(at, 3, name ? name(address) : address);
+    }
+  }
+  return words;
+}
+
 }  // namespace
 
 std::string moment_text(std::chrono::nanoseconds time) {
@@ -91,7 +104,7 @@ std::string length_text(std::chrono::nanoseconds length) {
   return exact_duration(std::llround(rounded));
 }
 
-std::string event_text(const TimelineEvent& event) {
+std::string event_text(const TimelineEvent& event, const ServerName& name) {
   if (event.outcome.is_missed()) {
     return event.happened
                ? event.outcome.reason
@@ -101,18 +114,20 @@ std::string event_text(const TimelineEvent& event) {
                      event.outcome.state == EventState::kWaiting ? "never began" : "was refused");
   }
   if (!event.words.began.empty()) {
-    return event.words.began;
+    return with_targets(event.words.began, event, name);
   }
-  return event.verb.past.empty() ? '"' + event.text + "\" began"
-                                 : fmt::format("{} {}", event.target, event.verb.past);
+  return event.verb.past.empty()
+             ? '"' + event.text + "\" began"
+             : fmt::format("{} {}", name ? name(event.target) : event.target, event.verb.past);
 }
 
-std::string event_end_text(const TimelineEvent& event) {
+std::string event_end_text(const TimelineEvent& event, const ServerName& name) {
   if (!event.words.ended.empty()) {
-    return event.words.ended;
+    return with_targets(event.words.ended, event, name);
   }
-  return event.verb.ended.empty() ? '"' + event.text + "\" ended"
-                                  : fmt::format("{} {}", event.target, event.verb.ended);
+  return event.verb.ended.empty()
+             ? '"' + event.text + "\" ended"
+             : fmt::format("{} {}", name ? name(event.target) : event.target, event.verb.ended);
 }
 
 std::optional<std::size_t> rank_in_story(const ComponentDecision& decision) {
@@ -122,11 +137,11 @@ std::optional<std::size_t> rank_in_story(const ComponentDecision& decision) {
              : std::optional(static_cast<std::size_t>(telling - std::begin(kTellings)));
 }
 
-std::string decision_text(const ComponentDecision& decision) {
+std::string decision_text(const ComponentDecision& decision, const ServerName& name) {
   const Telling* const telling = find_in(kTellings, decision.type, &Telling::type);
   return telling == nullptr ? fmt::format("{}: {}", decision.instance, to_string(decision.type))
                             : fmt::format(fmt::runtime(telling->sentence),
-                                          decision.instance,
+                                          name ? name(decision.instance) : decision.instance,
                                           decision.component,
                                           decision.value);
 }
@@ -139,18 +154,33 @@ std::string decision_defaults(const RunResult& result, const ComponentDecision& 
              : default_text(result, decision.component, telling->keys);
 }
 
-std::string with_role(const RunResult& result,
-                      std::string text,
-                      const std::string& address,
-                      bool is_former) {
+const ExpectationResult* missed_at_target(const RunResult& result, const TimelineEvent& event) {
+  for (const ComponentResult& part : result.components) {
+    if (!event.is_fault() || !event.components.contains(part.name) || part.caused.empty()) {
+      continue;
+    }
+    for (const ExpectationResult& objective : result.expectations) {
+      const auto is_below = [&objective](const std::string& name) {
+        return (objective.measure.target + ".").starts_with(name + ".") ||
+               objective.measure.target.starts_with(name + "[");
+      };
+      if (objective.verdict == Verdict::kMissed &&
+          (is_below(part.name) || is_below(part.common_name)) &&
+          objective.measure.until.value_or(result.duration) > event.since) {
+        return &objective;
+      }
+    }
+  }
+  return nullptr;
+}
+
+std::string role_of(const RunResult& result, const std::string& address, bool is_former) {
   std::string_view rest = address;
   const std::string component(take_until(rest, ".shard["));
   const std::string_view shard = take_until(rest, "].");
   const bool is_node = rest.starts_with("node[") && rest.ends_with(']');
-  const std::size_t at = text.find(address);
-  if (at == std::string::npos || shard == "*" || rest == "node[*]" ||
-      (rest != "primary" && !is_node)) {
-    return text;
+  if (shard == "*" || rest == "node[*]" || (rest != "primary" && !is_node)) {
+    return address;
   }
   const auto has_several_shards = [&component](const ComponentResult& one) {
     return std::ranges::any_of(one.instances, [&component](const InstanceResult& instance) {
@@ -160,10 +190,8 @@ std::string with_role(const RunResult& result,
   const std::string owner = std::ranges::any_of(result.components, has_several_shards)
                                 ? fmt::format("{} shard {}", component, shard)
                                 : component;
-  const std::string role =
-      is_node ? fmt::format("node {} of {}", rest.substr(5, rest.size() - 6), owner)
-              : (is_former ? "the old primary of " : "the primary of ") + owner;
-  return text.replace(at, address.size(), role);
+  return is_node ? fmt::format("node {} of {}", rest.substr(5, rest.size() - 6), owner)
+                 : (is_former ? "the old primary of " : "the primary of ") + owner;
 }
 
 }  // namespace napkin::reports

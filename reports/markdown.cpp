@@ -56,7 +56,7 @@ std::string section(const CheckedScenario& scenario) {
   }
   const std::vector<JudgedLine> lines = judged_lines(result);
   if (lines.empty()) {
-    return text + "It has no objectives or claims.\n\n";
+    return text + (result.complete ? "It has no objectives or claims.\n\n" : "");
   }
   text += "| objective or claim | measured | limit | verdict |\n|---|---:|---:|---|\n";
   for (const JudgedLine& line : lines) {

@@ -115,13 +115,11 @@ std::string busy_text(const RunResult& result, const std::optional<BusyResource>
   if (!busiest) {
     return "its batches wait for their answers";
   }
-  return with_role(result,
-                   fmt::format("the {} of {} {} {:.0f}% busy",
-                               busiest->resource,
-                               busiest->address,
-                               busiest->resource.ends_with('s') ? "are" : "is",
-                               100 * busiest->use),
-                   busiest->address);
+  return fmt::format("the {} of {} {} {:.0f}% busy",
+                     busiest->resource,
+                     role_of(result, busiest->address),
+                     busiest->resource.ends_with('s') ? "are" : "is",
+                     100 * busiest->use);
 }
 
 std::string outrun_text(MoveKind kind, double write_load) {

@@ -22,6 +22,7 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kIgnoredSetting, "napkin ignores {0}"},
     {NoticeCode::kMissingRecipients, "{0} lacks recipients"},
     {NoticeCode::kUnfilledCache, "nothing fills {0}"},
+    {NoticeCode::kFadingCache, "{0} starts with more hits than it can keep"},
     {NoticeCode::kConstantKey, "{0} ask for only one key"},
     {NoticeCode::kWrongAnswers, "{0} found wrong answers"},
     {NoticeCode::kLeak, "{0} leaks memory"},

@@ -11,6 +11,7 @@
 
 #include "reports/answer.h"
 #include "reports/call_graph.h"
+#include "sim/base/hit_percent.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
@@ -20,6 +21,23 @@ namespace napkin::reports {
 namespace {
 
 using Names = std::vector<std::string>;
+
+/// " (93% hits)", or " (near: 40% hits)" for a cache that the component holds.
+std::string hits_text(const std::vector<const ComponentResult*>& copies) {
+  std::map<std::string, std::pair<double, double>> caches;  // misses and reads
+  for (const ComponentResult* const copy : copies) {
+    for (const CacheFill& fill : copy->caches) {
+      auto& [misses, reads] =
+          caches[fill.name == copy->name ? "" : fill.name.substr(copy->name.size() + 1) + ": "];
+      misses += fill.miss_share * fill.reads;
+      reads += fill.reads;
+    }
+  }
+  const Names texts = collected(caches, [](const auto& one) {
+    return one.first + hit_percent(1 - one.second.first / one.second.second) + " hits";
+  });
+  return texts.empty() ? "" : fmt::format(" ({})", fmt::join(texts, ", "));
+}
 
 /// Writes chains of calls. Each component on the left of an arrow calls each one on its right. The
 /// copies of a component in several regions stand as one.
@@ -110,7 +128,8 @@ class PathWriter {
           is_overloaded || find_in(result_.overloads, copy->name, &Overload::component) != nullptr;
     }
     return name + (copies.size() > 1 ? fmt::format("×{}", copies.size()) : "") +
-           (load ? " " + whole_percent(*load) : "") + (is_overloaded ? " ◀ bottleneck" : "");
+           (load ? " " + whole_percent(*load) : "") + hits_text(copies) +
+           (is_overloaded ? " ◀ bottleneck" : "");
   }
 
   /// Writes a group, and everything behind it that is still missing.

@@ -110,23 +110,16 @@ class StoryTeller {
     return clause + ".";
   }
 
-  /// A target may have several addresses, such as the sides of a partition.
-  [[nodiscard]] std::string with_roles(std::string clause,
-                                       const TimelineEvent& event,
-                                       bool is_former = false) const {
-    for (std::string_view rest = event.target; !rest.empty();) {
-      clause = with_role(result_, std::move(clause), std::string(take_until(rest, " ")), is_former);
-    }
-    return clause;
+  [[nodiscard]] ServerName roles(bool is_former = false) const {
+    return [this, is_former](const std::string& one) { return role_of(result_, one, is_former); };
   }
 
   [[nodiscard]] std::string clause_of(const TimelineEvent& event) const {
-    return with_roles(event_text(event), event);
+    return event_text(event, roles());
   }
 
   [[nodiscard]] std::string clause_of(const ComponentDecision& decision) const {
-    return with_role(result_, decision_text(decision), decision.instance) +
-           decision_defaults(result_, decision);
+    return decision_text(decision, roles()) + decision_defaults(result_, decision);
   }
 
   /// Nothing if the event is a moment, or lasts to the end of the run.
@@ -160,7 +153,7 @@ class StoryTeller {
              decision.time <= end_of(result_, event) &&
              event.components.contains(decision.component);
     });
-    return with_roles(event_end_text(event), event, was_replaced);
+    return event_end_text(event, roles(was_replaced));
   }
 
   /// Only an overload that no event has caused counts.
@@ -227,8 +220,7 @@ class StoryTeller {
         const ComponentDecision& decision = result_.decisions.at(*episode.ended_after);
         if (told_decisions_.emplace(decision.type, decision.component).second) {
           add(start,
-              as_sentence(with_role(result_, decision_text(decision), decision.instance) + " at " +
-                          length_text(decision.time)));
+              as_sentence(decision_text(decision, roles()) + " at " + length_text(decision.time)));
         }
       }
       return;
@@ -293,7 +285,14 @@ class StoryTeller {
       const bool is_judged = result_.episodes_since && event.since >= *result_.episodes_since &&
                              !is_overloaded_before(event.since);
       const bool is_calm = is_judged && !meets_episode(event);
-      if (is_calm && event.is_fault()) {
+      const ExpectationResult* const missed = is_calm ? missed_at_target(result_, event) : nullptr;
+      if (missed != nullptr && entries.size() < kOwnLinesMax &&
+          entries.insert(event.entry).second) {
+        add(event.since,
+            fmt::format("{} Calls to {} failed, but users had no outage.",
+                        as_sentence(clause_of(event)),
+                        missed->measure.target));
+      } else if (is_calm && event.is_fault()) {
         harmless.push_back(&event);
       } else if (is_brief && event.is_fault()) {
         ++untold_faults_;

@@ -190,15 +190,14 @@ double headroom_of(const ScenarioPlan& plan, const RunResult& result) {
   const double times = mean > 0 ? std::max(planning::requests_of(peak) / mean, 1.0) : 1;
   double level = 0;
   for (const ComponentResult& component : result.components) {
-    const Control* const scaler = planning::autoscaler_of(plan, component.name);
+    const Control* const scaler = autoscaler_of(plan, component.name);
     for (const InstanceResult& instance : component.instances) {
       const ResourceResult* const busiest = instance.busiest_resource();
       level = std::max(level,
                        busiest == nullptr || scaler != nullptr ? 0 : times * busiest->utilisation);
     }
     if (scaler != nullptr) {
-      level = std::max(
-          level, planning::busy_instances(peak, *plan.find_part(component.name)) / scaler->to);
+      level = std::max(level, busy_instances(peak, *plan.find_part(component.name)) / scaler->to);
     }
   }
   return std::max(1 - level, 0.0);

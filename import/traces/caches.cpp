@@ -11,7 +11,7 @@
 #include "import/traces/key_fit.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
-#include "sim/model/popularity.h"
+#include "sim/model/cache_model.h"
 #include "sim/random/laws.h"
 
 namespace napkin::traced {
@@ -188,7 +188,7 @@ class CacheFit {
   /// The recording may begin with a cold cache.
   std::string check_model() {
     const Law law = laws::zipf(std::llround(found_.keys), found_.skew);
-    found_.modelled_ratio = 1 - steady_miss_share(key_bands({{&law, 1}}),
+    found_.modelled_ratio = 1 - steady_miss_share(key_bands({&law}),
                                                   {.reads = per_second(CacheCommand::kRead),
                                                    .ttl_seconds = found_.ttl / 1e9,
                                                    .writes = per_second(CacheCommand::kWrite),

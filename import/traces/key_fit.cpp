@@ -19,7 +19,7 @@ constexpr double kKeysMax = 1e8;
 
 std::vector<KeyBand> zipf_bands(double keys, double skew) {
   const Law law = laws::zipf(std::llround(keys), skew);
-  return key_bands({{&law, 1}});
+  return key_bands({&law});
 }
 
 double expected_keys(const std::vector<KeyBand>& bands, double requests) {

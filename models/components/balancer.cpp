@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/calls/caller_pool.h"
 #include "models/components/balancer_machine.h"
 #include "sim/base/printable.h"
 #include "sim/component/directory.h"
@@ -141,6 +142,8 @@ void declare(Declaration<Balancer::Options>& keys) {
 
 Profile Balancer::profile(const Options& options) {
   Profile profile = options.fleet.host.profile("replicas", options.fleet.replicas);
+  profile.caller_pool = caller_pool_of(options.fleet.client);
+  profile.has_affinity = options.fleet.has_affinity();
   for (const CallReference& call : options.to) {
     profile.operations.push_back({.name = call.operation,
                                   .works = {{options.cost}},

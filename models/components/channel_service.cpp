@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "models/algorithms/hash/mix.h"
+#include "models/common/calls/caller_pool.h"
 #include "sim/component/directory.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
@@ -78,6 +79,7 @@ Profile ChannelService::profile(const Options& options) {
   constexpr double kMemberBytes = 24;
   const double members = std::max(options.members.mean(), 0.0);
   Profile profile = options.host.profile("replicas", options.replicas);
+  profile.caller_pool = caller_pool_of(options.client);
   profile.operations = {
       {.name = "publish",
        .works = {{options.lookup}, {options.per_member, members}},

@@ -94,10 +94,12 @@ Profile RateLimiter::profile(const Options& options) {
   }
   profile.settings.push_back({"limit", QuantityKind::kCount});
   for (const CallReference& call : options.to) {
-    profile.operations.push_back({.name = call.operation,
-                                  .calls = {{.to = call, .times = 0, .passes_bytes = true}},
-                                  .precision = Profile::Precision::kLowerBound,
-                                  .forwards_reply = true});
+    profile.operations.push_back(
+        {.name = call.operation,
+         .calls = {{.to = call, .times = 0, .passes_bytes = true, .chance = {.times = 1}}},
+         .precision = Profile::Precision::kLowerBound,
+         .forwards_reply = true,
+         .may_do_less = true});
   }
   if (options.to.empty()) {
     profile.operations = {{.name = "pass", .precision = Profile::Precision::kLowerBound}};

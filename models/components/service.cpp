@@ -4,6 +4,8 @@
 #include <span>
 #include <utility>
 
+#include "models/common/caching/memory.h"
+#include "models/common/calls/caller_pool.h"
 #include "models/common/client/fleet_client.h"
 #include "models/common/client/idle_end.h"
 #include "models/common/locks/held_resource.h"
@@ -37,13 +39,15 @@ ClientKeys client_keys_of(const Service::Options& options) {
 Profile Service::profile(const Options& options) {
   const std::int64_t replicas = options.fleet.replicas;
   Profile profile = options.fleet.host.profile("replicas", replicas);
+  profile.caller_pool = caller_pool_of(options.fleet.client);
+  profile.has_affinity = options.fleet.has_affinity();
   profile.instances = "replicas";
   profile.are_instances_interchangeable = true;
   for (const auto& [name, value] : options.settings) {
     profile.settings.push_back({name, value.kind});
   }
-  add_operations(options.steps(), options.holds, options.settings, replicas, profile);
   add_limits(options.resources, profile);
+  add_operations(options.steps(), options.holds, options.settings, replicas, profile);
   options.life.add_to(profile);
   return profile;
 }
@@ -143,6 +147,25 @@ bool Service::outlives(const HostLoss& loss) const {
   const bool has_spare = loss.count_of(endpoints()) < endpoints().size() &&
                          std::ranges::count(options_.fleet.weights, 0) == 0;
   return has_spare && ((on_demand_ && !loss.is_silent) || callers_evade(loss));
+}
+
+void Service::settle(const std::shared_ptr<const SettledCache>& cache) {
+  for (const auto& replica : replicas_) {
+    replica->held().settle(cache);
+  }
+}
+
+void Service::report(ComponentResult& result) const {
+  ReplicaSet::report(result);
+  for (std::size_t index = 0; index < options_.holds.size(); ++index) {
+    if (const auto& [own_name, held] = options_.holds[index]; held.cache) {
+      CacheCounts sum;
+      for (const auto& replica : replicas_) {
+        sum += replica->held().counts(index);
+      }
+      report_fill(name() + "." + own_name, sum, *held.cache, result);
+    }
+  }
 }
 
 void Service::report_notices(Notices& notices) const {

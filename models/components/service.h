@@ -64,6 +64,8 @@ class Service final : public ReplicaSet {
 
   [[nodiscard]] std::string layout() const override;
   void restart_statistics() override;
+  void settle(const std::shared_ptr<const SettledCache>& cache) override;
+  void report(ComponentResult& result) const override;
   void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 

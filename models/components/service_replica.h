@@ -23,7 +23,7 @@ class Service::Replica final : public TiedServer {
 
   [[nodiscard]] Caller::Counts calls() const { return steps_.calls(); }
 
-  [[nodiscard]] const Held& held() const { return *held_; }
+  [[nodiscard]] Held& held() const { return *held_; }
 
   /// Null without a limit.
   [[nodiscard]] const MemoryLimit* memory() const { return memory_.get(); }

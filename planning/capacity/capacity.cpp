@@ -12,6 +12,8 @@
 #include "planning/faults/recovery.h"
 #include "sim/base/ranges.h"
 #include "sim/model/forecast.h"
+#include "sim/model/steady_loads.h"
+#include "sim/spec/evidence_keys.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/fullness.h"
 #include "sim/stats/run_result.h"
@@ -134,7 +136,7 @@ double wanted_load(const LoadParameter& parameter,
 double overload_at(const Trials& trials, const LoadParameter& parameter, double load) {
   const ScenarioPlan plan = trials.whole_plan(parameter.settings(load));
   double highest = 0;
-  for (const ForecastLoad& overload : forecast_overloads(plan)) {
+  for (const ResourceForecast& overload : forecast_overloads(plan)) {
     highest = std::max(highest, overload.load);
   }
   return highest;
@@ -391,7 +393,13 @@ CapacityReport find_capacity(Trials& trials,
     }
   });
   if (const std::optional<double> most = report.load()) {
-    report.settled = settled_settings(trials.whole_plan(report.answer.parameter.settings(*most)));
+    const ScenarioPlan plan = trials.whole_plan(load.settings(*most));
+    report.settled = settled_settings(plan);
+    // Arithmetic scales all users together, so the parameter must do the same.
+    const double usual = requests_of_users(trials.whole_plan()) / load.value();
+    if (std::abs(requests_of_users(plan) / *most - usual) < 0.05 * usual) {
+      report.empty_caches = empty_cache_limits(plan, *most);
+    }
   }
   report.stop_reason = trials.stop_reason();
   report.effort = trials.effort();
@@ -399,6 +407,7 @@ CapacityReport find_capacity(Trials& trials,
 }
 
 Capacity load_test_capacity(Trials& trials, const std::string& parameter) {
+  trials.keep_written_caches();
   CapacityAnswer answer{find_parameter(trials, parameter), {}, {}};
   trials.until_stopped([&] {
     search_capacity(trials, answer, answer.parameter.value(), {}, "", Standard::kLoadTest);

@@ -14,6 +14,7 @@
 #include "planning/load_parameter.h"
 #include "planning/load_search.h"
 #include "planning/range_effects.h"
+#include "planning/settled_start.h"
 #include "planning/sweep_row.h"
 #include "planning/trials.h"
 
@@ -93,7 +94,8 @@ struct CapacityReport {
   std::string stop_reason{};  ///< empty if the search has ended by itself
   bool has_own_objectives = true;
   SearchEffort effort{};
-  std::vector<std::string> settled{};  ///< the first sizes of autoscaled fleets at `load()`
+  std::vector<std::string> settled{};  ///< the overrides for the steady state at `load()`
+  std::vector<EmptyCacheLimit> empty_caches{};
 
   /// The answer: the confirmed load, or the load at which the system recovers if that is lower.
   [[nodiscard]] std::optional<double> load() const;

@@ -6,7 +6,7 @@
 
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
 
@@ -35,9 +35,8 @@ std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& compo
 }  // namespace
 
 std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& plan, double load) {
-  const Traffic traffic(plan);
-  const std::vector<ForecastLoad> forecasts = forecast_loads(traffic);
-  const std::vector<ResourceForecast> others = forecast_resources(traffic).known;
+  std::vector<ResourceForecast> forecasts = steady_loads(Traffic(plan)).known;
+  std::erase_if(forecasts, [](const ResourceForecast& one) { return one.bound.may_be_less; });
   std::vector<PartLimit> limits;
   for (const ComponentResult& component : result.components) {
     const std::optional<BusiestInstance> busiest = busiest_besides_logs(component);
@@ -48,29 +47,29 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
     PartLimit limit{
         .component = component.name, .resource = resource.name, .busy = taken_share(resource)};
     limit.full_at = load / limit.busy;
-    for (const ForecastLoad& forecast : forecasts) {
-      const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
-      if (is_processor && forecast.part->name == component.name && forecast.load > limit.forecast &&
-          forecast.requests_per_second > 0) {
+    const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
+    for (const ResourceForecast& forecast : forecasts) {
+      if (is_processor && forecast.servers && forecast.resource != kLog &&
+          forecast.part->name == component.name && forecast.load > limit.forecast) {
         limit.forecast = forecast.load;
-        limit.arithmetic = arithmetic_of(forecast);
-      }
-    }
-    for (const ResourceForecast& forecast : others) {
-      if (forecast.name == component.name + "." + resource.name ||
-          forecast.name == busiest->instance->address + "." + resource.name) {
+        limit.arithmetic = arithmetic_of(*forecast.servers);
+      } else if (forecast.name == component.name + "." + resource.name ||
+                 forecast.name == busiest->instance->address + "." + resource.name) {
         limit.forecast = std::max(limit.forecast, forecast.load);
       }
     }
     limits.push_back(std::move(limit));
   }
-  for (const ForecastLoad& log : forecast_logs(traffic)) {
+  for (const ResourceForecast& log : forecasts) {
+    if (!log.servers || log.resource != kLog) {
+      continue;
+    }
     limits.push_back({.component = log.part->name,
                       .resource = std::string(kLog),
                       .busy = log.load,
                       .full_at = load / log.load,
                       .forecast = log.load,
-                      .arithmetic = arithmetic_of(log)});
+                      .arithmetic = arithmetic_of(*log.servers)});
   }
   std::ranges::sort(limits, [](const PartLimit& one, const PartLimit& other) {
     return std::pair(other.busy, one.name()) < std::pair(one.busy, other.name());

@@ -61,13 +61,28 @@ bool has_quick_changes(const ScenarioPlan& plan) {
           }));
 }
 
+/// The bill multiplies the requests, but the misses of a cache do not grow in proportion.
+Traffic with_misses_at(const Traffic& traffic, double times) {
+  if (traffic.caches().empty() || times == 1) {
+    return traffic;
+  }
+  std::map<std::string, double> shares;
+  const Traffic scaled = traffic.scaled(times);
+  for (const Traffic::Cache& cache : scaled.caches()) {
+    if (cache.is_known()) {
+      shares[cache.name()] = cache.fetch_share;
+    }
+  }
+  return traffic.with_misses(shares);
+}
+
 }  // namespace
 
 MonthlyLoad::MonthlyLoad(const ScenarioPlan& plan, const BilledMonth& month)
     : plan_(plan),
       run_(month.run),
       factor_(planning_keys(plan).average * month.traffic),
-      traffic_(traffic_of_month(plan)) {
+      traffic_(with_misses_at(traffic_of_month(plan), factor_)) {
   if (run_ != nullptr) {
     of_run_.emplace(traffic_between(
         month.run_plan == nullptr ? plan : *month.run_plan, run_->warm_up, run_->duration));
@@ -78,7 +93,7 @@ double MonthlyLoad::factor_of(const std::string& part) const {
   if (!of_run_) {
     return factor_;
   }
-  // Only a run knows the requests behind a cache. They follow those of the whole system.
+  // The requests that only a run shows follow those of the whole system.
   const double own = requests_of(*of_run_, of_run_->plan().find_part(part));
   const double in_run = own > 0 ? own : requests_of(*of_run_);
   return in_run > 0

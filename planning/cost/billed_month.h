@@ -35,6 +35,9 @@ class MonthlyLoad {
   /// The means over the cycle of the load. They lack `factor`.
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
 
+  /// The steady state at the load of the run. Requires: there is a run.
+  [[nodiscard]] const Traffic& of_run() const { return of_run_.value(); }
+
   [[nodiscard]] double factor() const { return factor_; }
 
   /// The load of a part in the month, as a multiple of its load in the run; else `factor`.

@@ -11,6 +11,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/component/machines.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
 
 namespace napkin::planning {
@@ -18,14 +19,17 @@ namespace napkin::planning {
 std::string lack_of_cores(const ScenarioPlan& plan,
                           const SurvivalTest& survival,
                           bool must_be_certain) {
-  if (const std::vector<ForecastLoad> overloads = forecast_overloads(plan); !overloads.empty()) {
-    return overloads.front().in_words();
+  for (const ResourceForecast& overload : forecast_overloads(plan)) {
+    if (overload.servers) {
+      return overload.in_words();
+    }
   }
   const std::optional<ForecastLoad> busiest = survival.busiest_forecast(plan);
   const bool adds_cores =
       busiest && (busiest->servers->are_added ||
                   std::ranges::count(plan.controls, false, &Control::is_size) > 0);
-  if (!busiest || adds_cores || busiest->load < (must_be_certain ? kBusyMost : 1)) {
+  if (!busiest || adds_cores || busiest->work_bound.may_be_less ||
+      busiest->load < (must_be_certain ? kBusyMost : 1)) {
     return "";
   }
   const double healthy = busiest->work_seconds_per_second / static_cast<double>(busiest->cores());

@@ -98,6 +98,18 @@ double FleetCost::dollars_per_month() const {
   return sum;
 }
 
+double cost_of_kept_types(const FleetCost& before, const FleetCost& after) {
+  double dollars = 0;
+  for (const MachineCost& now : after.machines) {
+    const MachineCost* const old = find_in(before.machines, now.name, &MachineCost::name);
+    if (old != nullptr && now.count > old->count) {
+      dollars += static_cast<double>(now.count) *
+                 std::max(old->dollars_per_hour - now.dollars_per_hour, 0.0) * kHoursPerMonth;
+    }
+  }
+  return dollars;
+}
+
 FleetCost fleet_cost(const ScenarioPlan& plan, const PriceBook& prices, const FleetSizes& sizes) {
   const std::vector<SpaceNeed> needs = space_needs(plan, SystemModel(plan));
   FleetCost cost;

@@ -38,6 +38,11 @@ struct FleetCost {
   [[nodiscard]] double dollars_per_month() const;
 };
 
+/// More servers each need less memory, so `after` may have a cheaper type. But the existing
+/// machines stay, and new ones match them. Returns the dollars that this adds to a month of
+/// `after`.
+[[nodiscard]] double cost_of_kept_types(const FleetCost& before, const FleetCost& after);
+
 /// Another size of a component than the written one.
 struct FleetSize {
   std::int64_t instances = 1;

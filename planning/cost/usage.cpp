@@ -37,6 +37,11 @@ bool is_in_data_centre(const ScenarioPlan::Part& part) {
          is_in_system(part);
 }
 
+/// Only the data that a CDN sends to users has a price.
+bool is_edge(const ScenarioPlan::Part& part) {
+  return part.plan.profile.charges && !part.plan.profile.charges->sent_item.empty();
+}
+
 class UsageCalculator {
  public:
   explicit UsageCalculator(const Traffic& traffic)
@@ -103,7 +108,8 @@ class UsageCalculator {
                                                    plan_.regions[callee.region].keys.zones);
     const auto add =
         [&](const ScenarioPlan::Part& from, const ScenarioPlan::Part& to, double bytes) {
-          if (!is_in_data_centre(from) || owner_of(to) == PartOwner::kTest) {
+          if (!is_in_data_centre(from) || owner_of(to) == PartOwner::kTest ||
+              (is_in_data_centre(to) && (is_edge(from) || is_edge(to)))) {
             return;
           }
           TransferRate& rate = usage_.transfers[from.name];
@@ -209,10 +215,10 @@ std::vector<std::string> unknown_transfers(const Traffic& traffic) {
     }
     for (const Traffic::Callee& callee : operation.callees) {
       const ScenarioPlan::Part& called = *traffic.operations()[callee.operation].part;
-      const Profile::Call& call = operation.profile->calls[callee.call];
       const bool has_price = has_zones || plan.regions.size() > 1 || called.plan.profile.charges ||
                              !is_in_data_centre(called) || !is_in_data_centre(*operation.part);
-      const bool is_unknown = call.times == 0 || (operation.requests == 0 && part.load);
+      const bool is_unknown = (callee.calls == 0 && callee.frequency.bound.may_be_more) ||
+                              (operation.requests == 0 && part.load);
       if (is_unknown && (has_price || !price_of(plan, called).use.item.empty()) &&
           &called != operation.part &&
           !(part.profile().charges && part.profile().charges->requests.empty())) {

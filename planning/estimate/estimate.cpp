@@ -7,7 +7,6 @@
 #include <fmt/ranges.h>
 
 #include "planning/changing_load.h"
-#include "planning/estimate/busiest_instances.h"
 #include "planning/moves/move_forecast.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
@@ -83,53 +82,29 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
 
 }  // namespace
 
-EstimateSection load_section(const Traffic& traffic) {
-  std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
-  std::erase_if(loads, [](const ForecastLoad& one) {
-    return one.requests_per_second >= Traffic::kEndless;  // a note names the reason
-  });
-  ResourceForecasts others = forecast_resources(traffic);
-  std::vector<EstimateLine> lines =
-      joined(load_lines(loads), resource_lines(traffic.plan(), others.known));
-  RequestMix mix(traffic);
-  for (const ForecastLoad& load : loads) {
-    const std::vector<ResourceForecast> busier = busier_instances(traffic, mix, load);
-    for (EstimateLine& line : resource_lines(traffic.plan(), busier)) {
-      line.component = load.part->name;
-      line.resource = "cores";
-      lines.push_back(std::move(line));
-    }
-    others.known = joined(std::move(others.known), busier);
-  }
-  EstimateSection section{
-      "Load", std::move(lines), {first_limit(traffic, loads, others.known), missing_load(traffic)}};
-  if (!others.unknown.empty()) {
-    section.notes.push_back(
-        fmt::format("Only a run shows the load of {}, which may be full earlier.",
-                    fmt::join(others.unknown, ", ")));
-  }
-  std::erase(section.notes, "");
-  return section;
-}
-
 void add_simulated(const RunResult& result, std::vector<EstimateSection>& sections) {
-  const auto add = [&](const std::string& subject, double value, const std::string& unit) {
-    for (EstimateSection& section : sections) {
-      const auto last = std::find_if(section.lines.rbegin(), section.lines.rend(), [&](auto& line) {
-        return line.subject == subject;
-      });
-      if (last != section.lines.rend() && section.is_simulated) {
-        section.lines.insert(last.base(),
-                             {subject, "simulated", value, unit, "in a run", last->component});
-      }
-    }
-  };
+  const auto add =
+      [&](const std::string& subject, double value, const std::string& unit, bool is_load = false) {
+        for (EstimateSection& section : sections) {
+          const auto last =
+              std::find_if(section.lines.rbegin(), section.lines.rend(), [&](auto& line) {
+                return line.subject == subject && line.resource.empty() != is_load;
+              });
+          if (last != section.lines.rend() && section.is_simulated) {
+            section.lines.insert(last.base(),
+                                 {subject, "simulated", value, unit, "in a run", last->component});
+          }
+        }
+      };
   for (const OperationResult& operation : result.operations) {
     add(operation.name, result.per_second(operation.tally.arrived), "1/s");
   }
   for (const ComponentResult& component : result.components) {
+    for (const CacheFill& cache : component.caches) {
+      add(cache.name, 1 - cache.miss_share, "ratio");
+    }
     if (const auto busiest = busiest_hardware(component)) {
-      add(component.name, busiest->resource->utilisation, "ratio");
+      add(component.name, busiest->resource->utilisation, "ratio", true);
     }
   }
 }

@@ -125,9 +125,10 @@ std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& p
   const SystemModel model(plan);
   std::optional<ForecastLoad> busiest;
   for (ForecastLoad load : joined(forecast_loads(traffic), forecast_logs(traffic))) {
-    const auto all = static_cast<double>(model.of(*load.part).instances);
     const Control* const scaler = autoscaler_of(plan, load.part->name);
-    const double left = (scaler == nullptr ? all : std::max(all, scaler->to)) -
+    const auto all =
+        static_cast<double>(scaler == nullptr ? model.of(*load.part).instances : load.instances);
+    const double left = (scaler == nullptr ? all : scaler->to) -
                         static_cast<double>(most_killed(plan, model.of(*load.part), cases));
     if ((scaler != nullptr || load.part->plan.profile.are_instances_interchangeable) && left > 0) {
       load.load *= all / left;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "planning/cost/bill.h"
+#include "planning/cost/fleet_cost.h"
 #include "planning/faults/trial_window.h"
 #include "planning/load_parameter.h"
 #include "sim/base/quantity.h"
@@ -228,17 +229,18 @@ class MovePlanning {
     const TimelineMove& move = report_.move;
     const Bill before = monthly_bill(written_, prices);
     try {
-      const Bill after =
+      const CompiledScenario later =
           move.size_path.empty()
-              ? before
-              : monthly_bill(trials_.written(joined(
-                                 settings_,
-                                 {"timeline=[]",
-                                  fmt::format("{}={}", move.size_path, move.plan.size_after)})),
-                             prices);
+              ? trials_.written(settings_)
+              : trials_.written(joined(
+                    settings_,
+                    {"timeline=[]", fmt::format("{}={}", move.size_path, move.plan.size_after)}));
+      const Bill after = monthly_bill(later, prices);
       if (find_in(after.without_price, move.component) == nullptr) {
+        const double kept =
+            cost_of_kept_types(fleet_cost(written_.plan, prices), fleet_cost(later.plan, prices));
         report_.monthly_dollars =
-            move.plan.servers == 0 ? 0 : after.fixed_dollars() - before.fixed_dollars();
+            move.plan.servers == 0 ? 0 : after.fixed_dollars() + kept - before.fixed_dollars();
       }
     } catch (const ScenarioError&) {
       report_.monthly_dollars.reset();  // another key has fixed the size

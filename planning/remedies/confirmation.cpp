@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "planning/settled_start.h"
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/timeline_rewrite.h"
@@ -107,6 +108,27 @@ void add_weaknesses(const LoadRequest& scenario, const Runner& runner, WhyReport
   }
 }
 
+/// A miss may come from a cache or a fleet that begins far from its steady state.
+void try_settled_start(LoadRequest scenario,
+                       const ScenarioPlan& plan,
+                       const Runner& runner,
+                       WhyReport& report) {
+  RunResult& result = report.result;
+  if (find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) == nullptr) {
+    return;
+  }
+  if (const std::vector<std::string> settings = settled_settings(plan); !settings.empty()) {
+    scenario.settings = joined(std::move(scenario.settings), settings);
+    try {
+      const RunResult settled = runner.run(runner.load(scenario), kVariantEffort, {});
+      report.stop_reason = settled.incomplete_reason;
+      result.notices.merge(cold_start_notices(result, settled, settings));
+    } catch (const ScenarioError&) {
+      return;  // an event names an instance of the written fleet
+    }
+  }
+}
+
 }  // namespace
 
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
@@ -145,6 +167,9 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
     }
     withdraw_if_refuted(one);
     report.explained.push_back(std::move(one));
+  }
+  if (report.stop_reason.empty()) {
+    try_settled_start(scenario, written.plan, runner, report);
   }
   if (report.stop_reason.empty()) {
     add_weaknesses(scenario, runner, report);

@@ -14,9 +14,11 @@
 #include "planning/cost/bill.h"
 #include "planning/cost/exclusions.h"
 #include "planning/cost/fleet_bill.h"
+#include "planning/cost/fleet_cost.h"
 #include "planning/load_parameter.h"
 #include "planning/remedies/suspects.h"
 #include "planning/search/fleet_search.h"
+#include "planning/settled_start.h"
 #include "sim/base/ranges.h"
 
 namespace napkin::planning {
@@ -66,6 +68,11 @@ class FixSearch {
     report_.before = first.outcome.verdict;
     report_.shortfall = first.outcome.shortfall;
     if (report_.before == Verdict::kMet) {
+      CompiledScenario written = trials_.written(duty_.settings);
+      if (const Settings settled = settled_settings(written.plan);
+          !settled.empty() && first.run && !trials_.reduction()) {
+        trials_.keep(cold_start_notices(trials_.run(written), *first.run, settled));
+      }
       return;
     }
     const ScenarioPlan of_run = trials_.load(first.settings).plan;
@@ -319,6 +326,14 @@ class FixSearch {
   }
 
   void add(Fix fix, double cost) {
+    const auto fleet_with = [this](const Settings& settings) {
+      return fleet_cost(trials_.written(joined(duty_.settings, settings)).plan, report_.prices);
+    };
+    if (fix.extra_cost) {
+      const double kept = cost_of_kept_types(fleet_with({}), fleet_with(fix.settings));
+      *fix.extra_cost += kept;
+      cost += kept;
+    }
     if (!fix.cure.gives_up() && cost < best_cost_) {
       if (best_.empty()) {
         trials_.announce({fix.settings, cost, true, true});
@@ -379,6 +394,7 @@ FixReport find_fixes(Trials& trials,
                       fix.extra_cost.value_or(std::numeric_limits<double>::infinity()),
                       fix.cure.switches_off(),
                       !blamed.contains(fix.relieves.front()),
+                      fix.settings.size(),
                       fix.cure.variants,
                       fix.settings);
   });

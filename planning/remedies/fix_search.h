@@ -32,7 +32,7 @@ struct FixReport {
   SearchEffort effort{};
   PriceBook prices{};
   Conditions conditions{};
-  Settings settled{};  ///< the sizes with which autoscaled fleets began
+  Settings settled{};  ///< the overrides for the steady state in which the runs began
   bool is_exhaustive =
       true;  ///< false: the keys have too many combinations to rule out a cheaper one
   std::optional<Guess> best_so_far{};  ///< of a search that was stopped without a fix

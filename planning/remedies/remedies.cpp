@@ -182,8 +182,11 @@ void add_redundancy(const SystemModel& model,
                          (shortfall.availability || shortfall.stays_out);
     if ((is_named || is_lone) && !shortfall.overload && is_in_system(*component.part)) {
       const auto copies = static_cast<double>(component.copies.value);
-      Remedy& remedy =
-          remedies.emplace_back(more_hardware(component.copies.key, copies, 1, copies + 2));
+      const Control* const scaler = autoscaler_of(model.plan(), component.name());
+      const std::string key = scaler != nullptr && is_overridden(model, component.copies.key)
+                                  ? model.find(scaler->name)->key + ".from"
+                                  : component.copies.key;
+      Remedy& remedy = remedies.emplace_back(more_hardware(key, copies, 1, copies + 2));
       remedy.relieves = "the loss of an instance";
       remedy.is_of_cause = true;
     }

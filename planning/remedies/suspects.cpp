@@ -10,6 +10,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/autoscaling.h"
 #include "sim/model/levers.h"
 
 namespace napkin::planning {
@@ -281,6 +282,9 @@ std::vector<Remedy> suspects_for(const ScenarioPlan& plan,
   for (const Cause& cause : result.causes) {
     add_advised(model, cause.advice, all);
   }
+  std::erase_if(all, [&model](const Remedy& one) {
+    return is_overridden(model, one.key) || is_overridden(model, one.path);
+  });
   std::multimap<double, Remedy, std::greater<>> by_weight;
   for (Remedy& remedy : all) {
     const double weight = remedy.weight;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "planning/cost/bill.h"
+#include "planning/cost/fleet_cost.h"
 #include "planning/remedies/suspects.h"
 #include "planning/remedies/variant_runs.h"
 #include "sim/base/ranges.h"
@@ -148,8 +149,12 @@ class CureSearch {
     if (!cure) {
       return;
     }
-    const Bill before = monthly_bill(runs_.load({}), {});
-    cure->extra_cost = extra_cost_of(*cure, before, monthly_bill(runs_.load(cure->settings()), {}));
+    const CompiledScenario before = runs_.load({});
+    const CompiledScenario after = runs_.load(cure->settings());
+    cure->extra_cost = extra_cost_of(*cure, monthly_bill(before, {}), monthly_bill(after, {}));
+    if (cure->extra_cost) {
+      *cure->extra_cost += cost_of_kept_types(fleet_cost(before.plan), fleet_cost(after.plan));
+    }
     const auto rank = [](const Cure& one) {
       return std::tuple(one.gives_up(),
                         std::max(one.extra_cost.value_or(HUGE_VAL), 0.0),

@@ -7,7 +7,7 @@
 #include "planning/cost/exclusions.h"
 #include "planning/search/key_effects.h"
 #include "sim/base/ranges.h"
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
 
@@ -116,8 +116,9 @@ void FleetSearch::add(std::size_t point, const SystemModel& written) {
   }
   one.without_price = bill.without_price;
   one.level = examiner_.survival().busiest_forecast(plan).value_or(ForecastLoad{}).load;
-  for (const ResourceForecast& resource : forecast_resources(traffic_at_peak(plan)).known) {
-    one.level = plan.controls.empty() ? std::max(one.level, resource.load) : one.level;
+  for (const ResourceForecast& resource : steady_loads(traffic_at_peak(plan)).known) {
+    one.level =
+        plan.controls.empty() && !resource.servers ? std::max(one.level, resource.load) : one.level;
   }
   one.packings = packings_of(plan);
   one.state = !one.overload.empty()                                 ? State::kFull

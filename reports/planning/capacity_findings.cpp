@@ -299,6 +299,21 @@ std::string progress_text(const CapacityAnswer& answer) {
   return loads.empty() ? "" : fmt::format("Short runs so far: {}.", fmt::join(loads, ", "));
 }
 
+std::string empty_caches_text(const CapacityReport& report) {
+  constexpr std::size_t kNamedMax = 3;
+  std::vector<std::string> sentences = collected(report.empty_caches, [&](const auto& one) {
+    return one.load >= report.load()
+               ? fmt::format("With {} empty, no part is full at this load.", one.cache)
+               : fmt::format(
+                     "While {} is empty, the system carries only {}, which fills {}.",
+                     one.cache,
+                     report.answer.text(report.answer.parameter.round(two_digits(one.load))),
+                     one.resource);
+  });
+  sentences.resize(std::min(sentences.size(), kNamedMax));
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
 /// The command that shows the whole system at the largest load that certainly meets the objectives.
 std::string check_text(const CapacityReport& report, const LoadRequest& scenario) {
   const std::vector<std::string> load = report.answer.parameter.settings(*report.load());
@@ -334,6 +349,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   }
   answer.say(bottleneck_text(found));
   answer.say(advised_load_text(report));
+  answer.say(empty_caches_text(report));
   answer.add(limits_table(found));
   const auto points = collected(found.trials, [](const auto& one) { return one.second.point; });
   answer.add(latency_charts(points,
@@ -353,8 +369,8 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   }
   answer.note(report.moves_peaks ? kMovedPeaks : "");
   if (!report.settled.empty()) {
-    answer.note(fmt::format("At this load, the autoscaler begins settled: {}.",
-                            fmt::join(report.settled, ", ")));
+    answer.note(
+        fmt::format("The runs began in the steady state: {}.", fmt::join(report.settled, ", ")));
   }
   answer.note(search_text(report));
   answer.note(effort_text(report.effort) + ".");
@@ -392,6 +408,13 @@ Json json_of(const CapacityReport& report) {
                         {"asked", report.wanted},
                         {"breaks_first", breaks_first_text(answer)},
                         {"complete", report.stop_reason.empty()},
+                        {"empty_caches",
+                         collected(report.empty_caches,
+                                   [](const auto& one) -> Json {
+                                     return Json::Object{{"cache", one.cache},
+                                                         {"full_at", one.load},
+                                                         {"name", one.resource}};
+                                   })},
                         {"highest", report.too_high()},
                         {"holds", report.confirmed},
                         {"incomplete_reason", report.stop_reason},

@@ -13,6 +13,10 @@ namespace napkin::reports {
 
 namespace {
 
+std::string bound_text(Leeway bound) {
+  return !bound.may_be_less ? "at least" : bound.may_be_more ? "roughly" : "at most";
+}
+
 using planning::EstimateLine;
 using planning::EstimateSection;
 
@@ -27,7 +31,7 @@ std::string text_of(const EstimateSection& section, const SummaryOptions& option
     subject = line.subject;
     table.add_row(
         {{printable(shown), Colour::kBold},
-         {line.name},
+         {line.bound.is_exact() ? line.name : line.name + ", " + bound_text(line.bound)},
          {line.unit == "ns" && line.value >= 120e9 ? clock_text(line.value / 1e9)
                                                    : planning::amount(line.value, line.unit)},
          {printable(line.formula), Colour::kDim}});
@@ -68,6 +72,7 @@ Json json_of(const std::vector<EstimateSection>& sections, const planning::Bill&
                           {"name", line.name},
                           {"value", line.value},
                           {"unit", line.unit},
+                          {"bound", line.bound.is_exact() ? Json() : Json(bound_text(line.bound))},
                           {"formula", line.formula}};
       own.emplace_back(fields);
       fields["section"] = section.name;

@@ -63,8 +63,11 @@ bool is_a_miss(const ExplainedObjective& one) {
   return one.cause.objective && one.objective.verdict == Verdict::kMissed;
 }
 
-/// A checker describes its first wrong answer in a notice.
+/// A checker describes its first wrong answer in a notice. A cold start has one, too.
 bool describes(const Notice& notice, const ExplainedObjective& one) {
+  if (notice.code == NoticeCode::kColdStart) {
+    return notice.subject == one.objective.text;
+  }
   return notice.code == NoticeCode::kWrongAnswers && is_about_correctness(one.objective) &&
          notice.subject == one.objective.measure.target;
 }

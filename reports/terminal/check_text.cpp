@@ -64,7 +64,7 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
   for (const JudgedLine& line : lines) {
     add(table, line);
   }
-  text += table.empty() ? "It has no objectives or claims.\n"
+  text += table.empty() ? (scenario.result.complete ? "It has no objectives or claims.\n" : "")
                         : table.render({.width = options.width,
                                         .colour = options.colour,
                                         .lines_max = kSummaryLinesMax / 2});

@@ -23,6 +23,7 @@ namespace napkin {
 class Directory;
 class Machines;
 struct Population;
+struct SettledCache;
 
 /// Arguments to build a component: its name and its location.
 struct ComponentContext {
@@ -99,6 +100,9 @@ class Component : public Target {
 
   /// Looks up the components that it calls. Their names were checked when the scenario was read.
   virtual void connect(const Directory& directory);
+
+  /// Gives one of `Profile::caches` the contents of its steady state. Called before `start`.
+  virtual void settle(const std::shared_ptr<const SettledCache>& /*cache*/) {}
 
   /// Schedules its first events and starts its background processes.
   virtual void start() {}

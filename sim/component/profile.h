@@ -3,6 +3,7 @@
 #include <cstddef>  // size_t
 #include <cstdint>  // int64_t, uint8_t
 #include <functional>
+#include <memory>
 #include <optional>     // optional
 #include <string>       // string
 #include <string_view>  // string_view
@@ -15,6 +16,8 @@
 #include "sim/random/law.h"
 
 namespace napkin {
+
+struct CacheProfile;
 
 /// One step in the addresses of a component's hosts, behind the name of the component: the
 /// `shard[3]` of `rows.shard[3].node[1]`, or the `[2]` of `web[2]`.
@@ -68,6 +71,20 @@ struct Profile {
     std::int64_t most = 0;   ///< the limit of `each`, if servers are added
   };
 
+  /// The result of an earlier call, on which a step depends.
+  struct Lookup {
+    CallReference call;  ///< empty for the cache that the component itself is
+    bool misses = true;  ///< the step needs "not found"; otherwise a hit
+    std::string key{};   ///< as `Call::key`
+  };
+
+  /// The frequency of a step behind lookups. It refines its `times`.
+  struct Chance {
+    double times = 0;  ///< if all lookups have the needed result; 0: only a run shows it
+    std::vector<Lookup> after{};
+    bool is_rare = false;  ///< it does not happen while nothing fails
+  };
+
   /// Pieces of work that a request causes.
   struct Work {
     Law time;                 ///< of one piece, in nanoseconds
@@ -75,6 +92,7 @@ struct Profile {
     std::size_t servers = 0;  ///< where it is done: an index of `Profile::servers`
     bool in_order = false;    ///< an instance does one piece after the other, on one core
     std::size_t lane = 0;     ///< an index of `Operation::lanes`
+    Chance chance{};
   };
 
   /// The time for which a request takes one unit of a limit.
@@ -88,6 +106,10 @@ struct Profile {
     kBytes,       ///< `Limit::each` for each byte that the instance sends
     kUnknown,     ///< only a run shows it
     kNamedRow,    ///< `Limit::each`, if the operation locks a row with a constant key
+    kAnyRow,      ///< the same for all keys; the busiest row counts
+    kBlock,       ///< the time of the `Operation::blocks` with its name
+    kBlockOfKey,  ///< the same, but each key has the limit; the busiest key counts
+    kCallOfKey,   ///< as kCall, but each key belongs to one unit; the busiest unit counts
   };
 
   /// A resource besides the cores: a pool, a quota, a lock, a network card.
@@ -98,8 +120,9 @@ struct Profile {
     bool is_shared = false;
     Node node{};  ///< its settings in the scenario
     Use use = Use::kCall;
-    double each = 0;    ///< nanoseconds
-    std::string key{};  ///< that changes it, below `node` or else below the component
+    double each = 0;            ///< nanoseconds
+    std::string key{};          ///< that changes it, below `node` or else below the component
+    bool is_of_callee = false;  ///< each instance of the callee has `size` units
   };
 
   /// The work, delays and calls in one lane follow each other. Lane 0 is the request itself.
@@ -130,11 +153,17 @@ struct Profile {
     std::optional<Law> keys{};  ///< if it draws them
     double busiest_share = 0;   ///< of the calls, at one instance; 0: they are spread evenly
     std::int64_t batch = 1;     ///< the most messages that a consumer fetches at once
-    /// Its `times` if the request misses a cache: the one that `lookup` calls, or else its own.
-    double times_after_miss = 0;
-    std::optional<CallReference> lookup{};
+    Chance chance{};
+    std::string key{};         ///< the formula of its key, such as "user"; empty if `passes_key`
     std::string reply_name{};  ///< by which steps refer to its reply
     double reply_passed = 0;   ///< the share of the operation's replies that have its reply's size
+  };
+
+  /// Steps that hold a unit of a limit together.
+  struct Block {
+    std::string limit;     ///< a name among `Profile::limits`
+    std::size_t lane = 0;  ///< that has exactly these steps
+    Call entry{};          ///< how often a request enters it, and with which key; it has no target
   };
 
   /// The field of a request that decides which server must answer it.
@@ -166,6 +195,12 @@ struct Profile {
     std::vector<Lane> lanes{Lane{}};
     double copies_sent = 0;  ///< how often the component passes the bytes of a request on
     double copy_bytes = 0;   ///< the least size of these copies
+    std::vector<Block> blocks{};
+    std::vector<Call> held_calls{};  ///< to the structures that its component holds
+    bool may_do_more = false;        ///< than its works and calls say, even while nothing fails
+    bool may_do_less = false;
+    /// From this key on, it finds only what was written. Nothing unless it reads a store.
+    std::optional<std::uint64_t> rows{};
 
     /// Returns the index of the new lane. `fork` is 0 for the first lane of a fork.
     std::size_t add_lane(Lane lane);
@@ -187,7 +222,10 @@ struct Profile {
     double share = 0;             ///< of the rate of `LoadShape::curve`
     Law bytes{};                  ///< of a request
     std::optional<double> constant_key{};
-    std::optional<Law> keys{};  ///< nothing if a file has them
+    std::optional<Law> keys{};      ///< nothing if a file has them
+    std::optional<Law> users{};     ///< likewise
+    bool has_default_keys = false;  ///< the scenario says nothing about their popularity
+    double think_ns = 0;            ///< of a closed loop: the mean pause after a reply
   };
 
   /// The items of the price list that a provider charges.
@@ -220,6 +258,12 @@ struct Profile {
   /// All resources besides the cores and those of single calls. Forecasts, objectives and the model
   /// know a resource from its entry here.
   std::vector<Limit> limits{};
+  /// The pool that each calling host has for it, unless a call has its own.
+  std::optional<Limit> caller_pool{};
+  /// The cache that it is, or those that it holds.
+  std::vector<std::shared_ptr<const CacheProfile>> caches{};
+  /// It sends the requests of a key or a user to the same instance, its own or that of a callee.
+  bool has_affinity = false;
   std::optional<LoadShape> load{};   ///< of users
   std::optional<Charges> charges{};  ///< of a service that is paid by use, and not by its machines
   /// The keys below this number exist from the start.

@@ -42,6 +42,7 @@ struct ResourceState {
   HoldersWait holders{};
   /// Of a resource that stands for the busiest of several: the work of all of them.
   Int128 all_busy_ns = 0;
+  std::int64_t all_arrived = 0;  ///< likewise; 0 if `arrived` counts those of all
   Exhaustion exhaustion = Exhaustion::kWaits;
   std::int64_t periods = 0;  ///< of a CPU quota: those with work
   std::int64_t throttled_periods = 0;

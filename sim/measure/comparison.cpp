@@ -72,7 +72,8 @@ std::optional<Estimate> difference_of_failed(const std::vector<double>& first,
       (before == 0 || before == first.size()) && (after == 0 || after == second.size());
   if (!is_clear || std::min(first.size(), second.size()) < kReplicationsMin) {
     return Estimate{.value = std::numeric_limits<double>::quiet_NaN(),
-                    .withheld = "too many requests failed in some replications"};
+                    .withheld = "too many requests failed in some replications",
+                    .needs_replications = true};
   }
   constexpr double kInfinite = std::numeric_limits<double>::infinity();
   const double difference = before > 0 && after > 0 ? 0 : (after > 0 ? kInfinite : -kInfinite);
@@ -251,7 +252,8 @@ void add_intervals(const ComparedResult& first,
   } else {
     change.difference = {
         .value = change.second - change.first,
-        .withheld = fmt::format("the interval needs {} replications", kReplicationsMin)};
+        .withheld = fmt::format("the interval needs {} replications", kReplicationsMin),
+        .needs_replications = true};
   }
   change.joint = noise ? noise->interval(change, tail) : change.difference;
   change.bounds = noise ? noise->interval(change, kBoundTail) : change.difference;

@@ -300,6 +300,7 @@ Estimate PooledEvidence::ratio() const {
   }
   if (clusters.size() < kReplicationsMin) {
     estimate.withheld = fmt::format("the interval needs {} replications", kReplicationsMin);
+    estimate.needs_replications = true;
     estimate.times_longer = kReplicationsMin;
     return estimate;
   }
@@ -400,6 +401,7 @@ Estimate PooledEvidence::quantile() const {
   Estimate estimate{.value = latency_at(*measure_.quantile, all_)};
   if (clusters_.size() < kReplicationsMin) {
     estimate.withheld = fmt::format("the interval needs {} replications", kReplicationsMin);
+    estimate.needs_replications = true;
     estimate.times_longer = kReplicationsMin;
     return estimate;
   }

@@ -66,7 +66,7 @@ double times_longer(const Estimate& measured, double limit) {
 
 /// "a run of about 20min would decide".
 std::string deciding_length(double times, const Estimate& measured, const RunResult& result) {
-  if (measured.withheld.ends_with("replications")) {
+  if (measured.needs_replications) {
     return {};  // a longer run would not help
   }
   if (times > 0 && !result.steady && result.replications < kReplicationsMin) {
@@ -83,8 +83,9 @@ std::string deciding_length(double times, const Estimate& measured, const RunRes
     return fmt::format("about {:.0f} replications would decide",
                        std::ceil(times * result.replications));
   }
-  return fmt::format("a run of about {} would decide",
-                     value_text(QuantityKind::kDuration, std::ceil(seconds) * 1e9));
+  return fmt::format(
+      "a run of about {} would decide",
+      value_text(QuantityKind::kDuration, std::ceil(seconds + to_seconds(result.warm_up)) * 1e9));
 }
 
 /// True for a state at the end that should be small, such as the writes at risk. No run may

@@ -13,9 +13,9 @@ namespace {
 constexpr double kLongestNs = 1e18;
 
 /// For each lane, the share of its time that the request waits for. `times` has the time of each
-/// lane without the lanes inside it.
+/// lane without the lanes inside it, and gets these added.
 std::vector<double> waited_shares(const std::vector<Profile::Lane>& lanes,
-                                  std::vector<double> times) {
+                                  std::vector<double>& times) {
   std::vector<std::size_t> longest(lanes.size());  // by fork
   const auto waited = [&](std::size_t lane) { return lanes[lane].share * times[lane]; };
   for (std::size_t lane = lanes.size(); lane-- > 1;) {  // a lane comes after its parent
@@ -33,14 +33,17 @@ std::vector<double> waited_shares(const std::vector<Profile::Lane>& lanes,
 
 }  // namespace
 
-Durations::Durations(const Traffic& traffic, Unknown unknown)
-    : traffic_(traffic), unknown_(unknown), times_(traffic.operations().size()) {
+Durations::Durations(const Traffic& traffic, Unknown unknown, Wait wait)
+    : traffic_(traffic),
+      unknown_(unknown),
+      wait_(std::move(wait)),
+      times_(traffic.operations().size()) {
   std::vector<std::vector<std::size_t>> awaited(times_.size());
   for (std::size_t index = 0; index < times_.size(); ++index) {
     const Traffic::Operation& operation = traffic.operations()[index];
     for (const Traffic::Callee& callee : operation.callees) {
       const Profile::Call& call = operation.profile->calls[callee.call];
-      if (call.is_awaited && times_of(call.times) > 0) {
+      if (call.is_awaited && times_of(call.times, callee.frequency) > 0) {
         awaited[index].push_back(callee.operation);
       }
     }
@@ -57,8 +60,8 @@ Durations::Durations(const Traffic& traffic, Unknown unknown)
   }
 }
 
-double Durations::times_of(double mean) const {
-  return mean == 0 && unknown_ == Unknown::kOnce ? 1 : mean;
+double Durations::times_of(double written, const Frequency& steady) const {
+  return unknown_ == Unknown::kNever ? steady.times : written == 0 ? 1 : written;
 }
 
 double Durations::network_ns(std::size_t region, std::size_t operation) const {
@@ -76,24 +79,48 @@ void Durations::calculate(std::size_t index) {
   const Profile::Operation& profile = *operation.profile;
   Times& result = times_[index];
   std::vector<double> own(profile.lanes.size());
-  for (const Profile::Work& piece : joined(profile.delays, profile.works)) {
+  const auto add = [&](const Profile::Work& piece, const Frequency& steady, double wait) {
     // The copies of a key work at the same time.
     const bool has_copies = profile.shard_key != Profile::ShardKey::kNone;
-    const double times = has_copies ? std::min(piece.times, 1.0) : times_of(piece.times);
-    own[piece.lane] += piece.in_order ? 0 : times * piece.time.mean();
+    const double times = has_copies ? std::min(piece.times, 1.0) : times_of(piece.times, steady);
+    own[piece.lane] += piece.in_order ? 0 : times * (piece.time.mean() + wait);
+    result.bound |= steady.bound;
+  };
+  for (std::size_t number = 0; number < profile.delays.size(); ++number) {
+    add(profile.delays[number], operation.delays[number], 0);
   }
+  for (std::size_t number = 0; number < profile.works.size(); ++number) {
+    const Profile::Work& piece = profile.works[number];
+    add(piece, operation.works[number], wait_ ? wait_(*operation.part, piece) : 0);
+  }
+  // A request may also wait for copies, a disk or another limit that only a run shows.
+  result.bound |= {.may_be_more = profile.may_do_more || profile.copies_sent > 0 ||
+                                  find_in(operation.part->plan.profile.limits,
+                                          Profile::Use::kUnknown,
+                                          &Profile::Limit::use) != nullptr};
   std::vector<double> all = own;
   result.is_exact = !profile.overlaps;
   for (const Traffic::Callee& callee : operation.callees) {
     const Profile::Call& call = profile.calls[callee.call];
     const Times& called = times_[callee.operation];
     // The calls to all shards of a store run at the same time.
-    const double times = call.is_awaited ? std::min(callee.share, 1.0) * times_of(call.times) : 0;
+    const double times =
+        call.is_awaited ? std::min(callee.share, 1.0) * times_of(call.times, callee.frequency) : 0;
     result.is_exact = result.is_exact && (times == 0 || (called.is_done && called.is_exact));
+    result.bound |= (call.is_awaited ? callee.frequency.bound : Leeway{}) |
+                    (times > 0 ? called.bound : Leeway{});
     result.waits.push_back(called.is_done ? times : 0);
     all[call.lane] += result.waits.back() * round_trip(callee.region, callee.operation);
   }
-  const std::vector<double> shares = waited_shares(profile.lanes, all);
+  // The frequencies of the steady state already have the loops and the choice of a way.
+  std::vector<Profile::Lane> lanes = profile.lanes;
+  for (std::size_t lane = 1;
+       unknown_ == Unknown::kNever && !profile.overlaps && lane < lanes.size();
+       ++lane) {
+    lanes[lane] = {lanes[lane].parent, lane, lanes[lane].share > 0 ? 1.0 : 0.0};
+  }
+  result.lanes = all;
+  const std::vector<double> shares = waited_shares(lanes, result.lanes);
   for (std::size_t lane = 0; lane < shares.size(); ++lane) {
     result.own_ns += shares[lane] * own[lane];
     result.total_ns = std::min(result.total_ns + shares[lane] * all[lane], kLongestNs);

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "sim/model/traffic.h"
@@ -15,7 +16,8 @@ namespace napkin {
 /// `Traffic::operations()`.
 class Durations {
  public:
-  /// How often a step counts whose frequency only a run shows, such as the read after a miss.
+  /// How often a step counts that depends on a result. With kNever, it has its frequency in the
+  /// steady state, and is left out if that is unknown. With kOnce, each such step counts once.
   enum class Unknown : std::uint8_t { kNever, kOnce };
 
   /// The share of one operation in the time of a request.
@@ -26,8 +28,19 @@ class Durations {
     double network_ns = 0;               ///< the messages to it and back
   };
 
-  /// `traffic` must outlive it.
-  Durations(const Traffic& traffic, Unknown unknown);
+  /// The mean wait of a piece of work for its server.
+  using Wait = std::function<double(const ScenarioPlan::Part&, const Profile::Work&)>;
+
+  /// `traffic` must outlive it. Without `wait`, nothing waits.
+  Durations(const Traffic& traffic, Unknown unknown, Wait wait = {});
+
+  /// The mean time of a request in one of its lanes, including the lanes inside it.
+  [[nodiscard]] double time_in(std::size_t operation, std::size_t lane) const {
+    return times_[operation].lanes[lane];
+  }
+
+  /// That of its times.
+  [[nodiscard]] Leeway bound(std::size_t operation) const { return times_[operation].bound; }
 
   /// From the arrival of a request to its reply.
   [[nodiscard]] double mean_duration(std::size_t operation) const {
@@ -48,16 +61,19 @@ class Durations {
     double own_ns = 0;
     double total_ns = 0;
     std::vector<double> waits{};  // for each callee: the round trips that the request waits for
+    std::vector<double> lanes{};
+    Leeway bound{};
     bool is_exact = true;
     bool is_done = false;
   };
 
-  [[nodiscard]] double times_of(double mean) const;
+  [[nodiscard]] double times_of(double written, const Frequency& steady) const;
   [[nodiscard]] double network_ns(std::size_t region, std::size_t operation) const;
   void calculate(std::size_t index);
 
   const Traffic& traffic_;
   Unknown unknown_;
+  Wait wait_;
   std::vector<Times> times_;        // by operation
   std::vector<std::size_t> order_;  // each operation after those that it waits for
 };

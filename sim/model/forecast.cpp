@@ -115,7 +115,7 @@ std::string ForecastLoad::in_words() const {
 }
 
 std::int64_t ForecastLoad::cores() const {
-  return servers->instances * (in_order ? 1 : servers->each);
+  return instances * (in_order ? 1 : servers->each);
 }
 
 namespace {
@@ -127,6 +127,7 @@ void add_to_machines(const ScenarioPlan& plan, std::vector<ForecastLoad>& loads)
       for (const std::size_t index : load.part->machines) {
         if (&plan.parts[index] == machine.part) {
           const double share = share_in(*load.part, machine.part->region);
+          machine.bound |= load.work_bound;
           machine.requests_per_second += share * load.requests_per_second;
           machine.work_seconds_per_second += share * load.work_seconds_per_second;
         }
@@ -143,18 +144,30 @@ ForecastLoad load_of(const Traffic& traffic,
   ForecastLoad load{
       .part = &part, .servers = &part.plan.profile.servers[servers], .in_order = in_order};
   double work_ns = 0;
+  double squares = 0;
   for (const Traffic::Operation& operation : traffic.operations_of(part)) {
     bool is_concerned = !in_order;
-    for (const Profile::Work& work : operation.profile->works) {
-      const double pieces = operation.requests * work.times;
+    load.work_bound |= {.may_be_more = operation.requests > 0 && operation.profile->may_do_more};
+    for (std::size_t number = 0; number < operation.works.size(); ++number) {
+      const Profile::Work& work = operation.profile->works[number];
+      const double pieces = operation.requests * operation.works[number].times;
+      if (work.servers == servers) {
+        load.work_bound |=
+            operation.bound | (operation.requests > 0 ? operation.works[number].bound : Leeway{});
+      }
       if (work.servers == servers && pieces > 0 && (work.in_order || !in_order)) {
         work_ns += pieces * work.time.mean();
+        squares += pieces * (work.time.variance() + work.time.mean() * work.time.mean());
         is_concerned = true;
       }
     }
     load.requests_per_second += is_concerned ? operation.requests : 0;
   }
   load.work_seconds_per_second = work_ns / 1e9;
+  load.remaining_ns = work_ns > 0 ? squares / (2 * work_ns) : 0;
+  const Frequency instances = traffic.instances(part, servers);
+  load.instances = static_cast<std::int64_t>(instances.times);
+  load.bound = load.work_bound | instances.bound.opposite();
   return load;
 }
 
@@ -199,21 +212,8 @@ std::vector<ForecastLoad> forecast_logs(const Traffic& traffic) {
   return loads;
 }
 
-/// A controller may add instances to an overloaded component.
-std::vector<ForecastLoad> forecast_overloads(const ScenarioPlan& plan) {
-  const auto grows = [&plan](const ForecastLoad& one) {
-    return std::ranges::any_of(plan.controls, [&one](const Control& control) {
-      return control.is_size && matches(control.component, one.part->name);
-    });
-  };
-  const Traffic traffic(plan);
-  std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
-  std::erase_if(loads, [&](const ForecastLoad& one) { return one.load < 1 || grows(one); });
-  return loads;
-}
-
 void check_circles(const ScenarioPlan& plan, Diagnostics& diagnostics) {
-  const Traffic traffic(plan);
+  const Traffic traffic = Traffic::graph_of(plan);
   CircleSearch(traffic, diagnostics).run();
 }
 

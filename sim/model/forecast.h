@@ -9,8 +9,7 @@
 
 namespace napkin {
 
-/// The load of the servers of a component before the run, from the mean rates and costs of the
-/// scenario: a lower bound.
+/// The load of the servers of a component in the steady state.
 struct ForecastLoad {
   const ScenarioPlan::Part* part = nullptr;
   const Profile::Servers* servers = nullptr;
@@ -18,6 +17,13 @@ struct ForecastLoad {
   double load = 0;
   double requests_per_second = 0;      ///< to the component
   double work_seconds_per_second = 0;  ///< servers that the work would keep busy
+
+  std::int64_t instances = 1;  ///< as its autoscaler has them, if there is one
+  Leeway work_bound{};
+  Leeway bound{};           ///< of `load`
+  double remaining_ns = 0;  ///< the mean time that a piece of work in progress still needs
+
+  [[nodiscard]] double busy_instances() const { return load * static_cast<double>(instances); }
 
   /// The most pieces of work at one time.
   [[nodiscard]] std::int64_t cores() const;
@@ -36,9 +42,6 @@ struct ForecastLoad {
 /// The load of work that each instance does in order, such as applying the writes of its primary.
 /// More cores do not help it. Only for instances with several cores.
 [[nodiscard]] std::vector<ForecastLoad> forecast_logs(const Traffic& traffic);
-
-/// All of them with a load of 1 or more.
-[[nodiscard]] std::vector<ForecastLoad> forecast_overloads(const ScenarioPlan& plan);
 
 /// Reports operations that always cause themselves: a request for one of them would never end.
 void check_circles(const ScenarioPlan& plan, Diagnostics& diagnostics);

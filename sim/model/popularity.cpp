@@ -12,7 +12,7 @@ namespace {
 /// Divides the keys into octaves, and halves a range until its halves are equally popular.
 class BandFinder {
  public:
-  explicit BandFinder(const DrawnShares& keys) : keys_(keys) {}
+  explicit BandFinder(const std::vector<const Law*>& laws) : laws_(laws) {}
 
   std::vector<KeyBand> find() && {
     constexpr int kOctaves = 64;
@@ -28,10 +28,18 @@ class BandFinder {
   /// A drawn number is rounded down.
   [[nodiscard]] double share_below(double key) const {
     double below = 0;
-    for (const auto& [law, share] : keys_) {
-      below += law == nullptr ? 0 : share * law->cdf(math::next_below(key));
+    for (const Law* const law : laws_) {
+      below += law->cdf(math::next_below(key)) / static_cast<double>(laws_.size());
     }
     return below;
+  }
+
+  /// True if a distribution has keys in this range, but none at its end.
+  [[nodiscard]] bool ends_within(double low, double width) const {
+    return std::ranges::any_of(laws_, [=](const Law* law) {
+      return law->cdf(math::next_below(low + width - 1)) >= 1 &&
+             law->cdf(math::next_below(low)) < 1;
+    });
   }
 
   void add(double low, double width, double share, int depth) {
@@ -45,65 +53,28 @@ class BandFinder {
     const double half = width / 2;
     const double first = share_below(low + half) - share_below(low);
     if (width <= 1 || bands_.size() > kBandsMax ||
-        (depth >= kDepthLeast && std::abs(first / share - 0.5) < kUneven)) {
-      bands_.push_back({width, share});
+        (depth >= kDepthLeast && std::abs(first / share - 0.5) < kUneven &&
+         !ends_within(low, width))) {
+      bands_.push_back({width, share, low});
       return;
     }
     add(low, half, first, depth + 1);
     add(low + half, half, share - first, depth + 1);
   }
 
-  const DrawnShares& keys_;
+  const std::vector<const Law*>& laws_;
   std::vector<KeyBand> bands_;
 };
 
-/// The time for which an object is absent, as a share of all time. It leaves by its time to live,
-/// by a delete, or after `unused` seconds without a request.
-double absent_share(double key_share, const CacheLoad& load, double unused) {
-  const double uses = key_share * (load.reads + load.writes);
-  const double renewals = load.renews_on_read ? uses : key_share * load.writes;
-  const double deletes = key_share * load.deletes;
-  const double events = (renewals + deletes) * load.ttl_seconds;
-  const double life = events == 0
-                          ? load.ttl_seconds
-                          : -math::expm1(-events) / (deletes + renewals * math::exp(-events));
-  return std::max(1 / (1 + uses * life), math::exp(-uses * unused));
-}
-
 }  // namespace
 
-std::vector<KeyBand> key_bands(const DrawnShares& keys) {
-  return BandFinder(keys).find();
+std::vector<KeyBand> key_bands(const std::vector<const Law*>& laws) {
+  return BandFinder(laws).find();
 }
 
-double hottest_share(const std::vector<KeyBand>& bands) {
-  double hottest = 0;
-  for (const KeyBand& band : bands) {
-    hottest = std::max(hottest, band.share / band.keys);
-  }
-  return hottest;
-}
-
-double steady_miss_share(const std::vector<KeyBand>& bands, const CacheLoad& load) {
-  constexpr int kHalvings = 40;
-  const auto objects = [&](double unused) {
-    double sum = 0;
-    for (const KeyBand& band : bands) {
-      sum += band.keys * (1 - absent_share(band.share / band.keys, load, unused));
-    }
-    return sum;
-  };
-  double low = 1e-9;  // seconds after which a full cache evicts an unused object
-  double high = 1e12;
-  for (int count = 0; load.room && count < kHalvings; ++count) {
-    const double middle = std::sqrt(low * high);
-    (objects(middle) > *load.room ? high : low) = middle;
-  }
-  double misses = 0;
-  for (const KeyBand& band : bands) {
-    misses += band.share * absent_share(band.share / band.keys, load, high);
-  }
-  return misses;
+double share_of_band(const Law& law, const KeyBand& band) {
+  return law.cdf(math::next_below(band.first + band.keys)) -
+         (band.first > 0 ? law.cdf(math::next_below(band.first)) : 0);
 }
 
 }  // namespace napkin

@@ -1,38 +1,24 @@
-// Arithmetic on the popularity of keys: the hottest key, and the misses of a cache.
+// Divides the keys of a scenario into bands, so that arithmetic on a billion keys needs only a few
+// hundred numbers.
 #pragma once
 
-#include <optional>
 #include <vector>
 
-#include "sim/model/request_mix.h"
+#include "sim/random/law.h"
 
 namespace napkin {
 
-/// Keys that are about equally popular.
+/// Consecutive keys that are about equally popular.
 struct KeyBand {
   double keys = 1;
   double share = 0;  ///< of all requests, for these keys together
+  double first = 0;
 };
 
-/// The shares lack the requests whose keys only a run shows.
-[[nodiscard]] std::vector<KeyBand> key_bands(const DrawnShares& keys);
+/// The bands of an even mix of these distributions, by their first keys.
+[[nodiscard]] std::vector<KeyBand> key_bands(const std::vector<const Law*>& laws);
 
-/// The share of the requests that have the most popular key.
-[[nodiscard]] double hottest_share(const std::vector<KeyBand>& bands);
-
-/// The load and the limits of a cache. Rates are per second.
-struct CacheLoad {
-  double reads = 0;
-  double ttl_seconds = 0;
-  std::optional<double> room{};  ///< objects
-  bool renews_on_read = false;
-  double writes = 0;  ///< besides those after a miss
-  double deletes = 0;
-};
-
-/// The share of the reads that miss in the steady state, if requests are independent and a miss
-/// stores the object. A full cache follows the approximation of Che, Tung and Wang, "Hierarchical
-/// web caching systems", 2002. Requires: a positive time to live.
-[[nodiscard]] double steady_miss_share(const std::vector<KeyBand>& bands, const CacheLoad& load);
+/// The probability that a drawn key is in the band.
+[[nodiscard]] double share_of_band(const Law& law, const KeyBand& band);
 
 }  // namespace napkin

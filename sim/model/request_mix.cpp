@@ -46,18 +46,14 @@ RequestMix::RequestMix(const Traffic& traffic)
       arrivals_[callee.operation].push_back({std::max(caller.requests * callee.calls, kRareCalls),
                                              nullptr,
                                              &caller.profile->calls[callee.call],
-                                             index_of(caller)});
+                                             traffic_.index_of(caller)});
     }
   }
 }
 
-std::size_t RequestMix::index_of(const Traffic::Operation& operation) const {
-  return static_cast<std::size_t>(&operation - traffic_.operations().data());
-}
-
 /// In a loop of calls, the operation that closes it adds nothing.
-const DrawnShares& RequestMix::drawn(std::size_t operation, bool is_key, int depth) {
-  const auto [known, is_new] = (is_key ? keys_ : sizes_).try_emplace(operation);
+const DrawnShares& RequestMix::drawn(std::size_t operation, int depth) {
+  const auto [known, is_new] = sizes_.try_emplace(operation);
   if (!is_new || depth == kPassedOnMax) {
     return known->second;
   }
@@ -67,13 +63,10 @@ const DrawnShares& RequestMix::drawn(std::size_t operation, bool is_key, int dep
   }
   DrawnShares found;
   for (const auto& [per_second, source, call, caller] : arrivals_[operation]) {
-    if (call != nullptr && (is_key ? call->passes_key : call->passes_bytes)) {
-      for (const DrawnShare& passed : drawn(caller, is_key, depth + 1)) {
+    if (call != nullptr && call->passes_bytes) {
+      for (const DrawnShare& passed : drawn(caller, depth + 1)) {
         add_drawn(found, passed.law, passed.share * per_second / all);
       }
-    } else if (is_key) {
-      const std::optional<Law>& keys = call != nullptr ? call->keys : source->keys;
-      add_drawn(found, keys ? &*keys : nullptr, per_second / all);
     } else {
       add_drawn(found, call != nullptr ? &call->bytes : &source->bytes, per_second / all);
     }
@@ -81,13 +74,9 @@ const DrawnShares& RequestMix::drawn(std::size_t operation, bool is_key, int dep
   return known->second = std::move(found);
 }
 
-const DrawnShares& RequestMix::keys(const Traffic::Operation& operation) {
-  return drawn(index_of(operation), true);
-}
-
 double RequestMix::request_bytes(const Traffic::Operation& operation) {
   double bytes = 0;
-  for (const auto& [law, share] : drawn(index_of(operation), false)) {
+  for (const auto& [law, share] : drawn(traffic_.index_of(operation))) {
     bytes += share * law->mean();
   }
   return bytes;
@@ -100,14 +89,14 @@ double RequestMix::request_bytes(const Traffic::Operation& caller, const Traffic
 
 double RequestMix::request_blocks(const Traffic::Operation& operation, double block_bytes) {
   double further = 0;
-  for (const auto& [law, share] : drawn(index_of(operation), false)) {
+  for (const auto& [law, share] : drawn(traffic_.index_of(operation))) {
     further += share * (started_blocks(*law, block_bytes) - 1);
   }
   return 1 + further;
 }
 
 double RequestMix::reply_bytes(const Traffic::Operation& operation) {
-  return reply_bytes(index_of(operation), 0);
+  return reply_bytes(traffic_.index_of(operation), 0);
 }
 
 double RequestMix::reply_bytes(std::size_t operation, int depth) {
@@ -116,6 +105,10 @@ double RequestMix::reply_bytes(std::size_t operation, int depth) {
     return known->second;
   }
   const Traffic::Operation& own = traffic_.operations()[operation];
+  if (const Traffic::Cache* const cache = traffic_.find_cache(*own.part, "");
+      cache != nullptr && cache->contents && own.profile->name == "get" && own.callees.empty()) {
+    return known->second = (1 - cache->fetch_share) * cache->object_bytes;
+  }
   double passed = 0;
   for (const Traffic::Callee& callee : own.callees) {
     const double share = own.profile->forwards_reply

@@ -1,4 +1,4 @@
-// The sizes and the keys of the requests that reach an operation, and the size of its replies.
+// The sizes of the requests that reach an operation, and the size of its replies.
 // Balancers, queues and steps pass these on, so they follow from the whole chain of calls.
 #pragma once
 
@@ -10,9 +10,9 @@
 
 namespace napkin {
 
-/// A share of some requests, and the distribution of one of their fields.
+/// A share of some requests, and the distribution of their sizes.
 struct DrawnShare {
-  const Law* law = nullptr;  ///< null if only a run shows it
+  const Law* law = nullptr;
   double share = 0;
 };
 
@@ -22,8 +22,6 @@ class RequestMix {
  public:
   /// `traffic` must outlive it. The arguments of the other functions are its operations.
   explicit RequestMix(const Traffic& traffic);
-
-  [[nodiscard]] const DrawnShares& keys(const Traffic::Operation& operation);
 
   /// The mean size of a request; 0 if only a run shows it.
   [[nodiscard]] double request_bytes(const Traffic::Operation& operation);
@@ -46,14 +44,12 @@ class RequestMix {
     std::size_t caller = 0;
   };
 
-  [[nodiscard]] std::size_t index_of(const Traffic::Operation& operation) const;
-  const DrawnShares& drawn(std::size_t operation, bool is_key, int depth = 0);
+  const DrawnShares& drawn(std::size_t operation, int depth = 0);
   double reply_bytes(std::size_t operation, int depth);
 
   const Traffic& traffic_;
   std::vector<std::vector<Arrival>> arrivals_;  // by operation, like the maps
   std::map<std::size_t, DrawnShares> sizes_;
-  std::map<std::size_t, DrawnShares> keys_;
   std::map<std::size_t, double> replies_;
 };
 

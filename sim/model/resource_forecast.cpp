@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/ranges.h"
+#include "sim/model/core_waits.h"
 #include "sim/model/durations.h"
 #include "sim/model/forecast.h"
 #include "sim/model/request_mix.h"
@@ -22,17 +23,36 @@ constexpr double kBitsPerByte = 8;
 
 using Use = Profile::Use;
 
-double instances_of(const ScenarioPlan::Part& part, std::size_t group = 0) {
-  const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
-  return servers.empty() ? 1 : static_cast<double>(servers[group].instances);
+/// The mean time for which a request takes a unit.
+struct HoldTime {
+  double ns = 0;
+  double queued_ns = ns;  ///< with its waits for cores
+  Leeway bound{};
+};
+
+/// Turns the sums of a second into means. Balancers and the resource itself smooth the arrivals, so
+/// long waits are uncertain, and leave only a bound.
+void complete(ResourceForecast& sum) {
+  constexpr double kWaitShareMax = 0.2;
+  constexpr double kWaitPointsMax = 0.05;
+  sum.load = sum.hold_ns / 1e9 / sum.capacity;
+  sum.hold_ns /= sum.requests_per_second;
+  sum.wait_ns /= sum.requests_per_second;
+  if (sum.busy() >= 1 ||
+      sum.busy() - sum.load > std::max(kWaitShareMax * sum.load, kWaitPointsMax)) {
+    sum.bound |= {.may_be_more = sum.load < 1};
+    sum.wait_ns = 0;
+  }
 }
 
 class Forecaster {
  public:
-  explicit Forecaster(const Traffic& traffic)
+  Forecaster(const Traffic& traffic, const KeyFlows& flows)
       : traffic_(traffic),
         plan_(traffic.plan()),
+        flows_(flows),
         durations_(traffic, Durations::Unknown::kNever),
+        queued_(traffic, Durations::Unknown::kNever, waits_for_cores(traffic)),
         mix_(traffic) {}
 
   ResourceForecasts run() && {
@@ -40,6 +60,7 @@ class Forecaster {
       const Traffic::Operation& operation = traffic_.operations()[index];
       if (operation.requests > 0 && operation.requests < Traffic::kEndless) {
         add_own(index);
+        add_blocks(index);
         for (const Traffic::Callee& callee : operation.callees) {
           add_call(operation, callee);
         }
@@ -47,9 +68,12 @@ class Forecaster {
     }
     for (const Traffic::Source& source : traffic_.sources()) {
       const Traffic::Operation& called = traffic_.operations()[source.callee];
-      add_reply(called, source.part->region, source.per_second);
+      add_reply(called, source.part->region, {source.per_second});
       if (!source.profile->pool) {
-        name_client_pool(*source.part, *called.part);
+        add_client_pool(*source.part,
+                        *called.part,
+                        {source.per_second},
+                        round_trip_of(source.part->region, source.callee));
       }
     }
     for (const ScenarioPlan::Part& part : plan_.parts) {
@@ -62,8 +86,7 @@ class Forecaster {
     add_work_limits();
     add_row_locks();
     for (auto& [key, forecast] : sums_) {
-      forecast.load = forecast.hold_ns / 1e9 / forecast.capacity;
-      forecast.hold_ns /= forecast.requests_per_second;
+      complete(forecast);
       if (std::ranges::count(result_.unknown, forecast.name) == 0) {
         result_.known.push_back(std::move(forecast));
       }
@@ -79,64 +102,73 @@ class Forecaster {
 
  private:
   /// Sums the demand for a resource. `key` tells resources with one name apart.
-  void add(const std::string& name,
+  void add(const ResourceForecast& resource,
            const std::string& key,
-           double capacity,
-           double rate,
-           std::optional<double> hold_ns) {
-    if (!hold_ns) {
-      add_once(result_.unknown, name);
-    } else if (rate > 0 && *hold_ns > 0) {
-      ResourceForecast& sum =
-          sums_.try_emplace(name + key, ResourceForecast{.name = name, .capacity = capacity})
-              .first->second;
-      sum.requests_per_second += rate;
-      sum.hold_ns += rate * *hold_ns;
+           Frequency rate,
+           const std::optional<HoldTime>& hold) {
+    if (!hold) {
+      add_once(result_.unknown, resource.name);
+    } else if (rate.times > 0 && hold->ns > 0) {
+      ResourceForecast& sum = sums_.try_emplace(resource.name + key, resource).first->second;
+      sum.requests_per_second += rate.times;
+      sum.hold_ns += rate.times * hold->ns;
+      sum.wait_ns += rate.times * (hold->queued_ns - hold->ns);
+      sum.bound |= rate.bound | hold->bound;
     }
   }
 
+  /// `group` is an index of `Profile::servers`.
+  [[nodiscard]] ResourceForecast resource_of(const ScenarioPlan::Part& part,
+                                             const Profile::Limit& limit,
+                                             std::size_t group = 0) const {
+    const Frequency instances =
+        limit.is_of_instance ? traffic_.instances(part, group) : Frequency{1};
+    return {.name = part.name + "." + limit.name,
+            .capacity = limit.size * instances.times,
+            .part = &part,
+            .resource = limit.name,
+            .bound = instances.bound.opposite(),
+            .rejects = limit.use == Use::kFixed || (limit.node && limit.key.empty())};
+  }
+
   /// Nothing if arithmetic cannot know it.
-  [[nodiscard]] std::optional<double> round_trip_of(const Traffic::Callee& callee) const {
-    return durations_.is_exact(callee.operation)
-               ? std::optional(durations_.round_trip(callee.region, callee.operation))
+  [[nodiscard]] std::optional<HoldTime> round_trip_of(std::size_t region,
+                                                      std::size_t operation) const {
+    return durations_.is_exact(operation)
+               ? std::optional(HoldTime{durations_.round_trip(region, operation),
+                                        queued_.round_trip(region, operation),
+                                        durations_.bound(operation)})
                : std::nullopt;
   }
 
-  void add_limit(const ScenarioPlan::Part& part,
-                 const Profile::Limit& limit,
-                 const std::string& key,
-                 double rate,
-                 std::optional<double> hold_ns) {
-    const double capacity = limit.size * (limit.is_of_instance ? instances_of(part) : 1);
-    add(part.name + "." + limit.name, key, capacity, rate, hold_ns);
-  }
-
-  /// `group` is an index of `Profile::servers`.
-  void add_card(const ScenarioPlan::Part& part, double rate, double bytes, std::size_t group = 0) {
+  void add_card(const ScenarioPlan::Part& part,
+                Frequency rate,
+                double bytes,
+                std::size_t group = 0) {
     for (const Profile::Limit& limit : part.plan.profile.limits) {
-      add(part.name + "." + limit.name,
-          group == 0 ? "" : " " + part.plan.profile.servers[group].role,
-          instances_of(part, group),
-          rate,
-          limit.use == Use::kBytes ? limit.each * bytes : 0);
+      if (limit.use == Use::kBytes) {
+        add(resource_of(part, limit, group),
+            group == 0 ? "" : " " + part.plan.profile.servers[group].role,
+            rate,
+            HoldTime{limit.each * bytes});
+      }
     }
   }
 
   /// Only a run shows which copy of a store in several regions answers.
-  void add_reply(const Traffic::Operation& called, std::size_t to, double rate) {
+  void add_reply(const Traffic::Operation& called, std::size_t to, Frequency rate) {
     if (called.part->spread.empty() || called.part->plan.profile.data_keys.empty()) {
       add_line(called.part->region, to, rate, mix_.reply_bytes(called));
     }
   }
 
-  void add_line(std::size_t from, std::size_t to, double rate, double bytes) {
+  void add_line(std::size_t from, std::size_t to, Frequency rate, double bytes) {
     const double bandwidth = from == to ? 0 : line_between(plan_, from, to).bandwidth_bps;
     if (bandwidth > 0) {
-      add(fmt::format("links.{}_to_{}.network", plan_.regions[from].name, plan_.regions[to].name),
+      add({fmt::format("links.{}_to_{}.network", plan_.regions[from].name, plan_.regions[to].name)},
           "",
-          1,
           rate,
-          1e9 * kBitsPerByte * bytes / bandwidth);
+          HoldTime{1e9 * kBitsPerByte * bytes / bandwidth});
     }
   }
 
@@ -147,14 +179,22 @@ class Forecaster {
       for (const Profile::Limit& limit : load.part->plan.profile.limits) {
         if (limit.use == Use::kWork && load.requests_per_second > 0 &&
             load.requests_per_second < Traffic::kEndless) {
-          add(load.part->name + "." + limit.name,
+          const auto group =
+              static_cast<std::size_t>(load.servers - load.part->plan.profile.servers.data());
+          add(resource_of(*load.part, limit, group),
               " " + load.servers->role,
-              limit.size * static_cast<double>(load.servers->instances),
-              load.requests_per_second,
-              1e9 * load.work_seconds_per_second / load.requests_per_second - paused_ns);
+              {load.requests_per_second, load.work_bound},
+              HoldTime{1e9 * load.work_seconds_per_second / load.requests_per_second - paused_ns});
         }
       }
     }
+  }
+
+  /// The requests with the most popular key.
+  [[nodiscard]] Frequency of_hottest_key(Frequency rate, const KeyMix& keys) const {
+    constexpr double kFew = 0.01;
+    return {rate.times * traffic_.key_space().hottest_share(keys),
+            rate.bound | Leeway{.may_be_more = keys.shares.back() > kFew}};
   }
 
   /// Requests per second, by operation and constant key.
@@ -170,8 +210,7 @@ class Forecaster {
     for (const Traffic::Operation& caller : traffic_.operations()) {
       for (const Traffic::Callee& callee : caller.callees) {
         if (const Profile::Call& call = caller.profile->calls[callee.call]; call.constant_key) {
-          rates[{callee.operation, *call.constant_key}] +=
-              caller.requests * call.times * callee.share;
+          rates[{callee.operation, *call.constant_key}] += caller.requests * callee.calls;
         }
       }
     }
@@ -191,7 +230,7 @@ class Forecaster {
         most = std::max(most, locked[row] += operation.profile->locks_row ? rate : 0);
         for (const Traffic::Callee& callee : operation.callees) {
           if (const Profile::Call& call = operation.profile->calls[callee.call]; call.passes_key) {
-            rates[{callee.operation, row.second}] += rate * call.times * callee.share;
+            rates[{callee.operation, row.second}] += rate * callee.calls;
           }
         }
       }
@@ -200,19 +239,21 @@ class Forecaster {
       const ScenarioPlan::Part& part = *plan_.find_part(name);
       if (const auto* const lock =
               find_in(part.plan.profile.limits, Use::kNamedRow, &Profile::Limit::use)) {
-        add_limit(part, *lock, "", rate, lock->each);
+        add(resource_of(part, *lock), "", {rate}, HoldTime{lock->each});
       }
     }
   }
 
   /// The time for which a request takes a unit of a limit of its component.
-  [[nodiscard]] std::optional<double> hold_of(const Profile::Limit& limit,
-                                              std::size_t index) const {
+  [[nodiscard]] std::optional<HoldTime> hold_of(const Profile::Limit& limit,
+                                                std::size_t index) const {
     const Traffic::Operation& operation = traffic_.operations()[index];
     const std::vector<Profile::Servers>& servers = operation.part->plan.profile.servers;
     const double serial = operation.profile->serial_ns;
     if (limit.use == Use::kRequest) {
-      return durations_.is_exact(index) ? std::optional(durations_.mean_duration(index))
+      return durations_.is_exact(index) ? std::optional(HoldTime{durations_.mean_duration(index),
+                                                                 queued_.mean_duration(index),
+                                                                 durations_.bound(index)})
                                         : std::nullopt;
     }
     if (limit.use == Use::kSerialWork && serial > 0 && !servers.empty()) {
@@ -220,19 +261,33 @@ class Forecaster {
       for (const Profile::Work& piece : operation.profile->works) {
         work += piece.times * piece.time.mean();
       }
-      return serial + (work - serial) / static_cast<double>(servers.front().each);  // Amdahl's law
+      // Amdahl's law
+      return HoldTime{serial + (work - serial) / static_cast<double>(servers.front().each)};
     }
-    return limit.use == Use::kFixed || limit.use == Use::kPause ? limit.each : 0;
+    return HoldTime{limit.use == Use::kFixed || limit.use == Use::kPause ? limit.each : 0};
   }
 
   void add_own(std::size_t index) {
     const Traffic::Operation& operation = traffic_.operations()[index];
+    const Frequency rate{operation.requests, operation.bound};
     for (const Profile::Limit& limit : operation.part->plan.profile.limits) {
-      add_limit(*operation.part, limit, "", operation.requests, hold_of(limit, index));
+      if (limit.use == Use::kAnyRow && operation.profile->locks_row) {
+        const Frequency hottest = of_hottest_key(rate, flows_.keys(operation));
+        add(resource_of(*operation.part, limit),
+            " " + operation.profile->name,
+            hottest,
+            hottest.times > 0 ? std::optional(HoldTime{limit.each,
+                                                       limit.each + queued_.mean_duration(index) -
+                                                           durations_.mean_duration(index),
+                                                       durations_.bound(index)})
+                              : std::nullopt);
+      } else {
+        add(resource_of(*operation.part, limit), "", rate, hold_of(limit, index));
+      }
     }
     const std::vector<Profile::Work>& works = operation.profile->works;
     add_card(*operation.part,
-             operation.requests,
+             rate,
              mix_.reply_bytes(operation),
              works.empty() ? 0 : works.front().servers);
     if (operation.profile->copies_sent > 0) {
@@ -246,59 +301,116 @@ class Forecaster {
     const ScenarioPlan::Part& part = *operation.part;
     const double copies = operation.profile->copies_sent;
     const double bytes = std::max(mix_.request_bytes(operation), operation.profile->copy_bytes);
-    add_card(part, operation.requests * copies, bytes);
+    add_card(part, {operation.requests * copies, operation.bound}, bytes);
     for (std::size_t to = 0; part.plan.profile.servers.size() > 1 && to < plan_.regions.size();
          ++to) {
-      add_line(part.region, to, operation.requests * (copies + 1) * share_in(part, to), bytes);
+      add_line(part.region,
+               to,
+               {operation.requests * (copies + 1) * share_in(part, to), operation.bound},
+               bytes);
     }
   }
 
-  /// The section `client` of the callee may give the caller a pool, which no profile has. Users do
-  /// not share that of a product.
-  void name_client_pool(const ScenarioPlan::Part& caller, const ScenarioPlan::Part& callee) {
-    const Node client = callee.node.at("client");
-    const Node pool = client.at("connections");
-    if (!pool || pool.is_null() || pool.at("multiplex").text() == "true" ||
-        (caller.plan.profile.load && !client.at("like") &&
-         pool.mark().origin() == Origin::kProduct)) {
-      return;
+  void add_blocks(std::size_t index) {
+    const Traffic::Operation& operation = traffic_.operations()[index];
+    for (const Profile::Block& block : operation.profile->blocks) {
+      const Profile::Limit& limit =
+          *find_in(operation.part->plan.profile.limits, block.limit, &Profile::Limit::name);
+      const auto [entries, keys] = flows_.flow(operation, block.entry);
+      Frequency rate{operation.requests * entries.times, operation.bound | entries.bound};
+      rate = limit.use == Use::kBlockOfKey ? of_hottest_key(rate, keys) : rate;
+      std::optional<HoldTime> hold;
+      if (rate.times > 0 && durations_.is_exact(index)) {
+        hold = HoldTime{durations_.time_in(index, block.lane) / entries.times,
+                        queued_.time_in(index, block.lane) / entries.times,
+                        durations_.bound(index)};
+      }
+      if (rate.times > 0 || rate.bound.may_be_more) {
+        add(resource_of(*operation.part, limit), "", rate, hold);
+      }
     }
-    const std::string name =
-        pool.at("name") ? pool.at("name").text() : "connections_" + callee.name;
-    add_once(result_.unknown, caller.name + "." + name);
+  }
+
+  /// The section `client` of the callee may give the caller a pool. Users do not share that of a
+  /// product.
+  void add_client_pool(const ScenarioPlan::Part& caller,
+                       const ScenarioPlan::Part& callee,
+                       Frequency rate,
+                       const std::optional<HoldTime>& hold) {
+    std::optional<Profile::Limit> pool = callee.plan.profile.caller_pool;
+    if (pool && !(caller.plan.profile.load && !callee.node.at("client").at("like") &&
+                  pool->node.mark().origin() == Origin::kProduct)) {
+      pool->name += pool->is_shared ? "" : "_" + callee.name;
+      add(resource_of(caller, *pool), "", rate, hold);
+    }
   }
 
   void add_call(const Traffic::Operation& caller, const Traffic::Callee& callee) {
     const Profile::Call& call = caller.profile->calls[callee.call];
     const Traffic::Operation& called = traffic_.operations()[callee.operation];
-    const double rate = caller.requests * call.times * callee.share;
+    const Frequency rate{caller.requests * callee.calls, caller.bound | callee.frequency.bound};
+    const std::optional<HoldTime> hold = rate.times == 0 && callee.frequency.bound.may_be_more
+                                             ? std::nullopt
+                                             : round_trip_of(callee.region, callee.operation);
     for (const Profile::Limit& limit : call.limits) {
-      const std::string key =
-          limit.is_shared ? "" : fmt::format(" {} {}", caller.profile->name, callee.call);
-      const bool is_known = call.times > 0 && limit.use != Use::kUnknown;
-      add_limit(*caller.part, limit, key, rate, is_known ? round_trip_of(callee) : std::nullopt);
+      ResourceForecast resource = resource_of(*caller.part, limit);
+      resource.capacity *= limit.is_of_callee ? traffic_.instances(*called.part).times : 1;
+      Frequency own = rate;
+      // Only a run shows which other keys share the unit of a popular one.
+      constexpr double kUneven = 0.1;
+      if (const Frequency hottest = of_hottest_key(rate, flows_.keys(caller));
+          limit.use == Use::kCallOfKey &&
+          hottest.times * (resource.capacity - 1) > kUneven * rate.times) {
+        own = {std::max(hottest.times, rate.times / resource.capacity),
+               rate.bound | Leeway{.may_be_more = true}};
+        resource.capacity = 1;
+      }
+      add(resource,
+          limit.is_shared ? "" : fmt::format(" {} {}", caller.profile->name, callee.call),
+          own,
+          limit.use == Use::kUnknown ? std::nullopt : hold);
     }
-    if (!call.pool) {
-      name_client_pool(*caller.part, *called.part);
+    if (!call.pool && call.is_awaited &&
+        find_in(call.limits, true, &Profile::Limit::is_shared) == nullptr) {
+      add_client_pool(*caller.part, *called.part, rate, hold);
     }
     const double bytes = mix_.request_bytes(caller, callee);
     add_card(*caller.part, rate, bytes);
     add_line(callee.region, called.part->region, rate, bytes);
-    add_reply(called, callee.region, call.is_awaited ? rate : 0);
+    add_reply(called, callee.region, call.is_awaited ? rate : Frequency{});
   }
 
   const Traffic& traffic_;
   const ScenarioPlan& plan_;
+  const KeyFlows& flows_;
   Durations durations_;
+  Durations queued_;
   RequestMix mix_;
-  std::map<std::string, ResourceForecast> sums_;  // `hold_ns` is the sum for a second
+  std::map<std::string, ResourceForecast> sums_;  // the times are sums for a second
   ResourceForecasts result_;
 };
 
 }  // namespace
 
-ResourceForecasts forecast_resources(const Traffic& traffic) {
-  return Forecaster(traffic).run();
+bool ResourceForecast::is_worth_telling() const {
+  constexpr double kIdle = 0.01;
+  return (servers || load >= kIdle) && requests_per_second < Traffic::kEndless;
+}
+
+std::string ResourceForecast::in_words() const {
+  return servers
+             ? servers->in_words()
+             : fmt::format(
+                   "load {:.3g} at {}: {:.4g} requests a second need {:.3g} at once, it has {:.3g}",
+                   load,
+                   name,
+                   requests_per_second,
+                   load * capacity,
+                   capacity);
+}
+
+ResourceForecasts forecast_resources(const Traffic& traffic, const KeyFlows& flows) {
+  return Forecaster(traffic, flows).run();
 }
 
 }  // namespace napkin

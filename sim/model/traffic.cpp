@@ -163,15 +163,32 @@ void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
   }
 }
 
+double rate_without_spikes(const LoadShape& load, const Profile::Source& source, Time now) {
+  if (load.curve.empty()) {
+    return source.per_second;
+  }
+  now = load.day > Duration{0} ? (now + load.day_start) % load.day : now;
+  const auto after = std::ranges::upper_bound(load.curve, now, {}, &LoadShape::Point::at);
+  if (after == load.curve.begin() || after == load.curve.end()) {
+    return source.share * (after == load.curve.end() ? load.curve.back() : *after).rate;
+  }
+  const auto before = after - 1;
+  const double part = to_seconds(now - before->at) / to_seconds(after->at - before->at);
+  return source.share * (before->rate + part * (after->rate - before->rate));
+}
+
 double share_in(const ScenarioPlan::Part& part, std::size_t region) {
   return part.spread.empty() ? 1
                              : static_cast<double>(std::ranges::count(part.spread, region)) /
                                    static_cast<double>(part.spread.size());
 }
 
-Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate) : plan_(plan) {
+Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate, bool settles) : plan_(plan) {
   Callees callees(plan);
   for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const auto& cache : part.plan.profile.caches) {
+      caches_.push_back({.part = &part, .profile = cache.get()});
+    }
     first_.push_back(operations_.size());
     for (const Profile::Operation& operation : part.plan.profile.operations) {
       callees.add(first_.size() - 1, operation.name, operations_.size());
@@ -186,13 +203,6 @@ Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate) : plan_(plan) {
         callee.share *=
             static_cast<double>(operations_[callee.operation].part->plan.profile.shards);
       }
-      callee.calls = callee.share * call.times;
-      if (call.lookup) {
-        const auto asked = callees.find(*operation.part, callee.region, *call.lookup);
-        callee.cache = asked.empty() ? nullptr : operations_[asked.begin()->first].part;
-      } else if (call.times_after_miss > 0) {
-        callee.cache = operation.part;
-      }
     }
   }
   for (const ScenarioPlan::Part& part : plan.parts) {
@@ -205,22 +215,9 @@ Traffic::Traffic(const ScenarioPlan& plan, const Rate& rate) : plan_(plan) {
       }
     }
   }
-  solve();
-}
-
-Traffic Traffic::with_misses(const std::map<std::string, double>& shares) const {
-  Traffic more = *this;
-  for (Operation& operation : more.operations_) {
-    operation.requests = 0;
-    for (Callee& callee : operation.callees) {
-      if (callee.cache != nullptr && shares.contains(callee.cache->name)) {
-        callee.calls = callee.share * operation.profile->calls[callee.call].times_after_miss *
-                       shares.at(callee.cache->name);
-      }
-    }
+  if (settles) {
+    settle();
   }
-  more.solve();
-  return more;
 }
 
 std::span<const Traffic::Operation> Traffic::operations_of(const ScenarioPlan::Part& part) const {

@@ -3,10 +3,13 @@
 #include <cstddef>  // size_t
 #include <functional>
 #include <map>
+#include <memory>
 #include <span>  // span
 #include <string>
 #include <vector>  // vector
 
+#include "sim/component/cache_profile.h"
+#include "sim/model/leeway.h"
 #include "sim/spec/scenario_plan.h"
 
 namespace napkin {
@@ -21,9 +24,23 @@ void add_depth_first(const std::vector<std::vector<std::size_t>>& successors,
                      std::vector<bool>& is_seen,
                      std::vector<std::size_t>& order);
 
-/// The mean number of requests for each operation of a scenario: those that users send, and those
-/// that other requests cause. Only open loops count: a closed loop adapts to the speed of the
-/// replies.
+/// The requests per second of a source at a time of the run. 0 for a closed loop.
+[[nodiscard]] double rate_without_spikes(const LoadShape& load,
+                                         const Profile::Source& source,
+                                         Time now);
+
+class KeyFlows;
+class KeySpace;
+
+/// A calculated mean number.
+struct Frequency {
+  double times = 0;
+  Leeway bound{};
+};
+
+/// The steady state of a scenario at a load: the requests for each operation, the misses of each
+/// cache, and the size of each autoscaled fleet, as a long run without faults would have them. Only
+/// open loops count: a closed loop adapts to the speed of the replies. See also `steady_loads`.
 class Traffic {
  public:
   /// Requests per second for an operation if a loop of calls grows: more than any server can do.
@@ -37,17 +54,56 @@ class Traffic {
     /// Of the calls, if instances in other regions call others. A call to all shards counts once
     /// for each shard.
     double share = 0;
-    double calls = 0;  ///< for each request of the caller
-    /// The cache whose misses cause the calls; null if there is none.
-    const ScenarioPlan::Part* cache = nullptr;
+    double calls = 0;       ///< for each request of the caller
+    Frequency frequency{};  ///< the same without `share`
   };
 
   struct Operation {
     const ScenarioPlan::Part* part = nullptr;
     const Profile::Operation* profile = nullptr;
     std::vector<Callee> callees{};
-    double from_sources = 0;  ///< requests per second that users send
-    double requests = 0;      ///< per second, from all callers
+    double from_sources = 0;          ///< requests per second that users send
+    double requests = 0;              ///< per second, from all callers
+    Leeway bound{};                   ///< of `requests`
+    std::vector<Frequency> works{};   ///< for each request, as in the profile
+    std::vector<Frequency> delays{};  ///< likewise
+  };
+
+  struct Cache {
+    /// What only a run shows.
+    enum class Obstacle : std::uint8_t {
+      kNone,
+      kRequests,  ///< the number of its requests
+      kKeys,
+      kDevices,  ///< the keys that each user repeats
+      kValues,   ///< those of its objects, on which steps depend; its misses are known
+    };
+
+    const ScenarioPlan::Part* part = nullptr;
+    const CacheProfile* profile = nullptr;
+    double reads = 0;  ///< per second
+    double miss_share = 0;
+    double fetch_share = 0;         ///< the misses that do not wait for another one
+    std::vector<double> fetches{};  ///< the same for the entries of a `KeyMix`; empty if unknown
+    Leeway bound{};                 ///< of these shares, at this number of reads
+    bool has_exact_reads = true;
+    Obstacle obstacle = Obstacle::kNone;
+    double stay_seconds = 0;  ///< of an object that nobody uses
+    double object_bytes = 0;
+    bool is_full = false;
+    bool has_default_keys = false;
+    std::shared_ptr<const SettledCache> contents{};  ///< null if it must start as written
+
+    /// "memo", or "web.near" for one that web holds.
+    [[nodiscard]] std::string name() const;
+
+    /// The name that its copies in several regions share.
+    [[nodiscard]] std::string common_name(const ScenarioPlan& plan) const;
+
+    [[nodiscard]] bool is_known() const { return !fetches.empty(); }
+
+    /// Gives all keys this share of misses.
+    void miss_evenly(double share, std::size_t bands);
   };
 
   /// Requests that a component sends on its own.
@@ -62,9 +118,15 @@ class Traffic {
   using Rate = std::function<double(const LoadShape&, const Profile::Source&)>;
 
   /// `plan` must outlive it. Without `rate`, only constant rates count.
-  explicit Traffic(const ScenarioPlan& plan, const Rate& rate = {});
+  explicit Traffic(const ScenarioPlan& plan, const Rate& rate = {}) : Traffic(plan, rate, true) {}
 
-  /// The same with the calls after a miss, if the caches miss these shares of their reads.
+  /// Only who calls whom, without any rates.
+  [[nodiscard]] static Traffic graph_of(const ScenarioPlan& plan) { return {plan, {}, false}; }
+
+  /// The steady state at a multiple of this load.
+  [[nodiscard]] Traffic scaled(double times) const;
+
+  /// The same load, if the caches with these names miss these shares of their reads.
   [[nodiscard]] Traffic with_misses(const std::map<std::string, double>& shares) const;
 
   [[nodiscard]] const ScenarioPlan& plan() const { return plan_; }
@@ -73,6 +135,22 @@ class Traffic {
 
   [[nodiscard]] const std::vector<Source>& sources() const { return sources_; }
 
+  [[nodiscard]] const std::vector<Cache>& caches() const { return caches_; }
+
+  /// `held` is empty for the part itself. Null if that is no cache.
+  [[nodiscard]] const Cache* find_cache(const ScenarioPlan::Part& part,
+                                        const std::string& held) const;
+
+  /// The size of one of `Profile::servers`: as written, unless a controller changes it.
+  [[nodiscard]] Frequency instances(const ScenarioPlan::Part& part, std::size_t group = 0) const;
+
+  /// The first call calculates it, so two threads must not make that call.
+  [[nodiscard]] const KeySpace& key_space() const;
+
+  [[nodiscard]] std::size_t index_of(const Operation& operation) const {
+    return static_cast<std::size_t>(&operation - operations_.data());
+  }
+
   /// Those of one component.
   [[nodiscard]] std::span<const Operation> operations_of(const ScenarioPlan::Part& part) const;
 
@@ -80,13 +158,21 @@ class Traffic {
   [[nodiscard]] bool is_finite() const { return is_finite_; }
 
  private:
+  Traffic(const ScenarioPlan& plan, const Rate& rate, bool settles);
+
   [[nodiscard]] std::vector<std::size_t> reached() const;
   void solve();
+  void follow(const KeyFlows& flows);
+  void settle();
 
   const ScenarioPlan& plan_;
   std::vector<Operation> operations_;  // in the order of the scenario
   std::vector<Source> sources_;
   std::vector<std::size_t> first_;  // by component: the index of its first operation
+  std::vector<Cache> caches_;       // in the order of the scenario
+  std::map<const ScenarioPlan::Part*, Frequency> fleets_;
+  std::map<std::string, double> given_misses_;
+  mutable std::shared_ptr<const KeySpace> key_space_;
   bool is_finite_ = true;
 };
 

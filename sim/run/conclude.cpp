@@ -17,6 +17,7 @@
 #include "sim/model/assumptions.h"
 #include "sim/model/space_needs.h"
 #include "sim/run/bottleneck.h"
+#include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/lasting_draws.h"
 #include "sim/run/validity.h"
@@ -284,6 +285,7 @@ RunResult conclude(const ScenarioPlan& plan, std::span<const RunResult> replicat
     result.overloads.push_back(*hidden);
     result.bottleneck = find_bottleneck(plan, result);
   }
+  note_cache_states(plan, result);
   warn_of_space(plan, result);
   limit_headroom(plan, result);
   result.causes = find_causes(plan, result);

@@ -91,6 +91,12 @@ class Controllers::Loop {
     std::erase_if(changes_, [](const auto& change) { return !change->pending(); });
     const Health health = control_.is_size ? replace_failed(now) : Health{};
     const std::optional<double> measured = reader_.read(now);
+    // No window or step limits the way back to the maximum, as in Kubernetes.
+    if (control_.keep && size_ > control_.to) {
+      down_.changed(now, control_.to - size_);
+      change(control_.to, now);
+      return;
+    }
     if (!measured) {
       return;
     }

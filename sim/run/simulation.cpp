@@ -16,6 +16,7 @@
 #include "sim/model/theory.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
+#include "sim/run/cache_states.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
@@ -163,6 +164,7 @@ void Simulation::build_components() {
   for (std::size_t index = 0; index < components_.size(); ++index) {
     components_[index]->connect(directory_.seen_from(plan_.scope_of(plan_.parts[index])));
   }
+  settle_first_caches(plan_, components_);
   for (const auto& component : components_) {
     for (const auto& recorder : component->recorders()) {
       recorder->set_tracing(plan_.keys.run.trace && options_.trace);

@@ -12,6 +12,8 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/steady_loads.h"
 #include "sim/run/stability.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/timeline/timeline.h"
@@ -136,6 +138,27 @@ void note_collapses(const ScenarioPlan& plan,
   }
 }
 
+/// An autoscaler may wait for minutes before it removes the instances on which a run has relied.
+void note_shrinking_fleets(const ScenarioPlan& plan, RunResult& result) {
+  if (plan.controls.empty() || !result.overloads.empty() || !plan.keys.timeline.empty()) {
+    return;
+  }
+  for (const ResourceForecast& full : forecast_overloads(plan)) {
+    if (const Control* const scaler =
+            full.part == nullptr ? nullptr : autoscaler_of(plan, full.part->name)) {
+      result.notices.add({NoticeCode::kUnfinished,
+                          full.part->name,
+                          fmt::format("{} settles at {:.0f} instances of {}, which are too few: {}",
+                                      scaler->name,
+                                      Traffic(plan).instances(*full.part).times,
+                                      full.part->name,
+                                      full.in_words()),
+                          position_of(full.part->mark())});
+      return;
+    }
+  }
+}
+
 /// A share of calls says nothing about a time in which callers avoided their callee.
 void note_uncalled(const Expectation& objective,
                    std::span<const RunResult> replications,
@@ -188,6 +211,7 @@ void judge_validity(const ScenarioPlan& plan,
          position_of(warning.mark)});
   }
   note_collapses(plan, replications, result);
+  note_shrinking_fleets(plan, result);
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     ExpectationResult& objective = result.expectations[index];
     if (objective.verdict == Verdict::kMissed) {

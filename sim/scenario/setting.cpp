@@ -153,7 +153,8 @@ class SettingWriter {
   }
 
   Node write_key(const Node& node, std::span<const Step> steps, const Node& value) {
-    if (node && !node.is_map() && !node.is_null()) {
+    // `warm` is either this word or a map.
+    if (node && !node.is_map() && !node.is_null() && node.text() != "settled") {
       return refuse(node, fmt::format("{} is not in a map", quote(steps.front().key)));
     }
     std::vector<NodeEntry> entries = node.entries();

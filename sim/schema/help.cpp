@@ -87,7 +87,8 @@ std::string type_text(const ValueInfo& value) {
     case ValueType::kMap:
       return value.element ? "names, each with " + type_text(*value.element) : "map";
     case ValueType::kObject:
-      return "keys";
+      return value.choices.empty() ? "keys"
+                                   : fmt::format("{}, or keys", fmt::join(value.choices, ", "));
     case ValueType::kVariant:
       return fmt::format("keys by {}", value.variants->key);
     case ValueType::kNode:

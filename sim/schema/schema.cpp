@@ -171,7 +171,9 @@ class SchemaWriter {
       case ValueType::kMap:
         return container("object", "additionalProperties", info, extent);
       case ValueType::kObject:
-        return R"({"anyOf":[)" + define(info.nested(), extent) + R"(,{"type":"null"}]})";
+        return R"({"anyOf":[)" + define(info.nested(), extent) +
+               (info.choices.empty() ? "" : R"(,{"enum":[)" + joined(info.choices) + "]}") +
+               R"(,{"type":"null"}]})";
       case ValueType::kVariant:
         return variant(*info.variants, extent);
       case ValueType::kNode:

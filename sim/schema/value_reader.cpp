@@ -305,7 +305,9 @@ void check_value(const Node& node, const ValueInfo& value, const ReadContext& co
       check_elements(node, value, context);
       break;
     case ValueType::kObject:
-      check_object(node, value.nested(), context);
+      if (!node.is_scalar() || !std::ranges::count(value.choices, node.text())) {
+        check_object(node, value.nested(), context);
+      }
       break;
     case ValueType::kVariant:
       check_variant(node, *value.variants, context);

@@ -13,6 +13,7 @@ struct Estimate {
   std::string withheld{};   // why there is no interval; empty if there is one
   double times_longer = 0;  // about how many times longer a run must be to get an interval; 0: a
                             // longer run does not help
+  bool needs_replications = false;  // only these give an interval; in no result file
 
   [[nodiscard]] bool has_interval() const { return lowest.has_value() && highest.has_value(); }
 

@@ -31,6 +31,7 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kIgnoredSetting, "ignored_setting", NoticeWeight::kDoubt},
     {NoticeCode::kMissingRecipients, "missing_recipients", NoticeWeight::kDoubt},
     {NoticeCode::kUnfilledCache, "unfilled_cache", NoticeWeight::kDoubt},
+    {NoticeCode::kFadingCache, "fading_cache", NoticeWeight::kDoubt},
     {NoticeCode::kConstantKey, "constant_key", NoticeWeight::kDoubt},
     {NoticeCode::kWrongAnswers, "wrong_answers", NoticeWeight::kDoubt},
     {NoticeCode::kLeak, "leak", NoticeWeight::kDoubt},
@@ -44,6 +45,8 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kDoubt},
     {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kDoubt},
     {NoticeCode::kRuleOfRound, "rule_of_round", NoticeWeight::kFinding},
+    {NoticeCode::kMisses, "misses", NoticeWeight::kFinding},
+    {NoticeCode::kColdStart, "cold_start", NoticeWeight::kFinding},
     {NoticeCode::kNoMajority, "no_majority", NoticeWeight::kFinding},
     {NoticeCode::kNoPrimary, "no_primary", NoticeWeight::kFinding},
     {NoticeCode::kFewCopies, "few_copies", NoticeWeight::kFinding},
@@ -59,6 +62,9 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kAdvice, "advice", NoticeWeight::kFinding},
     {NoticeCode::kGap, "gap", NoticeWeight::kDoubt},
     {NoticeCode::kProvider, "provider", NoticeWeight::kDoubt},
+    {NoticeCode::kFillingCache, "filling_cache", NoticeWeight::kFinding},
+    {NoticeCode::kUnsettledCache, "unsettled_cache", NoticeWeight::kFinding},
+    {NoticeCode::kStatedHits, "stated_hits", NoticeWeight::kFinding},
     {NoticeCode::kSpaceNeeded, "space_needed", NoticeWeight::kFinding},
     {NoticeCode::kLowLoadCpu, "low_load_cpu", NoticeWeight::kFinding},
     {NoticeCode::kRefusedEvent, "refused_event", NoticeWeight::kFinding},
@@ -118,11 +124,13 @@ bool Notice::is_remark() const {
 }
 
 bool Notice::hides_limit() const {
-  return code == NoticeCode::kLimitGap || code == NoticeCode::kNoSpace;
+  return code == NoticeCode::kLimitGap || code == NoticeCode::kNoSpace ||
+         code == NoticeCode::kFadingCache;
 }
 
 bool Notice::is_of_model() const {
-  return hides_limit() || code == NoticeCode::kGap || code == NoticeCode::kUnmeasuredModel;
+  return code == NoticeCode::kLimitGap || code == NoticeCode::kNoSpace ||
+         code == NoticeCode::kGap || code == NoticeCode::kUnmeasuredModel;
 }
 
 void Notices::add(Notice notice) {

@@ -204,7 +204,7 @@ struct ComponentResult {
   std::vector<Safeguard> safeguards{};  // in no result file
   std::vector<DataMove> moves{};        // of the first replication
   Handouts handouts{};
-  std::optional<CacheFill> fill{};  // of a cache, in the first replication
+  std::vector<CacheFill> caches{};  // itself or those that it holds, in the first replication
   /// The milliseconds that its requests have waited for each callee; in no result file.
   std::map<std::string, CounterSeries> awaited{};
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 namespace napkin {
 
@@ -29,13 +30,13 @@ struct Handouts {
   friend bool operator==(const Handouts&, const Handouts&) = default;
 };
 
-/// How far a cache is from its steady state.
+/// The state of a cache in a run.
 struct CacheFill {
+  std::string name{};  ///< "memo", or "web.near" for one that web holds
+  double reads = 0;
   double miss_share = 0;
   double growth_share = 0;  ///< the objects that it has gained, as a share of the reads
-  double room = 0;          ///< objects
   double ttl_seconds = 0;   ///< 0: objects do not expire
-  bool renews_on_read = false;
 
   friend bool operator==(const CacheFill&, const CacheFill&) = default;
 };

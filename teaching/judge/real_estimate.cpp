@@ -31,7 +31,7 @@ void add_lines_of(const RealLoad& load,
   lines.push_back({subject, "busy", load.busy, "ratio", formula, part.name, load.resource});
   if (const auto& servers = part.plan.profile.servers;
       load.resource == "cores" && !servers.empty()) {
-    const std::int64_t cores = ForecastLoad{.part = &part, .servers = &servers.front()}.cores();
+    const std::int64_t cores = servers.front().instances * servers.front().each;
     lines.push_back(
         {subject,
          "cores needed",
@@ -81,6 +81,7 @@ void add_calculated(const SystemModel& model,
     }
     if (is_bound(model, line)) {
       line.name += " at most";
+      line.bound = {};
       lines.insert(place, line);
       add_once(section.notes,
                "At most: if no request of the rush is turned away before the store.");
@@ -147,7 +148,15 @@ RealEstimate estimate_answer(const AnswerPlans& plans,
   const RunKeys& run = plans.peak.keys.run;
   const double times = question.rounds[peak_round_of(question).value()].second.times.value_or(1);
   const Traffic traffic = traffic_between(plans.peak, run.warm_up.length, run.duration, times);
-  const std::vector<EstimateLine> calculated = load_section(traffic).lines;
+  // The run has few keys, and the real ones decide the misses.
+  std::map<std::string, double> misses;
+  for (const CacheHits& cache : verdict.rounds.front().caches) {
+    misses[cache.name] = 1 - cache.ratio;
+  }
+  std::vector<EstimateLine> calculated = load_section(traffic.with_misses(misses)).lines;
+  std::erase_if(calculated, [](const EstimateLine& line) {
+    return line.resource.empty() && !line.component.empty();
+  });
   EstimateSection load = measured_section(plans.peak, verdict, times, calculated);
   add_calculated(SystemModel(plans.peak), calculated, load);
 

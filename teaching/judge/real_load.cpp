@@ -7,7 +7,7 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
-#include "sim/model/popularity.h"
+#include "sim/model/cache_model.h"
 #include "sim/random/math.h"
 #include "teaching/judge/real_data.h"
 #include "teaching/questions/design_rules.h"

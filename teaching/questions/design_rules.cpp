@@ -8,6 +8,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/component/cache_profile.h"
 #include "sim/yaml/yaml_text.h"
 
 namespace napkin::questions {
@@ -57,10 +58,18 @@ void check_key(const NodeEntry& entry,
   }
 }
 
+/// A design earns its answers from what the question offers.
 void check_calls(const ScenarioPlan& plan,
                  const ScenarioPlan::Part& part,
                  const Question& question,
                  Diagnostics& diagnostics) {
+  if (std::ranges::any_of(part.plan.profile.caches,
+                          [](const auto& one) { return one->hit_ratio.has_value(); })) {
+    diagnostics.error(
+        part.node.at("hit_ratio"),
+        "an answer cannot state its hit ratio, which follows from the keys of the question",
+        "remove hit_ratio");
+  }
   const auto offers = collected(question.offers, &Named<std::string>::value_type::first);
   for (const CallReference* const call : part.plan.profile.references()) {
     const auto callee = plan.part_index().resolve(call->component, plan.scope_of(part));

@@ -77,8 +77,12 @@ components:
   const double sent = seconds * 90 / 1024;
   const double cdn = 1024 * (10 * 0.085 + 40 * 0.08 + 100 * 0.06) + (sent - 150 * 1024) * 0.04;
   const double added = seconds * 10 / 1024;
+  // Only 1,024 of the 1M keys exist. Each of two edges keeps them for a day.
+  const double reads_a_day = 45 * kSecondsPerDay / 1e6;
+  const double misses = 90 * (1 - 1024 / 1e6 * reads_a_day / (1 + reads_a_day));
   EXPECT_NEAR(bill.transfer_dollars,
-              cdn + seconds * (90 * 1e-6 + 2 * 10 * 5e-6) + added * (0.02 + 2 * 0.023 / 2),
+              cdn + seconds * misses * 0.4e-6 + seconds * (90 * 1e-6 + 2 * 10 * 5e-6) +
+                  added * (0.02 + 2 * 0.023 / 2),
               0.01);
   EXPECT_EQ(bill.machine_dollars, 0);
 }

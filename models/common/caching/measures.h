@@ -14,6 +14,7 @@ struct CacheCounts {
   std::int64_t misses = 0;
   std::int64_t evicted = 0;
   std::int64_t objects = 0;
+  std::int64_t gained = 0;               ///< the growth of `objects`
   std::optional<std::int64_t> stored{};  ///< bytes; nothing if the cache only counts objects
 
   CacheCounts& operator+=(const CacheCounts& other) {
@@ -21,6 +22,7 @@ struct CacheCounts {
     misses += other.misses;
     evicted += other.evicted;
     objects += other.objects;
+    gained += other.gained;
     stored = other.stored ? stored.value_or(0) + *other.stored : stored;
     return *this;
   }

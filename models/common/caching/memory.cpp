@@ -2,14 +2,9 @@
 
 #include <algorithm>
 
+#include "models/common/caching/first_objects.h"
+
 namespace napkin::components {
-
-namespace {
-
-/// The size of an object if the reply of the store has none.
-constexpr std::uint32_t kUsualBytes = 200;
-
-}  // namespace
 
 void declare(Declaration<CacheMemoryKeys>& keys) {
   using Keys = CacheMemoryKeys;
@@ -70,6 +65,32 @@ void declare(Declaration<CacheMemoryKeys>& keys) {
   });
 }
 
+CacheProfile cache_profile_of(const CacheMemoryKeys& keys) {
+  using Eviction = CacheRules::Eviction;
+  return {.rules = {.eviction = keys.policy == "lru"    ? Eviction::kLeastRecent
+                                : keys.policy == "fifo" ? Eviction::kOldest
+                                                        : Eviction::kOther,
+                    .ttl_seconds = to_seconds(keys.ttl.value_or(Duration::zero())),
+                    .renews_on_read = keys.renew_on_read},
+          .capacity = static_cast<double>(keys.memory.value_or(keys.capacity)),
+          .counts_bytes = keys.memory.has_value(),
+          .keeps_missing = keys.missing_ttl.has_value()};
+}
+
+void report_fill(std::string name,
+                 const CacheCounts& counts,
+                 const CacheProfile& profile,
+                 ComponentResult& result) {
+  if (const auto reads = static_cast<double>(counts.hits + counts.misses); reads > 0) {
+    result.caches.push_back(
+        {.name = std::move(name),
+         .reads = reads,
+         .miss_share = static_cast<double>(counts.misses) / reads,
+         .growth_share = static_cast<double>(counts.gained) / profile.copies / reads,
+         .ttl_seconds = profile.rules.ttl_seconds});
+  }
+}
+
 structures::PassedReply passed(const Reply& reply) {
   if (reply.content.empty()) {
     return {.list = {}, .version = reply.version};
@@ -99,27 +120,82 @@ CacheMemory::CacheMemory(const CacheMemoryKeys& keys) : keys_(keys) {
   clear();
 }
 
+CacheMemory::~CacheMemory() = default;
+
+void CacheMemory::settle(std::unique_ptr<FirstObjects> first) {
+  first_ = std::move(first);
+  restart_counts();
+}
+
+double CacheMemory::used_share() const {
+  return static_cast<double>(objects_->policy().used()) /
+         static_cast<double>(objects_->policy().capacity());
+}
+
 const CachedObject* CacheMemory::get(std::uint64_t key, Time now) {
+  const CachedObject* const object = objects_->get(key, now);
+  if (object != nullptr || !first_) [[likely]] {
+    return object;
+  }
+  const std::optional<Time> end = first_->take(key, used_share());
+  if (!end) {
+    return nullptr;
+  }
+  put(key, {.reply = {.bytes = first_->bytes_each()}}, std::min(*end, kNever));
   return objects_->get(key, now);
 }
 
+void CacheMemory::erase(std::uint64_t key) {
+  if (first_) {
+    first_->take(key, 0);
+  }
+  objects_->erase(key);
+}
+
+void CacheMemory::restart_counts() {
+  evicted_ -= counts().evicted;
+  objects_before_ = counts().objects;
+}
+
 void CacheMemory::put(std::uint64_t key, const CachedObject& object, Time expires_at) {
-  const std::uint32_t bytes = object.reply.bytes > 0 ? object.reply.bytes : kUsualBytes;
+  if (first_) [[unlikely]] {
+    first_->take(key, 0);
+  }
+  const std::uint32_t bytes = object.reply.bytes > 0 ? object.reply.bytes : kUsualObjectBytes;
   objects_->put(key, object, {.size = keys_.memory ? bytes : 1U, .expires_at = expires_at});
 }
 
+/// The first objects are older than all others, so an eviction shows that none of them is left.
+void CacheMemory::drop_first() {
+  evicted_ += first_ ? first_->left() : 0;
+  first_.reset();
+}
+
 void CacheMemory::clear() {
+  evicted_ = first_ ? counts().evicted : evicted_;
+  first_.reset();
   const std::int64_t capacity = keys_.memory.value_or(keys_.capacity);
   objects_ = std::make_unique<Objects>(
       algorithms::make_cache_policy(keys_.policy, static_cast<std::uint64_t>(capacity)),
-      [this](algorithms::CacheKey, CachedObject&&) { ++evicted_; });
+      [this](algorithms::CacheKey, CachedObject&&) {
+        ++evicted_;
+        drop_first();
+      });
 }
 
 CacheCounts CacheMemory::counts() const {
   CacheCounts counts{.evicted = evicted_, .objects = static_cast<std::int64_t>(objects_->size())};
-  if (keys_.memory) {
-    counts.stored = static_cast<std::int64_t>(objects_->policy().used());
+  auto used = static_cast<std::int64_t>(objects_->policy().used());
+  if (first_) {
+    const std::int64_t each = keys_.memory ? first_->bytes_each() : 1;
+    const std::int64_t fitting =
+        std::min(first_->left(), (keys_.memory.value_or(keys_.capacity) - used) / each);
+    counts.objects += fitting;
+    counts.evicted += first_->left() - fitting;
+    used += fitting * each;
   }
+  counts.gained = counts.objects - objects_before_;
+  counts.stored = keys_.memory ? std::optional(used) : std::nullopt;
   return counts;
 }
 

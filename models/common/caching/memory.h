@@ -9,8 +9,10 @@
 #include "models/algorithms/cache/cache.h"
 #include "models/common/caching/measures.h"
 #include "models/structures/arguments.h"
+#include "sim/component/profile.h"
 #include "sim/net/request.h"
 #include "sim/schema/declaration.h"
+#include "sim/stats/run_result.h"
 
 namespace napkin::components {
 
@@ -26,6 +28,17 @@ struct CacheMemoryKeys {
 };
 
 void declare(Declaration<CacheMemoryKeys>& keys);
+
+/// The description of a cache with these keys on one server.
+[[nodiscard]] CacheProfile cache_profile_of(const CacheMemoryKeys& keys);
+
+/// Adds the state of a cache to the result, unless nobody has read it.
+void report_fill(std::string name,
+                 const CacheCounts& counts,
+                 const CacheProfile& profile,
+                 ComponentResult& result);
+
+class FirstObjects;
 
 /// An object in a cache.
 struct CachedObject {
@@ -46,6 +59,7 @@ class CacheMemory {
  public:
   /// `keys` must outlive it.
   explicit CacheMemory(const CacheMemoryKeys& keys);
+  ~CacheMemory();
   CacheMemory(const CacheMemory&) = delete;
   CacheMemory& operator=(const CacheMemory&) = delete;
 
@@ -58,7 +72,13 @@ class CacheMemory {
   /// from 0 to 1.
   [[nodiscard]] Time expiry_of(const CachedObject& object, Time now, double uniform) const;
 
-  void erase(std::uint64_t key) { objects_->erase(key); }
+  /// From now on it also has these objects, until it is cleared.
+  void settle(std::unique_ptr<FirstObjects> first);
+
+  /// The share of its capacity that the objects take which were stored or read in this run.
+  [[nodiscard]] double used_share() const;
+
+  void erase(std::uint64_t key);
 
   void clear();
 
@@ -67,14 +87,18 @@ class CacheMemory {
   /// All counts except hits and misses.
   [[nodiscard]] CacheCounts counts() const;
 
-  void restart_counts() { evicted_ = 0; }
+  void restart_counts();
 
  private:
   using Objects = algorithms::Cache<CachedObject>;
 
+  void drop_first();
+
   const CacheMemoryKeys& keys_;
-  std::unique_ptr<Objects> objects_;  // replaced to clear it
+  std::unique_ptr<Objects> objects_;     // replaced to clear it
+  std::unique_ptr<FirstObjects> first_;  // null without a settled start
   std::int64_t evicted_ = 0;
+  std::int64_t objects_before_ = 0;  // at the start of the measurement
 };
 
 }  // namespace napkin::components

@@ -1,5 +1,7 @@
 #include "models/common/calls/call_keys.h"
 
+#include "models/common/calls/caller_pool.h"
+
 // In the namespace of the structs, which belong to the algorithms, so that the compiler finds them.
 namespace napkin::algorithms {
 
@@ -86,6 +88,12 @@ std::optional<Profile::Limit> pool_of(const PolicyKeys& policy, std::string_view
                             : std::nullopt;
 }
 
+std::optional<Profile::Limit> caller_pool_of(const std::optional<ClientKeys>& client) {
+  return client && client->connections && !client->connections->is_multiplexed()
+             ? std::optional(limit_of_pool(*client->connections, ""))
+             : std::nullopt;
+}
+
 std::vector<Profile::Limit> limits_of(const PolicyKeys& policy, std::string_view callee) {
   std::vector<Profile::Limit> limits;
   if (policy.connections && !policy.connections->is_multiplexed()) {
@@ -93,7 +101,7 @@ std::vector<Profile::Limit> limits_of(const PolicyKeys& policy, std::string_view
   } else if (!policy.connections && policy.client && policy.client->connections &&
              !policy.client->connections->is_multiplexed()) {
     limits.push_back(limit_of_pool(*policy.client->connections, callee));
-    limits.back().use = Profile::Use::kUnknown;
+    limits.back().is_shared = true;
   }
   if (policy.limit) {
     limits.push_back({.name = "limit_" + std::string(callee),

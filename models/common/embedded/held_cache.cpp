@@ -3,6 +3,7 @@
 #include <memory>  // make_shared, make_unique, shared_ptr
 
 #include "models/algorithms/hash/mix.h"
+#include "models/common/caching/first_objects.h"
 
 namespace napkin::components {
 
@@ -38,6 +39,8 @@ class HeldCache final : public Structure {
   void restart_statistics() override { memory_.restart_counts(); }
 
   [[nodiscard]] CacheCounts counts() const { return memory_.counts(); }
+
+  void settle(std::unique_ptr<FirstObjects> first) { memory_.settle(std::move(first)); }
 
   /// Returns an empty cache, because a copy of a cache may lack objects.
   [[nodiscard]] std::unique_ptr<Structure> copy() const override {
@@ -84,6 +87,8 @@ void declare(Declaration<HeldCacheKeys>& keys) {
       "A cache in the memory of each replica, or on the device of each user; hit_ratio(web.near) "
       "measures the cache near of web");
   keys.include(&HeldCacheKeys::memory);
+  keys.choice<bool>("warm", &HeldCacheKeys::starts_settled, {{"settled", true}})
+      .help("in a service: it starts with the objects of its steady state; default: it is empty");
   keys.object("behind", &HeldCacheKeys::behind)
       .help("on a miss, the holder reads this component and keeps the value");
   keys.duration("lease", &HeldCacheKeys::lease)
@@ -106,6 +111,20 @@ void declare(Declaration<HeldCacheKeys>& keys) {
 
 CacheCounts counts_of(const Structure& cache) {
   return static_cast<const HeldCache&>(cache).counts();
+}
+
+void settle_held(Structure& cache,
+                 std::shared_ptr<const SettledCache> contents,
+                 std::uint64_t seed) {
+  static_cast<HeldCache&>(cache).settle(std::make_unique<FirstObjects>(std::move(contents), seed));
+}
+
+std::shared_ptr<const CacheProfile> cache_profile_of(const HeldCacheKeys& keys) {
+  const auto profile = std::make_shared<CacheProfile>(cache_profile_of(keys.memory));
+  profile->reads_through = keys.behind.has_value();
+  profile->rules.merges_misses = keys.lease.has_value();
+  profile->starts_settled = keys.starts_settled.value_or(false);
+  return profile;
 }
 
 structures::StructurePlan plan_of(const HeldCacheKeys& keys) {

@@ -5,6 +5,7 @@
 #include "models/common/caching/behind.h"
 #include "models/common/caching/memory.h"
 #include "models/structures/structure_kind.h"
+#include "sim/component/cache_profile.h"
 
 namespace napkin::components {
 
@@ -13,6 +14,7 @@ struct HeldCacheKeys {
   CacheMemoryKeys memory;
   std::optional<BehindKeys> behind;  ///< its holder reads this component on a miss
   std::optional<Duration> lease;
+  std::optional<bool> starts_settled;
 };
 
 void declare(Declaration<HeldCacheKeys>& keys);
@@ -26,6 +28,13 @@ inline constexpr std::uint64_t kKnownToBeMissing = 1;
 
 /// All counts except hits and misses. Requires: the structure is a held cache.
 [[nodiscard]] CacheCounts counts_of(const structures::Structure& cache);
+
+/// Gives it the objects of its steady state. Requires: the structure is a held cache.
+void settle_held(structures::Structure& cache,
+                 std::shared_ptr<const SettledCache> contents,
+                 std::uint64_t seed);
+
+[[nodiscard]] std::shared_ptr<const CacheProfile> cache_profile_of(const HeldCacheKeys& keys);
 
 /// A held cache as a kind of structure. It has no servers of its own; those are a Cache.
 [[nodiscard]] const structures::StructureKind& held_cache_kind();

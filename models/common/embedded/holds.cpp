@@ -76,7 +76,8 @@ Value<HeldKeys> held_value() {
             if (kind == &held_cache_kind()) {
               const HeldCacheKeys keys =
                   declaration_of<HeldCacheKeys>().read(node, context, {"kind"});
-              return HeldKeys{kind, plan_of(keys), keys.behind, keys.lease.has_value()};
+              return HeldKeys{
+                  kind, plan_of(keys), keys.behind, keys.lease.has_value(), cache_profile_of(keys)};
             }
             return kind == nullptr
                        ? std::nullopt
@@ -172,6 +173,13 @@ void Held::restart_statistics() {
   for (std::size_t index = 0; index < counts_.size(); ++index) {
     for_each_copy(index, [](Structure& copy) { copy.restart_statistics(); });
   }
+}
+
+void Held::settle(const std::shared_ptr<const SettledCache>& cache) {
+  const std::uint64_t seed =
+      RandomStream(host_.region().seed(), host_.name(), "objects of " + cache->name).next();
+  for_each_copy(find_held(holds_, cache->name).value(),
+                [&](Structure& copy) { settle_held(copy, cache, seed); });
 }
 
 bool Held::must_read_behind(const HeldOperation& operation, const Reply& reply) const {

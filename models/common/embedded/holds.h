@@ -27,8 +27,9 @@ class HeldReader;
 struct HeldKeys {
   const structures::StructureKind* kind = nullptr;
   structures::StructurePlan plan;
-  std::optional<BehindKeys> behind{};  ///< of a cache
-  bool has_lease = false;              ///< of a cache
+  std::optional<BehindKeys> behind{};           ///< of a cache
+  bool has_lease = false;                       ///< of a cache
+  std::shared_ptr<const CacheProfile> cache{};  ///< without its name; null for other structures
 };
 
 /// `holds` of a component, by the names that the steps use.
@@ -61,6 +62,9 @@ class Held : protected HostListener {
   /// Of a cache, on all devices if it is there.
   [[nodiscard]] CacheCounts counts(std::size_t structure) const;
   void restart_statistics();
+
+  /// See Component::settle.
+  void settle(const std::shared_ptr<const SettledCache>& cache);
 
   /// True if a cache gave this reply because it has to be filled by `read_behind`.
   [[nodiscard]] bool must_read_behind(const HeldOperation& operation, const Reply& reply) const;

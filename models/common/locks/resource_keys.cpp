@@ -38,11 +38,12 @@ void check_resources(const ResourceList& resources,
 
 void add_limits(const ResourceList& resources, Profile& profile) {
   for (const auto& [name, keys] : resources) {
-    profile.limits.push_back({.name = name,
-                              .size = static_cast<double>(keys.capacity),
-                              .is_of_instance = !spans_instances(keys.scope),
-                              .use = Profile::Use::kUnknown,
-                              .key = keys.capacity_key(name)});
+    profile.limits.push_back(
+        {.name = name,
+         .size = static_cast<double>(keys.capacity),
+         .is_of_instance = !spans_instances(keys.scope),
+         .use = keys.scope == Scope::kKey ? Profile::Use::kBlockOfKey : Profile::Use::kBlock,
+         .key = keys.capacity_key(name)});
   }
 }
 

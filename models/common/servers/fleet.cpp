@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/base/units.h"
+
 namespace napkin::components {
 
 void declare(Declaration<FleetKeys>& keys) {
@@ -30,6 +32,11 @@ void declare(Declaration<FleetKeys>& keys) {
       .help("how long a failing instance is taken out of rotation; 0s: never");
   declare_client(keys, &FleetKeys::client);
   keys.include(&FleetKeys::host);
+}
+
+bool FleetKeys::has_affinity() const {
+  return balance &&
+         is_among(*balance, "bounded_loads by_number consistent_hash ip_hash maglev url_hash");
 }
 
 double busiest_share(const FleetKeys& keys) {

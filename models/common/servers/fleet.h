@@ -20,6 +20,9 @@ struct FleetKeys {
   HostKeys host;
 
   [[nodiscard]] bool is_round_robin() const { return !balance || balance == "round_robin"; }
+
+  /// True if the key or the user of a request chooses the instance.
+  [[nodiscard]] bool has_affinity() const;
 };
 
 void declare(Declaration<FleetKeys>& keys);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/calls/caller_pool.h"
 #include "models/common/calls/connection_table.h"
 #include "models/common/control/control_group.h"
 #include "models/common/replication/backup_host.h"
@@ -22,6 +23,7 @@ Profile ShardedStore::profile(const HostKeys& host,
                               bool has_short_names) {
   const std::int64_t copies = replication.replicas - 1;  // besides the primary
   Profile profile = host.profile("shards", shards * replication.replicas);
+  profile.caller_pool = caller_pool_of(replication.client);
   profile.servers.front().instances = shards;
   profile.instance_steps = {{"shard", shards}};
   if (copies > 0 || !has_short_names) {

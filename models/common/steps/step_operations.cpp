@@ -6,23 +6,30 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/component/cache_profile.h"
 
 namespace napkin::components {
 
 namespace {
 
-/// True if the call needs no message. That of a cache with `behind` becomes the call on a miss.
-bool is_held(const HoldsKeys& holds, Profile::Call& call) {
-  const std::optional<std::size_t> structure = find_held(holds, call.to.component);
-  const bool may_miss = structure && call.to.operation == "get" && holds[*structure].second.behind;
-  if (may_miss) {
-    // The number of misses is known only after a run. At least the first read is one.
-    call = {.to = holds[*structure].second.behind->call,
-            .times = 0,
-            .certain = call.certain,
-            .lane = call.lane};
+/// Sets the calls apart that need no message. A cache with `behind` makes a call after a miss.
+void separate_held_calls(const HoldsKeys& holds, Profile::Operation& operation) {
+  for (Profile::Call& call : std::exchange(operation.calls, {})) {
+    const std::optional<std::size_t> structure = find_held(holds, call.to.component);
+    if (structure && call.to.operation == "get" && holds[*structure].second.behind) {
+      operation.calls.push_back({.to = holds[*structure].second.behind->call,
+                                 .times = 0,
+                                 .certain = call.certain,  // at least the first read misses
+                                 .lane = call.lane,
+                                 .passes_key = call.passes_key,
+                                 .keys = call.keys,
+                                 .chance = call.chance,
+                                 .key = call.key});
+      operation.calls.back().chance.after.push_back(
+          {{call.to.component, CacheProfile::kOwnMiss, {}}, true, call.key});
+    }
+    (structure ? operation.held_calls : operation.calls).push_back(std::move(call));
   }
-  return structure && !may_miss;
 }
 
 /// Adds the steps, including inner ones.
@@ -135,6 +142,11 @@ void add_operations(const OnKeys& on,
   double bytes = 0;                    // for each host
   for (const auto& [name, held] : holds) {
     bytes += held.plan.bytes;
+    if (held.cache) {
+      const auto named = std::make_shared<CacheProfile>(*held.cache);
+      named->name = name;
+      profile.caches.push_back(named);
+    }
     if (held.plan.of) {
       profile.rows_of.push_back(*held.plan.of);
     }
@@ -142,7 +154,7 @@ void add_operations(const OnKeys& on,
   const auto ignore = [](const Node&, const std::string&, const std::string&) {};
   for (const auto& [name, steps] : on) {
     Profile::Operation& operation = profile.operations.emplace_back(operation_of(name, steps));
-    std::erase_if(operation.calls, [&holds](Profile::Call& call) { return is_held(holds, call); });
+    separate_held_calls(holds, operation);
     const StepProgram program = compile_steps(steps, holds, settings, ignore);
     profile.number_uses.insert(
         profile.number_uses.end(), program.number_uses.begin(), program.number_uses.end());
@@ -154,7 +166,15 @@ void add_operations(const OnKeys& on,
   for (const Step* const step : pooled_steps(on)) {
     if (!step->call) {
       profile.limits.push_back(*pool_of(step->policy, ""));
-      profile.limits.back().use = Profile::Use::kUnknown;
+      profile.limits.back().use = Profile::Use::kBlock;
+    }
+  }
+  // Only a run shows how much shared holders overlap, and what others leave of the capacity.
+  for (const Step* const step : all_steps(on)) {
+    Profile::Limit* const held =
+        step->hold ? find_in(profile.limits, step->hold->name, &Profile::Limit::name) : nullptr;
+    if (held != nullptr && (step->is_shared.value_or(false) || step->amount)) {
+      held->use = Profile::Use::kUnknown;
     }
   }
   profile.memory_needs.front().bytes += static_cast<double>(hosts) * bytes;

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "models/common/steps/step.h"
 #include "sim/component/constant_keys.h"
@@ -10,36 +11,75 @@ namespace {
 
 using Precision = Profile::Precision;
 
+/// The variables of an operation, with the distribution of each one that is drawn at one place.
+using Variables = std::map<std::string, std::optional<Law>>;
+
 /// How often a request comes to a step.
 struct Reach {
+  Variables* variables = nullptr;
   double times = 1;
   bool certain = true;
   std::size_t lane = 0;
-  double known = 1;                       ///< `times` without the factors that only a run shows
-  const CallReference* lookup = nullptr;  ///< the call that has found nothing
-  double after_miss = 0;                  ///< `times` if that call finds nothing
+  double known = 1;  ///< `times` without the factors that only a run shows
+  Profile::Chance chance{.times = 1};
 
   [[nodiscard]] Reach repeated(double more) const {
-    return {times * more,
-            certain && more >= 1,
-            lane,
-            more > 0 ? known * more : known,
-            lookup,
-            after_miss * more};
+    Reach reach = *this;
+    reach.times *= more;
+    reach.certain = certain && more >= 1;
+    reach.known *= more > 0 ? more : 1;
+    reach.chance.times *= more;
+    return reach;
   }
 
+  /// A share of 0 is one that only a run shows.
   [[nodiscard]] Reach by_chance(double share) const {
     Reach reach = repeated(share);
     reach.certain = false;
     return reach;
   }
 
-  [[nodiscard]] Reach in_lane(std::size_t other) const {
-    return {times, certain, other, known, lookup, after_miss};
+  [[nodiscard]] Reach rarely() const {
+    Reach reach = by_chance(0);
+    reach.chance.is_rare = true;
+    return reach;
   }
 
-  [[nodiscard]] Reach missing(const CallReference& call) const {
-    return {0, false, lane, known, &call, times};
+  [[nodiscard]] Reach in_lane(std::size_t other) const {
+    Reach reach = *this;
+    reach.lane = other;
+    return reach;
+  }
+
+  /// The key of a call or a hold, as `Profile::Call::key`. Each place that draws one has its own.
+  [[nodiscard]] std::string key_of(const Step& step) const {
+    const Node key = step.key ? step.key->node : Node();
+    if (key && !key.is_scalar()) {
+      return std::to_string(key.mark().line) + ":" + std::to_string(key.mark().column);
+    }
+    return key && key.text() != "key" ? key.text() : variables->contains("key") ? "key" : "";
+  }
+
+  void set_key(const Step& step, Profile::Call& call) const {
+    call.key = key_of(step);
+    call.passes_key = call.key.empty();
+    if (!call.passes_key) {
+      const auto variable = variables->find(call.key);
+      call.keys = variable != variables->end() ? variable->second
+                  : step.key                   ? step.key->law
+                                               : std::nullopt;
+      call.constant_key = constant_of(call.keys);
+    }
+  }
+
+  /// The steps for one result of a step.
+  [[nodiscard]] Reach after(const Step& step, bool misses) const {
+    Reach reach = by_chance(0);
+    if (step.call && step.keys.empty()) {
+      reach.chance = chance;
+      reach.chance.after.push_back({*step.call, misses, key_of(step)});
+    }
+    return reach;
   }
 };
 
@@ -107,42 +147,91 @@ double mean_of(const std::optional<NumberKey>& number) {
   return number && number->law ? number->law->mean() : 0;
 }
 
+bool ends(const Steps& steps) {
+  return std::ranges::any_of(steps, [](const Step& step) { return step.fail || step.finish; });
+}
+
+bool may_end(const Steps& steps) {
+  return ends(steps) || std::ranges::any_of(steps, [](const Step& step) {
+           return may_end(step.steps) || may_end(step.not_found) ||
+                  std::ranges::any_of(step.branch,
+                                      [](const Way& way) { return may_end(way.steps); }) ||
+                  std::ranges::any_of(step.on, [](const auto& way) { return may_end(way.second); });
+         });
+}
+
+/// A result that a healthy callee gives, too.
+bool is_by_rule(std::optional<Status> status) {
+  return status == Status::kConflict || status == Status::kRateLimited;
+}
+
 /// With `fork`, each step has a lane of its own.
 void add(const Steps& steps, Reach reach, Profile::Operation& sum, LaneFork* fork = nullptr);
 
 /// The steps that depend on chance, a condition or a result. The time of a request is that of its
 /// longest way without a failure.
-void add_ways(const Step& step, Reach reach, Profile::Operation& sum) {
+void add_ways(const Step& step, const Reach& reach, Profile::Operation& sum) {
   LaneFork ways(sum, reach.lane);
-  const auto add_way = [&](const Steps& steps, bool is_failure) {
+  const auto add_way = [&](const Steps& steps, const Reach& own, bool is_failure) {
     if (!steps.empty()) {
-      add(steps, reach.by_chance(0).in_lane(ways.add(is_failure ? 0 : 1)), sum);
+      add(steps, own.in_lane(ways.add(is_failure ? 0 : 1)), sum);
     }
   };
-  const auto add_miss = [&](const Steps& steps) {
-    if (!steps.empty()) {
-      add(steps,
-          (step.call ? reach.missing(*step.call) : reach.by_chance(0)).in_lane(ways.add()),
-          sum);
-    }
-  };
-  add_miss(step.not_found);
-  add_way(step.otherwise, true);
+  add_way(step.not_found, reach.after(step, true), false);
+  add_way(step.otherwise, may_end(step.steps) ? reach.by_chance(0) : reach.rarely(), true);
   for (const Way& way : step.branch) {
     if (way.share > 0) {
       add(way.steps, reach.by_chance(*way.share), sum);
     } else {
-      add_way(way.steps, way.share.has_value());
+      add_way(way.steps, way.share ? reach.rarely() : reach.by_chance(0), way.share.has_value());
     }
   }
   for (const auto& [result, inner] : step.on) {
     const std::optional<Status> status = find_result(result);
-    if (status == Status::kNotFound) {
-      add_miss(inner);
+    if (status == Status::kNotFound || status == Status::kOk) {
+      add_way(inner, reach.after(step, status == Status::kNotFound), false);
     } else {
-      add_way(inner, status != Status::kOk);
+      add_way(inner, is_by_rule(status) ? reach.by_chance(0) : reach.rarely(), true);
     }
   }
+}
+
+/// The requests that go on after a step, some of whose ways end them.
+Reach reach_after(const Step& step, Reach reach, Profile::Operation& sum) {
+  const auto follow = [&](const Steps& way, std::optional<Status> status) {
+    const bool is_result = status == Status::kOk || status == Status::kNotFound;
+    if (is_result && step.call && step.keys.empty() && ends(way)) {
+      reach.chance = reach.after(step, status == Status::kOk).chance;
+    } else {
+      sum.may_do_less = sum.may_do_less || ((is_result || is_by_rule(status)) && may_end(way));
+    }
+  };
+  follow(step.not_found, Status::kNotFound);
+  for (const auto& [result, inner] : step.on) {
+    follow(inner, find_result(result));
+  }
+  double ended = step.fail || step.finish ? 1 : 0;
+  for (const Way& way : step.branch) {
+    ended += ends(way.steps) ? way.share.value_or(0) : 0;
+    sum.may_do_less = sum.may_do_less || (!(way.share && ends(way.steps)) && may_end(way.steps));
+  }
+  sum.may_do_less = sum.may_do_less || may_end(step.steps);
+  return ended >= 1 ? reach.rarely() : ended > 0 ? reach.by_chance(1 - ended) : reach;
+}
+
+/// Gives the steps that hold a resource or a connection a lane of their own.
+std::size_t add_block(const Step& step, const Reach& reach, Profile::Operation& sum) {
+  Profile::Block block{.limit = {},
+                       .lane = LaneFork(sum, reach.lane).add(),
+                       .entry = {.to = {}, .times = reach.times, .chance = reach.chance}};
+  reach.set_key(step, block.entry);
+  if (step.hold) {
+    sum.blocks.emplace_back(block).limit = step.hold->name;
+  }
+  if (step.policy.connections) {
+    sum.blocks.emplace_back(block).limit = pool_name(*step.policy.connections, "");
+  }
+  return block.lane;
 }
 
 /// The name in the formula of `bytes`, if that is all of it; else empty.
@@ -150,7 +239,7 @@ std::string name_in_bytes(const Step& step) {
   return step.bytes && step.bytes->formula ? step.bytes->formula->lone_name().value_or("") : "";
 }
 
-void add_reply(const Step& step, Reach reach, Profile::Operation& sum) {
+void add_reply(const Step& step, const Reach& reach, Profile::Operation& sum) {
   sum.reply_bytes += reach.times * mean_of(step.bytes);
   const std::string name = name_in_bytes(step);
   const auto passed =
@@ -164,7 +253,10 @@ void add_reply(const Step& step, Reach reach, Profile::Operation& sum) {
   }
 }
 
-void add_call(const Step& step, const CallReference& to, Reach reach, Profile::Operation& sum) {
+void add_call(const Step& step,
+              const CallReference& to,
+              const Reach& reach,
+              Profile::Operation& sum) {
   const Reach sent = step.keys.empty() ? reach : with_known_loops(reach.by_chance(0), sum);
   Profile::Call call{.to = to,
                      .times = sent.times,
@@ -177,16 +269,11 @@ void add_call(const Step& step, const CallReference& to, Reach reach, Profile::O
                      .all_shards = step.all_shards,
                      .lane = sent.lane,
                      .passes_bytes = name_in_bytes(step) == "bytes",
-                     .times_after_miss = sent.after_miss,
-                     .lookup = sent.lookup == nullptr ? std::nullopt : std::optional(*sent.lookup),
+                     .chance = sent.chance,
                      .reply_name = step.as.value_or("")};
   sum.has_unknown_sizes =
       sum.has_unknown_sizes || (step.bytes && !step.bytes->law && !call.passes_bytes);
-  if (step.key && step.key->node && step.key->node.text() != "key") {
-    call.passes_key = false;
-    call.constant_key = constant_of(step.key->law);
-    call.keys = step.key->law;
-  }
+  reach.set_key(step, call);
   if (!step.changes.empty()) {  // their keys count instead; a new value may be an insert
     const auto named = std::ranges::find_if(step.changes, [](const ChangeKeys& change) {
       return constant_of(change.key.law) && (change.add || !change.table);
@@ -194,12 +281,15 @@ void add_call(const Step& step, const CallReference& to, Reach reach, Profile::O
     const auto is_passed = [](const ChangeKeys& change) { return change.key.node.text() == "key"; };
     call.constant_key = named == step.changes.end() ? std::nullopt : constant_of(named->key.law);
     call.passes_key = named == step.changes.end() && std::ranges::any_of(step.changes, is_passed);
+    call.key = call.passes_key ? "" : "its changes";
+    call.keys.reset();
   }
   sum.calls.push_back(std::move(call));
   for (const ChangeKeys& change : step.changes) {
     if (change.table) {  // a part of this call, but the table must exist
       sum.calls.push_back(
           {{to.component, "write_" + change.table->name, change.table->node}, 0, false});
+      sum.calls.back().chance.is_rare = true;
       sum.calls.back().lane = sum.add_lane({.share = 0});
     }
   }
@@ -208,12 +298,26 @@ void add_call(const Step& step, const CallReference& to, Reach reach, Profile::O
 void add(const Step& step, Reach reach, Profile::Operation& sum) {
   reach = with_known_loops(reach, sum);
   sum.precision = std::min(sum.precision, precision_of(step));
+  sum.may_do_more = sum.may_do_more || (step.work && !step.work->law) ||
+                    (step.wait && !step.wait->law) || step.policy.hedge_after ||
+                    step.contention > 0 || step.coherency > 0;
+  for (const auto& [name, value] : step.set) {
+    if (const auto [variable, is_new] = reach.variables->try_emplace(name, value.law); !is_new) {
+      variable->second.reset();
+    }
+  }
   if (step.work && step.work->law) {
-    sum.works.push_back({.time = *step.work->law, .times = reach.times, .lane = reach.lane});
+    sum.works.push_back({.time = *step.work->law,
+                         .times = reach.times,
+                         .lane = reach.lane,
+                         .chance = reach.chance});
     sum.serial_ns += reach.times * step.work->law->mean() * step.contention.value_or(0);
   }
   if (step.wait && step.wait->law) {
-    sum.delays.push_back({.time = *step.wait->law, .times = reach.times, .lane = reach.lane});
+    sum.delays.push_back({.time = *step.wait->law,
+                          .times = reach.times,
+                          .lane = reach.lane,
+                          .chance = reach.chance});
   }
   if (step.respond || step.finish) {
     add_reply(step, reach, sum);
@@ -227,9 +331,11 @@ void add(const Step& step, Reach reach, Profile::Operation& sum) {
   }
   const double times = times_of(step);
   const auto at_once = static_cast<double>(step.at_once.value_or(1));
+  const bool holds = step.hold || (step.policy.connections && !step.call);
+  const std::size_t block = holds ? add_block(step, reach, sum) : reach.lane;
   const std::size_t body = at_once > 1 && times > 1
-                               ? LaneFork(sum, reach.lane).add(std::ceil(times / at_once) / times)
-                               : reach.lane;
+                               ? LaneFork(sum, block).add(std::ceil(times / at_once) / times)
+                               : block;
   add(step.steps, reach.repeated(times).in_lane(body), sum);
   for (std::size_t inner = first_call; !step.call && inner < sum.calls.size(); ++inner) {
     Profile::Call& call = sum.calls[inner];
@@ -249,8 +355,8 @@ void add(const Steps& steps, Reach reach, Profile::Operation& sum, LaneFork* for
       sum.overlaps = true;
       reach.lane = sum.add_lane({.share = 0});  // the caller has its reply
     }
-    if (step.fail || step.finish) {
-      reach = reach.by_chance(0);  // later steps are not reached
+    if (&step != &steps.back()) {
+      reach = reach_after(step, reach, sum);
     }
   }
 }
@@ -275,7 +381,8 @@ std::size_t count_written(const Steps& steps) {
 
 Profile::Operation operation_of(const std::string& name, const Steps& steps) {
   Profile::Operation operation{.name = name, .precision = Precision::kTimes};
-  add(steps, {}, operation);
+  Variables variables;
+  add(steps, {&variables}, operation);
   return operation;
 }
 

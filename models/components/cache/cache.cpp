@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "models/common/caching/first_objects.h"
+#include "models/common/calls/caller_pool.h"
 #include "models/components/cache/server.h"
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
@@ -31,14 +33,29 @@ double written_reply_bytes(const CallReference& call, const Directory& directory
                    operation->calls.front().to, directory.seen_by(call.component), depth + 1);
 }
 
+CacheProfile cache_profile_of(const CacheOptions& options) {
+  CacheProfile cache = components::cache_profile_of(options.memory);
+  cache.rules.merges_misses = options.lease.has_value();
+  cache.copies = static_cast<double>(options.copies);
+  cache.reads_through = options.behind.has_value();
+  cache.renews_early = options.renew_early;
+  cache.hit_ratio = options.hit_ratio;
+  cache.starts_settled = options.warm && options.warm->is_settled;
+  cache.first_objects = options.warm ? static_cast<double>(options.warm->objects) : 0;
+  return cache;
+}
+
 }  // namespace
 
 Profile Cache::profile(const Options& options) {
   Profile profile = options.host.profile("replicas", options.replicas);
+  profile.caller_pool = caller_pool_of(options.client);
   profile.instances = "replicas";
+  profile.caches = {std::make_shared<CacheProfile>(cache_profile_of(options))};
+  const auto copies = static_cast<double>(options.copies);
   profile.operations = {{.name = "get", .works = {{options.get}}},
-                        {.name = "put", .works = {{options.put}}},
-                        {.name = "delete", .works = {{options.put}}}};
+                        {.name = "put", .works = {{options.put, copies}}},
+                        {.name = "delete", .works = {{options.put, copies}}}};
   for (Profile::Operation& operation : profile.operations) {
     operation.shard_key = Profile::ShardKey::kKey;
   }
@@ -49,12 +66,11 @@ Profile Cache::profile(const Options& options) {
     profile.operations.front().reply_bytes = static_cast<double>(options.warm->bytes.value_or(0));
   }
   if (options.behind) {
-    // The number of misses is known only after a run. At least the first read is one.
     profile.operations.front().calls = {
         {.to = options.behind->call,
          .times = 0,
          .bytes = Law::constant(static_cast<double>(options.behind->bytes)),
-         .times_after_miss = 1}};
+         .chance = {.times = 1, .after = {Profile::Lookup{}}}}};
     profile.operations.front().forwards_reply = true;
     profile.operations.front().precision = Profile::Precision::kLowerBound;
   }
@@ -106,15 +122,24 @@ void Cache::connect(const Directory& directory) {
   }
 }
 
+void Cache::settle(const std::shared_ptr<const SettledCache>& cache) {
+  settled_ = cache;
+  first_map_.emplace(
+      CacheMap{map_.placement.resized(map_.placement.members()), map_.servers, map_.copies});
+  const std::uint64_t seed = random("first objects").next();
+  for (const auto& server : servers_) {
+    server->settle(cache, *first_map_, seed);
+  }
+}
+
 void Cache::start() {
-  if (!options_.warm) {
+  if (!options_.warm || settled_) {
     return;
   }
-  constexpr double kUsualBytes = 200;
   const double behind =
       options_.behind ? written_reply_bytes(options_.behind->call, *directory_) : 0;
-  const std::int64_t bytes =
-      options_.warm->bytes.value_or(static_cast<std::int64_t>(std::max(behind, kUsualBytes)));
+  const std::int64_t bytes = options_.warm->bytes.value_or(
+      static_cast<std::int64_t>(std::max<double>(behind, kUsualObjectBytes)));
   // The most popular objects come last, so that they stay if the cache is too small.
   for (std::int64_t left = options_.warm->objects; left > 0; --left) {
     const auto key = static_cast<std::uint64_t>(left - 1);
@@ -123,7 +148,7 @@ void Cache::start() {
       static_cast<CacheServer&>(keepers[place]).warm(key, static_cast<std::uint32_t>(bytes));
     }
   }
-  first_objects_ = counts().objects;
+  std::ranges::for_each(servers_, &CacheServer::restart_counts);
 }
 
 /// No object moves. Each server keeps its objects, also those that now belong to other servers and
@@ -137,6 +162,9 @@ std::int64_t Cache::resize(std::int64_t by) {
   while (std::cmp_less(servers_.size(), wanted)) {
     add_server();
     servers_.back()->connect(*directory_);
+    if (options_.hit_ratio && first_map_) {
+      servers_.back()->settle(settled_, *first_map_, 0);
+    }
   }
   map_.placement = map_.placement.resized(static_cast<std::size_t>(wanted));
   return wanted - before;
@@ -147,7 +175,6 @@ void Cache::restart_statistics() {
   for (const auto& server : servers_) {
     server->restart_counts();
   }
-  first_objects_ = counts().objects;
 }
 
 CacheCounts Cache::counts() const {
@@ -159,21 +186,7 @@ CacheCounts Cache::counts() const {
 }
 
 void Cache::report(ComponentResult& result) const {
-  const CacheCounts sum = counts();
-  const auto reads = static_cast<double>(sum.hits + sum.misses);
-  if (reads == 0 || sum.objects == 0) {
-    return;
-  }
-  const CacheMemoryKeys& memory = options_.memory;
-  const auto copies = static_cast<double>(options_.copies);
-  const double each = static_cast<double>(sum.stored.value_or(sum.objects)) /
-                      static_cast<double>(sum.objects);  // in the unit of its limit
-  result.fill = {.miss_share = static_cast<double>(sum.misses) / reads,
-                 .growth_share = static_cast<double>(sum.objects - first_objects_) / copies / reads,
-                 .room = static_cast<double>(memory.memory.value_or(memory.capacity)) / each *
-                         static_cast<double>(instances_in_use()) / copies,
-                 .ttl_seconds = to_seconds(memory.ttl.value_or(Duration::zero())),
-                 .renews_on_read = memory.renew_on_read};
+  report_fill(name(), counts(), cache_profile_of(options_), result);
 }
 
 std::optional<std::uint64_t> Cache::ring_version() const {
@@ -234,8 +247,8 @@ void Cache::report_notices(Notices& notices) const {
     });
   };
   if (const CacheCounts sum = counts();
-      !options_.behind && sum.misses >= std::max(kReadsMin, sum.hits) &&
-      sum.objects <= first_objects_ && std::ranges::all_of(endpoints(), is_only_read)) {
+      !options_.behind && sum.misses >= std::max(kReadsMin, sum.hits) && sum.gained <= 0 &&
+      !options_.hit_ratio && std::ranges::all_of(endpoints(), is_only_read)) {
     notices.add(NoticeCode::kUnfilledCache,
                 name(),
                 fmt::format("nothing fills {0}, so {1:.0f}% of its reads miss; call {0}.put after "

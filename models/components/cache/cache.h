@@ -34,6 +34,7 @@ class Cache : public WithClients<>, public ShowsInside {
   ~Cache() override;
 
   void connect(const Directory& directory) override;
+  void settle(const std::shared_ptr<const SettledCache>& cache) override;
   void start() override;
   std::int64_t resize(std::int64_t by) override;
 
@@ -71,7 +72,8 @@ class Cache : public WithClients<>, public ShowsInside {
   RandomStream reads_;  // of objects with copies
   CacheMap map_;
   std::vector<std::unique_ptr<CacheServer>> servers_;
-  std::int64_t first_objects_ = 0;  // at the start of the measurement
+  std::optional<CacheMap> first_map_;  // of a settled start
+  std::shared_ptr<const SettledCache> settled_;
 };
 
 void declare(Actions<Cache>& actions);

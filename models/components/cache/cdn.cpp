@@ -18,6 +18,7 @@ CacheOptions edge_of(const Cdn::Options& options) {
   edge.stale_for = options.stale_for;
   edge.error_ttl = options.error_ttl;
   edge.warm = options.warm;
+  edge.hit_ratio = options.hit_ratio;
   edge.behind.emplace();
   edge.behind->call = options.origin;
   edge.behind->bytes = kRequestBytes;
@@ -70,8 +71,7 @@ void declare(Declaration<Cdn::Options>& keys) {
       .help(
           "after not_found or a failure of the origin, an edge repeats its answer for this time, "
           "but not after rate_limited; default: each request asks again");
-  keys.object("warm", &Options::warm)
-      .help("objects that each edge has from the start; default: it is empty");
+  declare_contents(keys);
   keys.bandwidth("bandwidth", &Options::bandwidth)
       .more_than("0bps")
       .help("of each edge; default: unlimited");
@@ -88,6 +88,7 @@ Profile Cdn::profile(const Options& options) {
   profile.operations.front().works.clear();
 
   profile.limits = cache.limits;
+  profile.caches = cache.caches;
   profile.memory_needs = cache.memory_needs;
   profile.charges = {.requests = {{"get", "cdn.requests"}}, .sent_item = "cdn.data.first_10tb"};
   return profile;

@@ -25,6 +25,7 @@ class Cdn final : public Cache {
     std::optional<Duration> stale_for;
     std::optional<Duration> error_ttl;
     std::optional<WarmKeys> warm;
+    std::optional<double> hit_ratio;
     std::optional<double> bandwidth;
     double transfer_price = 0;
   };

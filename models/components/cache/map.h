@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>    // array
 #include <cstddef>  // size_t
 #include <cstdint>  // int64_t, uint64_t
@@ -29,6 +30,12 @@ struct CacheMap {
 
     [[nodiscard]] std::size_t number(std::size_t place) const {
       return algorithms::number_of(ids_[place]);
+    }
+
+    [[nodiscard]] bool has(const Endpoint& server) const {
+      return std::ranges::any_of(std::span(ids_).first(size_), [&server](algorithms::NodeId id) {
+        return algorithms::number_of(id) == server.index();
+      });
     }
 
     [[nodiscard]] Endpoint& operator[](std::size_t place) const {

@@ -40,6 +40,26 @@ void declare(Declaration<WarmKeys>& keys) {
       .help("size of each; default: that of a reply behind the cache, or else 200B");
 }
 
+Value<WarmKeys> warm_value() {
+  Value<WarmKeys> plain = values::object<WarmKeys>();
+  plain.info.choices = {"settled"};
+  return {plain.info,
+          [plain](const Node& node,
+                  const ValueInfo& info,
+                  const ReadContext& context) -> std::optional<WarmKeys> {
+            if (!node.is_scalar()) {
+              return plain.read(node, info, context);
+            }
+            if (node.text() != "settled") {
+              context.diagnostics.error(
+                  node,
+                  "expected settled or a map of keys, found " + quote(node.text()),
+                  "write warm: settled, or warm: {objects: 10k}");
+            }
+            return WarmKeys{.objects = 0, .bytes = {}, .is_settled = true};
+          }};
+}
+
 void declare(Declaration<CacheOptions>& keys) {
   using Options = CacheOptions;
   keys.about("A cache: objects in the memory of servers, distributed by consistent hashing");
@@ -68,8 +88,7 @@ void declare(Declaration<CacheOptions>& keys) {
           "servers that keep each object: a read asks any of them, and if one dies, the others "
           "still have it");
   keys.include(&Options::memory);
-  keys.object("warm", &Options::warm)
-      .help("objects that the cache has from the start, with random ages; default: it is empty");
+  declare_contents(keys);
   keys.law("get", &Options::get).otherwise("20us").help("CPU time of a lookup");
   keys.law("put", &Options::put).otherwise("20us").help("CPU time of a put or delete");
   keys.object("behind", &Options::behind)

@@ -11,13 +11,31 @@
 
 namespace napkin::components {
 
-/// The objects that are in a cache from the start: the keys below a number.
+/// The objects that are in a cache from the start: the keys below a number, or those of its steady
+/// state.
 struct WarmKeys {
   std::int64_t objects = 1;
   std::optional<std::int64_t> bytes;  ///< of each
+  bool is_settled = false;
 };
 
 void declare(Declaration<WarmKeys>& keys);
+
+/// These keys, or the word `settled`.
+[[nodiscard]] Value<WarmKeys> warm_value();
+
+/// The keys that say which objects a cache or a CDN has.
+template <class Options>
+void declare_contents(Declaration<Options>& keys) {
+  keys.key("warm", &Options::warm, warm_value())
+      .help(
+          "objects at the start: settled gives those that a long run at this load would leave; "
+          "default: it is empty");
+  keys.ratio("hit_ratio", &Options::hit_ratio)
+      .help(
+          "a measured share of hits, whatever the keys are; after a loss of objects, it returns as "
+          "they are read again; default: the keys and the policy decide");
+}
 
 /// The keys of a cache with servers of its own.
 struct CacheOptions {
@@ -27,6 +45,7 @@ struct CacheOptions {
   std::int64_t copies = 1;  ///< servers that keep each object
   CacheMemoryKeys memory;
   std::optional<WarmKeys> warm;
+  std::optional<double> hit_ratio;
   Law get;
   Law put;
   std::optional<BehindKeys> behind;

@@ -4,6 +4,7 @@
 #include <chrono>     // hours
 
 #include "models/algorithms/stampede/early_expiry.h"
+#include "models/common/caching/first_objects.h"
 #include "models/common/calls/ring_note.h"
 
 namespace napkin::components {
@@ -52,6 +53,46 @@ void CacheServer::connect(const Directory& directory) {
     may_read_ring_ = may_have_ring(options_.behind->call, directory);
     writer_ = options_.behind->write ? caller_of(*options_.behind->write) : nullptr;
   }
+}
+
+void CacheServer::settle(const std::shared_ptr<const SettledCache>& cache,
+                         const CacheMap& first_map,
+                         std::uint64_t seed) {
+  auto first = std::make_unique<FirstObjects>(
+      cache,
+      seed,
+      [this, &first_map](std::uint64_t key) {
+        return CacheMap::Keepers(first_map, key).has(*this);
+      },
+      options_.stale_for.value_or(Duration::zero()));
+  if (!options_.hit_ratio) {
+    memory_.settle(std::move(first));
+    return;
+  }
+  const CacheMemoryKeys& keys = options_.memory;
+  const double room = keys.memory ? static_cast<double>(*keys.memory) / first->bytes_each()
+                                  : static_cast<double>(keys.capacity);
+  stated_.emplace(*options_.hit_ratio,
+                  keys.ttl,
+                  room,
+                  RandomStream(host().region().seed(), host().name(), "stated hits"));
+  first_map_ = &first_map;
+  unseen_.reply.bytes = first->bytes_each();
+}
+
+void CacheServer::clear() {
+  memory_.clear();
+  if (stated_) {
+    stated_->clear();
+  }
+}
+
+const CachedObject* CacheServer::find_stated(std::uint64_t key) {
+  if (const CachedObject* const object = find(key); object != nullptr || !stated_) [[likely]] {
+    return object;
+  }
+  const CacheMap::Keepers first(*first_map_, key);
+  return stated_->has_unseen(first.number(0), first.has(*this), now()) ? &unseen_ : nullptr;
 }
 
 CacheCounts CacheServer::cache_counts() const {
@@ -110,6 +151,9 @@ const CachedObject* CacheServer::find_stale(std::uint64_t key) {
 }
 
 void CacheServer::keep(std::uint64_t key, const CachedObject& object) {
+  if (stated_) [[unlikely]] {
+    stated_->count_stored();
+  }
   const bool has_jitter = options_.memory.ttl_jitter > 0;
   put_until(key, object, memory_.expiry_of(object, now(), has_jitter ? lives_.uniform() : 0.5));
   send_copies(key);
@@ -148,7 +192,11 @@ Task<Reply> CacheServer::get(const Request& request) {
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  if (const CachedObject* const found = find(request.key)) {
+  if (stated_ && request.operation != ask_ && stated_->draws_miss()) [[unlikely]] {
+    ++counts_.misses;
+    co_return co_await get_missing(request, false);
+  }
+  if (const CachedObject* const found = find_stated(request.key)) {
     ++counts_.hits;
     const CachedObject object = *found;
     if (options_.renew_early) {
@@ -169,14 +217,14 @@ Task<Reply> CacheServer::get(const Request& request) {
   if (!reader_ && !leases_) {
     co_return Reply::failed(Status::kNotFound);
   }
-  co_return co_await get_missing(request);
+  co_return co_await get_missing(request, true);
 }
 
 /// Reads the store, or returns "not found" so that the caller reads it. With leases, one request at
 /// a time does this, and the others wait for its value, at most until their deadlines.
-Task<Reply> CacheServer::get_missing(const Request& request) {
+Task<Reply> CacheServer::get_missing(const Request& request, bool may_wait) {
   Lease lease;
-  while (leases_ && !(lease = leases_->on_miss(request.key, now()))) {
+  while (leases_ && !(lease = leases_->on_miss(request.key, now())) && may_wait) {
     if (const CachedObject* const stale = options_.error_ttl ? nullptr : find_stale(request.key)) {
       co_return reply_with(*stale);
     }
@@ -265,7 +313,7 @@ bool CacheServer::end_lease(std::uint64_t key, Lease lease) {
 
 void CacheServer::host_crashed(DiskFate) {
   excused_until_.clear();
-  memory_.clear();
+  clear();
   counts_.lost += std::ranges::count_if(
       unwritten_, [](const auto& entry) { return entry.second.is_acknowledged; });
   unwritten_.clear();

@@ -11,6 +11,7 @@
 #include "models/common/servers/keyed_server.h"
 #include "models/components/cache/map.h"
 #include "models/components/cache/options.h"
+#include "models/components/cache/stated_hits.h"
 
 namespace napkin::components {
 
@@ -41,7 +42,12 @@ class CacheServer final : public KeyedServer, private HostListener {
   void restart_counts();
 
   /// Loses all objects, except values that the store does not have yet.
-  void clear() { memory_.clear(); }
+  void clear();
+
+  /// Gives it the objects of the steady state that `first_map` places on it. That must outlive it.
+  void settle(const std::shared_ptr<const SettledCache>& cache,
+              const CacheMap& first_map,
+              std::uint64_t seed);
 
   /// Adds an object as if it had been stored some time ago.
   void warm(std::uint64_t key, std::uint32_t bytes);
@@ -67,6 +73,7 @@ class CacheServer final : public KeyedServer, private HostListener {
 
   [[nodiscard]] const CachedObject* find(std::uint64_t key);
   [[nodiscard]] const CachedObject* find_in_memory(std::uint64_t key);
+  [[nodiscard]] const CachedObject* find_stated(std::uint64_t key);
   [[nodiscard]] const CachedObject* find_stale(std::uint64_t key);
   void keep(std::uint64_t key, const CachedObject& object);
   void put_until(std::uint64_t key, const CachedObject& object, Time end);
@@ -75,7 +82,7 @@ class CacheServer final : public KeyedServer, private HostListener {
   [[nodiscard]] Reply reply_with(const CachedObject& object);
 
   Task<Reply> get(const Request& request);
-  Task<Reply> get_missing(const Request& request);
+  Task<Reply> get_missing(const Request& request, bool may_wait);
   Task<Reply> read_store(Request request, Lease lease);
   Task<void> renew(Request request, Lease lease);
   void renew_if_due(const Request& request, const CachedObject& object);
@@ -120,6 +127,9 @@ class CacheServer final : public KeyedServer, private HostListener {
   std::unique_ptr<Caller> writer_;               // null: callers write the store themselves
   bool may_read_ring_ = false;                   // see ring_note.h
   std::map<std::uint64_t, Time> excused_until_;  // stale objects that stand in for a failed store
+  std::optional<StatedHits> stated_;
+  const CacheMap* first_map_ = nullptr;  // set with `stated_`
+  CachedObject unseen_;  // likewise: stands for an object that it has not stored in this run
   Counts counts_;
   bool has_restarted_ = false;  // other servers may have objects that this one lost
 };

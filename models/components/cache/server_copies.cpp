@@ -98,7 +98,8 @@ Task<Reply> CacheServer::answer(const Request& request) {
     static_cast<void>(co_await host().work(cost, request.trace));
   }
   Copy copy;
-  if (const CachedObject* const object = find_in_memory(request.key)) {
+  if (const CachedObject* const object =
+          stated_ && !is_first ? find_stated(request.key) : find_in_memory(request.key)) {
     counts_.hits += is_first ? 0 : 1;
     reply = object->reply;
     copy = {.object = *object, .expires_at = memory_.expires_at(request.key)};

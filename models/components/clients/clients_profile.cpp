@@ -69,7 +69,10 @@ Profile Clients::profile(const Options& options) {
                                share,
                                bytes,
                                is_silent || share == 0 ? std::nullopt : constant_of(key),
-                               is_recorded ? std::nullopt : std::optional(key.value_or(user_ids))});
+                               is_recorded ? std::nullopt : std::optional(key.value_or(user_ids)),
+                               is_recorded ? std::nullopt : std::optional(user_ids),
+                               !key,
+                               options.think.value_or(Law()).mean()});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;

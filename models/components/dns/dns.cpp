@@ -246,10 +246,23 @@ Dns::Address& Dns::choose(const Record& record) {
   return **chosen;
 }
 
-Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
+/// Null if the answer has expired while the name server is down.
+Dns::Address* Dns::look_up(Record& record, std::uint64_t user) {
   Resolver& resolver = record.resolvers[user % record.resolvers.size()];
   const Time now = kernel().now();
+  if (const Host& server = *hosts().front();
+      now >= resolver.expires && (!server.up() || server.paused())) {
+    // Other callers may have asked before the server went down.
+    if (resolver.answer == nullptr) {
+      resolver.answer = &choose(record);
+      resolver.expires = add_checked(
+          answered_at_,
+          Law::to_duration(random_.uniform() * static_cast<double>(options_.ttl.count())));
+    }
+    return now < resolver.expires ? resolver.answer : nullptr;
+  }
   if (now >= resolver.expires) {
+    answered_at_ = now;
     // Other callers have asked before the start of the run, so the first answer expires earlier.
     const double left = resolver.answer == nullptr ? random_.uniform() : 1;
     resolver.answer = &choose(record);
@@ -257,7 +270,7 @@ Dns::Address& Dns::look_up(Record& record, std::uint64_t user) {
         add_checked(now, Law::to_duration(left * static_cast<double>(options_.ttl.count())));
     ++lookups_;
   }
-  return *resolver.answer;
+  return resolver.answer;
 }
 
 std::pair<Dns::Record*, Dns::Address*> Dns::resolve(const Request& request) {
@@ -267,11 +280,14 @@ std::pair<Dns::Record*, Dns::Address*> Dns::resolve(const Request& request) {
     if (found == name->record_of_.end() || found->second->addresses.empty()) {
       return {};
     }
-    Address& answer = name->look_up(*found->second, request.user);
-    if (answer.server != nullptr) {
-      return {found->second, &answer};
+    Address* const answer = name->look_up(*found->second, request.user);
+    if (answer == nullptr) {
+      return {};
     }
-    name = static_cast<Dns*>(answer.component);
+    if (answer->server != nullptr) {
+      return {found->second, answer};
+    }
+    name = static_cast<Dns*>(answer->component);
   }
   has_loop_ = true;
   return {};
@@ -295,12 +311,17 @@ bool Dns::has_healthy_address(int aliases_left) const {
 }
 
 void Dns::report_notices(Notices& notices) const {
-  if (!hosts().front()->up() || region().decisions().has_path(this, "came_back")) {
+  const auto has_answer = [this](const auto& record) {
+    return std::ranges::any_of(record.second.resolvers, [this](const Resolver& one) {
+      return one.expires > kernel().now();
+    });
+  };
+  if (!hosts().front()->up() && std::ranges::any_of(records_, has_answer)) {
     notices.add(NoticeCode::kEventNotReached,
                 name(),
-                "the death of " + name() +
-                    " stopped no lookup, because napkin's name servers never fail; kill the "
-                    "servers behind the name instead");
+                name() +
+                    " is dead, but the run ends before its cached answers expire; make the run "
+                    "longer than its ttl");
   }
   if (has_loop_) {
     notices.add(NoticeCode::kUnreachable,

@@ -23,7 +23,7 @@ namespace napkin::components {
 /// The name server is in no data centre. It checks the addresses from where its callers are. The
 /// copies in the places of users share their results, so the loss of one line moves nobody. A
 /// resolver keeps its answer for the time to live, so a caller goes on calling a dead address until
-/// this time is over. A lookup takes no time.
+/// this time is over. A lookup takes no time, and fails while the name server is down.
 class Dns final : public WithClients<> {
  public:
   static constexpr std::string_view kKind = "dns";
@@ -108,7 +108,7 @@ class Dns final : public WithClients<> {
   void fill(Record& record,
             const std::vector<std::size_t>& destinations,
             const Directory& directory);
-  [[nodiscard]] Address& look_up(Record& record, std::uint64_t user);
+  [[nodiscard]] Address* look_up(Record& record, std::uint64_t user);
   /// Follows the answers through other names. Null if they end without a server.
   [[nodiscard]] std::pair<Record*, Address*> resolve(const Request& request);
   [[nodiscard]] std::size_t number_of(Endpoint& server);
@@ -132,6 +132,7 @@ class Dns final : public WithClients<> {
   std::vector<Dns*> other_places_;
   std::unordered_map<const Endpoint*, std::set<const Dns*>> missed_by_;  // never iterated
   std::int64_t lookups_ = 0;
+  Time answered_at_{0};
   bool has_distant_callers_ = false;
   bool has_loop_ = false;
 };

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/calls/caller_pool.h"
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
@@ -59,11 +60,15 @@ Profile KeyValue::profile(const Options& options) {
   const auto copies = static_cast<double>(options.total_copies());
   const CopiesRead reads = copies_read(options);
   Profile profile = options.host.profile("nodes", options.nodes);
+  profile.caller_pool = caller_pool_of(options.client);
   profile.operations = {
       {.name = "get",
        .works = {{options.read, reads.copies}},
        .precision = reads.is_exact ? Profile::Precision::kMeans : Profile::Precision::kLowerBound,
-       .returns_list = options.has_siblings()},
+       .returns_list = options.has_siblings(),
+       .may_do_more = !reads.is_exact,
+       .may_do_less = options.r.is_local && options.copies.empty(),
+       .rows = options.rows},
       {.name = "put", .works = {{options.write, copies}}},
       {.name = "delete", .works = {{options.write, copies}}}};
   for (Profile::Operation& operation : profile.operations) {

@@ -66,6 +66,7 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
                  .value = static_cast<double>(keys.usable_workers() < keys.workers
                                                   ? keys.pending_max.value_or(0)
                                                   : keys.workers)};
+    state.key.needed = keys.idles_in_batches() ? 1 : 0;
     resources.push_back(state);
     if (const std::optional<Duration> limit = keys.batch_time()) {
       ResourceState& time =
@@ -79,9 +80,17 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
       const std::vector<Duration>& times = delivering_[consumer];
       state.name = holdups_[consumer].partition().resource;
       state.capacity = 1;
-      state.busy_ns = std::ranges::max(times).count();
+      const std::size_t busiest = book_.busiest_partition(consumer, times);
+      state.busy_ns = times[busiest].count();
+      state.all_arrived = book_.opened();
+      state.arrived = book_.opened(busiest);
+      state.waiting = book_.owed(busiest, consumer);
+      state.served = state.arrived - state.waiting;
+      state.waiting = std::max<std::int64_t>(state.waiting - 1, 0);
       state.all_busy_ns = std::accumulate(times.begin(), times.end(), Duration{0}).count();
-      state.key = {.path = "partitions", .value = static_cast<double>(options_.partitions)};
+      state.key = {.path = "partitions",
+                   .value = static_cast<double>(options_.partitions),
+                   .needed = state.key.needed};
       resources.push_back(std::move(state));
     }
   }

@@ -13,7 +13,23 @@ MessageBook::MessageBook(std::size_t partitions,
       clock_(clock),
       partitions_(partitions),
       terms_(partitions),
-      last_ids_(regions) {}
+      last_ids_(regions),
+      opened_in_(partitions),
+      owed_(work_.size(), opened_in_) {}
+
+std::size_t MessageBook::busiest_partition(std::size_t consumer,
+                                           const std::vector<Duration>& spent) const {
+  std::pair<double, std::size_t> most;
+  for (std::size_t partition = 0; partition < spent.size(); ++partition) {
+    const std::int64_t done =
+        std::max<std::int64_t>(opened(partition) - owed(partition, consumer), 1);
+    most = std::max(most,
+                    {to_seconds(spent[partition]) * static_cast<double>(opened(partition)) /
+                         static_cast<double>(done),
+                     partition});
+  }
+  return most.second;
+}
 
 bool MessageBook::Entry::is_done() const {
   return !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
@@ -59,6 +75,10 @@ void MessageBook::open(std::size_t partition,
                 number = message.number,
                 entry = std::move(entry)]() mutable {
     ++opened_;
+    ++opened_in_[partition];
+    for (std::vector<std::int64_t>& owed : owed_) {
+      ++owed[partition];
+    }
     entry.is_repeated = number != 0 && !numbers_.first_sight(number, entry.published);
     for (std::size_t consumer = 0; clock_ == nullptr && consumer < work_.size(); ++consumer) {
       entry.shares[consumer].place = work_[consumer]->begin(entry.intended);
@@ -122,6 +142,7 @@ void MessageBook::finish(
     std::size_t partition, const Message& message, std::size_t consumer, Status status, Time now) {
   with_entry(partition, message.id, [=, this](Entries&, auto entry) {
     if (Share& share = entry->second.shares[consumer]; std::exchange(share.is_open, false)) {
+      --owed_[consumer][partition];
       work_[consumer]->end(
           clock_ == nullptr ? share.place : begin(consumer, now - entry->second.intended), status);
       waiting_ -= entry->second.is_done() ? 1 : 0;
@@ -156,6 +177,10 @@ void MessageBook::lose(Entries& entries, Entries::iterator entry) {
 }
 
 void MessageBook::close(Entries& entries, Entries::iterator entry) {
+  const auto partition = static_cast<std::size_t>(&entries - partitions_.data());
+  for (std::size_t consumer = 0; consumer < owed_.size(); ++consumer) {
+    owed_[consumer][partition] -= entry->second.shares[consumer].is_open ? 1 : 0;
+  }
   for (std::size_t consumer = 0; consumer < work_.size(); ++consumer) {
     const Share& share = entry->second.shares[consumer];
     if (share.is_open) {

@@ -96,6 +96,20 @@ class MessageBook {
 
   [[nodiscard]] const Peak& longest() const { return longest_; }
 
+  /// The messages that were stored since the start of the run.
+  [[nodiscard]] std::int64_t opened() const { return static_cast<std::int64_t>(opened_); }
+
+  [[nodiscard]] std::int64_t opened(std::size_t partition) const { return opened_in_[partition]; }
+
+  /// The messages of a partition with which a consumer group is not done.
+  [[nodiscard]] std::int64_t owed(std::size_t partition, std::size_t consumer) const {
+    return owed_[consumer][partition];
+  }
+
+  /// The one whose messages need the most time. `spent` is that of the finished ones, by partition.
+  [[nodiscard]] std::size_t busiest_partition(std::size_t consumer,
+                                              const std::vector<Duration>& spent) const;
+
   /// The longest time until all consumers were done with a message, in nanoseconds.
   [[nodiscard]] Peak lag(Time now) const;
 
@@ -143,7 +157,9 @@ class MessageBook {
   std::vector<std::uint64_t> terms_;  // the newest one of each partition
   algorithms::DeduplicationWindow numbers_{{}};
   SharedRecord record_;
-  std::vector<std::uint64_t> last_ids_;  // by region
+  std::vector<std::uint64_t> last_ids_;          // by region
+  std::vector<std::int64_t> opened_in_;          // by partition
+  std::vector<std::vector<std::int64_t>> owed_;  // by consumer and partition
   std::uint64_t opened_ = 0;
   std::uint64_t closed_ = 0;
   std::int64_t waiting_ = 0;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/calls/caller_pool.h"
 #include "models/common/control/server_log.h"
 #include "models/components/message_queue/broker.h"
 #include "models/components/message_queue/group_member.h"
@@ -42,8 +43,11 @@ std::vector<QueueLayout::Site> sites_of(const ComponentContext& context) {
 void add_dead_letters(const MessageQueue::Options& options, Profile::Operation& publish) {
   for (const ConsumerKeys& consumer : options.consumers) {
     if (consumer.dead_letters) {
-      publish.calls.push_back(
-          {.to = *consumer.dead_letters, .times = 0, .certain = false, .is_awaited = false});
+      publish.calls.push_back({.to = *consumer.dead_letters,
+                               .times = 0,
+                               .certain = false,
+                               .is_awaited = false,
+                               .chance = {.is_rare = true}});
     }
   }
 }
@@ -55,6 +59,7 @@ Profile MessageQueue::profile(const Options& options) {
   const auto consumers = static_cast<double>(options.consumers.size());
   const auto copies = static_cast<double>(options.replicas - 1);  // besides the leader
   Profile profile = options.host.profile("brokers", options.brokers);
+  profile.caller_pool = caller_pool_of(options.client);
   const bool has_groups = std::ranges::any_of(options.consumers, &ConsumerKeys::has_group);
   if ((copies > 0 && !options.by_raft) || has_groups) {
     profile.instance_steps.front().roles = ControlGroup::roles();
@@ -82,15 +87,14 @@ Profile MessageQueue::profile(const Options& options) {
         .name = consumer_resource("workers", number),
         .size = static_cast<double>(consumer.usable_workers()),
         .is_of_instance = false,
-        .use = consumer.has_group() ? Profile::Use::kUnknown : Profile::Use::kCall,
-        .key = own + consumer.key_of_workers()};
-    if (consumer.has_group()) {
-      profile.limits.push_back(workers);
-    } else {
+        .use = consumer.idles_in_batches() ? Profile::Use::kUnknown : Profile::Use::kCall,
+        .key = own + consumer.key_of_workers(),
+        .is_of_callee = consumer.has_group()};
+    if (!consumer.has_group()) {
       call.pool = pool_of(consumer.policy, consumer.call.component);
       call.limits = limits_of(consumer.policy, consumer.call.component);
-      call.limits.push_back(workers);
     }
+    call.limits.push_back(workers);
     if (consumer.batch_time()) {
       profile.limits.push_back(
           {.name = consumer_resource("batch_time", number),
@@ -98,10 +102,12 @@ Profile MessageQueue::profile(const Options& options) {
            .key = own + (consumer.group ? "group.max_poll_interval" : "timeout")});
     }
     if (consumer.in_order) {
-      call.limits.push_back({.name = consumer_resource("partition", number),
-                             .size = static_cast<double>(options.partitions),
-                             .is_of_instance = false,
-                             .key = "partitions"});
+      call.limits.push_back(
+          {.name = consumer_resource("partition", number),
+           .size = static_cast<double>(options.partitions),
+           .is_of_instance = false,
+           .use = consumer.idles_in_batches() ? Profile::Use::kUnknown : Profile::Use::kCallOfKey,
+           .key = "partitions"});
     }
     publish.precision = Profile::Precision::kLowerBound;  // a failed message is delivered again
     profile.measured_in_background.push_back(consumer.call.operation);

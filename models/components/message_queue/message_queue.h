@@ -68,6 +68,10 @@ struct ConsumerKeys {
 
   [[nodiscard]] bool has_group() const { return group.has_value(); }
 
+  /// True if workers wait for the end of a batch. The longer its backlog, the fewer partitions a
+  /// batch has, so the use of the workers does not show their capacity.
+  [[nodiscard]] bool idles_in_batches() const { return group && group->polls() && workers > 1; }
+
   /// True if a failed message returns only at the end of its timeout.
   [[nodiscard]] bool waits_for_timeout() const { return retry_delay == kNever; }
 

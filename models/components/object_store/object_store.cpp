@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "models/common/calls/caller_pool.h"
 #include "models/components/object_store/object_server.h"
 
 namespace napkin::components {
@@ -91,6 +92,7 @@ class ObjectStore::NearestClient final : public Client {
 Profile ObjectStore::profile(const Options& options) {
   const double bytes = options.objects > 0 ? options.bytes.mean() : 0;
   Profile profile;
+  profile.caller_pool = caller_pool_of(options.client);
   for (const char* const name : {"get", "put", "delete"}) {
     profile.operations.push_back({.name = name,
                                   .precision = Profile::Precision::kLowerBound,
@@ -98,6 +100,7 @@ Profile ObjectStore::profile(const Options& options) {
   }
   profile.operations.front().reply_bytes = bytes;
   profile.rows = static_cast<std::uint64_t>(options.objects);
+  profile.operations.front().rows = profile.rows;
   profile.charges = {.requests = {{"get", "object.reads"}, {"put", "object.writes", true}},
                      .stored_bytes = bytes * static_cast<double>(options.objects),
                      .storage_item = "object.storage"};

@@ -87,7 +87,8 @@ Profile PushService::profile(const Options& options) {
        .works = {{options.push}},
        .calls = {{.to = options.deliver, .times = online, .certain = false, .is_awaited = false}},
        .precision = Profile::Precision::kLowerBound,
-       .shard_key = Profile::ShardKey::kUser},
+       .shard_key = Profile::ShardKey::kUser,
+       .may_do_more = true},
       {.name = "connect", .works = {{options.connect}}},
       {.name = "disconnect", .shard_key = Profile::ShardKey::kUser}};
   if (options.on_connect) {

@@ -1,6 +1,7 @@
 #include "models/components/sql/sql.h"
 
 #include <algorithm>
+#include <limits>
 
 #include <fmt/format.h>
 
@@ -126,7 +127,7 @@ Profile Sql::profile(const Options& options) {
     profile.limits.push_back(
         {.name = std::string(RowLocks::kName),
          .is_of_instance = false,
-         .use = options.locks == Options::Locks::kAll ? Profile::Use::kUnknown
+         .use = options.locks == Options::Locks::kAll ? Profile::Use::kAnyRow
                                                       : Profile::Use::kNamedRow,
          .each = options.write.mean() + options.disk.flush.value_or(Law()).mean()});
   }
@@ -147,6 +148,10 @@ Profile Sql::profile(const Options& options) {
                                   .returns_list = operation.returns_list});
     Profile::Operation& added = profile.operations.back();
     (operation.changes ? added.copy_bytes : added.reply_bytes) = operation.row_bytes;
+    if (!operation.changes) {
+      added.rows = tables.empty() ? std::numeric_limits<std::int64_t>::max()
+                                  : tables[Tables::table_of(operation.number)].second.rows;
+    }
     added.copies_sent =
         operation.changes ? static_cast<double>(options.replication.replicas - 1) : 0;
   }
@@ -290,6 +295,21 @@ void Sql::report_notices(Notices& notices) const {
   if (replicas() < 2 || rules().replicas_answer) {
     return;
   }
+  constexpr double kReadsMin = 0.2;  // of the CPU time
+  const auto read_share = [this](const Endpoint& server) {
+    double reading = 0;
+    double writing = 0;
+    for (const SqlOperation& operation : operations_of(options_)) {
+      for (const OperationCounts& counts : server.counts()) {
+        if (region().world().operations().name(counts.operation) == operation.name) {
+          (operation.changes ? writing : reading) +=
+              static_cast<double>(counts.arrived) *
+              (operation.changes ? options_.write : options_.read).mean();
+        }
+      }
+    }
+    return reading / std::max(reading + writing, 1.0);
+  };
   const auto utilisation = [](Host* host) {
     return host->cores().busy().average(host->kernel().now()) /
            static_cast<double>(host->cores().servers());
@@ -301,7 +321,7 @@ void Sql::report_notices(Notices& notices) const {
       Host* const host = &member(shard, number).host();
       copies = std::max(copies, host == server ? 0 : utilisation(host));
     }
-    if (utilisation(server) > kBusy && copies < kIdle) {
+    if (utilisation(server) > kBusy && copies < kIdle && read_share(primary(shard)) > kReadsMin) {
       notices.add(
           NoticeCode::kAdvice,
           name(),

@@ -45,7 +45,8 @@ Profile Stations::profile(const Options& options) {
   const auto add = [&](std::string name, const Law& service) {
     profile.operations.push_back({.name = std::move(name),
                                   .works = {{service, copies_served(options)}},
-                                  .precision = precision_of(options)});
+                                  .precision = precision_of(options),
+                                  .may_do_more = precision_of(options) == Precision::kLowerBound});
     Profile::Operation& added =
         profile.operations.back();  // its copies are served at the same time
     added.works.front().lane = added.add_lane({.share = 1 / std::max(copies_served(options), 1.0)});

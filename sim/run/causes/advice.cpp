@@ -9,6 +9,7 @@
 
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
 #include "sim/model/system_model.h"
 #include "sim/run/causes/thresholds.h"
 #include "sim/schema/value_info.h"
@@ -202,7 +203,7 @@ std::string setting_for(const SystemModel& model, const LoadedResource& full, do
       return "";
     }
   }
-  if (key.path.empty() || key.scaled(times) <= key.value) {
+  if (key.path.empty() || key.scaled(times) <= key.value || is_overridden(model, key.path)) {
     return "";
   }
   const double needed = key.scaled(times);

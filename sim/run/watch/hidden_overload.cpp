@@ -6,7 +6,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/traffic.h"
 #include "sim/stats/fullness.h"
 
@@ -61,17 +61,16 @@ std::optional<Overload> hidden_overload(const ScenarioPlan& plan, const RunResul
       overload.capacity_per_second = requests_per_second / load;
     }
   };
-  const Traffic traffic(plan);
-  for (const ForecastLoad& cores : forecast_loads(traffic)) {
-    if (full.resource == "cores" && cores.part->name == full.component) {
-      consider(cores.load,
-               cores.requests_per_second / static_cast<double>(cores.servers->instances));
-    }
-  }
   const auto instances = static_cast<double>(owner.instances.size());
-  const ResourceForecasts resources = forecast_resources(traffic);
-  for (const ResourceForecast& resource : resources.known) {
-    if (resource.name == full.component + "." + full.resource) {
+  for (const ResourceForecast& resource : steady_loads(Traffic(plan)).known) {
+    if (resource.bound.may_be_less) {
+      continue;
+    }
+    if (resource.servers && resource.part->name == full.component && resource.resource == "cores" &&
+        full.resource == "cores") {
+      consider(resource.load,
+               resource.requests_per_second / static_cast<double>(resource.servers->instances));
+    } else if (resource.name == full.component + "." + full.resource) {
       consider(resource.load, resource.requests_per_second / instances);
     } else if (resource.name == full.address + "." + full.resource) {
       consider(resource.load, resource.requests_per_second);
@@ -88,8 +87,7 @@ void count_whole_requests(const ScenarioPlan& plan, RunResult& result) {
   const Traffic traffic(plan);
   for (const ForecastLoad& cores : forecast_loads(traffic)) {
     Overload* const overload = find_in(result.overloads, cores.part->name, &Overload::component);
-    const double requests =
-        cores.requests_per_second / static_cast<double>(cores.servers->instances);
+    const double requests = cores.requests_per_second / static_cast<double>(cores.instances);
     if (overload != nullptr && overload->resource == "cores" && cores.load > overload->load &&
         overload->arrivals_per_second > kNoise * requests) {
       overload->load = cores.load;

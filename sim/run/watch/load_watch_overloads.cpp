@@ -34,8 +34,18 @@ bool users_fail(const std::vector<const Component*>& components, Time since, Tim
 bool LoadWatch::is_overloaded(const Line& line, std::size_t last) const {
   const std::size_t part =
       std::max<std::size_t>(1, (moments_.size() - line.counts.size() + last) / kParts);
-  return last >= 2 * part && span(line, last - part, last).is_overloaded() &&
-         span(line, last - 2 * part, last - part).is_overloaded();
+  if (last < 2 * part) {
+    return false;
+  }
+  // A slight overload stands out from chance only in the whole run.
+  constexpr double kDeviations = 3;
+  const Span whole = span(line, 0, last);
+  const double growth = whole.queue_growth();
+  const bool is_slight = line.servers > 0 && whole.is_always_busy() && whole.is_overloaded() &&
+                         growth > kDeviations * std::sqrt(2 * whole.arrived()) &&
+                         span(line, last - 2 * part, last).queue_growth() > growth / (2 * kParts);
+  return is_slight || (span(line, last - part, last).is_overloaded() &&
+                       span(line, last - 2 * part, last - part).is_overloaded());
 }
 
 /// The start of the overload: the count after the last window with idle servers and hardly any

@@ -210,9 +210,12 @@ ResourceResult LoadWatch::result_of(const Line& line) const {
   if (state.exhaustion == Exhaustion::kKills && result.refused > 0) {
     result.demand = std::max(result.demand, 1.0);
   }
-  result.share_of_work = state.all_busy_ns > 0 ? static_cast<double>(state.busy_ns) /
-                                                     static_cast<double>(state.all_busy_ns)
-                                               : 0;
+  result.share_of_work =
+      state.all_arrived > 0
+          ? static_cast<double>(state.arrived) / static_cast<double>(state.all_arrived)
+      : state.all_busy_ns > 0
+          ? static_cast<double>(state.busy_ns) / static_cast<double>(state.all_busy_ns)
+          : 0;
   for (const Count& count : line.counts) {
     result.queue_maximum = std::max(result.queue_maximum, count.peaks.queue);
   }

@@ -130,6 +130,7 @@ Estimate ClusteredOperation::judged(double value,
     estimate.withheld =
         fmt::format("the system changes during the measurement: the interval needs {} replications",
                     kReplicationsMin);
+    estimate.needs_replications = true;
   } else if (!warmed_up_) {
     estimate.withheld = "the end of the warm-up was not found";
     estimate.times_longer = kTimesLonger;

@@ -55,10 +55,9 @@ void Degrade::check(const Node& given, TimelineCheck& check) {
 }
 
 EventWords Degrade::words() const {
-  const std::string first = targets[0].text();
-  const std::string subject = targets.size() == 1 ? "the network of " + first
-                              : one_way ? "the line from " + first + " to " + targets[1].text()
-                                        : "the line between " + first + " and " + targets[1].text();
+  const std::string subject = targets.size() == 1 ? "the network of {0}"
+                              : one_way           ? "the line from {0} to {1}"
+                                                  : "the line between {0} and {1}";
   return {subject + " got worse", subject + " recovered"};
 }
 

@@ -22,13 +22,8 @@ struct Partition final : TimelineVerb {
   }
 
   [[nodiscard]] EventWords words() const override {
-    const std::string one = sides[0].text();
-    const std::string other = sides[1].text();
-    if (one_way) {
-      return {one + " could no longer reach " + other, one + " could reach " + other + " again"};
-    }
-    return {one + " and " + other + " lost contact",
-            one + " and " + other + " were connected again"};
+    return one_way ? EventWords{"{0} could no longer reach {1}", "{0} could reach {1} again"}
+                   : EventWords{"{0} and {1} lost contact", "{0} and {1} were connected again"};
   }
 
   [[nodiscard]] Effects effects(RunningSystem& system, const OccurrenceKeys&) const override {

@@ -18,9 +18,10 @@ OF_THE_SCENARIO = {
            "cpu_period disk flush disk_credits engine client.views client.cancels client.silent_for "
            "client.connections client.like statement_timeout idle_timeout consumers.dead_letters",
     "balancer": "to cost replicas weights retry.not_idempotent check.call",
-    "cache": "replicas virtual_nodes capacity memory get put warm ttl ttl_jitter missing_ttl renew_on_read behind "
+    "cache": "replicas virtual_nodes capacity memory get put warm hit_ratio ttl ttl_jitter missing_ttl "
+             "renew_on_read behind "
              "lease renew_early stale_for transfer_price",
-    "cdn": "origin memory warm transfer_price",
+    "cdn": "origin memory warm hit_ratio transfer_price",
     "controller": "watch change keep below above add otherwise resumes from to",
     "key_value": "nodes rows n copies values promise keep read write move_bytes copy_rate",
     "object_store": "objects bytes",

@@ -104,6 +104,10 @@ class RealSize(unittest.TestCase):
                          self.cores(self.round(0, "peak", answer)))
         self.assertIn("already fails", self.napkin(0, ANSWER.replace("value: note", "value: 1"), "estimate"))
 
+    def test_an_answer_cannot_state_its_hit_ratio(self):
+        answer = ANSWER + "  near: {kind: cache, hit_ratio: 99%}"
+        self.assertIn("cannot state its hit ratio", self.napkin(2, answer, "judge"))
+
     def test_no_budget_stops_the_estimate(self):
         whole, stopped = (json.loads(self.napkin(0, ANSWER, "estimate", "--json", *budget))
                           for budget in ([], ["--max-events", "100"]))

@@ -5,13 +5,12 @@ import json
 import pathlib
 import re
 import subprocess
-import sys
-import tempfile
 import unittest
 
 import yaml
 
-NAPKIN = str(pathlib.Path(sys.argv.pop(1)).resolve())
+from scenario_case import NAPKIN, Case
+
 SCENARIOS = pathlib.Path(__file__).resolve().parents[3] / "scenarios"
 
 WEB = """
@@ -47,33 +46,6 @@ expect: [failed(publish) == 0]
 LEAK = "web.memory={limit: 1GB, base: 200MB, leak: 5kB}"
 
 
-class Case(unittest.TestCase):
-    def setUp(self):
-        scratch = tempfile.TemporaryDirectory()
-        self.addCleanup(scratch.cleanup)
-        self.folder = pathlib.Path(scratch.name)
-
-    def napkin(self, status, command, scenario, *settings):
-        """The standard output with single spaces. A status of None allows any verdict."""
-        (self.folder / "x.yaml").write_text("napkin: 1\nname: Test\n" + scenario)
-        name, *options = command.split() if isinstance(command, str) else command
-        done = subprocess.run([NAPKIN, name, "x.yaml", "-q", "-j1", *options, *(f"--set={one}" for one in settings)],
-                              cwd=self.folder, capture_output=True, text=True, timeout=120, check=False)
-        self.assertIn(done.returncode, (0, 1, 3) if status is None else (status,), done.stdout + done.stderr)
-        return " ".join(done.stdout.split())
-
-    def check(self, status, scenario, *settings):
-        return json.loads(self.napkin(status, "check --json --effort 0", scenario, *settings))["scenarios"][0]
-
-    def values(self, scenario, measures, *settings):
-        units = {"rate": "/s", "error_rate": "%", "availability": "%"}
-        expect = json.dumps([f"{one} > 0{units.get(one.split('(')[0], '')}" for one in measures])
-        return [one["value"] for one in self.check(None, scenario, "expect=" + expect, *settings)["objectives"]]
-
-    def notices(self, status, scenario, *settings):
-        return {one["code"]: one["consequence"] for one in self.check(status, scenario, *settings)["notices"]}
-
-
 class Senders(Case):
     def test_each_kind_that_is_dead_for_half_of_a_run_misses(self):
         """The example of each kind gives its keys and a called operation."""
@@ -99,12 +71,24 @@ class Senders(Case):
                 "components": parts, "run": {"duration": "8s"}, "timeline": [{"at": "4s", "kill": name}],
                 "expect": [f"availability({name}) > 99%", f"error_rate({call}) < 1%", f"p99({name}) < 1h",
                            f"failed({name}) == 0"]}
-            verdict = "inconclusive" if kind == "dns" else "missed"  # the model has no failed lookup
+            if kind == "dns":
+                parts[name]["ttl"] = "1s"  # cached answers outlive their server
             with self.subTest(kind):
                 file = "".join(f"{key}: {json.dumps(value)}\n" for key, value in system.items())
                 objectives = self.check(None, file, "run.replications=5")["objectives"]
-                self.assertEqual([one["verdict"] for one in objectives], [verdict] * 4, objectives)
+                self.assertEqual([one["verdict"] for one in objectives], ["missed"] * 4, objectives)
         self.assertLessEqual(uncalled, {"clients", "checker", "controller"})
+
+    def test_a_dead_name_is_not_tested_while_its_answers_last(self):
+        self.check(3, WEB, "components.names={kind: dns, to: [web.view], ttl: 24h}", "users.calls=names.view",
+                   "timeline=[{at: 10s, kill: names}]")
+
+    def test_the_story_tells_of_a_judged_callee_that_users_do_not_miss(self):
+        text = self.napkin(1, "run", WEB, "components.ads={kind: service, on: {get: [{work: 1ms}]}}",
+                           "web.on.view=[{call: ads.get, ignore_failure: true}]",
+                           "timeline=[{at: 10s, kill: ads}]", "expect=[availability(ads) > 99%]")
+        self.assertIn("ads died. Calls to ads failed, but users had no outage.", text)
+        self.assertNotIn("does not show the cause", text)
 
     def test_each_way_of_sending_counts_each_call_once(self):
         steps = ("{call: web.view}", "{call: web.view, retry: {retries: 3, base: 1ms}}", "{publish: web.view}",
@@ -209,7 +193,8 @@ class Notices(Case):
                 self.assertEqual(self.notices(0, scenario, *settings), {code: "doubt"})
                 self.assertRegex(self.napkin(0, "run --force", scenario, *settings), "^MET The objective [^.]*, but")
         filled = "web.on.view=[{call: memo.get, not_found: [{call: memo.put}]}]"
-        self.assertEqual(self.notices(0, WEB, memo, filled), {})
+        self.assertEqual(self.notices(0, WEB, memo, filled), {"filling_cache": "note"})
+        self.assertEqual(self.notices(0, WEB, memo, filled, "memo.warm=settled"), {})
 
     def test_replicas_without_a_worker_get_a_note(self):
         self.assertEqual(self.notices(0, JOBS, "pods.replicas=3"), {"idle_replicas": "note"})

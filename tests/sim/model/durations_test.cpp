@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/topology.h"
 #include "sim/random/random.h"
 #include "tests/scenario_run.h"
@@ -92,7 +92,7 @@ TEST(Durations, AreTheSameForTheEstimateAndTheCriticalPath) {
       plan_with_steps("[{work: 1ms}, {call: a.get}, {call: a.get}, {call: b.get}]");
   const Traffic traffic(plan);
   const double at_web = 1 + 2 * (20 + kHop) + (3 + 20 + 2 * kHop);
-  const std::vector<ResourceForecast> known = forecast_resources(traffic).known;
+  const std::vector<ResourceForecast> known = steady_loads(traffic).known;
   EXPECT_DOUBLE_EQ(find_named(known, "web.requests", &ResourceForecast::name).hold_ns,
                    1e6 * at_web);
   EXPECT_DOUBLE_EQ(topology_of(traffic).critical_ns, 1e6 * (at_web + kHop));

@@ -1,9 +1,8 @@
-#include "sim/model/forecast.h"
-
 #include <set>
 #include <string>
 #include <vector>
 
+#include "sim/model/steady_loads.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -16,7 +15,7 @@ std::vector<std::string> forecast(const std::string& text) {
   const ScenarioPlan plan = plan_of(text, diagnostics);
   diagnostics.throw_if_any();
   std::vector<std::string> overloads;
-  for (const ForecastLoad& overload : forecast_overloads(plan)) {
+  for (const ResourceForecast& overload : forecast_overloads(plan)) {
     overloads.push_back(overload.in_words());
   }
   return overloads;

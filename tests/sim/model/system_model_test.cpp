@@ -12,7 +12,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/compile/load_request.h"
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 
 namespace napkin {
 namespace {
@@ -204,7 +204,7 @@ TEST(SystemModel, KnowsANewResourceFromOneLineOfAProfile) {
   front.limits.push_back(
       {.name = "handshakes", .size = 2, .use = Profile::Use::kFixed, .each = 8e6});
   EXPECT_THAT(front.resource_names(), Contains("handshakes"));
-  const std::vector<ResourceForecast> known = forecast_resources(Traffic(plan)).known;
+  const std::vector<ResourceForecast> known = steady_loads(Traffic(plan)).known;
   const ResourceForecast* const forecast =
       find_in(known, "front.handshakes", &ResourceForecast::name);
   ASSERT_NE(forecast, nullptr);

@@ -1,7 +1,7 @@
 // Reads that ask only as many copies as they need. Each copy takes 1 ms.
 #include <fmt/format.h>
 
-#include "sim/model/forecast.h"
+#include "sim/model/steady_loads.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {

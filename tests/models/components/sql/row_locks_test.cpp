@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
-#include "sim/model/resource_forecast.h"
+#include "sim/model/steady_loads.h"
 #include "tests/scenario_run.h"
 
 namespace napkin::components {
@@ -61,7 +61,7 @@ run: {duration: 1s}
 )",
                                     diagnostics);
   diagnostics.throw_if_any();
-  const ResourceForecasts forecasts = forecast_resources(Traffic(plan));
+  const ResourceForecasts forecasts = steady_loads(Traffic(plan));
   EXPECT_NEAR(find_named(forecasts.known, "db.row_lock", &ResourceForecast::name).load, 0.6, 1e-9);
 }
 

@@ -3,15 +3,14 @@
 #include <vector>
 
 #include "sim/model/forecast.h"
-#include "sim/model/request_mix.h"
 #include "sim/model/resource_forecast.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 /// The instances that are clearly busier than the mean `all`: those of a region with few replicas,
 /// the one with the most popular key, and the one with the largest weight.
 [[nodiscard]] std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
-                                                             RequestMix& mix,
+                                                             const KeyFlows& flows,
                                                              const ForecastLoad& all);
 
-}  // namespace napkin::planning
+}  // namespace napkin

@@ -1,4 +1,4 @@
-#include "planning/estimate/busiest_instances.h"
+#include "sim/model/busiest_instances.h"
 
 #include <algorithm>
 #include <map>
@@ -6,7 +6,7 @@
 #include "sim/model/component_model.h"
 #include "sim/model/popularity.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 namespace {
 
@@ -52,7 +52,10 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
                         seconds / cores,
                         own.requests_per_second,
                         1e9 * seconds / own.requests_per_second,
-                        cores});
+                        cores,
+                        all.part,
+                        "cores",
+                        all.bound});
     }
   }
   return busier;
@@ -61,7 +64,7 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
 /// The share of an operation's requests that one instance of a group gets beyond the even spread of
 /// the others.
 double concentrated_share(const Traffic& traffic,
-                          RequestMix& mix,
+                          const KeyFlows& flows,
                           const Traffic::Operation& operation,
                           double instances) {
   if (operation.profile->shard_key == Profile::ShardKey::kKey) {
@@ -69,7 +72,7 @@ double concentrated_share(const Traffic& traffic,
     const ComponentModel model = model_of(plan, plan.part_index(), *operation.part);
     const double holders =
         instances * static_cast<double>(model.copies.value) / static_cast<double>(model.instances);
-    return hottest_share(key_bands(mix.keys(operation))) *
+    return traffic.key_space().hottest_share(flows.keys(operation)) *
            (1 / std::clamp(holders, 1.0, instances) - 1 / instances);
   }
   double surplus = 0;
@@ -87,11 +90,11 @@ double concentrated_share(const Traffic& traffic,
 }  // namespace
 
 std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
-                                               RequestMix& mix,
+                                               const KeyFlows& flows,
                                                const ForecastLoad& all) {
   std::vector<ResourceForecast> busier = replicas_by_region(traffic, all);
-  const auto instances = static_cast<double>(all.servers->instances);
-  if (instances < 2 || all.in_order || all.load <= 0) {
+  const auto instances = static_cast<double>(all.instances);
+  if (instances < 2 || all.in_order || all.requests_per_second >= Traffic::kEndless) {
     return busier;
   }
   const auto group = static_cast<std::size_t>(all.servers - all.part->plan.profile.servers.data());
@@ -102,16 +105,25 @@ std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
       each += work.servers == group ? work.times * work.time.mean() / 1e9 : 0;
     }
     if (each > 0 && operation.requests > 0) {
-      seconds += operation.requests * each * concentrated_share(traffic, mix, operation, instances);
+      seconds +=
+          operation.requests * each * concentrated_share(traffic, flows, operation, instances);
     }
   }
   const double cores = static_cast<double>(all.servers->each) * all.servers->speed;
   if (seconds / cores > kClearlyBusier * all.load) {
+    // The hash decides which other keys share the instance of a popular one.
+    const bool is_hashed = !all.part->plan.profile.are_instances_interchangeable;
     const double each = all.work_seconds_per_second / all.requests_per_second;
-    busier.push_back(
-        {"the busiest of " + all.name(), seconds / cores, seconds / each, 1e9 * each, cores});
+    busier.push_back({"the busiest of " + all.name(),
+                      seconds / cores,
+                      seconds / each,
+                      1e9 * each,
+                      cores,
+                      all.part,
+                      "cores",
+                      all.bound | Leeway{is_hashed, is_hashed}});
   }
   return busier;
 }
 
-}  // namespace napkin::planning
+}  // namespace napkin

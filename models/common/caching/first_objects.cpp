@@ -1,0 +1,77 @@
+#include "models/common/caching/first_objects.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "models/algorithms/hash/mix.h"
+#include "sim/random/law.h"
+#include "sim/random/math.h"
+
+namespace napkin::components {
+namespace {
+
+/// A quantile of the time since the last of the events at `rate`, if that is at most `most`.
+double age_at(double quantile, double rate, double most) {
+  return rate > 0 ? -math::log1p(quantile * math::expm1(-rate * most)) / rate : quantile * most;
+}
+
+}  // namespace
+
+FirstObjects::FirstObjects(std::shared_ptr<const SettledCache> cache,
+                           std::uint64_t seed,
+                           Owns owns,
+                           Duration stale_for)
+    : cache_(std::move(cache)), seed_(seed), owns_(std::move(owns)), stale_for_(stale_for) {}
+
+std::optional<Time> FirstObjects::take(std::uint64_t key, double used_share) {
+  const auto next = std::ranges::upper_bound(
+      cache_->bands, static_cast<double>(key), {}, &SettledCache::Band::first);
+  if (next == cache_->bands.begin()) {
+    return std::nullopt;
+  }
+  const SettledCache::Band& band = *std::prev(next);
+  const double drawn = static_cast<double>(algorithms::mix64(seed_, key) >> 11U) * 0x1p-53;
+  if (static_cast<double>(key) >= band.first + band.keys || drawn >= band.present ||
+      taken_.find(key) != algorithms::IdSlots::kNone || (owns_ && !owns_(key))) {
+    return std::nullopt;
+  }
+  const double quantile = drawn / band.present;
+  const double ttl = cache_->rules.ttl_seconds;
+  const double stay = ttl > 0 ? std::min(ttl, cache_->eviction_seconds) : cache_->eviction_seconds;
+  const double idle = age_at(quantile, band.uses, stay);
+  if (is_evicted(idle, used_share)) {
+    return std::nullopt;
+  }
+  taken_.insert(key);
+  if (cache_->rules.eviction == CacheRules::Eviction::kOldest &&
+      !cache_->free_at_eviction.empty()) {
+    return Law::to_duration(1e9 * (stay - idle)) + stale_for_;  // a use does not keep it for longer
+  }
+  return ttl > 0 ? Law::to_duration(1e9 * (ttl - age_at(quantile, band.restarts, ttl))) + stale_for_
+                 : kTimeMax;
+}
+
+bool FirstObjects::is_evicted(double idle_seconds, double used_share) const {
+  const std::vector<double>& free = cache_->free_at_eviction;
+  if (free.empty()) {
+    return false;
+  }
+  const double step = std::max(1 - idle_seconds / cache_->eviction_seconds, 0.0) *
+                      static_cast<double>(free.size() - 1);
+  const std::size_t low = std::min(static_cast<std::size_t>(step), free.size() - 2);
+  return 1 - used_share <
+         free[low] + (step - static_cast<double>(low)) * (free[low + 1] - free[low]);
+}
+
+std::int64_t FirstObjects::left() const {
+  constexpr double kObjectsMax = 1e18;
+  return std::llround(
+      std::clamp(cache_->objects - static_cast<double>(taken_.size()), 0.0, kObjectsMax));
+}
+
+std::uint32_t FirstObjects::bytes_each() const {
+  return static_cast<std::uint32_t>(std::clamp(cache_->object_bytes, 1.0, 4e9));
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,168 @@
+// The section "Load" of an estimate: the steady state as lines and notes.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "planning/estimate/estimate.h"
+#include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/steady_loads.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin::planning {
+namespace {
+
+void add_load_lines(const Traffic& traffic,
+                    const ResourceForecast& load,
+                    std::vector<EstimateLine>& lines) {
+  const auto add =
+      [&](const char* name, double value, const char* unit, std::string formula, Leeway bound) {
+        lines.push_back({load.name,
+                         name,
+                         value,
+                         unit,
+                         std::move(formula),
+                         load.part == nullptr ? "" : load.part->name,
+                         load.resource,
+                         bound});
+      };
+  const std::string work = fmt::format("{} × {}",
+                                       amount(load.requests_per_second, "1/s"),
+                                       reports::duration(load.hold_ns + load.wait_ns));
+  add("busy",
+      load.busy(),
+      "ratio",
+      fmt::format(
+          "{} / {}{}", work, reports::with_prefix(load.capacity), load.servers ? " cores" : ""),
+      load.bound);
+  if (!load.servers || load.servers->in_order) {
+    return;  // more cores do not help
+  }
+  add("cores needed",
+      std::ceil(load.servers->work_seconds_per_second / kAdvisedUse - 1e-9),
+      "",
+      fmt::format("{} / {}", work, reports::percent(kAdvisedUse)),
+      load.servers->work_bound);
+  if (const Control* const scaler = autoscaler_of(traffic.plan(), load.servers->part->name)) {
+    const Frequency size = traffic.instances(*load.servers->part);
+    add("instances",
+        size.times,
+        "",
+        fmt::format("by {}, from {:.0f} to {:.0f}", scaler->name, scaler->from, scaler->to),
+        size.bound);
+  }
+}
+
+/// Each hit ratio follows the other lines of its component.
+void add_hit_ratios(const Traffic& traffic, EstimateSection& section) {
+  std::vector<std::string> unknown;
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    if (!cache.is_known() || cache.reads <= 0) {
+      unknown.push_back(cache.name());
+      continue;
+    }
+    const char* const basis = cache.profile->hit_ratio ? ", as stated"
+                              : cache.has_default_keys ? ", with the default keys"
+                              : cache.is_full          ? "; it is full"
+                                                       : "";
+    const auto later = std::ranges::find_if(section.lines, [&](const EstimateLine& line) {
+      return (line.resource != "cores" && !line.resource.empty()) ||
+             traffic.plan().find_part(line.component) > cache.part;
+    });
+    const bool is_sure = cache.has_exact_reads;
+    section.lines.insert(later,
+                         {cache.name(),
+                          "hit ratio",
+                          1 - cache.miss_share,
+                          "ratio",
+                          fmt::format("{} of {} miss{}",
+                                      amount(cache.reads * cache.miss_share, "1/s"),
+                                      amount(cache.reads, "1/s"),
+                                      basis),
+                          cache.part->name,
+                          "",
+                          is_sure ? cache.bound.opposite() : Leeway{true, true}});
+  }
+  if (!unknown.empty()) {
+    section.notes.push_back(
+        fmt::format("Only a run shows the misses of {}.", fmt::join(unknown, ", ")));
+  }
+}
+
+/// "rows is full at 920/s, 2 times this load", and the resource after it.
+std::string limits_text(const Traffic& traffic) {
+  double rate = 0;
+  for (const Traffic::Source& source : traffic.sources()) {
+    rate += source.per_second;
+  }
+  std::string text;
+  for (const auto& [resource, times] : first_full(traffic, 2)) {
+    text += fmt::format("{}{} is full at {}, {} times this load{}.",
+                        text.empty() ? "" : " Then ",
+                        resource.name,
+                        amount(reports::two_digits(rate * times), "1/s"),
+                        reports::with_prefix(reports::two_digits(times)),
+                        resource.bound.may_be_more ? ", or earlier" : "");
+  }
+  return text;
+}
+
+/// Notes on traffic that the loads omit.
+std::string missing_load(const Traffic& traffic) {
+  std::vector<std::string> closed;
+  std::vector<std::string> changing;
+  for (const Traffic::Source& source : traffic.sources()) {
+    if (source.per_second <= 0) {
+      const std::optional<LoadShape>& load = source.part->plan.profile.load;
+      add_once(load && !load->is_closed ? changing : closed, source.part->name);
+    }
+  }
+  std::string text;
+  if (!closed.empty()) {
+    text = fmt::format(
+        "The load of {} is not included: these users wait for replies before they send more. ",
+        fmt::join(closed, ", "));
+  }
+  if (!changing.empty()) {
+    text += fmt::format(
+        "The load of {} is not included: it has no constant rate. napkin plan runs its peak. ",
+        fmt::join(changing, ", "));
+  }
+  if (!traffic.is_finite()) {
+    text += "A loop of calls multiplies requests; the components that get them are left out. ";
+  }
+  const bool is_lower_bound = std::ranges::any_of(traffic.operations(), [](const auto& operation) {
+    return operation.requests > 0 &&
+           (operation.profile->may_do_more ||
+            std::ranges::any_of(operation.callees, [](const Traffic::Callee& one) {
+              return one.frequency.bound.may_be_more;
+            }));
+  });
+  return text + (is_lower_bound ? "Some loads are lower bounds: steps with conditions or formulas "
+                                  "are known only after a run (--run)."
+                                : "");
+}
+
+}  // namespace
+
+EstimateSection load_section(const Traffic& traffic) {
+  const ResourceForecasts loads = steady_loads(traffic);
+  EstimateSection section{"Load", {}, {limits_text(traffic), missing_load(traffic)}};
+  for (const ResourceForecast& load : loads.known) {
+    if (load.is_worth_telling()) {
+      add_load_lines(traffic, load, section.lines);
+    }
+  }
+  add_hit_ratios(traffic, section);
+  if (!loads.unknown.empty()) {
+    section.notes.push_back(
+        fmt::format("Only a run shows the load of {}, which may be full earlier.",
+                    fmt::join(loads.unknown, ", ")));
+  }
+  std::erase(section.notes, "");
+  return section;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,99 @@
+#include "planning/settled_start.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "planning/changing_load.h"
+#include "sim/base/ranges.h"
+#include "sim/model/first_traffic.h"
+#include "sim/model/steady_loads.h"
+
+namespace napkin::planning {
+
+std::vector<std::string> settled_sizes(const ScenarioPlan& plan) {
+  if (plan.controls.empty()) {
+    return {};
+  }
+  const Traffic first(plan, [](const LoadShape& load, const Profile::Source& source) {
+    return rate_without_spikes(load, source, Time{0});
+  });
+  const SystemModel model(plan);
+  std::map<std::string, double> sizes;  // the copies in several regions may share a key
+  std::map<std::string, bool> are_changed;
+  for (const ComponentModel& component : model.components()) {
+    const Control* const control = autoscaler_of(plan, component.name());
+    if (control == nullptr || !control->keep || component.sizes.empty()) {
+      continue;
+    }
+    const double size = first.instances(*component.part).times;
+    if (const Fact<double>& written = component.sizes.front(); !written.key.empty()) {
+      are_changed[written.key] = are_changed[written.key] || size != written.value;
+      sizes[written.key] = std::max(sizes[written.key], size);
+    }
+  }
+  std::erase_if(sizes, [&](const auto& one) { return !are_changed[one.first]; });
+  return collected(sizes,
+                   [](const auto& one) { return fmt::format("{}={:.0f}", one.first, one.second); });
+}
+
+std::vector<std::string> settled_settings(const ScenarioPlan& plan) {
+  std::vector<std::string> settings = settled_sizes(plan);
+  const Traffic traffic = first_traffic(plan);
+  const SystemModel model(plan);
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    const CacheProfile& own = *cache.profile;
+    if (cache.contents && !own.starts_settled && !own.hit_ratio) {
+      add_once(settings,
+               model.of(*cache.part).key + (own.name.empty() ? "" : ".holds." + own.name) +
+                   ".warm=settled");
+    }
+  }
+  return settings;
+}
+
+Notices cold_start_notices(const RunResult& written,
+                           const RunResult& settled,
+                           const std::vector<std::string>& settings) {
+  Notices notices;
+  for (const ExpectationResult& objective : written.expectations) {
+    const auto* const later =
+        find_in(settled.expectations, objective.text, &ExpectationResult::text);
+    if (objective.verdict == Verdict::kMissed && later != nullptr &&
+        later->verdict == Verdict::kMet) {
+      notices.add(
+          {NoticeCode::kColdStart,
+           objective.text,
+           fmt::format(
+               "Only the start of the run misses {}. It is met in the steady state: --set {}",
+               objective.text,
+               fmt::join(settings, " --set ")),
+           objective.position});
+    }
+  }
+  return notices;
+}
+
+std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan, double load) {
+  const Traffic traffic = traffic_at_peak(plan);
+  const SystemModel model(plan);
+  std::map<std::string, std::map<std::string, double>> copies;  // these are emptied together
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    if (cache.reads > 0) {
+      copies[model.of(*cache.part).key + cache.name().substr(cache.part->name.size())]
+            [cache.name()] = 1;
+    }
+  }
+  std::vector<EmptyCacheLimit> limits;
+  for (const auto& [name, misses] : copies) {
+    for (const auto& [resource, times] : first_full(traffic.with_misses(misses), 1)) {
+      limits.push_back({name, resource.name, load * times});
+    }
+  }
+  std::ranges::sort(
+      limits, {}, [](const EmptyCacheLimit& one) { return std::pair(one.load, one.cache); });
+  return limits;
+}
+
+}  // namespace napkin::planning

@@ -1,0 +1,36 @@
+// Planning begins in the steady state, and a run as it is written. This tells the two apart.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin::planning {
+
+/// The overrides that start each autoscaled fleet with the size that the first load of the run
+/// needs. A real fleet has followed its load for hours.
+[[nodiscard]] std::vector<std::string> settled_sizes(const ScenarioPlan& plan);
+
+/// These, and the overrides that settle the caches. With them, a run begins as a plan does.
+[[nodiscard]] std::vector<std::string> settled_settings(const ScenarioPlan& plan);
+
+/// A notice for each objective that `written` misses, and that is met after these settings.
+[[nodiscard]] Notices cold_start_notices(const RunResult& written,
+                                         const RunResult& settled,
+                                         const std::vector<std::string>& settings);
+
+/// The load at which the misses of an empty cache fill a resource, by arithmetic.
+struct EmptyCacheLimit {
+  std::string cache;
+  std::string resource;
+  double load = 0;
+};
+
+/// One for each cache, the lowest first. `load` is that of the plan.
+[[nodiscard]] std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan,
+                                                              double load);
+
+}  // namespace napkin::planning

@@ -1,0 +1,340 @@
+#include "sim/model/steady_caches.h"
+
+#include <algorithm>
+
+#include "sim/base/ranges.h"
+#include "sim/model/cache_model.h"
+#include "sim/model/durations.h"
+#include "sim/model/request_mix.h"
+
+namespace napkin {
+namespace {
+
+using Obstacle = Traffic::Cache::Obstacle;
+
+/// Everything that reaches one cache.
+struct CacheUse {
+  std::vector<BandDemand> bands;  ///< a last entry has the unknown keys
+  BandDemand all{};
+  Leeway reads_bound{};
+  bool has_uncounted_puts = false;
+  bool has_uncounted_deletes = false;
+  bool has_telling_values = false;  ///< they decide the further steps
+  double default_reads = 0;
+  double user_reads = 0;
+  std::set<std::size_t> origins{};  ///< of all its requests
+  std::vector<const Traffic::Cache*> in_front{};
+  double fill_seconds = 0;  ///< summed over the fills of a second
+  double sized_puts = 0;
+  double put_bytes = 0;  ///< summed over these
+  double fetched_bytes = 0;
+
+  void add(double BandDemand::* kind, const KeyMix& keys, double per_second) {
+    all.*kind += per_second;
+    for (std::size_t band = 0; band < bands.size(); ++band) {
+      bands[band].*kind += per_second * keys.shares[band];
+    }
+  }
+
+  void add_requests(const std::string& operation,
+                    const KeyMix& keys,
+                    double per_second,
+                    Leeway bound) {
+    origins.insert(keys.origins.begin(), keys.origins.end());
+    if (operation == "get") {
+      user_reads += per_second * keys.user_share;
+      add(&BandDemand::reads, keys, per_second);
+      reads_bound |= bound;
+      default_reads += per_second * keys.default_share;
+      for (const Traffic::Cache* const cache : keys.missed) {
+        add_once(in_front, cache);
+      }
+      return;
+    }
+    add(operation == "put" ? &BandDemand::writes : &BandDemand::deletes, keys, per_second);
+    if (bound.may_be_more && per_second == 0) {
+      (operation == "put" ? has_uncounted_puts : has_uncounted_deletes) = true;
+    }
+  }
+
+  void add_size(double bytes, double per_second) {
+    sized_puts += bytes > 0 ? per_second : 0;
+    put_bytes += bytes * per_second;
+  }
+
+  [[nodiscard]] double object_bytes() const {
+    return sized_puts > 0      ? put_bytes / sized_puts
+           : fetched_bytes > 0 ? fetched_bytes
+                               : kUsualObjectBytes;
+  }
+
+  [[nodiscard]] Obstacle obstacle() const {
+    constexpr double kFew = 0.01;
+    const BandDemand& unknown = bands.back();
+    if (all.reads <= 0 || all.reads >= Traffic::kEndless || has_uncounted_deletes ||
+        (has_uncounted_puts && all.fills == 0)) {
+      return Obstacle::kRequests;
+    }
+    return unknown.reads + unknown.deletes > kFew * all.reads ||
+                   (all.fills == 0 && unknown.writes > kFew * all.writes)
+               ? Obstacle::kKeys
+               : Obstacle::kNone;
+  }
+};
+
+/// True if a condition or a loop may depend on the reply to this call.
+bool steers(const Profile::Operation& operation, const Profile::Call& call) {
+  return !call.reply_name.empty() &&
+         (operation.may_do_more || operation.may_do_less ||
+          std::ranges::any_of(operation.calls, [&call](const Profile::Call& other) {
+            return (other.times == 0 && other.chance.times == 0 && !other.chance.is_rare) ||
+                   other.key.find(call.reply_name) != std::string::npos;
+          }));
+}
+
+class CacheBalancer {
+ public:
+  CacheBalancer(const Traffic& traffic, const KeyFlows& flows)
+      : traffic_(traffic),
+        flows_(flows),
+        bands_(traffic.key_space().bands()),
+        durations_(traffic, Durations::Unknown::kNever),
+        mix_(traffic),
+        uses_(traffic.caches().size(), {std::vector<BandDemand>(bands_.size() + 1)}) {
+    for (const Traffic::Source& source : traffic.sources()) {
+      const Traffic::Operation& called = traffic.operations()[source.callee];
+      if (const Traffic::Cache* const cache = traffic.find_cache(*called.part, "")) {
+        const std::string& name = called.profile->name;
+        use_of(*cache).add_requests(
+            name, flows.keys(source), source.per_second, {.may_be_more = source.per_second <= 0});
+        use_of(*cache).add_size(name == "put" ? source.profile->bytes.mean() : 0,
+                                source.per_second);
+      }
+    }
+    for (const Traffic::Operation& operation : traffic.operations()) {
+      if (operation.requests > 0 || operation.bound.may_be_more) {
+        add_calls(operation);
+      }
+    }
+  }
+
+  [[nodiscard]] Traffic::Cache balanced(const Traffic::Cache& before) {
+    const CacheUse& use = use_of(before);
+    Traffic::Cache cache{.part = before.part, .profile = before.profile, .reads = use.all.reads};
+    cache.object_bytes = use.object_bytes();
+    if (const std::optional<double> stated = cache.profile->hit_ratio) {
+      cache.miss_evenly(1 - *stated, bands_.size());
+      cache.contents =
+          std::make_shared<SettledCache>(SettledCache{.object_bytes = cache.object_bytes});
+      return cache;
+    }
+    const bool is_on_devices = cache.part->plan.profile.load.has_value();
+    cache.obstacle = is_on_devices ? Obstacle::kDevices : use.obstacle();
+    if (cache.obstacle == Obstacle::kNone) {
+      cache.has_default_keys = 2 * use.default_reads > use.all.reads;
+      calculate(use, cache);
+    }
+    return cache;
+  }
+
+ private:
+  [[nodiscard]] CacheUse& use_of(const Traffic::Cache& cache) {
+    return uses_[static_cast<std::size_t>(&cache - traffic_.caches().data())];
+  }
+
+  void add_calls(const Traffic::Operation& operation) {
+    for (const Traffic::Callee& callee : operation.callees) {
+      const Profile::Call& call = operation.profile->calls[callee.call];
+      const Traffic::Cache* const called =
+          traffic_.find_cache(*traffic_.operations()[callee.operation].part, "");
+      if (called != nullptr) {
+        add_call(operation, call, callee.share, *called);
+      }
+      for (const Profile::Lookup& lookup : call.chance.after) {
+        if (const Traffic::Cache* const missed = flows_.cache_of(operation, lookup);
+            missed != nullptr && lookup.misses) {
+          add_fetch(operation, callee, *missed);
+        }
+      }
+    }
+    for (const Profile::Call& call : operation.profile->held_calls) {
+      if (const Traffic::Cache* const held =
+              traffic_.find_cache(*operation.part, call.to.component)) {
+        add_call(operation, call, 1, *held);
+      }
+    }
+  }
+
+  void add_call(const Traffic::Operation& caller,
+                const Profile::Call& call,
+                double share,
+                const Traffic::Cache& cache) {
+    CacheUse& use = use_of(cache);
+    const std::string& name = call.to.operation;
+    const bool is_fill =
+        name == "put" && std::ranges::any_of(call.chance.after, [&](const Profile::Lookup& one) {
+          return one.misses && one.key == call.key && flows_.cache_of(caller, one) == &cache;
+        });
+    const auto [frequency, keys] = flows_.flow(caller, call, is_fill ? &cache : nullptr);
+    const double per_second = caller.requests * share * frequency.times;
+    if (is_fill && per_second > 0) {
+      use.add(&BandDemand::fills, keys, per_second);
+    } else if (!call.chance.is_rare) {
+      use.add_requests(name, keys, per_second, frequency.bound | caller.bound);
+    }
+    if (name == "put") {
+      use.add_size(call.passes_bytes ? mix_.request_bytes(caller) : call.bytes.mean(), per_second);
+    }
+    use.has_telling_values =
+        use.has_telling_values || (name == "get" && steers(*caller.profile, call));
+  }
+
+  /// A call after a miss.
+  void add_fetch(const Traffic::Operation& caller,
+                 const Traffic::Callee& callee,
+                 const Traffic::Cache& cache) {
+    CacheUse& use = use_of(cache);
+    const Profile::Call& call = caller.profile->calls[callee.call];
+    const Traffic::Operation& called = traffic_.operations()[callee.operation];
+    auto [frequency, keys] = flows_.flow(caller, call, &cache);
+    const double per_second = caller.requests * std::min(callee.share, 1.0) * frequency.times;
+    if (call.is_awaited) {
+      use.fill_seconds += per_second * durations_.round_trip(callee.region, callee.operation) / 1e9;
+      use.fetched_bytes = std::max(use.fetched_bytes, mix_.reply_bytes(called));
+      use.has_telling_values = use.has_telling_values || called.profile->returns_list;
+    }
+    if (cache.profile->reads_through) {
+      use.add(&BandDemand::fills, keys, per_second);
+      lacking_[&cache] = cache.profile->keeps_missing ? std::nullopt : flows_.lacking(called);
+    }
+  }
+
+  /// The instances of a holder each have a cache of their own.
+  [[nodiscard]] double separate_caches(const Traffic::Cache& cache) const {
+    return cache.profile->name.empty() ? 1 : traffic_.instances(*cache.part).times;
+  }
+
+  [[nodiscard]] bool has_affinity(const ScenarioPlan::Part& part) const {
+    const auto sends_by_key = [&](const Traffic::Operation& caller) {
+      return caller.part->plan.profile.has_affinity && caller.profile->forwards_reply &&
+             std::ranges::any_of(caller.callees, [&](const Traffic::Callee& callee) {
+               return traffic_.operations()[callee.operation].part == &part;
+             });
+    };
+    return part.plan.profile.has_affinity ||
+           std::ranges::any_of(traffic_.operations(), sends_by_key);
+  }
+
+  [[nodiscard]] CacheDemand demand_of(const CacheUse& use, const Traffic::Cache& cache) const {
+    const double caches = separate_caches(cache);
+    CacheDemand demand{.fill_seconds = use.all.fills > 0 ? use.fill_seconds / use.all.fills : 0};
+    for (std::size_t band = 0; band < bands_.size(); ++band) {
+      const auto [reads, fills, writes, deletes] = use.bands[band];
+      demand.bands.push_back(
+          {reads / caches, std::min(fills, reads) / caches, writes / caches, deletes / caches});
+    }
+    // Of the caches in front, the one counts that spaces the reads most.
+    const auto effect = [](const SpacedReads& one) { return one.pause_seconds * one.sender_share; };
+    for (const Traffic::Cache* const front : use.in_front) {
+      const double sent = front->reads * front->fetch_share / separate_caches(*front);
+      const SpacedReads spacing{front->stay_seconds, std::min(sent / cache.reads, 1.0), caches};
+      if (front->profile != cache.profile && effect(spacing) > effect(demand.spacing)) {
+        demand.spacing = spacing;
+      }
+    }
+    return demand;
+  }
+
+  /// The share of the keys that ever reach it: near some places, only those of their users.
+  [[nodiscard]] double coverage(const CacheUse& use) const {
+    constexpr double kNearlyAll = 0.99;
+    double share = 0;
+    for (const std::size_t region : use.origins) {
+      share += traffic_.plan().regions[region].share.value_or(1);
+    }
+    return use.user_reads > kNearlyAll * use.all.reads && share > 0 ? std::min(share, 1.0) : 1;
+  }
+
+  /// A cache that reads through cannot keep what its store lacks, so only the other keys count.
+  [[nodiscard]] CacheBalance balance_of(Traffic::Cache& cache, CacheDemand demand, double covered) {
+    const auto& absent = lacking_[traffic_.find_cache(*cache.part, cache.profile->name)];
+    std::vector<KeyBand> bands = bands_;
+    std::vector<double> found(bands.size(), 1);
+    for (std::size_t band = 0; absent && band < bands.size(); ++band) {
+      BandDemand& own = demand.bands[band];
+      const double share = found[band] = own.writes > 0 ? 1 : 1 - (*absent)[band];
+      cache.bound |= {.may_be_less = share < 1 && own.reads > 0};  // writes may add these rows
+      bands[band].keys = std::max(share * bands[band].keys, 1.0);
+      own = {share * own.reads, share * own.fills, own.writes, share * own.deletes};
+    }
+    std::vector<KeyBand> reaching = bands;
+    for (KeyBand& band : reaching) {
+      band.keys *= covered;
+    }
+    CacheBalance balance = cache_balance(reaching, cache.profile->rules, demand);
+    for (std::size_t band = 0; band < bands.size(); ++band) {
+      balance.contents.bands[band].keys = bands[band].keys;
+      balance.misses[band] = 1 - found[band] * (1 - balance.misses[band]);
+      balance.fetches[band] = 1 - found[band] * (1 - balance.fetches[band]);
+    }
+    return balance;
+  }
+
+  void calculate(const CacheUse& use, Traffic::Cache& cache) {
+    const CacheProfile& profile = *cache.profile;
+    const double shards =
+        profile.name.empty() ? traffic_.instances(*cache.part).times / profile.copies : 1;
+    const double room = shards * profile.capacity / (profile.counts_bytes ? cache.object_bytes : 1);
+    CacheDemand demand = demand_of(use, cache);
+    demand.room = room;
+    CacheBalance balance = balance_of(cache, demand, coverage(use));
+    // If nothing stores or removes objects, those of the start stay.
+    const bool is_static =
+        use.all.fills + use.all.writes + use.all.deletes == 0 && profile.rules.ttl_seconds == 0;
+    for (std::size_t band = 0; band < bands_.size(); ++band) {
+      if (is_static) {
+        const double kept =
+            (std::min(profile.first_objects, room) - bands_[band].first) / bands_[band].keys;
+        balance.misses[band] = balance.fetches[band] = 1 - std::clamp(kept, 0.0, 1.0);
+      }
+      cache.miss_share += use.bands[band].reads / cache.reads * balance.misses[band];
+      cache.fetch_share += use.bands[band].reads / cache.reads * balance.fetches[band];
+    }
+    cache.fetches = joined(balance.fetches, {cache.fetch_share});
+    cache.stay_seconds = balance.stay_seconds();
+    cache.is_full = balance.is_full();
+    cache.bound.may_be_less =
+        cache.bound.may_be_less || use.has_uncounted_puts || profile.renews_early ||
+        (cache.is_full && profile.rules.eviction == CacheRules::Eviction::kOther) ||
+        (separate_caches(cache) > 1 && has_affinity(*cache.part));
+    cache.bound.may_be_more =
+        profile.renews_early || (cache.is_full && use.bands.back().writes > 0.01 * use.all.writes);
+    cache.has_exact_reads = use.reads_bound.is_exact();
+    if (use.has_telling_values) {
+      cache.obstacle = Obstacle::kValues;
+    } else if (!is_static) {
+      balance.contents.name = profile.name;
+      balance.contents.objects /= shards;
+      balance.contents.object_bytes = cache.object_bytes;
+      cache.contents = std::make_shared<SettledCache>(std::move(balance.contents));
+    }
+  }
+
+  const Traffic& traffic_;
+  const KeyFlows& flows_;
+  const std::vector<KeyBand>& bands_;
+  Durations durations_;
+  RequestMix mix_;
+  std::vector<CacheUse> uses_;                                                   // by cache
+  std::map<const Traffic::Cache*, std::optional<std::vector<double>>> lacking_;  // never iterated
+};
+
+}  // namespace
+
+std::vector<Traffic::Cache> balanced_caches(const Traffic& traffic, const KeyFlows& flows) {
+  CacheBalancer balancer(traffic, flows);
+  return collected(traffic.caches(),
+                   [&balancer](const Traffic::Cache& one) { return balancer.balanced(one); });
+}
+
+}  // namespace napkin

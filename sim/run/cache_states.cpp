@@ -1,0 +1,213 @@
+#include "sim/run/cache_states.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "sim/base/hit_percent.h"
+#include "sim/base/numbers.h"
+#include "sim/measure/verdicts.h"
+#include "sim/model/first_traffic.h"
+
+namespace napkin {
+namespace {
+
+using reports::hit_percent;
+
+bool starts_settled(const ScenarioPlan& plan, const CacheProfile& cache) {
+  return plan.starts_settled || cache.starts_settled || cache.hit_ratio;
+}
+
+std::string obstacle_text(Traffic::Cache::Obstacle obstacle) {
+  using Obstacle = Traffic::Cache::Obstacle;
+  return obstacle == Obstacle::kKeys      ? "a formula or a file gives its keys"
+         : obstacle == Obstacle::kValues  ? "steps depend on its values"
+         : obstacle == Obstacle::kDevices ? "each user has one"
+                                          : "only a run shows its requests";
+}
+
+double requests_at(const Traffic& traffic, const ScenarioPlan::Part& part) {
+  double sum = 0;
+  for (const Traffic::Operation& operation : traffic.operations_of(part)) {
+    sum += operation.requests;
+  }
+  return sum;
+}
+
+class CacheAudit {
+ public:
+  CacheAudit(const ScenarioPlan& plan, RunResult& result)
+      : plan_(plan), result_(result), traffic_(first_traffic(plan)) {
+    for (const ComponentResult& component : result.components) {
+      for (const CacheFill& fill : component.caches) {
+        fills_[fill.name] = &fill;
+      }
+    }
+  }
+
+  void run() {
+    constexpr double kReadsMin = 50;
+    for (const Traffic::Cache& cache : traffic_.caches()) {
+      const auto fill = fills_.find(cache.name());
+      if (fill != fills_.end() && fill->second->reads >= kReadsMin) {
+        note_start(cache, *fill->second);
+        note_misses(cache, *fill->second);
+      }
+    }
+  }
+
+ private:
+  /// The copies of a cache in all regions share a notice.
+  void add(NoticeCode code, const Traffic::Cache& cache, const std::string& text) {
+    result_.notices.merge(
+        {{{code, cache.common_name(plan_), text, position_of(cache.part->mark())}}});
+  }
+
+  /// True if `more` exceeds `less` by more than the errors of the run and of the arithmetic.
+  [[nodiscard]] static bool exceeds(double more, double less, const CacheFill& fill) {
+    constexpr double kTimes = 1.2;
+    constexpr double kPoints = 0.05;
+    constexpr double kPointsMin = 0.005;
+    return more > std::min(kTimes * less, less + kPoints) &&
+           more - less > std::max(kPointsMin, 3 * std::sqrt(more / fill.reads));
+  }
+
+  [[nodiscard]] static std::string steady_text(const Traffic::Cache& cache) {
+    return (cache.bound.may_be_less && !cache.bound.may_be_more ? "at least " : "about ") +
+           hit_percent(1 - cache.miss_share);
+  }
+
+  void note_start(const Traffic::Cache& cache, const CacheFill& fill) {
+    constexpr double kGrowthMin = 0.25;  // of the misses
+    const std::string name = cache.common_name(plan_);
+    const std::string hits = hit_percent(1 - fill.miss_share);
+    const bool is_asked = starts_settled(plan_, *cache.profile);
+    const bool misses_more = exceeds(fill.miss_share, cache.miss_share, fill);
+    // An overloaded store fills a cache only slowly.
+    const bool grows = fill.growth_share > (result_.overloads.empty() ? kGrowthMin : 0) *
+                                               (fill.miss_share - cache.miss_share);
+    if (cache.profile->hit_ratio && misses_more) {
+      add(NoticeCode::kStatedHits,
+          cache,
+          fmt::format(
+              "{} has lost objects, and answers {} of the reads. napkin assumes that each of their "
+              "keys misses "
+              "once, and that its hit_ratio is back after one ttl, or when it is full again",
+              name,
+              hits));
+    } else if (is_asked && cache.contents) {
+      return;
+    } else if (is_asked && misses_more && grows &&
+               cache.obstacle != Traffic::Cache::Obstacle::kNone) {
+      add(NoticeCode::kUnsettledCache,
+          cache,
+          fmt::format("{} cannot start settled, because {}. It is still filling, at {} hits; a "
+                      "longer run.warm_up fills it",
+                      name,
+                      obstacle_text(cache.obstacle),
+                      hits));
+    } else if (misses_more && grows) {
+      add(NoticeCode::kFillingCache,
+          cache,
+          fmt::format("{} is still filling: it answers {} of the reads{}{}",
+                      name,
+                      hits,
+                      cache.is_known() ? ", and will reach " + steady_text(cache) : "",
+                      cache.contents ? "; warm: settled starts there" : ""));
+    } else if (cache.profile->first_objects > 0 && cache.bound.is_exact() &&
+               cache.has_exact_reads && cache.contents &&
+               exceeds(cache.miss_share, fill.miss_share, fill) && keeps_its_load(cache, fill)) {
+      add(NoticeCode::kFadingCache,
+          cache,
+          fmt::format("{} answers {} of the reads only because of its warm objects, and will fall "
+                      "to {}; warm: settled starts there",
+                      name,
+                      hits,
+                      steady_text(cache)));
+    }
+  }
+
+  /// More reads than at the start would explain more hits.
+  [[nodiscard]] bool keeps_its_load(const Traffic::Cache& cache, const CacheFill& fill) const {
+    constexpr double kTimesMax = 1.15;
+    return fill.reads < kTimesMax * cache.reads * to_seconds(result_.measured());
+  }
+
+  /// The misses are the cause if they are most of the requests, and the others alone would fit.
+  void note_misses(const Traffic::Cache& cache, const CacheFill& fill) {
+    const std::optional<Bottleneck>& full = result_.bottleneck;
+    const ScenarioPlan::Part* const store = full ? plan_.find_part(full->component) : nullptr;
+    if (store == nullptr || store == cache.part || !full->overload ||
+        full->cause == Bottleneck::Cause::kRetries ||
+        (full->overload->cause && full->overload->cause->components.contains(store->name))) {
+      return;
+    }
+    std::map<std::string, double> misses;
+    for (const auto& [name, one] : fills_) {
+      misses[name] = one->miss_share;
+    }
+    const double with = requests_at(traffic_.with_misses(misses), *store);
+    misses[fill.name] = 0;
+    const double without = requests_at(traffic_.with_misses(misses), *store);
+    if (without * std::max(full->overload->load, 2.0) >= with) {
+      return;
+    }
+    const std::string name = cache.common_name(plan_);
+    std::string text = fmt::format("The misses of {} overload {}", name, plan_.common_name(*store));
+    // If the steady state would fit, the reason is the start or a fault, and not the keys.
+    if (cache.is_known() && requests_at(traffic_, *store) * full->overload->load >= with) {
+      text += fmt::format(", also when it has settled at {} hits{}",
+                          hit_percent(1 - cache.miss_share),
+                          cache.has_default_keys ? default_keys_text(cache) : "");
+    }
+    add(NoticeCode::kMisses, cache, text);
+  }
+
+  [[nodiscard]] std::string default_keys_text(const Traffic::Cache& cache) const {
+    double keys = 0;
+    for (const Traffic::Source& source : traffic_.sources()) {
+      const std::optional<Law>& users = source.profile->users;
+      keys = std::max(keys, source.profile->has_default_keys && users ? 2 * users->mean() : 0);
+    }
+    return fmt::format(
+        ". The users ask for {} equally popular keys, which is the default. State their popularity "
+        "with key{}",
+        reports::with_prefix(keys),
+        cache.profile->name.empty() ? ", or the measured hit_ratio of " + cache.common_name(plan_)
+                                    : "");
+  }
+
+  const ScenarioPlan& plan_;
+  RunResult& result_;
+  Traffic traffic_;
+  std::map<std::string, const CacheFill*> fills_;
+};
+
+}  // namespace
+
+void settle_first_caches(const ScenarioPlan& plan,
+                         const std::vector<std::unique_ptr<Component>>& components) {
+  const bool is_needed = std::ranges::any_of(plan.parts, [&plan](const ScenarioPlan::Part& part) {
+    return std::ranges::any_of(part.plan.profile.caches,
+                               [&plan](const auto& one) { return starts_settled(plan, *one); });
+  });
+  if (!is_needed) {
+    return;
+  }
+  const Traffic traffic = first_traffic(plan);
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    if (cache.contents && starts_settled(plan, *cache.profile)) {
+      components[static_cast<std::size_t>(cache.part - plan.parts.data())]->settle(cache.contents);
+    }
+  }
+}
+
+void note_cache_states(const ScenarioPlan& plan, RunResult& result) {
+  if (std::ranges::any_of(result.components,
+                          [](const ComponentResult& one) { return !one.caches.empty(); })) {
+    CacheAudit(plan, result).run();
+  }
+}
+
+}  // namespace napkin

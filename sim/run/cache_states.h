@@ -1,0 +1,21 @@
+// The caches of a run and their steady state: a run may start there, and is compared with it.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "sim/component/component.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// Fills the caches that start settled. `components` are in the order of the parts.
+void settle_first_caches(const ScenarioPlan& plan,
+                         const std::vector<std::unique_ptr<Component>>& components);
+
+/// Adds the notices on caches that are far from their steady state, and on misses that overload a
+/// component. Requires: the result has its bottleneck.
+void note_cache_states(const ScenarioPlan& plan, RunResult& result);
+
+}  // namespace napkin
