@@ -315,7 +315,9 @@ void ShardMember::host_crashed(DiskFate disk) {
     term_ = 0;
     joined_ = 0;
     needs_term_ = false;
-    lacks_data_ = start_bytes() > 0 || number_ >= addresses_.in_use;
+    // A member that has never had its data may know only a map in which its shard has none.
+    lacks_data_ = start_bytes() > 0 || number_ >= addresses_.in_use ||
+                  (lacks_data_ && rules_.start_bytes > 0);
     caught_up_at_.reset();
     replays_ = 0;
     note_path(host(), "lost_disk");

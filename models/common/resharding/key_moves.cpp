@@ -16,7 +16,7 @@ KeyMoves::KeyMoves(OperationTable& operations,
       first_map_(Content::of(ShardMap(std::move(placement)))),
       known_maps_(control.host(0).host().region().world().regions().size(), first_map_) {
   for (std::size_t number = 0; number < control.endpoints().size(); ++number) {
-    maps_.push_back(std::make_unique<ShardMaps>(control.host(number), setup_, order_, first_map_));
+    maps_.push_back(std::make_unique<ShardMaps>(control.host(number), setup_, orders_, first_map_));
   }
 }
 
@@ -38,29 +38,37 @@ void KeyMoves::add_member(StoreMember& member) {
 }
 
 EventProgress KeyMoves::begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan) {
-  ++order_.number;
-  order_.next = std::move(placement);
-  order_.plan = std::move(plan);
+  planned_ = std::move(placement);
+  orders_.push_back({planned_, std::move(plan)});
   return progress_of_order();
 }
 
 EventProgress KeyMoves::roll_back() {
-  ++order_.number;
-  order_.next = nullptr;
+  planned_ = map().stage == ShardMap::Stage::kKeep || map().rolls_back ? map().next : map().current;
+  orders_.emplace_back();
   return progress_of_order();
 }
 
 bool KeyMoves::is_busy() const {
-  return map().plan.order < order_.number || map().stage != ShardMap::Stage::kSettled;
+  return map().plan.order < orders_.size() || map().stage != ShardMap::Stage::kSettled;
 }
 
 /// A move is done with its cut-over.
 EventProgress KeyMoves::progress_of_order() const {
-  return [this, number = order_.number]() -> EventOutcome {
+  return [this, number = orders_.size()]() -> EventOutcome {
     const ShardMap& now = map();
     if (now.plan.order < number) {
-      return {EventState::kWaiting,
-              "the hosts that control the shards had not taken the order by the end of the run"};
+      return {
+          EventState::kWaiting,
+          now.stage != ShardMap::Stage::kSettled && orders_[number - 1].next != nullptr
+              ? "it was still waiting for the previous move at the end of the run"
+              : "the hosts that control the shards had not taken the order by the end of the run"};
+    }
+    const auto has_it = [number](const auto& decided) {
+      return decided.second.template as<ShardMap>().plan.order == number;
+    };
+    if (std::ranges::none_of(*setup_.decided, has_it)) {
+      return {EventState::kRefused, "a later rollback cancelled it before it began"};
     }
     const bool is_over = now.plan.order > number || now.stage == ShardMap::Stage::kSettled ||
                          now.stage == ShardMap::Stage::kKeep;

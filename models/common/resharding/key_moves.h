@@ -28,8 +28,11 @@ class KeyMoves {
 
   [[nodiscard]] std::size_t members() const { return movers_.size(); }
 
-  /// Orders a move to another placement. Its shards exist already.
+  /// Orders a move to another placement. Its shards exist already. It waits for earlier moves.
   [[nodiscard]] EventProgress begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan);
+
+  /// The placement after all orders. Requires: there was one.
+  [[nodiscard]] const KeyPlacement& planned() const { return *planned_; }
 
   /// Orders a rollback.
   [[nodiscard]] EventProgress roll_back();
@@ -70,7 +73,8 @@ class KeyMoves {
   void add_streams(const ShardMap& first, DataMove& move) const;
 
   MoverSetup setup_;
-  MoveOrder order_;
+  MoveOrders orders_;
+  std::shared_ptr<const KeyPlacement> planned_;
   Content first_map_;
   std::vector<Content> known_maps_;                // to the callers, by region
   std::vector<std::unique_ptr<ShardMaps>> maps_;   // by host of the control group

@@ -26,11 +26,11 @@ constexpr std::uint32_t kMapBytes = 1000;
 
 ShardMaps::ShardMaps(ControlHost& control,
                      const MoverSetup& setup,
-                     const MoveOrder& order,
+                     const MoveOrders& orders,
                      Content first)
     : ControlTopic(control, "find_map"),
       setup_(setup),
-      order_(order),
+      orders_(orders),
       first_(std::move(first)),
       map_(first_) {
   control.host().run_in_background([this] { return lead(); });
@@ -84,8 +84,19 @@ Task<void> ShardMaps::lead() {
 
 std::optional<ShardMap> ShardMaps::next_map() const {
   const ShardMap& map = this->map();
-  if (order_.number > map.plan.order) {
-    return ordered_map();
+  for (std::size_t number = orders_.size(); number > map.plan.order; --number) {
+    if (orders_[number - 1].next == nullptr) {  // a rollback also cancels the moves that wait
+      return ordered_map(number);
+    }
+  }
+  // A move waits for the cut-over of the previous one, whose old shards then drop their rows.
+  if (orders_.size() > map.plan.order && (done_ == map.epoch || map.plan.order == 0)) {
+    if (map.stage == ShardMap::Stage::kSettled) {
+      return ordered_map(map.plan.order + 1);
+    }
+    if (map.stage == ShardMap::Stage::kKeep) {
+      return advance(map);
+    }
   }
   const bool is_done = done_ == map.epoch && map.stage != ShardMap::Stage::kSettled;
   constexpr Duration kSkippedPause = 10s;
@@ -97,15 +108,15 @@ std::optional<ShardMap> ShardMaps::next_map() const {
                                                            : std::nullopt;
 }
 
-/// An order that makes no sense in the present stage changes nothing.
-ShardMap ShardMaps::ordered_map() const {
+/// A rollback without a move changes nothing.
+ShardMap ShardMaps::ordered_map(std::size_t number) const {
   const ShardMap& map = this->map();
-  const bool moves = map.stage != ShardMap::Stage::kSettled;
-  ShardMap next = order_.next == nullptr && moves    ? roll_back(map)
-                  : order_.next != nullptr && !moves ? begin_move(map, order_.next, order_.plan)
-                                                     : map;
+  const MoveOrder& order = orders_[number - 1];
+  ShardMap next = order.next != nullptr                    ? begin_move(map, order.next, order.plan)
+                  : map.stage != ShardMap::Stage::kSettled ? roll_back(map)
+                                                           : map;
   next.epoch = map.epoch + 1;
-  next.plan.order = order_.number;
+  next.plan.order = number;
   return next;
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>   // uint64_t
 #include <memory>    // shared_ptr
 #include <optional>  // optional
+#include <vector>
 
 #include "models/common/control/control_host.h"
 #include "models/common/resharding/key_mover.h"
@@ -11,13 +12,15 @@
 
 namespace napkin::components {
 
-/// The latest order of the operator of a store. The operator repeats it until the leader of the
+/// An order of the operator of a store. The operator repeats it until the leader of the
 /// control group has accepted it.
 struct MoveOrder {
-  std::uint64_t number = 0;                    ///< 0: there was none
   std::shared_ptr<const KeyPlacement> next{};  ///< null: the present move is rolled back
   MovePlan plan{};
 };
+
+/// All orders so far. Their numbers count from 1.
+using MoveOrders = std::vector<MoveOrder>;
 
 /// The shard map of a store, as the control group has decided it.
 ///
@@ -28,7 +31,7 @@ struct MoveOrder {
 class ShardMaps final : public ControlTopic {
  public:
   /// `first` is a ShardMap. The other arguments must outlive it.
-  ShardMaps(ControlHost& control, const MoverSetup& setup, const MoveOrder& order, Content first);
+  ShardMaps(ControlHost& control, const MoverSetup& setup, const MoveOrders& orders, Content first);
 
   void apply(const Content& entry) override;
   void reset() override;
@@ -47,10 +50,10 @@ class ShardMaps final : public ControlTopic {
   Time send_stage(Gather& answers) const;
   /// The map after the present one; nothing as long as its stage lasts.
   [[nodiscard]] std::optional<ShardMap> next_map() const;
-  [[nodiscard]] ShardMap ordered_map() const;
+  [[nodiscard]] ShardMap ordered_map(std::size_t number) const;
 
   const MoverSetup& setup_;
-  const MoveOrder& order_;
+  const MoveOrders& orders_;
   Content first_;
   Content map_;
   std::uint64_t done_ = 0;  // the epoch of the stage that all shards have carried out

@@ -11,18 +11,13 @@ namespace napkin::components {
 
 /// New shards are built at once, and get their keys later.
 EventProgress ShardedStore::reshard(std::size_t shards, MovePlan plan) {
-  if (moves_ && moves_->is_busy()) {
-    return refused_because(moves_->map().stage == ShardMap::Stage::kKeep
-                               ? "the old shards still keep the rows of the previous move; begin "
-                                 "later, or shorten its keep"
-                               : "the previous move has not ended; begin later");
-  }
-  auto next = std::make_shared<const KeyPlacement>(placement().resized(shards));
+  const KeyPlacement& from = moves_ ? moves_->planned() : *placement_;
+  auto next = std::make_shared<const KeyPlacement>(from.resized(shards));
   if (!control_) {
     add_control_group();
   }
   const std::size_t before = this->shards();
-  if (plan.splits && !split(*next)) {
+  if (plan.splits && !split(from, *next)) {
     return refused_because(
         "by: splitting needs replicas, and a new shard for each half of an old one, such as "
         "twice the shards with shard_by: modulo");
@@ -43,10 +38,10 @@ EventProgress ShardedStore::reshard(std::size_t shards, MovePlan plan) {
   return moves_->begin(std::move(next), std::move(plan));
 }
 
-bool ShardedStore::split(const KeyPlacement& next) {
+bool ShardedStore::split(const KeyPlacement& from, const KeyPlacement& next) {
   const std::size_t before = shards();
   std::map<std::size_t, std::size_t> sources;  // by new shard
-  for (const KeyFlow& flow : flows_between(placement(), next)) {
+  for (const KeyFlow& flow : flows_between(from, next)) {
     if (flow.to < before || !sources.emplace(flow.to, flow.from).second) {
       return false;
     }

@@ -211,7 +211,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   void add_shard(const std::vector<Host*>& hosts = {});
   /// True if all new shards could be added on the hosts of the shards that they get their keys
   /// from.
-  [[nodiscard]] bool split(const KeyPlacement& next);
+  [[nodiscard]] bool split(const KeyPlacement& from, const KeyPlacement& next);
   [[nodiscard]] std::vector<Host*> hosts_for_half_of(std::size_t shard) const;
   void add_notes(const StoreMember& member, InstanceResult& instance) const;
   [[nodiscard]] Duration split_brain(const StoreMember& member) const;

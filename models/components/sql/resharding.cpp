@@ -31,12 +31,16 @@ void declare(Declaration<Sql::ReshardKeys>& keys) {
       .help("time between the steps of the reads: the new shards answer 10%, 50% and all of them");
   keys.duration("keep", &Keys::keep)
       .otherwise("1h")
-      .help("time in which the old shards keep the rows, so that the move can be rolled back");
+      .help(
+          "time in which the old shards keep the rows, so that the move can be rolled back; the "
+          "next move ends it");
 }
 
 void declare(Actions<Sql>& actions) {
   actions.add("reshard", &Sql::reshard)
-      .help("moves the rows to another number of shards while clients use them");
+      .help(
+          "moves the rows to another number of shards while clients use them; it waits for the "
+          "cut-over of an earlier move");
   actions.add("roll_back", &Sql::roll_back)
       .help("ends the present move, and gives the old shards their rows back");
   actions.add("restore", &Sql::restore_backup)

@@ -146,9 +146,31 @@ class Events(Case):
             return f"{{at: {at}s, do: db.reshard, with: {{shards: {shards}, {keys}}}}}"
 
         self.assertEqual(self.outcomes(0, STORE, f"{move(1, 4)}, {move(12, 8, 'step: 1h')}"), ["done", "under_way"])
-        self.assertEqual(self.outcomes(1, STORE, f"{move(1, 4, 'step: 1s')}, {move(12, 8)}"), ["done", "refused"])
+        self.assertEqual(self.outcomes(0, STORE, f"{move(1, 4, 'step: 1s')}, {move(12, 8)}"), ["done", "done"])
+        slow = f"{move(1, 4, 'step: 1h')}, {move(2, 8)}"
+        self.assertEqual(self.outcomes(1, STORE, slow), ["under_way", "waiting"])
+        self.assertEqual(self.outcomes(1, STORE, slow + ", {at: 3s, do: db.roll_back}"), ["done", "refused", "done"])
         self.assertEqual(self.outcomes(1, STORE, f"{{at: 1s, kill: db.control}}, {move(2, 4)}", "db.replicas=2",
                                        "expect=[]"), ["done", "waiting"])
+
+    def test_moves_wait_for_each_other_and_lose_nothing(self):
+        moves = "".join(f"{{at: {at}s, do: db.reshard, with: {{shards: {shards}, step: 1s}}}}, "
+                        for at, shards in ((1, 4), (2, 3), (3, 8)))
+        for keys in ("replicas: 1", "replicas: 3, replication: sync", "replicas: 3, replication: raft"):
+            with self.subTest(keys):
+                lost, before, after = self.values(
+                    STORE, ["lost(db, 0s..30s)", "failed(write, 0s..30s)", "error_rate(write, 31s..60s)"],
+                    "db={" + keys + "}", "run.duration=60s", f'timeline=[{moves}{{at: 30s, kill: "db.shard[7]"}}]')
+                self.assertEqual((lost, before), (0, 0))
+                self.assertAlmostEqual(after, 1 / 8, delta=0.04)
+
+    def test_a_replica_of_a_new_shard_leads_only_with_its_data(self):
+        for at, failing in ((12, 1 / 4), (25, 0)):  # 75kB take 10s
+            timeline = ("timeline=[{at: 1s, do: db.reshard, with: {shards: 4, step: 1s}}, "
+                        f'{{at: 10s, add: {{to: db, replicas: 1}}}}, {{at: {at}s, kill: "db.shard[3].primary"}}]')
+            share, = self.values(STORE, ["error_rate(write, 35s..60s)"], "db.copy_rate=7.5kB/s", "run.duration=60s",
+                                 "users.arrivals.poisson=100/s", timeline)
+            self.assertAlmostEqual(share, failing, delta=0.05)
 
     def test_an_operation_that_did_not_happen_is_missed(self):
         for scenario, event in ((STORE, "do: db.restore"), (STORE, "do: db.roll_back"),
