@@ -7,10 +7,27 @@
 
 #include "planning/changing_load.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/first_traffic.h"
 #include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
+namespace {
+
+/// The smallest fleet that has each written instance that an event names.
+double named_size(const ScenarioPlan& plan, const ComponentModel& fleet) {
+  for (std::int64_t size = fleet.instances; size > 0 && !plan.keys.timeline.empty(); --size) {
+    const std::string last = fleet.address_of(size - 1);
+    if (std::ranges::any_of(plan.keys.timeline, [&last](const TimelineEntry& one) {
+          return is_among(last, one.verb->target());
+        })) {
+      return static_cast<double>(size);
+    }
+  }
+  return 0;
+}
+
+}  // namespace
 
 std::vector<std::string> settled_sizes(const ScenarioPlan& plan) {
   if (plan.controls.empty()) {
@@ -27,7 +44,8 @@ std::vector<std::string> settled_sizes(const ScenarioPlan& plan) {
     if (control == nullptr || !control->keep || component.sizes.empty()) {
       continue;
     }
-    const double size = first.instances(*component.part).times;
+    const double size =
+        std::max(first.instances(*component.part).times, named_size(plan, component));
     if (const Fact<double>& written = component.sizes.front(); !written.key.empty()) {
       are_changed[written.key] = are_changed[written.key] || size != written.value;
       sizes[written.key] = std::max(sizes[written.key], size);

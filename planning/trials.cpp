@@ -189,7 +189,7 @@ CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& setting
   if (!sizes.empty() && slice.empty()) {
     try {
       scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
-    } catch (const ScenarioError& error) {  // an event may name an instance of the written fleet
+    } catch (const ScenarioError& error) {  // another key may need the written size
       const Diagnostic& obstacle = error.diagnostics().front();
       scenario.plan.warnings.push_back(
           {obstacle.mark,

@@ -17,6 +17,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/autoscaling.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 
@@ -306,11 +307,14 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
   const std::size_t mistakes_before = diagnostics.count();
   std::vector<Candidate> candidates;
   std::vector<InstanceSample> samples;
+  bool has_autoscaler = false;
   while (count && !rest.empty()) {
     const std::string name(trimmed(take_until(rest, ",")));
     const std::vector<Instance> instances = instances_named(plan, healthy, name);
     std::vector<std::string> addresses =
         instances.empty() ? addresses_of(plan, name, diagnostics) : sample_of(instances, most);
+    has_autoscaler = has_autoscaler ||
+                     (autoscaler_of(plan, name) != nullptr && addresses.size() == instances.size());
     if (addresses.size() < instances.size()) {
       samples.push_back({name, addresses.size(), instances.size()});
     }
@@ -325,7 +329,8 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
     diagnostics.error(Mark{}, fmt::format("{} names no parts", quote(text)), kFailureExample);
     return {};
   }
-  if (*count > candidates.size()) {
+  // An autoscaled fleet may be smaller at this load than it is written. Then all of it fails.
+  if (*count > candidates.size() && !has_autoscaler) {
     diagnostics.error(
         Mark{},
         fmt::format(
@@ -334,7 +339,7 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
     return {};
   }
   std::vector<FailureCase> cases;
-  combine(candidates, *count, {}, cases);
+  combine(candidates, std::min(*count, candidates.size()), {}, cases);
   for (FailureCase& one : cases) {
     one.outage_max = outage_max ? Duration{outage_max->whole} : one.outage_max;
   }

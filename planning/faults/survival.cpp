@@ -8,6 +8,7 @@
 
 #include "planning/load_parameter.h"
 #include "planning/range_effects.h"
+#include "planning/settled_start.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
 
@@ -113,15 +114,18 @@ SurvivalReport find_survival(Trials& trials,
                              const std::string& question,
                              const std::string& target,
                              const JudgeCases& judge_cases) {
-  const CompiledScenario scenario = trials.load({});
   Diagnostics diagnostics;
   const std::vector<std::string> load = load_settings(trials.whole_plan(), target, diagnostics);
+  diagnostics.throw_if_any();
+  const CompiledScenario scenario = trials.load(load);
   static_cast<void>(read_failure_cases(
       scenario.plan, {.events = std::numeric_limits<std::uint64_t>::max()}, question, diagnostics));
   diagnostics.throw_if_any();  // before the first run
   FaultTrials faults(trials, load, FaultTrials::Depth::kObjectives);
-  SurvivalReport report{
-      .question = question, .failure_time = faults.failure_time(), .slice = trials.slice()};
+  SurvivalReport report{.question = question,
+                        .failure_time = faults.failure_time(),
+                        .slice = trials.slice(),
+                        .settled = settled_settings(trials.whole_plan(load))};
   trials.until_stopped([&] {
     faults.run_healthy();
     const FailureCases failures =

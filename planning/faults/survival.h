@@ -33,9 +33,10 @@ struct SurvivalReport {
   std::vector<Survival> cases{};
   SearchEffort effort{};
   std::vector<InstanceSample> samples{};
-  std::string slice{};        ///< empty: the cases ran on the whole system
-  std::string stop_reason{};  ///< empty if all cases were judged
-  std::size_t unjudged = 0;   ///< the cases that a stop has left out
+  std::string slice{};                 ///< empty: the cases ran on the whole system
+  std::string stop_reason{};           ///< empty if all cases were judged
+  std::size_t unjudged = 0;            ///< the cases that a stop has left out
+  std::vector<std::string> settled{};  ///< the overrides for the steady state of its runs
 
   /// The least favourable verdict of all cases.
   [[nodiscard]] Verdict verdict() const;

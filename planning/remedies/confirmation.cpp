@@ -124,7 +124,7 @@ void try_settled_start(LoadRequest scenario,
       report.stop_reason = settled.incomplete_reason;
       result.notices.merge(cold_start_notices(result, settled, settings));
     } catch (const ScenarioError&) {
-      return;  // an event names an instance of the written fleet
+      return;  // another key needs the written size of a fleet
     }
   }
 }

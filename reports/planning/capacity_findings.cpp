@@ -368,10 +368,7 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
     answer.note("The scenario has no objectives: less than 1% of the requests may fail.");
   }
   answer.note(report.moves_peaks ? kMovedPeaks : "");
-  if (!report.settled.empty()) {
-    answer.note(
-        fmt::format("The runs began in the steady state: {}.", fmt::join(report.settled, ", ")));
-  }
+  answer.note(settled_text(report.settled));
   answer.note(search_text(report));
   answer.note(effort_text(report.effort) + ".");
   answer.add_command(report.load() ? check_text(report, scenario) : "");

@@ -26,4 +26,13 @@ namespace napkin::reports {
   return text + line;
 }
 
+/// Names the overrides with which a run begins as those of a plan did. Empty if there are none.
+[[nodiscard]] inline std::string settled_text(const std::vector<std::string>& settings) {
+  std::string text;
+  for (const std::string& setting : settings) {
+    text += (text.empty() ? "The runs began in the steady state: " : ", ") + setting;
+  }
+  return text.empty() ? text : text + ".";
+}
+
 }  // namespace napkin::reports

@@ -84,10 +84,7 @@ Findings findings_of(const planning::FixReport& report, const LoadRequest& scena
   }
   answer.say(guess_text(report.best_so_far, report.prices.currency()));
   answer.say(report.before == Verdict::kMissed ? why_not_text(report.shortfall, false) : "");
-  if (!report.settled.empty()) {
-    answer.say(
-        fmt::format("The runs began in the steady state: {}.", fmt::join(report.settled, ", ")));
-  }
+  answer.say(settled_text(report.settled));
   answer.add(fixes_table(report.fixes, report.prices.currency()));
   for (const planning::Fix& fix : report.fixes) {
     if (const std::string text = drawbacks_text(fix.cure); !text.empty()) {

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "reports/event_text.h"
+#include "reports/planning/check_command.h"
 #include "reports/planning/search_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -283,6 +284,7 @@ Findings findings_of(const planning::SurvivalReport& report) {
                   exact_duration(report.failure_time.count()),
                   runs_text(report.cases),
                   effort_text(report.effort)));
+  answer.note(settled_text(report.settled));
   return answer;
 }
 
@@ -315,6 +317,7 @@ Json json_of(const planning::SurvivalReport& report) {
         {"all", std::uint64_t{one.all}}, {"chosen", std::uint64_t{one.chosen}}, {"name", one.name}};
   });
   return versioned({{"cases", cases},
+                    {"settled", report.settled},
                     {"complete", report.stop_reason.empty()},
                     {"incomplete_reason", report.stop_reason},
                     {"samples", samples},

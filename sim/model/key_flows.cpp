@@ -255,8 +255,10 @@ KeyFlow KeyFlows::flow(const Traffic::Operation& operation,
   if (chance.times == 0 || !has_result || lacks_miss) {
     frequency = {call.times, {call.times == 0 && !chance.is_rare, !chance.after.empty()}};
   }
-  frequency.bound |=
-      {operation.profile->may_do_more && !chance.is_rare, operation.profile->may_do_less};
+  // A read of a store asks fewer copies only if some of them are in other regions.
+  const bool is_whole = operation.profile->rows && operation.part->spread.empty();
+  frequency.bound |= {operation.profile->may_do_more && !chance.is_rare,
+                      operation.profile->may_do_less && !is_whole};
   frequency.bound.may_be_less = frequency.bound.may_be_less && frequency.times > 0;
   return {frequency, std::move(keys.at(call.key))};
 }

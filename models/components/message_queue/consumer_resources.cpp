@@ -80,11 +80,12 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
       const std::vector<Duration>& times = delivering_[consumer];
       state.name = holdups_[consumer].partition().resource;
       state.capacity = 1;
-      const std::size_t busiest = book_.busiest_partition(consumer, times);
-      state.busy_ns = times[busiest].count();
+      // Each figure is that of its worst partition, so none jumps when another one becomes the
+      // busiest.
+      state.busy_ns = std::ranges::max(times).count();
       state.all_arrived = book_.opened();
-      state.arrived = book_.opened(busiest);
-      state.waiting = book_.owed(busiest, consumer);
+      state.arrived = book_.most_opened();
+      state.waiting = book_.most_owed(consumer);
       state.served = state.arrived - state.waiting;
       state.waiting = std::max<std::int64_t>(state.waiting - 1, 0);
       state.all_busy_ns = std::accumulate(times.begin(), times.end(), Duration{0}).count();

@@ -17,20 +17,6 @@ MessageBook::MessageBook(std::size_t partitions,
       opened_in_(partitions),
       owed_(work_.size(), opened_in_) {}
 
-std::size_t MessageBook::busiest_partition(std::size_t consumer,
-                                           const std::vector<Duration>& spent) const {
-  std::pair<double, std::size_t> most;
-  for (std::size_t partition = 0; partition < spent.size(); ++partition) {
-    const std::int64_t done =
-        std::max<std::int64_t>(opened(partition) - owed(partition, consumer), 1);
-    most = std::max(most,
-                    {to_seconds(spent[partition]) * static_cast<double>(opened(partition)) /
-                         static_cast<double>(done),
-                     partition});
-  }
-  return most.second;
-}
-
 bool MessageBook::Entry::is_done() const {
   return !shares.empty() && std::ranges::none_of(shares, &Share::is_open);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>  // size_t
 #include <cstdint>  // int64_t, uint64_t
 #include <map>      // map
@@ -99,16 +100,13 @@ class MessageBook {
   /// The messages that were stored since the start of the run.
   [[nodiscard]] std::int64_t opened() const { return static_cast<std::int64_t>(opened_); }
 
-  [[nodiscard]] std::int64_t opened(std::size_t partition) const { return opened_in_[partition]; }
+  /// The most of them in one partition.
+  [[nodiscard]] std::int64_t most_opened() const { return std::ranges::max(opened_in_); }
 
-  /// The messages of a partition with which a consumer group is not done.
-  [[nodiscard]] std::int64_t owed(std::size_t partition, std::size_t consumer) const {
-    return owed_[consumer][partition];
+  /// The most messages of one partition with which a consumer group is not done.
+  [[nodiscard]] std::int64_t most_owed(std::size_t consumer) const {
+    return std::ranges::max(owed_[consumer]);
   }
-
-  /// The one whose messages need the most time. `spent` is that of the finished ones, by partition.
-  [[nodiscard]] std::size_t busiest_partition(std::size_t consumer,
-                                              const std::vector<Duration>& spent) const;
 
   /// The longest time until all consumers were done with a message, in nanoseconds.
   [[nodiscard]] Peak lag(Time now) const;

@@ -177,7 +177,8 @@ def harm_in(faulty, calm, fault, runs):
 
 
 def outage_mistake(file, victim, settings, counts):
-    case = answer("plan", file, *settings, options=["--survive", victim, "--effort", "0"])["cases"][0]
+    plan = answer("plan", file, *settings, options=["--survive", victim, "--effort", "0"])
+    case, settings = plan["cases"][0], (*settings, *plan["settled"])
     plain = (*settings, f"run.duration={PLAIN_SECONDS}s", f"run.replications={case['runs']}")  # the seeds of the plan
     calm, faulty = answer("run", file, *plain), answer("run", file, *plain, case["setting"])
     if any("also fails without any fault" in one for one in case["warnings"]):

@@ -158,6 +158,11 @@ class Fleets(Steady):
                                "app.on.slots=[{work: 5ms}, {hold: slots, steps: [{wait: 250ms}]}]")
         self.assertEqual(notices["unfinished"], "doubt")
 
+    def test_a_question_may_name_more_pods_than_the_settled_fleet_has(self):
+        for question in ("app[3]", "any 3 of app"):
+            plan = self.napkin(0, ["plan", "--json", "--survive", question], PODS, "app.replicas=4", "load=10/s")
+            self.assertEqual(json.loads(plan)["settled"], ["app.replicas=2"])
+
     def test_machines_keep_their_type_when_others_are_added(self):
         scenario = """
 components:
