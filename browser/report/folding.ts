@@ -1,10 +1,10 @@
 // Which components of the diagram share a box, and the calls between the boxes.
 import type {Call, Component, ReplayData} from './data';
 
-/** A diagram with more components begins with folded regions. */
+/** A diagram with more components begins with its tiers, and then has folded regions. */
 const UNFOLDED_MAX = 14;
 
-/** One component, or all those of a folded region. */
+/** One component, or all those of a folded region or of a tier. */
 export interface Node {
   name: string;
   isFolded: boolean;
@@ -20,6 +20,13 @@ export function foldableRegions({components}: ReplayData): string[] {
 export const foldedAtFirst = (data: ReplayData) =>
   new Set(data.components.length > UNFOLDED_MAX ? foldableRegions(data) : []);
 
+/** As in the drawing, a group is one box, and so are the copies of a component in all regions. */
+export const tierOf = ({name}: Component) => name.split(/[.[]/)[0];
+
+/** A system that is one group says more as regions. */
+export const hasTiers = (data: ReplayData) =>
+  foldedAtFirst(data).size > 0 && new Set(data.components.map(tierOf)).size > 3;
+
 const sumOf = (one: number[], other: number[]) =>
   (one.length < other.length ? other : one).map((_, frame) => (one[frame] ?? 0) + (other[frame] ?? 0));
 
@@ -28,14 +35,17 @@ const totalOf = (call?: Call) => call?.sent.reduce((sum, step) => sum + step, 0)
 /**
  * Between a folded region and another box, only the direction with more requests has an arrow. The health checks of a
  * name server have none, and neither have the messages between the copies of one component.
+ * `boxOf` names the folded box of a component, if it is in one.
  */
-export function folded({components, calls}: ReplayData, regions: Set<string>): {nodes: Node[]; calls: Call[]} {
+export function folded({components, calls}: ReplayData,
+  boxOf: (component: Component) => string | undefined): {nodes: Node[]; calls: Call[]} {
   const nodes: Node[] = [];
   const numbers = components.map(component => {
-    const isFolded = regions.has(component.region);
-    const known = isFolded ? nodes.findIndex(node => node.isFolded && node.name === component.region) : -1;
+    const shared = boxOf(component);
+    const isFolded = shared !== undefined;
+    const known = isFolded ? nodes.findIndex(node => node.isFolded && node.name === shared) : -1;
     if (known >= 0) nodes[known].components.push(component);
-    else nodes.push({name: isFolded ? component.region : component.name, isFolded, components: [component]});
+    else nodes.push({name: shared ?? component.name, isFolded, components: [component]});
     return known >= 0 ? known : nodes.length - 1;
   });
   const touchesFolded = ({from, to}: Call) => nodes[from].isFolded || nodes[to].isFolded;

@@ -7,7 +7,10 @@ import {Clock} from './clock';
 import type {ReplayData} from './data';
 import {html} from './dom';
 import {Replay} from './replay';
+import {foldSections} from './sections';
 import {inWords} from './words';
+
+const LONG_STORY_LETTERS = 400;
 
 const dataIn = (element: Element): unknown => JSON.parse(element.querySelector('.data')?.textContent ?? '');
 
@@ -21,13 +24,18 @@ const clock = run ? new Clock(run.duration, run.warmUp, run.bands)
   : new Clock(times.reduce((last, time) => Math.max(last, time), 0));
 
 const replay = root && run && run.duration > 0 ? new Replay(root, run, clock) : null;
+const details = [...document.querySelectorAll('section:has(#replay) ~ section')];
 // The picture follows the verdict and its story. The tables of objectives then follow the picture.
 const objectives = replay ? document.querySelectorAll('.first > .lead ~ *') : [];
 if (objectives.length > 0) root?.closest('section')?.after(html('section', {}, ...objectives));
+const story = replay && document.querySelector('.first > .lead');
+story?.parentElement?.classList.toggle('long', story.textContent.length > LONG_STORY_LETTERS);
 // All figures need their place in a grid before the first one is measured.
 figures.forEach(({figure}) => figure.removeAttribute('hidden'));
 const widths = figures.map(({figure}) => figure.clientWidth);
 figures.forEach(({figure, data}, index) => new Chart(figure, widths[index], data, data.overTime ? clock : null));
 overTime[0]?.figure.before(html('p', {class: 'hint'},
   'Drag across a chart to zoom all charts; double-click for the whole run. A click chooses the moment.'));
+// The charts need their widths first.
+if (replay) foldSections(details);
 replay?.start();

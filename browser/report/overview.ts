@@ -1,10 +1,10 @@
-// The diagram in a report: the regions, components and calls that the run has recorded.
+// The diagram in a report: the tiers, regions, components and calls that the run has recorded.
 import {h, render, type ComponentChild} from 'preact';
-import {cellsByPlace, cellsView, type Cells} from './cells';
+import {cellsByPlace, cellsInBand, cellsView, type Cells} from './cells';
 import type {Call, ReplayData} from './data';
 import {boxView, diagramOf, outerOf, widthFor, type Shaped, type Stroke} from './diagram';
-import {html, svg} from './dom';
-import {callsBack, callsToDraw, foldableRegions, folded, foldedAtFirst, type Node} from './folding';
+import {button, html, svg} from './dom';
+import {callsBack, callsToDraw, foldableRegions, folded, foldedAtFirst, hasTiers, tierOf, type Node} from './folding';
 import {layOut, type Layout} from './layout';
 import type {Moment} from './moment';
 import {regionSize, regionView} from './region_box';
@@ -14,6 +14,7 @@ import {shortened} from './units';
 
 /** Text becomes hard to read below this scale, so a larger diagram scrolls. */
 const SCALE_MIN = 0.8;
+const TALL_PIXELS = 520;
 
 /** A folded region has no cells. */
 type Box = Node & Shaped & {cells?: Cells};
@@ -26,7 +27,20 @@ function boxOf(node: Node): Box {
   return {...node, cells, width, height: cells.height, shape: shapeOf(component.kind), x: 0, y: 0};
 }
 
+/** The component that stands for a tier. */
+const mainOf = ({components}: Node) => components.find(one => one.tag)
+  ?? components.find(one => one.instances.some(({resources}) => resources.length > 0)) ?? components[0];
+
+function tierBoxOf(node: Node): Box {
+  const width = widthFor(node.name);
+  const cells = cellsInBand(node.components, width);
+  return {...node, isFolded: false, cells, width, height: cells.height, shape: shapeOf(mainOf(node).kind), x: 0, y: 0};
+}
+
 export class Overview {
+  /** Changes between the tiers and the regions of a large system. */
+  readonly switch?: HTMLElement;
+  private showsTiers: boolean;
   readonly element = html('div', {class: 'diagram'});
   private readonly picture = svg('svg', {role: 'group', 'aria-label': 'Components and their calls'});
   private readonly layouts = new Map<boolean, Layout>();
@@ -35,15 +49,24 @@ export class Overview {
   private calls: Call[] = [];
   private layout?: Layout;
 
-  constructor(private readonly data: ReplayData) {
+  constructor(private readonly data: ReplayData, onSwitch: () => void) {
+    this.showsTiers = hasTiers(data);
+    this.switch = !this.showsTiers ? undefined : button('Show the regions', () => {
+      this.showsTiers = !this.showsTiers;
+      this.switch!.textContent = this.showsTiers ? 'Show the regions' : 'Show the tiers';
+      this.build();
+      this.fit(this.element.clientWidth);
+      onSwitch();
+    });
     this.foldedRegions = foldedAtFirst(data);
     this.build();
     this.element.append(this.picture);
   }
 
   private build(): void {
-    const {nodes, calls} = folded(this.data, this.foldedRegions);
-    this.boxes = nodes.map(boxOf);
+    const {nodes, calls} = folded(this.data,
+      this.showsTiers ? tierOf : ({region}) => (this.foldedRegions.has(region) ? region : undefined));
+    this.boxes = nodes.map(this.showsTiers ? tierBoxOf : boxOf);
     this.calls = callsToDraw(calls);
     this.layouts.clear();
   }
@@ -65,10 +88,10 @@ export class Overview {
     const back = callsBack(this.boxes, this.calls);
     const layout = this.layouts.get(isAcross) ?? layOut({
       nodes: this.boxes.map(box => ({width: outerOf(box).width, height: box.height + 2 * marginsOf(box.shape).y,
-        frame: regions.size > 1 && !box.isFolded ? box.components[0].region : undefined})),
+        frame: regions.size > 1 && !box.isFolded && !this.showsTiers ? box.components[0].region : undefined})),
       edges: this.calls.map(call => ({from: call.from, to: call.to, isBack: back.has(call),
         label: call.failed.length > 0 ? {width: 72, height: 36} : {width: 48, height: 22}})),
-    }, isAcross, isAcross ? (this.foldedRegions.size > 0 ? 100 : 16) : 30);
+    }, isAcross, isAcross ? (this.foldedRegions.size > 0 && !this.showsTiers ? 100 : 16) : 30);
     this.layouts.set(isAcross, layout);
     return layout;
   }
@@ -81,16 +104,19 @@ export class Overview {
     const scale = Math.max(SCALE_MIN, Math.min(isAcross ? 1.15 : 1, width / layout.width));
     this.picture.setAttribute('width', String(Math.floor(layout.width * scale)));
     this.picture.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
+    this.element.classList.toggle('tall', layout.height * scale > TALL_PIXELS);
     this.boxes.forEach((box, index) => ({x: box.x, y: box.y} = layout.places[index]));
   }
 
   private boxView(box: Box, moment: Moment, view: string): ComponentChild {
     if (!box.cells) return regionView(box.name, box.components, box, moment, view);
-    const [{name, kind, count, tag, note, isBad}] = box.components;
-    return boxView({...box, ...stateOf(box.components, moment), title: name,
+    const {name, kind, tag, note, isBad} = mainOf(box);
+    const count = box.components.filter(one => one.kind === kind).reduce((sum, one) => sum + one.count, 0);
+    return boxView({...box, ...stateOf(box.components, moment), title: box.name,
       caption: shortened(kind.replaceAll('_', ' '), 16) + (count > 1 ? ` × ${count}` : ''),
-      about: [name, tag, note].filter(Boolean).join(', '), tag: tag ? {text: tag, isBad} : undefined},
-    {key: name, 'data-view': name, 'aria-pressed': name === view}, cellsView(box.cells, moment));
+      about: [box.name, tag, note].filter(Boolean).join(', '), tag: tag ? {text: tag, isBad} : undefined},
+    {key: name, 'data-view': name, 'aria-pressed': box.components.some(one => one.name === view)},
+    cellsView(box.cells, moment));
   }
 
   /** An arrow of a folded region is hidden while it is idle. */

@@ -21,8 +21,9 @@ export class Replay {
   constructor(private readonly root: HTMLElement, private readonly data: ReplayData, private readonly clock: Clock) {
     const opening = openingOf(data);
     this.view = opening.view;
-    this.diagram = new Overview(data);
+    this.diagram = new Overview(data, () => this.show());
     this.player = new Player(data, clock, mark => this.visit(mark));
+    this.player.controls.append(this.diagram.switch ?? '');
     if (!isEmbedded) this.player.controls.append(linkButton(() => linkTo(this.now, this.view.name)));
     root.replaceChildren(this.diagram.element, this.player.element, this.panel.element, this.player.list() ?? '');
     this.panel.open(this.view, false);

@@ -16,6 +16,7 @@ const bottomOf = selector => page.$eval(selector, element => element.getBounding
 for (const name of names) {
   const isWhole = name === 'slice';  // its picture has only the replay, while a region is lost
   await open(name, {slice: '#t=48', shop: '#t=16&view=rows'}[name]);
+  if (isWhole) await page.getByText('Show the regions').click();
   const path = join(folder, `${name}.png`);
   const y = isWhole ? await page.$eval('.diagram', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
   const height = Math.max(await bottomOf('.strip') + 8 - y,

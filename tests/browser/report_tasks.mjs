@@ -27,6 +27,7 @@ const follow = link => page.evaluate(hash => new Promise(resolve => {
 }).then(() => {}), link);
 const text = async selector => (await page.locator(selector).allTextContents()).join(' | ');
 const now = async () => Number(await page.locator('.strip input').inputValue());
+const unfold = () => page.$$eval('.fold', folds => folds.forEach(fold => (fold.open = true)));
 const numberIn = (words, pattern) => Number(words.match(pattern)[1].replaceAll(',', ''));
 
 async function pressOn(selector, key) {
@@ -34,8 +35,18 @@ async function pressOn(selector, key) {
   await page.keyboard.press(key);
 }
 
+test('the first screen of the whole system has all its tiers, and the details are folded', async () => {
+  await open('slice');
+  assert.equal(await text('.box .title'), 'users | edge | media | web | cache | sql | store | queue | push');
+  const {y, height} = await page.locator('.diagram').boundingBox();
+  assert.ok(y + height < 900, `the picture ends at ${y + height}`);
+  assert.ok(await page.locator('.fold').count() > 3);
+  assert.equal(await page.locator('.chart:visible').count(), 0);
+});
+
 test('the whole system has a box for each region, which unfolds and folds again', async () => {
-  await open('slice', 't=60');
+  await follow('t=60');
+  await pressOn('text=Show the regions', 'Enter');
   assert.equal(await page.locator('.box.folded').count(), 6);
   assert.match(await text('.box.folded.dead'), /east.*lost/);
   await pressOn('[data-view="web.api.south"]', 'Enter');
@@ -104,6 +115,7 @@ test('play moves the moment, and pause holds it', async () => {
 
 test('all charts share the moment and the zoom', async () => {
   await follow('t=11.5');
+  await pressOn('summary:has-text("Over time")', 'Enter');
   const legend = await text('.chart:has-text("view: requests") .legend');
   assert.match(legend, /answered0\/s.*failed[1-9]/);
   assert.match(await text('.chart:has-text("Attempts beside") .legend'), /web → rows[1-9]/);
@@ -114,7 +126,10 @@ test('all charts share the moment and the zoom', async () => {
   assert.equal(await page.getAttribute('.strip input', 'min'), '4');  // 11.5 s less a quarter of 30 s
 });
 
-test('axe-core finds no serious fault', async () => assert.deepEqual(await accessibilityFaults(page), []));
+test('axe-core finds no serious fault', async () => {
+  await unfold();
+  assert.deepEqual(await accessibilityFaults(page), []);
+});
 
 test('the flash sale opens at its backlog', async () => {
   await open('flash_sale');
@@ -175,6 +190,7 @@ test('a key has all its owners on the ring, and the quorum shows who answered', 
 });
 
 test('a phone or a tablet needs no horizontal scrolling', async () => {
+  await unfold();
   for (const width of [390, 768]) {
     await page.setViewportSize({width, height: 800});
     await page.waitForFunction(() => document.documentElement.scrollWidth <= globalThis.innerWidth);
