@@ -11,9 +11,16 @@ import type {Keys, Value} from './values.ts';
 const OUTLETS = ['calls', 'on', 'consumers', 'behind', 'origin', 'to', 'deliver', 'push'];
 /** The operation of a new service. */
 export const FIRST_OPERATION = 'handle';
-/** The usual names of the operations that read and write one key. */
-export const READS = ['get', 'read'];
-export const WRITES = ['put', 'write'];
+/** The usual names of the operations that read and write one key. The schema does not tell them apart. */
+export const READS = ['get', 'read', 'suggest', 'newest'];
+export const WRITES = ['put', 'write', 'add'];
+/**
+ * What a new box of a scenario gets, if its kind has all these keys. With the defaults, a cache would hit nothing, a
+ * queue could keep only four workers busy, and the many users of a dead push server would make each run slow.
+ */
+const FIRST_SETTINGS: Keys[] = [
+  {arrivals: {poisson: '100/s'}, users: '2k', key: {zipf: {n: '200k', s: '0.8'}}},
+  {warm: 'settled'}, {partitions: '16'}, {users: '2k', connected: '2k'}];
 
 function keysOfKind(language: Language, kind: string) {
   return language.keys({components: {one: {kind}}}, ['components', 'one']);
@@ -73,10 +80,12 @@ export const firstSteps = (design: Design): Value[] => [design.data.answers ? {r
 export function addPart(draft: Draft, design: Design, language: Language, kind: string): string {
   const name = freeName(kind, design.parts.flatMap(part => [part.name, part.group ?? '']));
   const keys: Keys = {kind};
-  for (const key of keysOfKind(language, kind)) {
-    if (key.name === 'arrivals') keys.arrivals = {poisson: '100/s'};
-    if (key.name === 'on' && key.isRequired) keys.on = {[FIRST_OPERATION]: firstSteps(design)};
+  const known = new Map(keysOfKind(language, kind).map(key => [key.name, key]));
+  // A question has defaults of its own.
+  for (const settings of design.data.answers ? [] : FIRST_SETTINGS) {
+    if (Object.keys(settings).every(key => known.has(key))) Object.assign(keys, settings);
   }
+  if (known.get('on')?.isRequired) keys.on = {[FIRST_OPERATION]: firstSteps(design)};
   draft.set(['components', name], keys);
   return name;
 }
@@ -87,13 +96,19 @@ export function addStep(draft: Draft, list: Path, step: Keys): void {
   draft.insert(list, step, steps.length - Number('return' in keysIn(steps.at(-1))));
 }
 
+/** In a group, each server of a service has workers of its own, so more servers do more work. */
+function consumerOf(design: Design, call: string): Keys {
+  const target = design.partInResult(call);
+  return !design.data.answers && target?.keys.on && !target.keys.arrivals ? {call, group: {}} : {call};
+}
+
 /** `addresses` has one operation, or several for a part that passes requests on. */
 export function connect(draft: Draft, language: Language, from: Part, addresses: string[], flow?: Flow): void {
   const outlet = outletOf(language, from)!;
   const path = [...from.path, outlet];
   const [call] = addresses;
   if (outlet === 'on') return addStep(draft, flow?.path ?? [...path, FIRST_OPERATION], {call});
-  if (outlet === 'consumers') return draft.insert(path, {call});
+  if (outlet === 'consumers') return draft.insert(path, consumerOf(draft.design, call));
   if (outlet === 'behind') return draft.set([...path, 'call'], call);
   if (outlet === 'calls' && from.keys.requests) return draft.insert([...from.path, 'requests'], {call});
   draft.set(path, takesAll(language, from) ? addresses : call);
@@ -102,7 +117,7 @@ export function connect(draft: Draft, language: Language, from: Part, addresses:
 /** Puts a new queue between a step and the operation that it calls. */
 export function addQueue(draft: Draft, design: Design, kind: string, {from, address, path}: Link): void {
   const name = freeName(kind, design.parts.flatMap(part => [part.name, part.group ?? '']));
-  draft.set([...from.path.slice(0, -1), name], {kind, consumers: [{call: address}]});
+  draft.set([...from.path.slice(0, -1), name], {kind, consumers: [consumerOf(design, address)]});
   draft.set(path, `${name}.publish`);
 }
 

@@ -100,10 +100,12 @@ export function breakingView(board: Board, part: Part): ComponentChild {
   const [component] = components;
   const {name} = component;
   const primary = [...moment.roles(component)].find(([, role]) => ['primary', 'leader'].includes(role))?.[0];
-  const isOne = components.length === 1;
-  const subject = !isOne ? name : component.count > 1 ? `all ${component.count}` : 'it';
-  const actions: Action[] = part.keys.arrivals ? [] : [
-    ...primary && component.count > 1 ? faultsOf('a primary', primary).slice(0, 1) : [], ...faultsOf(subject, name),
+  // The fault names one server, so that a replica which is added later survives it.
+  const server = primary ?? component.instances.find(one => moment.condition(one) === 'up')?.address;
+  const subject = components.length > 1 ? `a server of ${name}` : component.count === 1 ? 'it'
+    : primary ? 'a primary' : 'a server';
+  const actions: Action[] = part.keys.arrivals ? [] : [...server ? faultsOf(subject, server) : [],
+    ...component.count > 1 ? faultsOf(components.length > 1 ? name : `all ${component.count}`, name).slice(0, 1) : [],
     ...growthOf(board, part, name, moment.time)];
   return h('div', {'class': 'breaking', 'role': 'group', 'aria-label': 'Events'},
     h('b', {}, `At ${momentText(moment.time, 1)}`),

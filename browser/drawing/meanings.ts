@@ -111,8 +111,11 @@ function replacements(wish: Wish): (Meaning & {isLikely: boolean})[] {
 
 function ofService(wish: Wish, addresses: string[]): Meaning[] {
   const {design, language, from} = wish;
-  const own = design.flows.filter(({part}) => part === from)
-    .sort((one, other) => Number(other.id === wish.flow?.id) - Number(one.id === wish.flow?.id));
+  // A queue takes writes; the reply to a read cannot wait in it.
+  const isQueued = (flow: Flow) => outletOf(language, wish.to) === 'consumers'
+    && design.callsOf(flow).some(link => WRITES.includes(link.operation) && !link.path.includes('not_found'));
+  const fitOf = (flow: Flow) => 2 * Number(isQueued(flow)) + Number(flow.id === wish.flow?.id);
+  const own = design.flows.filter(({part}) => part === from).sort((one, other) => fitOf(other) - fitOf(one));
   const flows = own.length === 0 ? [undefined] : own.length * addresses.length > CALLS_MAX ? [own[0]] : own;
   const plain = flows.flatMap(flow => addresses.map((address): Meaning => ({flow,
     label: `Call ${address}${flow && own.length > 1 ? ` in ${flow.name}` : ''}`,

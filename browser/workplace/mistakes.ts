@@ -51,7 +51,9 @@ export class Mistakes {
   private show(all: Mistake[]): void {
     const {editor, fileName} = this.desk;
     const isHere = (mistake: Mistake) => mistake.file === fileName && mistake.line > 0;
-    const found = all.filter(one => !(isHere(one) && this.isExcused(rangeOf(editor.view.state.doc, one).from)));
+    const excused = all.filter(one => isHere(one) && this.isExcused(rangeOf(editor.view.state.doc, one).from));
+    // A missing key may cause a further mistake, which has no line.
+    const found = all.filter(one => !excused.includes(one) && (one.line > 0 || excused.length === 0));
     this.shown = found.length;
     editor.mark(found.filter(isHere));
     this.onFound(found.filter(isHere).map(mistake => rangeOf(editor.view.state.doc, mistake).from));
