@@ -1,4 +1,4 @@
-// The palette at the top of the canvas, and the line at its bottom.
+// The palette at the side of the canvas, and the line at its bottom.
 import {h} from 'preact';
 import type {ComponentChild} from 'preact';
 import {pathsOf, shapeOf} from '../report/shapes.ts';
@@ -49,7 +49,7 @@ export function legendOf(board: Board, canvas: Canvas): ComponentChild {
   return [
     h('p', {}, `${remarkOf(board)} `,
       design.undrawn.length > 0 && h('span', {id: 'undrawn'},
-        'Only in the YAML: ', design.undrawn.map((key, index) =>
+        'More in the YAML: ', design.undrawn.map((key, index) =>
           [index > 0 && ', ', press(key, () => board.showText([key]), {class: 'link'})]))),
     plain('−', () => canvas.zoomBy(0.8), 'Zoom out'), plain('+', () => canvas.zoomBy(1.25), 'Zoom in'),
     plain('Fit', () => canvas.fit()), plain('Tidy', () => (board.tidy(), canvas.fit())),

@@ -250,7 +250,7 @@ export class Board {
   /** From now on, no change of the design moves a box. */
   keepPlaces(): void {
     const {work} = this.desk;
-    work.places = {...work.places, ...placesOf(this.layout)};
+    work.places = {...placesOf(this.layout), ...work.places};  // an opened box moves others only for a while
     delete work.shifts;
   }
 

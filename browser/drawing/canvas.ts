@@ -59,6 +59,7 @@ export class Canvas {
     this.sheet.addEventListener('click', event => this.click(event));
     this.sheet.addEventListener('keydown', event => this.press(event));
     new ResizeObserver(() => this.isFitted ? this.fit() : this.reveal()).observe(byId('canvas'));
+    new ResizeObserver(() => this.reveal()).observe(byId('mending'));
   }
 
   draw(): void {
@@ -73,7 +74,8 @@ export class Canvas {
     if (room.width <= 0 || room.height <= 0) return;
     const {x, y, width, height} = boundsOf(this.fitted = this.board.layout);
     const largest = this.board.layout.boxes.length === 0 ? 1 : FIT_MAX * Math.max(1, room.width / 1400);
-    this.zooming.transform(select(this.sheet), zoomIdentity.translate(room.width / 2, room.y + room.height / 2)
+    this.zooming.transform(select(this.sheet), zoomIdentity
+      .translate(room.x + room.width / 2, room.y + room.height / 2)
       .scale(Math.min(largest, room.width / width, room.height / height)).translate(-x - width / 2, -y - height / 2));
   }
 
@@ -81,7 +83,9 @@ export class Canvas {
   reveal(): void {
     const view = zoomTransform(this.sheet);
     const {clientWidth, clientHeight} = this.sheet;
-    const isHidden = ({x, y, width, height}: Box) => view.applyX(x - width / 2) < 0 || view.applyY(y - height / 2) < 0
+    const {room} = this;
+    const isHidden = ({x, y, width, height}: Box) =>
+      view.applyX(x - width / 2) < room.x || view.applyY(y - height / 2) < room.y
       || view.applyX(x + width / 2) > clientWidth || view.applyY(y + height / 2) > clientHeight;
     if (!this.isSteered && this.board.layout.boxes.some(isHidden)) this.fit();
   }
@@ -167,12 +171,13 @@ export class Canvas {
     return this.board.layout.arrows.find(({from, to}) => `${from.id} ${to.id}` === (arrow ?? label));
   }
 
-  /** The part of the sheet that the palette and the legend leave free. */
+  /** The part of the sheet that the palette, the remedies and the legend leave free. */
   private get room(): Place {
     const sheet = this.sheet.getBoundingClientRect();
-    const [tools, foot] = ['tools', 'foot'].map(id => byId(id).getBoundingClientRect());
-    const y = Math.max(0, tools.bottom - sheet.top);
-    return {x: 0, y, width: sheet.width, height: Math.min(sheet.bottom, foot.top) - sheet.top - y};
+    const [palette, mending, foot] = ['palette', 'mending', 'foot'].map(id => byId(id).getBoundingClientRect());
+    const x = palette.top < sheet.bottom ? palette.width : 0;  // on a phone, it is below
+    const y = mending.height > 0 ? Math.max(0, mending.bottom - sheet.top) : 0;
+    return {x, y, width: sheet.width - x, height: Math.min(sheet.bottom, foot.top) - sheet.top - y};
   }
 
   private click(event: MouseEvent): void {

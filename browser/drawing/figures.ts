@@ -51,6 +51,8 @@ export class Figures {
   isPending = false;
   /** How to read the loads. */
   remark = '';
+  /** The price of a month. */
+  total = '';
   private loads: Figure[] = [];
   private stored: Figure[] = [];
   private bill = {items: [] as Figure[], currency: 'USD', text: ''};
@@ -90,7 +92,7 @@ export class Figures {
     this.loads = [];
     this.stored = [];
     this.bill = {...this.bill, items: [], text: ''};
-    this.remark = this.version = '';
+    this.remark = this.total = this.version = '';
     this.isPending = false;
   }
 
@@ -140,8 +142,9 @@ export class Figures {
       : question.real ? "Loads are the judge's, at the peak." : 'Loads are lower bounds.';
     this.isPending = false;
     const budget = question.real && textIn(question.budget).replace(/(?<=^\$\d+)(?=\d{3}$)/, ',');
+    this.total = price(bill.total, bill);
     this.bill = {currency: bill.currency,
-      text: `${bill.without_price.length > 0 ? 'At least ' : ''}${price(bill.total, bill)} a month`
+      text: `${bill.without_price.length > 0 ? 'At least ' : ''}${this.total} a month`
         + (budget ? `; the budget is ${budget}` : ''),
       items: bill.lines.map(({component, name, amount, formula}) =>
         ({part: this.partOf(component), value: amount, formula: `${name}: ${formula}`}))};

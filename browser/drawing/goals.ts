@@ -1,15 +1,20 @@
-// The objectives and the timeline of the scenario, as two cards on the picture.
+// The objectives, the timeline and the setup of the scenario, as cards below the picture.
 import {h} from 'preact';
 import type {ComponentChild} from 'preact';
 import {withUnit} from '../report/units.ts';
 import {SIGNS} from '../workplace/result.ts';
+import {valueAt} from '../workplace/schema.ts';
+import type {Path} from '../workplace/schema.ts';
 import type {Board} from './board.ts';
 import {Field, menu, press, remover} from './controls.ts';
 import type {Choice} from './controls.ts';
 import {keysIn, listIn, shown, textIn} from './values.ts';
+import type {Value} from './values.ts';
+
+const withSeconds = (text: string) => /^[\d.]+$/.test(text) ? `${text}s` : text;
 
 function card(id: string, summary: ComponentChild, ...content: ComponentChild[]): ComponentChild {
-  return h('details', {id, key: id, class: 'note-card', name: 'cards'},
+  return h('details', {id, key: id, class: 'note-card', name: 'menus'},
     h('summary', {}, summary), h('div', {}, content));
 }
 
@@ -50,13 +55,27 @@ function timelineView(board: Board): ComponentChild {
     const words = Object.entries(event).filter(([key]) => key !== 'at').map(([key, one]) => `${key} ${shown(one)}`);
     return h('div', {class: 'row', key: index},
       event.at && h(Field, {label: `Time of event ${index + 1}`, value: shown(event.at),
-        write: text => board.write(['timeline', index, 'at'], /^[\d.]+$/.test(text) ? `${text}s` : text || '0s')}),
+        write: text => board.write(['timeline', index, 'at'], withSeconds(text || '0'))}),
       h('p', {}, words.join(', ')), remover(words[0], () => board.write(['timeline', index])));
   }), h('p', {class: 'faint'}, 'After a run, click a box or a server to break it at the time of the player. ',
     events.length > 0 && press('Show the YAML', () => board.showText(['timeline']), {class: 'link'})));
 }
 
-/** Nothing for an answer, because its question owns both. */
+/** A scenario without regions gets one with its first zones. */
+function setupView(board: Board): ComponentChild {
+  const {data} = board.design;
+  const regions = Object.keys(keysIn(data.regions));
+  const row = (label: string, path: Path, placeholder: string, complete = (text: string) => text) =>
+    h('div', {class: 'setting', key: label}, h('b', {}, label), h(Field, {label, placeholder,
+      value: shown(valueAt(data, path) as Value), write: text => board.write(path, complete(text) || undefined)}));
+  return card('setup', 'Setup', row('Duration of the run', ['run', 'duration'], 'default', withSeconds),
+    (regions.length > 0 ? regions : ['main']).map(name =>
+      row(regions.length > 1 ? `Zones of ${name}` : 'Zones', ['regions', name, 'zones'], '1')),
+    h('p', {class: 'faint'}, 'The servers of each box are spread over the zones.'));
+}
+
+/** Nothing for an answer, because its question owns them all. */
 export function goalsOf(board: Board): ComponentChild {
-  return !board.design.data.answers && board.design.parts.length > 0 && [objectivesView(board), timelineView(board)];
+  return !board.design.data.answers && board.design.parts.length > 0
+    && [objectivesView(board), timelineView(board), setupView(board)];
 }

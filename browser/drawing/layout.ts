@@ -17,6 +17,8 @@ export interface Box extends Shaped {
   title: string;
   parts: Part[];
   isGroup: boolean;
+  /** Only an opened box has it. */
+  closed?: Size;
 }
 
 /** All links between two boxes. */
@@ -37,6 +39,7 @@ export interface Layout {
 const RANKS: Shape[] = ['people', 'hexagon', 'stack'];
 const LOW_HEIGHT = 56;
 const CLEARANCE = 30;
+const LABEL = {width: 76, height: 44};
 
 function boxesOf(design: Design, folded: Set<string>): Box[] {
   const boxes = new Map<string, Box>();
@@ -58,7 +61,10 @@ function boxesOf(design: Design, folded: Set<string>): Box[] {
 /** `sizeOf` gives the size of an opened box. */
 export function arranged(
   design: Design, folded: Set<string>, isAcross: boolean, sizeOf: (box: Box) => Size | undefined): Layout {
-  const boxes = boxesOf(design, folded).map(box => ({...box, ...sizeOf(box)}));
+  const boxes = boxesOf(design, folded).map((box): Box => {
+    const size = sizeOf(box);
+    return size ? {...box, ...size, closed: {width: box.width, height: box.height}} : box;
+  });
   const numbers = new Map(boxes.flatMap((box, index) => box.parts.map(part => [part, index])));
   const joined = new Map<string, {from: number, to: number, links: Link[]}>();
   for (const link of design.links) {
@@ -133,6 +139,36 @@ function routeBetween(from: Box, to: Box, boxes: Box[]): Route & {isAcross: bool
     bends: [-1, 1].map(side => pointAt(obstacle[along] + side * direction * obstacle[length] / 2, lane))};
 }
 
+/** Moves all boxes on each side of an opened one away, until there is room for it and for the labels of its arrows. */
+function makeRoom(opened: Box, boxes: Box[]): void {
+  const others = boxes.filter(box => box !== opened);
+  const isBeside = (box: Box) => gapsOf({...opened, ...opened.closed}, {...box, ...box.closed}).x > 0;
+  for (const [axis, across, wanted] of [['x', 'y', LABEL.width], ['y', 'x', LABEL.height]] as const) {
+    for (const sign of [-1, 1]) {
+      const side = others.filter(box =>
+        (Math.sign(box[axis] - opened[axis]) || 1) === sign && (axis === 'y' || isBeside(box)));
+      const gaps = side.map(box => gapsOf(opened, box)).filter(gap => gap[across] < CLEARANCE);
+      const lack = Math.max(0, ...gaps.map(gap => wanted - gap[axis]));
+      side.forEach(box => box[axis] += sign * lack);
+    }
+  }
+}
+
+/** Moves each label that would cover another one or a box to the nearest free point, along its arrow if possible. */
+function withFreeLabels(arrows: Arrow[], boxes: Box[]): Arrow[] {
+  const taken: Place[] = boxes.map(box => ({...box, width: box.width - CLEARANCE}));  // most labels are narrower
+  const isFree = (point: Point) =>
+    taken.map(other => gapsOf({...point, ...LABEL}, other)).every(({x, y}) => Math.max(x, y) >= 0);
+  return arrows.map(arrow => {
+    const {x, y, from, to} = arrow;
+    const point = [
+      ...[0, 0.1, -0.1, 0.2, -0.2].map(share => ({x: x + share * (to.x - from.x), y: y + share * (to.y - from.y)})),
+      ...[0.5, -0.5, 1, -1, 1.6, -1.6].map(share => ({x, y: y + share * LABEL.height}))].find(isFree) ?? {x, y};
+    taken.push({...point, ...LABEL});
+    return {...arrow, ...point};
+  });
+}
+
 /** The layout with the places of the user. */
 export function placed(layout: Layout, places: Places): Layout {
   const moved = new Map(layout.boxes.filter(({id}) => Object.hasOwn(places, id))
@@ -142,10 +178,12 @@ export function placed(layout: Layout, places: Places): Layout {
   }
   const hasStayed = (box: Box) => moved.get(box)!.x === box.x && moved.get(box)!.y === box.y;
   const boxes = layout.boxes.map(box => moved.get(box)!);
-  return {...layout, boxes, arrows: layout.arrows.map(arrow => {
+  boxes.filter(box => box.closed).forEach(box => makeRoom(box, boxes));
+  const arrows = layout.arrows.map(arrow => {
     const [from, to] = [moved.get(arrow.from)!, moved.get(arrow.to)!];
     return {...arrow, from, to, ...hasStayed(arrow.from) && hasStayed(arrow.to) ? {} : routeBetween(from, to, boxes)};
-  })};
+  });
+  return {...layout, boxes, arrows: withFreeLabels(arrows, boxes)};
 }
 
 /** Here the point is the upper left corner. */

@@ -10,7 +10,7 @@ import {loadText, shortened, withPrefix} from '../report/units.ts';
 
 const ROWS_MAX = 12;
 const ROW = 22;
-const WIDTH = 340;
+const WIDTH = 356;
 const BAR = {x: 186, y: 6, height: 10, rx: 2};
 const BAR_WIDTH = 44;
 

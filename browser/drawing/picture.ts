@@ -107,11 +107,17 @@ function partView(board: Board, box: Box): ComponentChild {
   const note = hasMistake ? 'has a mistake' : need
     || (isGroup ? `▸ ${counted(parts.length, 'part')}` : part.isInherited ? 'from another file' : '');
   const cause = run?.result && missedCauses(run.result).find(({component}) => isOwn(board, box, component));
-  const tag = cause && {text: `Why ${shortened(cause.objective, 26)} is missed`, isBad: true};
+  const blame = cause && `Why ${shortened(cause.objective, 26)} is missed`;
+  // An arrow from above has its label where a long tag would stand.
+  const isBelow = board.layout.arrows.some(({from, to, isAcross}) => to === box && !isAcross && from.y < to.y);
+  const tag = blame ? {text: isBelow ? 'Cause' : blame, isBad: true} : undefined;
   const caption = captionOf(board.design, box);
   const isBorrowed = !isGroup && part.id !== USERS && (part.holder || part.path.length === 0);
-  return boxView({...box, ...state, caption, tag, health: hasMistake ? 'hurt' : state.health,
-    about: [title, caption, state.load && `${state.load} busy`, state.status, note, tag?.text]
+  // The button that opens the box stands at the end of the caption's line.
+  const letters = Math.floor((width - (height < ONE_ROW_HEIGHT ? INSET : 40)) / 6.5);
+  return boxView({...box, ...state, caption: shortened(caption, letters), tag,
+    health: hasMistake ? 'hurt' : state.health,
+    about: [title, caption, state.load && `${state.load} busy`, state.status, note, blame]
       .filter(Boolean).join(', '),
     isMarked: Boolean(cause) || line?.components.some(name => isOwn(board, box, name)),
     classes: [isBorrowed && 'borrowed', need && 'unfinished'].filter(Boolean).join(' ')},
@@ -160,8 +166,6 @@ export function pictureOf(board: Board): ComponentChild {
   const flow = board.showsSteps ? board.flow : undefined;
   const calls = flow ? design.callsOf(flow) : [];
   const route = flow && design.routeOf(flow);
-  // An opened box may cover its neighbours.
-  const isOpen = ({id}: Box) => Number(board.opened.has(id));
-  return diagramOf(layout.boxes.toSorted((one, other) => isOpen(one) - isOpen(other)).map(box => partView(board, box)),
+  return diagramOf(layout.boxes.map(box => partView(board, box)),
     layout.arrows.map(arrow => strokeOf(board, arrow, calls, route)));
 }

@@ -10,6 +10,7 @@ import type {Desk} from '../workplace/desk.ts';
 import type {Showing} from '../workplace/replay.ts';
 import {byId} from '../workplace/text.ts';
 import type {Design, Part} from './design.ts';
+import {currentView} from './views.ts';
 
 export interface Run extends Showing {
   data: ReplayData;
@@ -25,6 +26,8 @@ function dataIn(report: string): ReplayData | undefined {
     .map(([, json]) => inWords(JSON.parse(json) as ReplayData))[0];
 }
 
+const isCalm = matchMedia('(prefers-reduced-motion: reduce)');
+
 export class Playback {
   /** The chosen line of the round's story. */
   line?: RoundLine;
@@ -32,6 +35,8 @@ export class Playback {
   private last?: Run;
   private now?: Moment;
   private isFollowing = false;
+  /** An edit has stopped the player, so the next run goes on. */
+  private isInterrupted = false;
 
   /** `onMove` is called for each new moment. */
   constructor(private readonly desk: Desk, private readonly onMove: () => void) {
@@ -59,6 +64,9 @@ export class Playback {
     const isCurrent = showing.version === this.desk.version;
     // Without the outdated player, the picture would jump under the pointer.
     if (!isCurrent && !this.run) return;
+    // The first run of a scenario plays by itself, unless a link, a lesson or a round shows one moment.
+    const begins = !this.last && showing.moment?.t === undefined && !isCalm.matches && currentView() !== 'text';
+    const goesOn = this.isInterrupted && !showing.round;
     this.clear();
     const data = isCurrent ? dataIn(showing.report) : undefined;
     if (!data || data.duration === 0) return;
@@ -71,8 +79,8 @@ export class Playback {
     this.markAge();
     player.draw(opening.view);
     clock.whenMoved(() => this.show(this.last!));
-    clock.move(showing.moment?.t ?? opening.time);
-    if (showing.moment?.play) player.play(true);
+    clock.move(showing.moment?.t ?? (begins ? data.warmUp : opening.time));
+    if (showing.moment?.play || begins || goesOn) player.play(true);
   }
 
   /** Shows the moment that the user has chosen in the report. */
@@ -84,6 +92,7 @@ export class Playback {
   }
 
   pause(): void {
+    this.isInterrupted = false;
     if (this.last?.player.isPlaying) this.last.player.play(false);
   }
 
@@ -126,7 +135,10 @@ export class Playback {
 
   /** An outdated player keeps its space, because the next run usually follows at once. */
   private markAge(): void {
-    if (!this.run) this.pause();
+    if (!this.run && this.last?.player.isPlaying) {
+      this.pause();
+      this.isInterrupted = true;
+    }
     byId('player').inert = !this.run;
     byId('player').hidden = !this.run && Boolean(this.last?.round);
   }

@@ -13,14 +13,17 @@ import {Board} from './board.ts';
 import type {Display} from './board.ts';
 import {breakingView, mayBreak, offerFaults} from './breaking.ts';
 import {Canvas} from './canvas.ts';
+import {Contrast} from './contrast.ts';
 import {press} from './controls.ts';
 import type {Part} from './design.ts';
 import {goalsOf} from './goals.ts';
+import {hasHarm} from './harm.ts';
 import {inspectorOf} from './inspector.ts';
 import {leverOf} from './lever.ts';
+import {Remedies} from './remedies.ts';
 import {scoreOf} from './score.ts';
 import {stepsOf} from './steps.ts';
-import {currentView, isNarrow} from './views.ts';
+import {currentView, isNarrow, showView} from './views.ts';
 
 /** The verdict of a round, and what happened to one request. */
 function roundView({playback}: Board): ComponentChild {
@@ -33,24 +36,36 @@ function roundView({playback}: Board): ComponentChild {
       {'aria-current': line.text === playback.line?.text}))];
 }
 
+const INVITATION = 'Break something: click a box or its bar.';
+
 function adviceOf(board: Board): string {
   const {lastDrawn, design, needs} = board;
   if (board.obstacle || design.parts.length === 0) return board.obstacle || needs.next;
   if (lastDrawn && lastDrawn.meanings.length > 1) {
     return `${lastDrawn.chosen.label}. Click the arrow for other meanings.`;
   }
-  return mayBreak(board) ? 'Click a box or a server to break it.' : needs.next;
+  return mayBreak(board) ? INVITATION : needs.next;
 }
 
 export class Screen implements Display {
   readonly board: Board;
   readonly canvas: Canvas;
   private readonly panel = new Panel();
+  private readonly remedies: Remedies;
+  private readonly contrast: Contrast;
   private inside?: Component;
 
   constructor(parts: Parts, judge: Judge, onHelp: OnHelp) {
     const board = this.board = new Board(parts, judge, onHelp, this);
     this.canvas = new Canvas(board);
+    this.remedies = new Remedies(board);
+    this.contrast = new Contrast(board);
+    byId('why').addEventListener('click', () => {
+      if (currentView() === 'text') showView('both');
+      if (isNarrow.matches) board.choose();  // its panel would cover the answer
+      void this.remedies.ask();
+    });
+    byId('mending').addEventListener('keydown', event => event.key === 'Escape' && this.closeMending());
     parts.desk.on('open', () => this.canvas.fit());
     parts.tabs.onReveal = () => board.choose();
     isNarrow.addEventListener('change', () => board.read());
@@ -80,12 +95,19 @@ export class Screen implements Display {
     byId('inspector').hidden = !part;
     byId('steps').hidden = !showsSteps;
     byId('show-steps').ariaExpanded = String(showsSteps);
-    render(scoreOf(board), byId('score'));
+    const result = board.playback.run?.result;
+    byId('why').hidden = !result || !hasHarm(result);
+    render(result && scoreOf(result), byId('score'));
     if (byId('lever')) render(leverOf(board, byId('lever').dataset.setting!), byId('lever'));
     if (currentView() === 'text') return;
     const focused = document.activeElement?.closest<HTMLElement>('#steps, #inspector');
     const advice = adviceOf(board);
     if (byId('advice').textContent !== advice) byId('advice').textContent = advice;
+    byId('advice').classList.toggle('invites', advice === INVITATION && byId('why').hidden);
+    this.contrast.follow();
+    const mending = this.remedies.view() ?? this.contrast.view();
+    render(mending && [mending, press('×', () => this.closeMending(), {'class': 'plain', 'aria-label': 'Dismiss'})],
+      byId('mending'));
     byId('total').textContent = board.figures.summary;
     byId('canvas').classList.toggle('stale', Boolean(board.obstacle));
     byId('canvas').classList.toggle('blank', board.design.parts.length === 0);
@@ -111,6 +133,13 @@ export class Screen implements Display {
       if (board.playback.moment) render([breakingView(board, part), this.insideView(part)], byId('at-moment'));
     }
     this.canvas.draw();
+  }
+
+  private closeMending(): void {
+    this.remedies.close();
+    this.contrast.close();
+    this.draw();
+    byId(byId('why').hidden ? 'run' : 'why').focus();
   }
 
   private get part(): Part | undefined {

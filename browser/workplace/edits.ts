@@ -54,14 +54,18 @@ export function appended(text: string, parent: YAMLMap | YAMLSeq, item: string):
   return {from: endOfLine(text, endOf(parent)), insert: `\n${indent}${isSeq(parent) ? '- ' : ''}${item}`};
 }
 
-/** The parameters with a single value. */
+function parameterOf(name: string, node: unknown): Parameter[] {
+  return isScalar(node) && node.type === 'PLAIN'
+    ? [{name, value: String(node.value), from: node.range![0], to: node.range![1]}] : [];
+}
+
+/** The parameters with a single value, and the rates of arrivals that are written without a parameter. */
 export function parametersOf(text: string): Parameter[] | undefined {
   const root = rootOf(text);
-  const parameters = root?.get('params', true);
-  if (!isMap(parameters)) return root && [];
-  return parameters.items.flatMap(({key, value}) => isScalar(value) && value.type === 'PLAIN'
-    ? [{name: String(key), value: String(value.value), from: value.range![0], to: value.range![1]}]
-    : []);
+  const pairsOf = (map: unknown) => isMap(map) ? map.items : [];
+  return root && [...pairsOf(root.get('params', true)).flatMap(({key, value}) => parameterOf(String(key), value)),
+    ...pairsOf(root.get('components', true)).flatMap(({key, value}) =>
+      parameterOf(`load of ${String(key)}`, isMap(value) && value.getIn(['arrivals', 'poisson'], true)))];
 }
 
 /** Writes a setting as of `--set`, such as `web.on.page[0].retry.budget=10%`. Only its last key may be new. */

@@ -1,9 +1,10 @@
 // The tab "Report": judges the scenario with `napkin check`, and shows the report with its replay. A click on a server
 // writes a fault into the timeline. A short run follows each change of the drawing by itself.
-import {written} from '../drawing/values.ts';
+import {listIn, resolved, written} from '../drawing/values.ts';
 import {currentView} from '../drawing/views.ts';
 import {html} from '../report/dom.ts';
-import {eventEdit} from './edits.ts';
+import {eventEdit, settingEdit} from './edits.ts';
+import type {Edit} from './edits.ts';
 import {FAULTS} from './faults.ts';
 import type {Event} from './faults.ts';
 import {verdictOf} from './jobs.ts';
@@ -30,6 +31,17 @@ const PAUSE_MILLISECONDS = 500;
 /** After a longer run, the next one waits for the user. */
 const LIVE_SECONDS_MAX = 10;
 const BAD_INPUT = 2;
+const INCONCLUSIVE = 3;
+/** A run goes on for this time after a clicked event, or for 40% of its length if that is less. */
+const AFTERMATH_SECONDS = 10;
+
+const edited = (text: string, {from, to = from, insert}: Edit) => text.slice(0, from) + insert + text.slice(to);
+
+/** Nothing for a table, which has a result for each row. */
+function resultIn({files}: Outcome): Result | undefined {
+  const results = Object.entries(files).filter(([path]) => path.endsWith('result.json'));
+  return results.length === 1 ? JSON.parse(results[0][1]) as Result : undefined;
+}
 
 export class Judge {
   /** Called when the text in the editor has got its exit status. `refusal` is the reason why a lesson rejects it. */
@@ -44,8 +56,7 @@ export class Judge {
   private pause?: number;
   private seconds = Infinity;
   private runs = 0;
-  /** The last run had objectives, so the next verdict may need many runs. */
-  private hasObjectives = false;
+  private isExplaining = false;
 
   constructor(private readonly parts: Parts) {
     this.replay = new Replay(byId('report'), parts.desk, 'Report of the run', () => void this.run());
@@ -57,6 +68,7 @@ export class Judge {
       this.isLive = false;
       this.replay.clear(html('p', {}, 'The report of the run appears here.'));
     });
+    parts.desk.on('edit', () => this.stopExplaining());
   }
 
   /** Where the replay is. */
@@ -90,23 +102,26 @@ export class Judge {
     ++this.checks;
     // Both commands must have the present text, which may change in the meantime.
     const check = this.checkOf(settings);
-    const playsEarly = moment?.play && this.hasObjectives && currentView() !== 'text';
+    const hasObjectives = listIn(resolved(`${desk.work.name}.yaml`, desk.files).expect).length > 0;
+    // The verdict on objectives may need many runs, so a click, a new work and a slow one show the first.
+    const playsEarly = (moment?.play || !this.isLive) && settings.length === 0
+      && currentView() !== 'text' && hasObjectives;
     const outcome = !playsEarly || await this.playFirstRun(moment) ? await check() : null;
     --this.checks;
     if (!outcome) return;
     this.isLive = settings.length === 0 && parseFloat(outcome.seconds) < LIVE_SECONDS_MAX;
-    const results = Object.entries(outcome.files).filter(([path]) => path.endsWith('result.json'));
-    const result = results.length === 1 ? JSON.parse(results[0][1]) as Result : undefined;
+    const result = resultIn(outcome);
     const judgesNothing = outcome.status === 0 && result?.expectations.length === 0 && result.claims.length === 0;
+    const isOverloaded = !hasObjectives && outcome.status === INCONCLUSIVE && result?.overloads.length;
     const [headline, tone] = outcome.refusal ? ['Outside the task', 'open'] as const
-      : judgesNothing ? ['No objectives', 'faint'] as const : verdictOf(outcome.status);
+      : isOverloaded ? ['Overloaded', 'open'] as const
+        : judgesNothing ? ['No objectives', 'faint'] as const : verdictOf(outcome.status);
     this.verdict = [headline, tone, [
       settings.length > 0 && `with ${settings.join(', ')}`,
       result && result.replications.length > 1 && `${result.replications.length} runs`,
       result && `fingerprint ${result.fingerprint}`,
       outcome.seconds].filter(Boolean).join(' · ')];
     jobs.say(...this.verdict);
-    this.hasObjectives = Boolean(result) && !judgesNothing;
     this.seconds = (result?.duration_ns ?? Infinity) / 1e9;
     this.replay.show({...outcome, errors: outcome.refusal?.errors ?? outcome.errors}, version, moment, {result});
     // Without one result, only the panel has the answer.
@@ -131,14 +146,23 @@ export class Judge {
   }
 
   /** The remedies for the present text. Nothing if the search fails or is stopped, or if the text changes. */
-  async explain(): Promise<Why | undefined> {
+  async explain(settings: string[]): Promise<Why | undefined> {
     const {desk, jobs} = this.parts;
     const {version} = desk;
-    const outcome = await jobs.run('Trying remedies', desk.command(['why', desk.fileName, '--json']));
+    this.isExplaining = true;
+    const outcome = await jobs.run('Trying remedies',
+      desk.command(['why', desk.fileName, '--json', ...settings.map(one => `--set=${one}`)]));
+    this.isExplaining = false;
     if (!outcome) return undefined;
     jobs.say(...this.verdict);
     if (!outcome.output.startsWith('{')) return void notify(outcome.reason ?? printed(outcome.errors).textContent);
     return version === desk.version ? JSON.parse(outcome.output) as Why : undefined;
+  }
+
+  stopExplaining(): void {
+    if (!this.isExplaining || !this.parts.jobs.isBusy) return;
+    this.parts.jobs.stop();
+    this.parts.jobs.say(...this.verdict);
   }
 
   /** Writes events into the timeline at the time `clicked`, runs the scenario, and plays it on from there. */
@@ -150,19 +174,26 @@ export class Judge {
     for (const event of events.map(one => written({at: `${at}s`, ...one}))) {
       const edit = eventEdit(text, event, `${desk.work.name}.yaml`, desk.files);
       if (!edit) return notify(`The page cannot find the place of the timeline. Add this event yourself: ${event}`);
-      text = text.slice(0, edit.from) + edit.insert + text.slice(edit.to ?? edit.from);
+      text = edited(text, edit);
     }
-    desk.editor.replace(text);
+    const end = at + Math.min(AFTERMATH_SECONDS, 0.4 * this.seconds);
+    const longer = end > this.seconds && !desk.work.lesson && settingEdit(text, `run.duration=${Math.ceil(end)}s`);
+    desk.editor.replace(longer ? edited(text, longer) : text);
     void this.run({moment: {view: this.moment.view, t: at, play: true}});
   }
 
   /** Returns false if the run is stopped or replaced. The check that follows reports any failure. */
-  private async playFirstRun(moment: Moment): Promise<boolean> {
+  private async playFirstRun(moment?: Moment): Promise<boolean> {
     const {desk, desk: {version}, jobs} = this.parts;
     const outcome = await jobs.run('Running',
       desk.command(['run', desk.fileName, '--out=/out/run', '--set=run.replications=1']));
     const report = Object.entries(outcome?.files ?? {}).find(([path]) => path.endsWith('report.html'))?.[1];
-    if (report) this.replay.showEarly(report, version, moment);
+    const result = outcome && resultIn(outcome);
+    if (report && result) {
+      this.seconds = result.duration_ns / 1e9;
+      this.isLive = parseFloat(outcome.seconds) < LIVE_SECONDS_MAX;
+      this.replay.showEarly(report, version, moment);
+    }
     return outcome !== null;
   }
 

@@ -15,9 +15,10 @@ import {keepHelp} from './help.ts';
 import {Jobs} from './jobs.ts';
 import {Judge} from './judge.ts';
 import {Library} from './library.ts';
+import {keepMenus} from './menus.ts';
 import {Mistakes} from './mistakes.ts';
 import type {Parts} from './parts.ts';
-import {keepCapacity, keepComparison, keepEstimate} from './planning.ts';
+import {keepComparison, keepEstimate, keepPlan} from './planning.ts';
 import {Program} from './program.ts';
 import {QuestionColumn} from './question.ts';
 import type {Moment} from './replay.ts';
@@ -165,11 +166,13 @@ async function start(): Promise<void> {
     return desk.question ? rounds.judge() : judge.run();
   };
   const save = () => saveFile(desk.fileName, desk.work.text, 'application/yaml');
+  keepMenus();
   keepEditorFrame(desk, onHelp);
   keepDrawing(parts, onHelp, {judge, rounds, teaching});
-  keepSliders(desk, () => void (tabs.current === 'estimate' || desk.question || judge.run()));
+  keepSliders(desk, () => void (tabs.current === 'estimate' || desk.question
+    || judge.run(currentView() === 'text' ? {} : {moment: {t: judge.moment.t}})));
   keepEstimate(parts);
-  keepCapacity(parts);
+  keepPlan(parts);
   keepComparison(parts);
   keepShareDialog(desk, () => (desk.question ? rounds : judge).moment);
   acceptFiles(parts, open);
@@ -192,11 +195,9 @@ async function start(): Promise<void> {
     'Ctrl+k': () => library.show(),
     'F1': () => onHelp(desk.editor.explainAt()?.topic ?? ''),
   });
-  const {isNewTab} = desk.shelf;
   const hasLink = await followLinks(desk, open);
   if (!hasLink) void open(desk.shelf.current() ?? desk.shelf.shipped(FIRST_SCENARIO));
   document.body.inert = false;
-  if (isNewTab && !hasLink) welcome(desk, open);
 }
 
 start().catch(error => {

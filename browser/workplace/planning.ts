@@ -1,9 +1,10 @@
-// The tabs for `napkin estimate`, `napkin plan --max` and `napkin compare`.
+// The tabs for `napkin estimate`, `napkin plan` and `napkin compare`.
+import {Design} from '../drawing/design.ts';
 import {html} from '../report/dom.ts';
 import {Answer} from './answer.ts';
-import {parametersOf} from './edits.ts';
 import {verdictOf} from './jobs.ts';
 import type {Parts} from './parts.ts';
+import {PLAN_QUESTIONS} from './plan_questions.ts';
 import type {Command} from './program.ts';
 import {byId} from './text.ts';
 
@@ -50,20 +51,37 @@ export function keepEstimate({desk, program, tabs}: Parts): void {
   });
 }
 
-export function keepCapacity(parts: Parts): void {
-  const {desk} = parts;
-  const parameter = byId<HTMLSelectElement>('parameter');
-  const search = () => void ask(parts, 'Searching', answer,
-    () => desk.command(['plan', desk.fileName, `--max=${parameter.value}`, '--page=/out/plan.html']));
+/** A button of the menu "Ask" opens its question, and answers it at once. */
+export function keepPlan(parts: Parts): void {
+  const {desk, tabs} = parts;
+  const choice = byId<HTMLSelectElement>('parameter');
+  let question = PLAN_QUESTIONS['ask-load'];
+  const list = () => {
+    const design = new Design(`${desk.work.name}.yaml`, desk.files);
+    const choices = question.choices(design, desk.editor.vocabulary?.language);
+    byId('asked').textContent = question.label;
+    offer(choice, choices.map(([label, options]) => [JSON.stringify(options), label]));
+  };
+  const search = () => {
+    if (!choice.value) return answer.clear(html('p', {}, question.lack));
+    const options = JSON.parse(choice.value) as string[];
+    void ask(parts, 'Searching', answer,
+      () => desk.command(['plan', desk.fileName, ...options, '--page=/out/plan.html']));
+  };
   const answer = new Answer(byId('capacity'), desk, 'Answer of the search', search);
+  const introduce = () => answer.clear(html('p', {}, question.about));
+  for (const [id, asked] of Object.entries(PLAN_QUESTIONS)) {
+    byId(id).addEventListener('click', () => {
+      question = asked;
+      tabs.reveal('capacity');
+      introduce();
+      search();
+    });
+  }
   byId('search').addEventListener('click', search);
-  desk.on('open', () => answer.clear(html('p', {},
-    'napkin runs the scenario with more and more load. It finds the largest load at which the objectives hold, and the '
-    + 'part that limits it.')));
-  desk.on('edit', () => {
-    const names = parametersOf(desk.work.text)?.filter(({value}) => /^\d/.test(value)).map(({name}) => name);
-    if (names) offer(parameter, [...new Set(['load', ...names])].map(name => [name, name]));
-  });
+  tabs.onShow('capacity', list);
+  desk.on('open', introduce);
+  desk.on('edit', () => tabs.current === 'capacity' && list());
 }
 
 export function keepComparison(parts: Parts): void {

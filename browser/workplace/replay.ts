@@ -64,7 +64,7 @@ export class Replay extends Answer {
   }
 
   /** Gives the drawing a run that has no verdict yet. */
-  showEarly(report: string, version: string, moment: Moment): void {
+  showEarly(report: string, version: string, moment?: Moment): void {
     this.wanted = moment;
     this.clear(html('p', {}, 'The report appears here with the verdict.'));
     this.announce({report, version, moment, isEarly: true});

@@ -3,6 +3,24 @@
 export interface Cause {
   objective: string;
   component: string;
+  kind: string;
+  resource: string;
+  /** The text of an entry of the timeline. */
+  event: string;
+}
+
+export interface Episode {
+  operation: string;
+  kind: string;
+  state: string;
+  since_ns: number;
+  until_ns: number;
+  down_ns: number;
+  failed: number;
+  slow: number;
+  slow_after_ns: number | null;
+  /** An index of the timeline. */
+  began_with: number | null;
 }
 
 export interface Result {
@@ -11,15 +29,19 @@ export interface Result {
   expectations: {text: string, verdict: string, value: number | null, unit: string}[];
   claims: unknown[];
   replications: unknown[];
-  operations: {estimates: {name: string, value: number | null}[], latency: {p99_ns: number | null},
+  operations: {name: string, estimates: {name: string, value: number | null}[], latency: {p99_ns: number | null},
     requests: {arrived: number, in_flight: number, error_ratio: number | null}}[];
-  episodes: {down_ns: number}[];
+  episodes: Episode[];
+  overloads: {component: string, address: string, resource: string, arrivals_per_s: number, capacity_per_s: number,
+    waiting: number}[];
+  timeline: {text: string, verb: string, target: string, since_ns: number, happened: boolean, planned: boolean}[];
   causes: Cause[];
 }
 
 export interface Remedy {
   /** As for `--set`. */
   settings: string[];
+  changes: {key: string, from: string, to: string}[];
   extra_dollars_per_month: number | null;
   gives_up: string[];
   risks: string[];

@@ -150,11 +150,6 @@ export class Shelf {
     return isShipped ? this.shipped(work.name, work.lesson) : work;
   }
 
-  /** False after a reload. */
-  get isNewTab(): boolean {
-    return !tried(() => sessionStorage.getItem(CURRENT));
-  }
-
   setCurrent(id: string): void {
     tried(() => [sessionStorage, localStorage].forEach(storage => storage.setItem(CURRENT, id)));
   }

@@ -1,4 +1,4 @@
-// A slider for each parameter that is a quantity. A slider changes the text, and the text moves the slider.
+// A slider for each parameter that is a quantity, and for each load. It changes the text, and the text moves it.
 import {html} from '../report/dom.ts';
 import type {Desk} from './desk.ts';
 import {parametersOf} from './edits.ts';
@@ -7,6 +7,8 @@ import {byId} from './text.ts';
 const QUANTITY = /^(\d+(?:\.\d+)?)([a-zA-Z%/]*)$/;
 const ROUND_NUMBERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9];
 const REACH = 10;  // times the written value, in both directions
+/** The slider of a small load goes up to this rate, which fills a usual server. */
+const RATE_REACH = 5000;
 
 /** The values of a slider: the written one and round numbers around it. Empty if it is no positive quantity. */
 export function stepsAround(value: string): string[] {
@@ -14,7 +16,8 @@ export function stepsAround(value: string): string[] {
   const middle = Number(digits);
   if (!(middle > 0)) return [];
   const isWhole = Number.isInteger(middle) && ['', 'B', 'ns'].includes(unit);
-  const largest = unit === '%' && middle <= 100 ? Math.min(100, middle * REACH) : middle * REACH;
+  const largest = unit === '%' && middle <= 100 ? Math.min(100, middle * REACH)
+    : Math.max(middle * REACH, unit === '/s' ? RATE_REACH : 0);
   const power = Math.floor(Math.log10(middle));
   const round = [power - 1, power, power + 1]
     .flatMap(exponent => ROUND_NUMBERS.map(one => Number(`${one}e${exponent}`)));

@@ -1,4 +1,4 @@
-// The choice with which the page opens: a question, a lesson, the whole system or an empty sheet.
+// The dialog "Start": a question, a lesson, the whole system or an empty sheet.
 import {button, html} from '../report/dom.ts';
 import type {Desk} from './desk.ts';
 import type {Open} from './sharing.ts';

@@ -1,30 +1,30 @@
 // Takes the pictures of napkin.html for the manual: drawing.webp, an animation, and workplace.webp.
 // workplace_user.mjs describes the arguments.
-import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {join} from 'node:path';
-import {Drawer, drawTextbook} from './drawing_user.mjs';
+import {Drawer} from './drawing_user.mjs';
+import {JOURNEYS, travel} from './journeys.mjs';
 import {doTasks, pictures, scratch, task} from './workplace_user.mjs';
 
-task('the shortener is judged, drawn and judged again', async user => {
+task('a drawn system loses its database, and gets a replica', async user => {
   const frames = [];
-  const frame = async (milliseconds = 1100) => {
+  const frame = async milliseconds => {
     await user.page.waitForSelector('#scenario:not(.pending)');
-    await user.page.waitForTimeout(1000);  // for the list of mistakes
     const path = join(scratch, `${frames.length}.png`);
     await user.page.screenshot({path});
     frames.push('-d', String(milliseconds), path);
   };
-  await user.begin('URL shortener');
-  await frame(2000);
-  await user.judge();
-  await user.page.locator('[data-round=parts]').getByText('Watch it').click();
-  await user.see('.status.bad', 'down');
-  await frame(3000);
-  await user.click('Details');
-  await drawTextbook(user, frame);
-  assert.equal(await user.judge(), 'Met');
-  await frame(4000);
+  await user.begin('empty sheet');
+  await travel(user, JOURNEYS[0].actions(user), async () => {
+    const isAsked = await user.page.isVisible('#remedies');
+    if (isAsked) await user.see('.remedy', 'replicas');
+    await frame(isAsked ? 3500 : await user.page.isVisible('#player') ? 1400 : 600);
+  });
+  await user.click('Pause');
+  for (const [seconds, milliseconds] of [[13, 1400], [19, 4000]]) {
+    await user.page.getByLabel('Moment of the run').fill(String(seconds));
+    await frame(milliseconds);
+  }
   execFileSync('img2webp', ['-min_size', '-mixed', '-q', '60', ...frames, '-o', join(pictures, 'drawing.webp')]);
 });
 

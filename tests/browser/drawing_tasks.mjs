@@ -40,6 +40,7 @@ task('an edit in one view appears in the other, and undo covers both', async use
   assert.deepEqual(await user.drawn('box'), ['users', 'front', 'web']);
   await user.click('Undo');
   assert.equal(await user.text(), COMMENTED);
+  await user.page.locator('#mistakes li').waitFor({state: 'detached'});  // the lines move when the list goes
   await user.typeAfter('front: {', ']');
   await user.see('#advice', 'not valid YAML');
   const broken = await user.text();
@@ -148,6 +149,7 @@ task('a slow estimate blocks no verdict, an edit ends it, and the next one waits
   await page.addInitScript(watchEstimates);
   await page.addInitScript(() => window === top && localStorage.setItem('napkin.view', 'text'));
   await user.arrive();
+  await user.click('Start');
   await page.locator('#welcome').getByRole('button', {name: 'URL shortener'}).click();
   await user.click('Drawing');
   await page.waitForFunction(() => globalThis.estimates.length === 1);
@@ -204,7 +206,7 @@ task('the keyboard adds, sets, connects and removes a box', async user => {
   await user.see('dialog.menu', 'cache.get');
   for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
   assert.equal(await user.text(),
-    SMALL.replace('5ms}]}', '5ms}, {call: cache.put}]}\n  cache: {kind: cache, replicas: 3, cores: 2}'));
+    SMALL.replace('5ms}]}', '5ms}, {call: cache.put}]}\n  cache: {kind: cache, warm: settled, replicas: 3, cores: 2}'));
   await reach('#show-steps', 'Shift+Tab');
   await keyboard.press('Enter');
   await reach('[aria-label="Change this step"]');
@@ -321,6 +323,7 @@ for (const [width, height] of [[1366, 768], [1024, 768], [390, 844]]) {
   task(`at ${width} pixels the drawing does not overflow, and axe-core finds no serious fault`, async user => {
     await user.page.setViewportSize({width, height});
     await user.arrive();
+    await user.click('Start');
     await user.lookTwice('welcome');
     await user.page.keyboard.press('Escape');
     await user.verdict();

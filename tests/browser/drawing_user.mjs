@@ -2,9 +2,10 @@
 import {User} from './workplace_user.mjs';
 
 export class Drawer extends User {
-  /** Takes one of the choices with which the page opens. */
+  /** Takes one of the choices of "Start". */
   async begin(choice) {
     await this.arrive();
+    await this.click('Start');
     await this.page.locator('#welcome').getByRole('button', {name: choice}).click();
     await this.see('#palette', 'service');
   }
@@ -19,9 +20,23 @@ export class Drawer extends User {
     for (const name of ['Details', 'Show the reference design', 'Open a copy']) await this.click(name);
   }
 
-  /** Opens or closes a card on the picture. */
+  /** Opens or closes a card below the picture. */
   card(hasText) {
     return this.page.locator('#goals summary', {hasText}).click();
+  }
+
+  /** From now on, collects each error that the page shows, also if it goes away again. */
+  watchErrors() {
+    return this.page.evaluate(() => {
+      globalThis.errors = new Set();
+      new globalThis.MutationObserver(() => document.querySelectorAll('#notices *, #mistakes li, #status .missed')
+        .forEach(one => globalThis.errors.add(one.textContent)))
+        .observe(document.body, {childList: true, subtree: true});
+    });
+  }
+
+  errors() {
+    return this.page.evaluate(() => [...globalThis.errors]);
   }
 
   box(id) {
@@ -137,7 +152,7 @@ export async function drawShortener(user, pause = async () => {}) {
 }
 
 /** A balancer, servers, a cache, a database and a generator of ids, with no other meanings than the first ones. */
-export async function drawTextbook(user, pause = async () => {}) {
+export async function drawTextbook(user) {
   const beside = async (dx, dy) => {
     const [box, canvas] = [await user.box('web').boundingBox(), await user.page.locator('#canvas').boundingBox()];
     return [box.x + box.width / 2 - canvas.x + dx, box.y + box.height / 2 - canvas.y + dy];
@@ -168,6 +183,5 @@ export async function drawTextbook(user, pause = async () => {}) {
     () => user.set('sql', {like: 'mysql', shards: 10, replicas: 2, replication: 'two copies'}),
   ]) {
     await stage();
-    await pause();
   }
 }

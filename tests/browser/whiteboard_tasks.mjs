@@ -1,6 +1,7 @@
 // Draws on the picture of napkin.html, breaks it and reads it; workplace_user.mjs describes the arguments.
 import assert from 'node:assert/strict';
 import {Drawer, drawTextbook} from './drawing_user.mjs';
+import './mending_tasks.mjs';
 import {ADDRESS, SMALL, doTasks, task} from './workplace_user.mjs';
 
 const ZONES = SMALL.replace('components:', 'regions: {east: {zones: 2}, west: {}}\ncomponents:')
@@ -17,16 +18,7 @@ const centreOf = async (user, id) => {
 };
 const placesOf = user => user.page.$$eval('[data-box]', all => all.map(one => one.getAttribute('transform')));
 
-/** From now on, collects each error that the page shows, also if it goes away again. */
-function watchErrors(user) {
-  return user.page.evaluate(() => {
-    globalThis.errors = new Set();
-    new globalThis.MutationObserver(() => document.querySelectorAll('#notices *, #mistakes li, #status .missed')
-      .forEach(one => globalThis.errors.add(one.textContent))).observe(document.body, {childList: true, subtree: true});
-  });
-}
-
-const POINTS = {clients: [150, 300], balancer: [420, 220], service: [700, 300], sql: [920, 420]};
+const POINTS = {clients: [170, 300], balancer: [420, 220], service: [700, 300], sql: [920, 420]};
 for (const order of [
   'clients, balancer, service, sql, clients balancer, balancer service, service sql',
   'sql, service, service sql, balancer, balancer service, clients, clients balancer',
@@ -34,7 +26,7 @@ for (const order of [
 ]) {
   task(`an empty sheet leads to a dead database and its outage: ${order}`, async user => {
     await user.begin('empty sheet');
-    await watchErrors(user);
+    await user.watchErrors();
     const steps = order.split(', ').map(step => step.split(' '));
     const actions = [
       ...steps.map(([from, to]) => () => to ? user.connect(from, to) : user.drop(from, ...POINTS[from])),
@@ -48,7 +40,7 @@ for (const order of [
     await user.see('[data-box=sql].dead', 'down');
     await user.see('[data-label="service sql"]', 'fail');
     await user.see('[data-figure=outage]', /outage \d/);
-    assert.deepEqual(await user.page.evaluate(() => [...globalThis.errors]), []);
+    assert.deepEqual(await user.errors(), []);
     await user.lookTwice('outage');
   });
 }
@@ -176,6 +168,8 @@ task('servers, zones, regions, shards and the load change by a click at the time
     await user.see('#player .main', 'Pause');
     assert.ok(await now(user) >= 4);
     await user.see(...sight);
+    // Or else the next run would play on. The player may have reached its end already.
+    await user.page.$eval('#player .main', one => one.textContent === 'Pause' && one.click());
     assert.ok((await user.text()).includes(`{at: 4s, ${event}`), await user.text());
     await user.card('Events: 1');
     await user.after(() => user.page.locator('#timeline').getByRole('button', {name: /^Remove/}).click());
@@ -233,7 +227,7 @@ task('an objective is set on the picture, marks its cause, and a click applies a
   await user.see('[data-address="web[1]"]', /100%[\d.]+ wait/);
   await user.lookTwice('missed');
   await user.click('Why?');
-  const remedy = user.page.locator('dialog.menu button', {hasText: /^Set web/}).first();
+  const remedy = user.page.locator('.remedy', {hasText: /^Set web/}).first();
   await remedy.waitFor();
   await user.look('remedies');
   assert.equal((await user.after(() => remedy.click())).verdict, 'Met');

@@ -221,7 +221,10 @@ task('the keyboard reaches everything', async user => {
   await user.beginSmall();
   await user.report.locator('[data-address]').first().waitFor();
   const reached = new Set();
-  for (let step = 0; step < 25; ++step) {
+  for (let step = 0; step < 35; ++step) {
+    if (await user.page.evaluate(() => document.activeElement.matches('header summary'))) {
+      await user.page.keyboard.press('Enter');
+    }
     if (await user.page.evaluate(() => document.activeElement.matches('.cm-content'))) {
       await user.page.keyboard.press('Escape');
     }

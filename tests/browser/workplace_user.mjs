@@ -41,11 +41,10 @@ export class User {
     await this.page.waitForSelector('body:not([inert])');
   }
 
-  /** Goes past the first choice to the YAML. */
+  /** Arrives at the YAML. */
   async visit(address = ADDRESS) {
     await this.page.addInitScript(() => window === top && localStorage.setItem('napkin.view', 'text'));
     await this.arrive(address);
-    if (await this.page.isVisible('#welcome')) await this.page.click('#resume');
   }
 
   async reload() {
@@ -53,8 +52,12 @@ export class User {
     await this.page.waitForSelector('body:not([inert])');
   }
 
-  click(name) {
-    return this.page.getByRole('button', {name, exact: true}).first().click();
+  /** Opens the menu that has the button, if one has. */
+  async click(name) {
+    const menu = this.page.locator('body:not(:has(dialog[open])) header details:not([open])',
+      {has: this.page.getByText(name, {exact: true})});
+    if (await menu.count() > 0) await menu.locator('summary').click();
+    await this.page.getByRole('button', {name, exact: true}).first().click();
   }
 
   tab(name) {
@@ -134,7 +137,8 @@ export async function doTasks(Person = User) {
     const complaints = [];
     const contexts = [];
     const newUser = async () => {
-      contexts.push(await browser.newContext({viewport: {width: 1366, height: 768}}));
+      // A player that begins by itself would give each click another moment.
+      contexts.push(await browser.newContext({viewport: {width: 1366, height: 768}, reducedMotion: 'reduce'}));
       const page = await contexts.at(-1).newPage();
       page.setDefaultTimeout(Number(process.env.PATIENCE ?? 180) * 1000);
       page.on('console', message => complaints.push(message.text()));

@@ -1,0 +1,123 @@
+// What the users of a run have suffered, and why. All of it comes from the fields of result.json.
+import {duration, moment, percent, withUnit} from '../report/units.ts';
+import {resourceInWords} from '../report/words.ts';
+import {missedCauses} from '../workplace/result.ts';
+import type {Cause, Episode, Result} from '../workplace/result.ts';
+
+/** `napkin why` tests remedies only against objectives, so harm without one gets some for this search. */
+export interface Aim {
+  /** Completes "With each of these, ". */
+  promise: string;
+  /** Without them, those of the scenario count. */
+  objectives?: string[];
+  /** A longer run, in which the system has time to recover. */
+  seconds?: number;
+}
+
+/** The usual failover takes 5 s, and devices connect again within 10 s. */
+const RECOVERY_SECONDS = 12;
+const WATCHED_SECONDS = 4;
+const ERRORS_MAX = 0.01;
+const DEEDS: Record<string, string> = {kill: 'died', slow: 'became slow', isolate: 'was cut off'};
+const MECHANISMS: Record<string, string> = {
+  retries: 'retries overload', stale_view: 'callers have an outdated view of', timeout: 'calls time out at',
+  rate_limit: 'a rate limit refuses them at', breaker: 'a circuit breaker stops the calls to',
+  decision: 'of a decision at', work: 'of the work at', network: 'of the network on the way to',
+  own_failure: 'they fail at', lost_writes: 'writes were lost at', fault: 'of a fault at'};
+
+const isOpen = ({state}: Episode) => state !== 'ended';
+const episodesOf = ({episodes}: Result) => episodes.filter(({kind}) => kind !== 'repeated');
+const failingOf = ({operations}: Result) => operations.filter(({requests}) => (requests.error_ratio ?? 0) > ERRORS_MAX);
+const isMissed = ({expectations}: Result) => expectations.some(({verdict}) => verdict === 'missed');
+const timeOf = (nanoseconds: number) => moment(nanoseconds / 1e9, 1);
+
+export function hasHarm(result: Result): boolean {
+  return isMissed(result) || [episodesOf(result), result.overloads, failingOf(result)].some(({length}) => length > 0);
+}
+
+/** The p99 of the slowest operation, the errors of all, the longest outage, and the longest queue that still grows. */
+export function figuresOf({operations, episodes, overloads}: Result) {
+  const ended = operations.map(({requests: {arrived, in_flight: open}}) => arrived - open);
+  const total = ended.reduce((sum, count) => sum + count, 0);
+  const failed = operations.reduce((sum, {requests}, index) => sum + (requests.error_ratio ?? 0) * ended[index], 0);
+  const p99s = operations.filter((_, index) => ended[index] > 0).map(({estimates, latency}) =>
+    ({ofAll: estimates.find(({name}) => name === 'p99')?.value ?? null, ofReplies: latency.p99_ns ?? 0}));
+  return {
+    p99: Math.max(0, ...p99s.map(({ofAll, ofReplies}) => ofAll ?? ofReplies)),
+    // A percentile that lies among failed requests has no value.
+    isOfSuccesses: p99s.some(({ofAll}) => ofAll === null),
+    errors: total > 0 ? failed / total : undefined,
+    outage: Math.max(0, ...episodes.map(({down_ns: down}) => down)),
+    isDown: episodes.some(one => isOpen(one) && one.down_ns > 0),
+    backlog: Math.max(0, ...overloads.map(({waiting}) => waiting)),
+  };
+}
+
+function faultText(event: Result['timeline'][number], result: Result, nameOf: (address: string) => string): string {
+  const episodes = episodesOf(result).filter(one => result.timeline[one.began_with ?? -1] === event);
+  const deed = event.verb in DEEDS ? `${nameOf(event.target)} ${DEEDS[event.verb]}` : `"${event.text}" happened`;
+  const effect = episodes.length === 0 ? 'requests suffered' : episodes.some(isOpen) ? 'users suffer from then on'
+    : `users suffered for ${duration(Math.max(...episodes.map(one => one.until_ns - one.since_ns)))}`;
+  return `At ${timeOf(event.since_ns)}, ${deed}, and ${effect}.`;
+}
+
+/** The most urgent cause as one sentence. `nameOf` has the words for an address. */
+export function causeOf(result: Result, nameOf: (address: string) => string): string {
+  const cause: Cause | undefined = [...missedCauses(result), ...result.causes].find(({kind}) => kind !== 'unsure');
+  const overload = result.overloads.find(({component, capacity_per_s: capacity}) =>
+    capacity && (!cause || (cause.kind === 'resource' && cause.component === component)));
+  const episode = episodesOf(result).find(isOpen) ?? episodesOf(result).at(0);
+  const event = cause ? cause.kind === 'fault' && result.timeline.find(({text}) => text === cause.event)
+    : result.timeline[episode?.began_with ?? -1];
+  if (overload) {
+    const [gets, serves] = [overload.arrivals_per_s, overload.capacity_per_s].map(rate => withUnit(rate, '1/s'));
+    return `Work piles up, because ${nameOf(overload.address)} gets ${gets}, `
+      + `but its ${resourceInWords(overload.resource) || 'servers'} can only do ${serves}.`;
+  }
+  if (event) return faultText(event, result, nameOf);
+  if (cause?.kind === 'resource') {
+    return `The limit is the ${resourceInWords(cause.resource) || 'capacity'} of ${cause.component}.`;
+  }
+  return cause && cause.kind in MECHANISMS ? `Requests suffer because ${MECHANISMS[cause.kind]} ${cause.component}.`
+    : 'This run does not show one cause.';
+}
+
+/** Nothing if the harm has ended by itself. */
+function recoveryOf(result: Result, isQueue: (component: string) => boolean): Aim | undefined {
+  const written = result.duration_ns / 1e9;
+  const faults = result.timeline.filter(({happened, planned}) => happened && !planned);
+  const from = Math.max(0.8 * written, ...faults.map(one => Math.ceil(one.since_ns / 1e9 + RECOVERY_SECONDS)));
+  const late = (target: string) => `(${target}, after ${Number(from.toPrecision(6))}s)`;
+  const episodes = episodesOf(result);
+  const open = episodes.filter(isOpen);
+  const steady = failingOf(result).map(({name}) => name).filter(name => !episodes.some(one => one.operation === name));
+  const objectives = [...new Set([
+    ...[...open.map(one => one.operation), ...steady].map(name => `error_rate${late(name)} < ${percent(ERRORS_MAX)}`),
+    ...open.flatMap(one => one.slow > 0 && one.slow_after_ns
+      ? `p99${late(one.operation)} < ${duration(one.slow_after_ns)}` : []),
+    ...result.overloads.map(({component}) =>
+      isQueue(component) ? `lag${late(component)} < 100ms` : `utilisation${late(component)} < 90%`)])];
+  const isShort = faults.length > 0 && from + WATCHED_SECONDS > written;
+  return objectives.length === 0 ? undefined : {objectives, seconds: isShort ? from + WATCHED_SECONDS : undefined,
+    promise: faults.length > 0 ? 'the system recovers' : 'the system keeps up'};
+}
+
+/** For harm that has ended. */
+function reliefOf(result: Result): Aim {
+  return {promise: 'fewer users suffer', objectives: [...new Set(episodesOf(result).flatMap(episode => {
+    const {operation, failed, slow, slow_after_ns: limit} = episode;
+    if (slow > failed && limit) return `p99(${operation}) < ${duration(limit)}`;
+    const ratio = result.operations.find(({name}) => name === operation)?.requests.error_ratio;
+    return ratio ? `error_rate(${operation}) < ${percent(ratio / 2)}` : [];
+  }))]};
+}
+
+export const OWN_AIM: Aim = {promise: 'a missed objective holds'};
+
+/** In the order in which to try them. An objective over the whole run often rules out any failover, so it waits. */
+export function aimsOf(result: Result, isQueue: (component: string) => boolean): Aim[] {
+  const recovery = recoveryOf(result, isQueue);
+  if (!isMissed(result)) return [recovery ?? reliefOf(result)].filter(({objectives}) => objectives!.length > 0);
+  const isBroken = result.causes.some(({kind}) => kind === 'fault');
+  return !recovery ? [OWN_AIM] : isBroken ? [recovery, OWN_AIM] : [OWN_AIM, recovery];
+}
