@@ -11,6 +11,7 @@ from .clients import FAILURES
 from .lab import DrillError, Lab
 from .ledger import MEASURES, Ledger, is_near, means_of
 from .load import IS_REHEARSAL, Counts, Load, Outage
+from .maintenance import EtcdRoll, PatroniSwitchover
 from .mongodb import ReplicaSet
 from .name_server import Gdnsd
 from .node_libraries import Grpc, Ioredis, NodePostgres, SlowQueries
@@ -60,6 +61,8 @@ DRILLS: dict[str, Drill] = {
     "haproxy_queue_backup": Haproxy(Load(40, timeout=5, rate=40), Outage(20), hit=3, work=0.2, backups=1,
                                     setting="timeout queue 1s\ndefault-server maxconn 4"),
     "grpc_kill": Grpc(Load(35, timeout=3, rate=30), Outage(6), {"deadline": 1000}),
+    "patroni_switchover": PatroniSwitchover(Load(40)),
+    "etcd_rolling_restart": EtcdRoll(Load(50, timeout=0.5, rate=50), down=5),
 }
 LATENESS_MAX = 0.3  # seconds; a run whose client was later measures the machine instead of the servers
 ATTEMPTS = 2  # for a valid run

@@ -14,6 +14,8 @@ from pathlib import Path
 
 HOST = "127.0.0.1"
 PROGRAM_FOLDERS = ["usr/bin", "usr/sbin", "usr/lib/postgresql/15/bin"]
+# A killed PostgreSQL would leave its shared memory behind, and a killed Patroni its PostgreSQL, which is not its child.
+ENDING_SIGNALS = {"postgres": signal.SIGQUIT, "patroni": signal.SIGTERM}
 
 
 class DrillError(Exception):
@@ -35,15 +37,16 @@ class Server:
     def __init__(self, lab: "Lab", command: list[str], user: pwd.struct_passwd | None) -> None:
         self.lab, self.command, self.user = lab, command, user
         self.log = lab.folder / f"{len(lab.servers)}.log"
+        self._ending = ENDING_SIGNALS.get(Path(command[0]).name, signal.SIGKILL)
         self.process = self._start()
 
     def _start(self) -> subprocess.Popen[bytes]:
         user = [f"--reuid={self.user.pw_uid}", f"--regid={self.user.pw_gid}", "--clear-groups"] if self.user else []
         with open(self.log, "a") as log:
             # With pdeathsig, the server also ends if this program is killed.
-            return subprocess.Popen(["setpriv", *user, "--pdeathsig=KILL", "--", *self.command], cwd=self.lab.folder,
-                                    env=self.lab.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                                    start_new_session=True)
+            return subprocess.Popen(["setpriv", *user, f"--pdeathsig={self._ending.name}", "--", *self.command],
+                                    cwd=self.lab.folder, env=self.lab.environment, stdin=subprocess.DEVNULL,
+                                    stdout=log, stderr=log, start_new_session=True)
 
     def _send(self, number: signal.Signals) -> None:
         for pid in family_of(self.process.pid) if self.process.poll() is None else []:
@@ -61,14 +64,19 @@ class Server:
         self._send(signal.SIGKILL)
         self.process.wait()
 
+    async def shut_down(self) -> None:
+        self.process.terminate()
+        while self.process.poll() is None:
+            await asyncio.sleep(0.02)
+
     def restart(self) -> None:
         self.process = self._start()
 
     def end(self) -> None:
-        if Path(self.command[0]).name == "postgres":  # a killed one would leave its shared memory behind
-            self.process.send_signal(signal.SIGQUIT)
+        if self._ending != signal.SIGKILL:
+            self.process.send_signal(self._ending)
             with contextlib.suppress(subprocess.TimeoutExpired):
-                self.process.wait(5)
+                self.process.wait(30)
         self.kill()
 
     def last_words(self) -> str:
@@ -90,7 +98,8 @@ class Lab:
         programs.insert(0, str(scratch / "conda/bin"))
         libraries = [str(folder) for root in (scratch, scratch / "usr") for folder in root.glob("lib/*-linux-gnu*")]
         # The servers get no variable of the user, which could name other addresses, such as PGHOST.
-        self.environment = {"PATH": ":".join(programs), "LD_LIBRARY_PATH": ":".join(libraries), "LC_ALL": "C"}
+        self.environment = {"PATH": ":".join(programs), "LD_LIBRARY_PATH": ":".join(libraries), "LC_ALL": "C",
+                            "PYTHONPATH": str(scratch / "usr/lib/python3/dist-packages")}
 
     def port(self) -> int:
         """A free port. A bound socket that never listens keeps other programs away, also while the server is dead."""

@@ -4,6 +4,7 @@ import asyncio
 import base64
 import json
 import time
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -21,6 +22,34 @@ async def ask_etcd(port: int, path: str, **body: object) -> Any:
     return json.loads(await http(port, "POST", "/v3/" + path, json.dumps(body)))
 
 
+async def start_etcd(lab: Lab) -> dict[int, Server]:
+    """Three members that take writes, by the port for clients."""
+    peers = {lab.port(): f"http://{HOST}:{lab.port()}" for _ in range(3)}
+    cluster = ",".join(f"e{port}={peer}" for port, peer in peers.items())
+    members = {port: lab.start("etcd", f"--name=e{port}", f"--initial-cluster={cluster}",
+                               "--election-timeout=1000", "--heartbeat-interval=100",
+                               f"--listen-client-urls=http://{HOST}:{port}", f"--listen-peer-urls={peer}",
+                               f"--advertise-client-urls=http://{HOST}:{port}",
+                               f"--initial-advertise-peer-urls={peer}") for port, peer in peers.items()}
+    for port in members:
+        await until_ready(partial(ask_etcd, port, "kv/put", key=etcd_key("ready")))
+    return members
+
+
+async def etcd_leader(members: Iterable[int]) -> int:
+    for port in members:
+        status = await ask_etcd(port, "maintenance/status")
+        if status.get("leader") == status["header"]["member_id"]:
+            return port
+    raise DrillError("etcd has no leader")
+
+
+async def etcd_numbers(port: int) -> list[str]:
+    """The stored keys that begin with a digit."""
+    numbers = await ask_etcd(port, "kv/range", key=etcd_key("0"), range_end=etcd_key(":"), keys_only=True)
+    return [base64.b64decode(row["key"]).decode() for row in numbers.get("kvs", [])]
+
+
 @dataclass(frozen=True)
 class Etcd:
     """Three members. The leader is killed every 10 s for 4 s, and the client writes to another member."""
@@ -28,38 +57,22 @@ class Etcd:
     load: Load
 
     async def __call__(self, lab: Lab) -> Counts:
-        peers = {lab.port(): f"http://{HOST}:{lab.port()}" for _ in range(3)}
-        cluster = ",".join(f"e{port}={peer}" for port, peer in peers.items())
-        members = {port: lab.start("etcd", f"--name=e{port}", f"--initial-cluster={cluster}",
-                                   "--election-timeout=1000", "--heartbeat-interval=100",
-                                   f"--listen-client-urls=http://{HOST}:{port}", f"--listen-peer-urls={peer}",
-                                   f"--advertise-client-urls=http://{HOST}:{port}",
-                                   f"--initial-advertise-peer-urls={peer}") for port, peer in peers.items()}
-        for port in members:
-            await until_ready(partial(ask_etcd, port, "kv/put", key=etcd_key("ready")))
+        members = await start_etcd(lab)
         used = next(iter(members))
-
-        async def find_leader() -> int:
-            for port in members:
-                status = await ask_etcd(port, "maintenance/status")
-                if status.get("leader") == status["header"]["member_id"]:
-                    return port
-            raise DrillError("etcd has no leader")
 
         async def kill_leaders() -> None:
             nonlocal used
             began = time.monotonic()
             for at in range(FAULT_AT, int(self.load.seconds), 10):
                 await asyncio.sleep(began + at - time.monotonic())
-                leader = await find_leader()
+                leader = await etcd_leader(members)
                 used = next(port for port in members if port != leader)
                 members[leader].kill()
                 await asyncio.sleep(4)
                 members[leader].restart()
 
         counts = await self.load.send(lambda number: ask_etcd(used, "kv/put", key=etcd_key(number)), kill_leaders)
-        numbers = await ask_etcd(used, "kv/range", key=etcd_key("0"), range_end=etcd_key(":"), keys_only=True)
-        return counts.with_stored(base64.b64decode(row["key"]).decode() for row in numbers.get("kvs", []))
+        return counts.with_stored(await etcd_numbers(used))
 
 
 def start_postgres(lab: Lab, folder: str, port: int, *options: str) -> Server:

@@ -1,0 +1,143 @@
+"""Planned changes: a switchover of Patroni, and a rolling restart of etcd."""
+
+import asyncio
+import contextlib
+import json
+from collections import deque
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import partial
+
+from .clients import FAILURES, ErrorReply, Link, Postgres, http, until_ready
+from .lab import HOST, DrillError, Lab
+from .load import FAULT_AT, Counts, Load
+from .stores import ask_etcd, etcd_key, etcd_leader, etcd_numbers, start_etcd
+
+
+class NoPrimary(ErrorReply):
+    """No statement was sent, so the next server may get it."""
+
+
+class WritablePostgres(Postgres):
+    """Connects only to a primary, as libpq does with target_session_attrs=read-write."""
+
+    async def _greet(self, link: Link) -> None:
+        try:
+            await super()._greet(link)
+            is_read_only = await self._ask(link, "show transaction_read_only") == ["on"]
+        except FAILURES as error:
+            raise NoPrimary(str(error)) from error
+        if is_read_only:
+            raise NoPrimary("the server is a standby")
+
+
+def start_patroni(lab: Lab, name: str, port: int, etcd: Iterable[int]) -> int:
+    """Returns the port of its REST API. PostgreSQL listens on `port`."""
+    api = lab.port()
+    lab.start("patroni", lab.write(f"{name}.yaml", json.dumps({
+        "scope": "rows", "name": name,
+        "restapi": {"listen": f"{HOST}:{api}", "connect_address": f"{HOST}:{api}"},
+        "etcd3": {"hosts": [f"{HOST}:{member}" for member in etcd]},
+        "watchdog": {"mode": "off"},
+        "bootstrap": {"dcs": {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}, "initdb": [{"auth": "trust"}]},
+        "postgresql": {
+            "listen": f"{HOST}:{port}", "connect_address": f"{HOST}:{port}",
+            "data_dir": str(lab.folder / name), "pgpass": str(lab.folder / f"{name}.pgpass"),
+            "authentication": {"superuser": {"username": "postgres"}, "replication": {"username": "replicator"}},
+            "basebackup": {"checkpoint": "fast"},
+            "parameters": {"unix_socket_directories": "", "shared_buffers": "16MB",
+                           "dynamic_shared_memory_type": "mmap"}}})))
+    return api
+
+
+@dataclass(frozen=True)
+class PatroniSwitchover:
+    """A primary hands over to its asynchronous standby. The client tries both, and sends each insert once."""
+
+    load: Load
+
+    async def __call__(self, lab: Lab) -> Counts:
+        etcd = await start_etcd(lab)
+        old, new = WritablePostgres(lab.port()), WritablePostgres(lab.port())
+        api = start_patroni(lab, "old", old.port, etcd)
+        await until_ready(partial(http, api, path="/primary"))
+        await old("create table rows (id int)")
+        await until_ready(partial(http, start_patroni(lab, "new", new.port, etcd), path="/replica"))
+        await old.until_reply_has("select 1 from pg_stat_replication where state = 'streaming'")
+        servers = [old, new]
+
+        async def ask(statement: str) -> list[str]:
+            for server in list(servers):
+                with contextlib.suppress(ConnectionRefusedError, NoPrimary):
+                    rows = await server(statement)
+                    servers.sort(key=lambda other: other is not server)  # a pool keeps a connection that works
+                    return rows
+            raise NoPrimary("no server takes writes")
+
+        async def switch_over() -> None:
+            await asyncio.sleep(FAULT_AT)
+            await http(api, "POST", "/switchover", json.dumps({"leader": "old", "candidate": "new"}))
+            await new.until_reply_has("select 1")
+
+        counts = await self.load.send(lambda number: ask(f"insert into rows values ({number})"), switch_over)
+        return counts.with_stored(await ask("select id from rows"))
+
+
+class EtcdClient:
+    """Uses the members in turn, like the Go client. It skips one that refuses, and probes it every second."""
+
+    def __init__(self, ports: Iterable[int]) -> None:
+        self._connected = deque(ports)
+        self._probes: list[asyncio.Task[None]] = []
+
+    async def put(self, number: int) -> None:
+        while self._connected:
+            self._connected.rotate()
+            port = self._connected[0]
+            with contextlib.suppress(ConnectionRefusedError):
+                await ask_etcd(port, "kv/put", key=etcd_key(number))
+                return
+            if port in self._connected:
+                self._connected.remove(port)
+                self._probes.append(asyncio.create_task(self._probe(port)))
+        raise ErrorReply("no member is connected")
+
+    async def _probe(self, port: int) -> None:
+        while port not in self._connected:
+            await asyncio.sleep(1)
+            with contextlib.suppress(*FAILURES):
+                await ask_etcd(port, "maintenance/status")
+                self._connected.append(port)
+
+
+@dataclass(frozen=True)
+class EtcdRoll:
+    """Three members restart in turn, each 1 s after the previous one has caught up. The leader hands over, last."""
+
+    load: Load
+    down: float  # seconds from the end of a member's process to the start of its next one
+
+    async def __call__(self, lab: Lab) -> Counts:
+        members = await start_etcd(lab)
+
+        async def restart(port: int) -> None:
+            if port == await etcd_leader(members):
+                heir = await ask_etcd(next(other for other in members if other != port), "maintenance/status")
+                await ask_etcd(port, "maintenance/transfer-leadership", targetID=heir["header"]["member_id"])
+            await members[port].shut_down()
+            await asyncio.sleep(self.down)
+            members[port].restart()
+            await until_ready(partial(ask_etcd, port, "kv/range", key=etcd_key("ready")))  # a linearizable read
+
+        async def roll() -> None:
+            end = asyncio.get_running_loop().time() + self.load.seconds
+            await asyncio.sleep(FAULT_AT)
+            leader = await etcd_leader(members)
+            for port in sorted(members, key=lambda member: member == leader):
+                await restart(port)
+                await asyncio.sleep(1)
+            if asyncio.get_running_loop().time() > end:
+                raise DrillError("the restarts took longer than the load")
+
+        counts = await self.load.send(EtcdClient(members).put, roll)
+        return counts.with_stored(await etcd_numbers(await etcd_leader(members)))
