@@ -30,9 +30,12 @@ std::vector<TimelineMove> moves_of(const ScenarioPlan& plan) {
   for (const auto& [time, index] : entries) {
     for (const ScenarioPlan::Part& part : plan.parts) {
       const auto address = parse_address(part.name);
-      const std::optional<MoveCause> cause = address && part.plan.profile.plan_move
-                                                 ? plan.keys.timeline[index].verb->move_at(*address)
-                                                 : std::nullopt;
+      std::optional<MoveCause> cause = address && part.plan.profile.plan_move
+                                           ? plan.keys.timeline[index].verb->move_at(*address)
+                                           : std::nullopt;
+      if (cause) {
+        cause->stated_bytes = part.plan.profile.stated_bytes;
+      }
       const std::optional<PlannedMove> move =
           cause ? part.plan.profile.plan_move(*cause, sizes[part.name]) : std::nullopt;
       if (!cause || !move) {

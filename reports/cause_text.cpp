@@ -75,6 +75,16 @@ std::string timed_event(const RunResult& result, const TimelineEvent& event) {
 std::string loss_clause(const RunResult& result, const Cause& cause) {
   const auto* const lost =
       find_in(result.values, "lost(" + cause.component + ")", &NamedValue::name);
+  double requests = 0;
+  const auto* const store = find_in(result.components, cause.component, &ComponentResult::name);
+  for (std::size_t index = 0; store != nullptr && index < store->instances.size(); ++index) {
+    for (const InstanceOperation& operation : store->instances[index].operations) {
+      requests += static_cast<double>(operation.tally.arrived);
+    }
+  }
+  if (requests > 0 && lost->value > requests) {
+    return cause.component + " lost the last copy of data that it had from before";
+  }
   const bool is_one = std::ceil(lost->value) == 1 && lost->unit.ends_with('s');
   return fmt::format(
       "{} acknowledged {} and then lost {}{}",

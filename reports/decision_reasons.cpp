@@ -47,6 +47,12 @@ constexpr DecisionReason kDecisionReasons[] = {
     {DecisionType::kBackedOff, "because it had crashed soon after an earlier restart"},
     {DecisionType::kStarted, "because it was new, had restarted, or was needed by a request"},
     {DecisionType::kStopped, "because it was removed or no longer needed", "stopped"},
+    {DecisionType::kHandedOver, "because a planned change needed another leader"},
+    {DecisionType::kJoined, "because it had its data and had caught up", "joined"},
+    {DecisionType::kLeft, "because it was removed, and the others had its share", "left"},
+    {DecisionType::kRolled,
+     "because its turn in a rolling restart was over",
+     "was back in service"},
     {DecisionType::kGraceEnded, "because its grace period had ended", "dropped its open requests"},
     {DecisionType::kOutOfMemory, "because it needed more memory than it has", "was killed"}};
 

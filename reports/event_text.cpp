@@ -25,6 +25,7 @@ struct Telling {
 /// A story that is too long keeps the first ones.
 constexpr Telling kTellings[] = {
     {DecisionType::kPromoted, "{0} was promoted", "fail_over_after promotion_takes"},
+    {DecisionType::kHandedOver, "{0} had handed over", "promotion_takes discovery_takes"},
     {DecisionType::kNotPromoted, "no replica in the region of {0} could replace it"},
     {DecisionType::kLeftGroup, "{0} polled too late and left its group", "max_poll_interval"},
     {DecisionType::kBatchExpired, "a batch of {1} expired, and returned to the queue"},

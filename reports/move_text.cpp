@@ -27,9 +27,10 @@ std::string held_text(const RunResult& result, const std::string& name, const Da
 }
 
 std::string forecast_text(const RunResult& result, const std::string& name, const DataMove& move) {
-  const char* const goal = move.kind == MoveKind::kResharding   ? "the writes switch"
-                           : move.kind == MoveKind::kRingChange ? "the new ring takes over"
-                                                                : "the replica is ready";
+  const char* const goal = move.kind == MoveKind::kResharding     ? "the writes switch"
+                           : move.kind == MoveKind::kRingChange   ? "the new ring takes over"
+                           : move.kind == MoveKind::kReassignment ? "the partitions have moved"
+                                                                  : "the replica is ready";
   const double left = move.seconds_left(result.duration);
   const std::string progress =
       move.copied() < move.bytes()

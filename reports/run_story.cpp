@@ -140,7 +140,8 @@ class StoryTeller {
   [[nodiscard]] std::string end_clause(const TimelineEvent& event) const {
     if (event.verb.is_planned && !event.until) {
       for (const ComponentDecision& step : result_.decisions) {
-        if ((step.type == DecisionType::kPhaseBegun || step.type == DecisionType::kRingChanged) &&
+        if ((step.type == DecisionType::kPhaseBegun || step.type == DecisionType::kRingChanged ||
+             step.type == DecisionType::kHandedOver) &&
             step.time == end_of(result_, event) && event.components.contains(step.component)) {
           return decision_headline(step);
         }

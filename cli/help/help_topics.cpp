@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <set>
+#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -270,12 +271,23 @@ std::string operations_text(const ComponentKind& kind) {
 
 /// The actions of some kinds with their keys; empty if there are none.
 std::string actions_text(const std::vector<const ComponentKind*>& kinds) {
-  std::string text;
+  std::vector<PartAction> actions;
+  std::map<std::string, std::vector<std::string>> owners;  // by the help of an action
   for (const ComponentKind* const kind : kinds) {
     for (const PartAction& action : kind->actions()) {
-      text += row("do: NAME." + action.name, fmt::format("{}: {}", kind->name, action.help));
-      text += key_rows_of(action.keys());
+      if (!owners.contains(action.help)) {
+        actions.push_back(action);
+      }
+      owners[action.help].push_back(kind->name);
     }
+  }
+  constexpr std::size_t kNamedMax = 4;
+  std::string text;
+  for (const PartAction& action : actions) {
+    const std::vector<std::string>& names = owners[action.help];
+    const std::string whose = names.size() > kNamedMax ? "most stores" : fmt::format("{}", fmt::join(names, ", "));
+    text += row("do: NAME." + action.name, fmt::format("{}: {}", whose, action.help));
+    text += key_rows_of(action.keys());
   }
   return text.empty() ? text : "\nActions of a component in the timeline:\n\n" + text;
 }

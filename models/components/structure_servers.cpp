@@ -6,6 +6,7 @@
 #include "models/common/replication/store_member.h"
 #include "models/common/servers/host_keys.h"
 #include "models/common/servers/placement.h"
+#include "models/common/sharded_store/replica_planner.h"
 #include "models/common/sharded_store/replication_trials.h"
 #include "models/common/sharded_store/sharded_store.h"
 #include "models/structures/history_check.h"
@@ -108,6 +109,8 @@ class Servers final : public ShardedStore {
   }
 
  private:
+  void equip(StoreMember& member) override;
+
   [[nodiscard]] const OperationInfo& info_of(OperationId operation) const {
     return kind_.operations()[rules().of(operation).number];
   }
@@ -135,13 +138,15 @@ void Servers::connect(const Directory& directory) {
     placement_ = plan_.placement(shards());
   }
   rows_ = plan_.rows(directory);
-  for (std::size_t server = 0; server < shards() * replicas(); ++server) {
-    // Different for all servers of the component, in all regions.
-    const std::uint64_t number = server * copies_ + static_cast<std::size_t>(region().id());
-    member(server / replicas(), server % replicas()).hold([this, number] {
-      return plan_.make({.number = number, .rows = rows_});
-    });
+  for (const auto& one : members()) {
+    equip(*one);
   }
+}
+
+void Servers::equip(StoreMember& member) {
+  // Different for all servers of the component, in all regions.
+  const std::uint64_t number = member.index() * copies_ + static_cast<std::size_t>(region().id());
+  member.hold([this, number] { return plan_.make({.number = number, .rows = rows_}); });
 }
 
 std::optional<std::size_t> Servers::shard_of(const Request& request, const Region& chooser) const {
@@ -157,21 +162,21 @@ std::optional<std::size_t> Servers::shard_of(const Request& request, const Regio
 
 void Servers::restart_statistics() {
   Component::restart_statistics();
-  for (std::size_t server = 0; server < shards() * replicas(); ++server) {
-    member(server / replicas(), server % replicas()).structure().restart_statistics();
+  for (const auto& one : members()) {
+    one->structure().restart_statistics();
   }
 }
 
 std::string Servers::layout() const {
-  return replicas() > 1 ? ShardedStore::layout()
-         : shards() > 1 ? fmt::format("{} shards", shards())
-                        : "";
+  return is_replicated() ? ShardedStore::layout()
+         : shards() > 1  ? fmt::format("{} shards", shards())
+                         : "";
 }
 
 void Servers::report_notices(Notices& notices) const {
   ShardedStore::report_notices(notices);
   structures::Refusing::Refusals all;
-  for (std::size_t server = 0; server < shards() * replicas(); ++server) {
+  for (std::size_t server = 0; server < members().size(); ++server) {
     const auto* const refusing = dynamic_cast<const structures::Refusing*>(&structure(server));
     if (refusing != nullptr && is_primary(server)) {
       all = {all.count + refusing->refusals().count, refusing->refusals().what};
@@ -197,6 +202,8 @@ Reading Servers::violations() const {
 
 Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const ServerKeys& keys) {
   Profile profile = ShardedStore::profile(keys.host, keys.shards, keys.replication, true);
+  ReplicaPlanner planner{
+      keys.shards, keys.replication, keys.host.bandwidth, keys.disk.options(), keys.work};
   for (const OperationInfo& operation : kind.operations()) {
     using ShardKey = Profile::ShardKey;
     const Law work = work_of(operation, plan, keys.work);
@@ -207,7 +214,11 @@ Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const S
                       : std::vector<Profile::Work>{{work}},
          .shard_key = operation.any_server ? ShardKey::kNone : ShardKey::kKey,
          .returns_list = operation.returns_list()});
+    if (operation.logged) {
+      planner.writes.push_back(operation.name);
+    }
   }
+  profile.plan_move = std::move(planner);
   keys.disk.add_to(profile);
   profile.rows = plan.own_rows;
   if (plan.of) {
@@ -223,6 +234,10 @@ Profile profile_of(const StructureKind& kind, const StructurePlan& plan, const S
 }  // namespace napkin::components
 
 namespace napkin::structures {
+
+std::vector<PartAction> actions_of_servers() {
+  return components::member_actions();
+}
 
 DeclarationInfo keys_with_servers(const StructureKind& kind) {
   DeclarationInfo info = kind.keys();

@@ -1,8 +1,8 @@
 # Warnings for the limitations in docs/models/queue.md. docs/reference/product_files.md has the format.
 gaps:
-  - what: A partition moves without a limit on its bandwidth, and only with the messages that a consumer still needs.
+  - what: Without a size in `planning.data`, a partition moves only with the messages that a consumer still needs.
     kinds: [queue]
-    when: [scaled and without like]
+    when: [scaled and unsized and without like]
   - what: >-
       A publisher has no batches and no limit on its requests in flight. A real one queues its messages behind a slow
       broker.

@@ -4,6 +4,3 @@ gaps:
     kinds: [service]
     when: [in_flight > 100k and without memory]
     hides_limit: true
-  - what: A partition does not apply to instances that start during it.
-    kinds: [service]
-    when: [added_in_partition]

@@ -6,10 +6,10 @@ gaps:
     kinds: [sql]
     when: [unlocked_hot_key]
     hides_limit: true
-  - what: Without `rows` or `tables`, a server that has lost its disk copies only the writes of the run.
+  - what: Without `rows`, `tables` or `planning.data`, a server that has lost its disk copies only the writes of the run.
     kinds: [sql]
-    when: [lost_disk and came_back and without rows and without tables]
+    when: [lost_disk and came_back and unsized and without rows and without tables]
   - what: >-
-      A primary has started without its data. In reality all rows are lost, but the run still finds those of the start.
+      A primary has started without its data. `lost` counts the rows of the start, but reads still find them.
     kinds: [sql]
     when: [led_empty]

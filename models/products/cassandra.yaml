@@ -131,9 +131,9 @@ gaps:
   - what: A write is durable when it is acknowledged. Cassandra flushes its commit log later (commitlog_sync).
     when: [lost_power]
   - what: >-
-      A joining node answers before it has all its keys, unless you write topology: control_group. In Cassandra, it first
-      streams them, and stream_throughput_outbound limits each sender: write their sum as copy_rate.
-    when: [ring_changed]
+      Rows are streamed as fast as the network allows. In Cassandra, stream_throughput_outbound limits each sender:
+      write their sum as copy_rate.
+    when: [ring_changed and without copy_rate]
   - what: Hints are kept for longer than the three hours of max_hint_window.
     when: [old_hints]
   - what: A digest costs as much as a full read.

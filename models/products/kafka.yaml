@@ -174,12 +174,12 @@ keeps:
 gaps:
   - what: Without group, a silent consumer keeps its messages until timeout. Kafka moves its partitions after 45 s.
     when: [callee_hung, callee_unreachable]
-  - what: No broker shuts down in a controlled way, which would move its leaders first.
-    when: [came_back]
+  - what: A killed broker does not move its leaders first. For a controlled shutdown, write the action roll.
+    when: [came_back_from_fault]
   - what: >-
-      Partitions move to added brokers at once, with only their unconsumed messages. In Kafka, an operator starts the
-      move, and it copies the whole retained log.
-    when: [scaled]
+      Without a size in planning.data, a broker copies only the unconsumed messages. Kafka copies the whole retained
+      log.
+    when: [scaled and unsized, lost_disk and came_back and unsized]
   - what: >-
       A failed message is repeated until it succeeds. In Kafka the application decides, so write attempts and
       retry_delay of the consumer.

@@ -67,6 +67,8 @@ gaps:
     when: [led_after_restart]
   - what: The leader key does not expire while etcd is down.
     when: [stepped_down]
+  - what: A real switchover takes about 0.6 s longer, because Patroni polls once a second for the end of the shutdown.
+    when: [handed_over]
 settings:
   - {name: ttl, key: fail_over_after, unit: s, example: 60}
   - {name: loop_wait, key: heartbeat_every, unit: s, example: 5}

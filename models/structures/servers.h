@@ -70,6 +70,8 @@ struct StoreMeasures {
 /// The faults and settings that random trials may use for a structure, and its promise.
 [[nodiscard]] TrialRules trials_with_servers(const StructureKind& kind);
 
+[[nodiscard]] std::vector<PartAction> actions_of_servers();
+
 /// Reads both from one map.
 [[nodiscard]] ComponentPlan read_with_servers(const StructureKind& kind,
                                               const Node& node,

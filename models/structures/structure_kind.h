@@ -170,7 +170,7 @@ class StructureRegistration {
           static const DeclarationInfo kKeys = keys_with_servers(kind());
           return kKeys;
         },
-        .actions = +[] { return std::vector<PartAction>(); },
+        .actions = &actions_of_servers,
         .read =
             +[](const Node& node,
                 const ReadContext& context,

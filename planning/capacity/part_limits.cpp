@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "sim/measure/result_queries.h"
@@ -35,7 +36,8 @@ std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& compo
 }  // namespace
 
 std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& plan, double load) {
-  std::vector<ResourceForecast> forecasts = steady_loads(Traffic(plan)).known;
+  const Traffic traffic(plan);
+  std::vector<ResourceForecast> forecasts = steady_loads(traffic).known;
   std::erase_if(forecasts, [](const ResourceForecast& one) { return one.bound.may_be_less; });
   std::vector<PartLimit> limits;
   for (const ComponentResult& component : result.components) {
@@ -46,7 +48,10 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
     const ResourceResult& resource = *busiest->resource;
     PartLimit limit{
         .component = component.name, .resource = resource.name, .busy = taken_share(resource)};
-    limit.full_at = load / limit.busy;
+    const std::optional<double> times =
+        times_until_full(traffic, component.name, resource.name, limit.busy);
+    limit.full_at = load * times.value_or(1 / limit.busy);
+    limit.is_shielded = !times;
     const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
     for (const ResourceForecast& forecast : forecasts) {
       if (is_processor && forecast.servers && forecast.resource != kLog &&
@@ -71,8 +76,10 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
                       .forecast = log.load,
                       .arithmetic = arithmetic_of(*log.servers)});
   }
+
   std::ranges::sort(limits, [](const PartLimit& one, const PartLimit& other) {
-    return std::pair(other.busy, one.name()) < std::pair(one.busy, other.name());
+    return std::tuple(one.is_shielded, one.full_at, one.name()) <
+           std::tuple(other.is_shielded, other.full_at, other.name());
   });
   return limits;
 }

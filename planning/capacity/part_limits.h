@@ -24,7 +24,8 @@ struct PartLimit {
   std::string resource;  ///< "cores", "disk", or "log" for work in order
   double busy = 0;       ///< simulated utilisation of its busiest instance; of a log, the forecast
   double full_at = 0;    ///< the load at which that instance is full
-  double forecast = 0;   ///< utilisation by arithmetic; 0: unknown
+  bool is_shielded = false;  ///< by a cache, so that `full_at` is only a lower bound
+  double forecast = 0;       ///< utilisation by arithmetic; 0: unknown
   std::optional<Arithmetic> arithmetic{};
 
   /// "rows"; "rows (disk)" if the cores are not the limit.

@@ -41,13 +41,18 @@ FleetSizes sizes_after_timeline(const SystemModel& model) {
     for (const auto& [time, index] : entries) {
       const TimelineVerb& verb = *plan.keys.timeline[index].verb;
       const auto move = std::ranges::find_if(moves, [&, entry = index](const TimelineMove& one) {
-        return one.entry == entry && one.component == component.name() && one.plan.size_before > 0;
+        return one.entry == entry && one.component == component.name() &&
+               !one.plan.size_key.empty();
       });
       if (move != moves.end()) {
         size.instances = size.instances * move->plan.size_after / move->plan.size_before;
         size.copies = move->size_path == component.copies.key ? move->plan.size_after : size.copies;
       } else if (const std::optional<MoveCause> cause = verb.move_at(*address)) {
-        size.instances = std::max<std::int64_t>(size.instances + cause->added, 1);
+        const bool is_of_each_shard =
+            component.profile().addable_replicas > 0 && !cause->is_of_one_part;
+        const std::int64_t shards = is_of_each_shard ? size.instances / size.copies : 1;
+        size.instances = std::max(size.instances + shards * cause->added, shards);
+        size.copies = is_of_each_shard ? size.instances / shards : size.copies;
       }
       if (const std::int64_t cores = verb.parts_of(*address, "core"); cores > 0) {
         size.cores = cores;

@@ -194,7 +194,7 @@ Table limits_table(const CapacityAnswer& answer) {
   std::size_t rows = 0;
   for (const PartLimit& limit : answer.limits()) {
     if (limit.busy < kWorthARow || ++rows > kRowsMax) {
-      break;
+      continue;
     }
     const double load = limit.busy * limit.full_at;
     const auto text = [&](double value) {
@@ -202,8 +202,8 @@ Table limits_table(const CapacityAnswer& answer) {
     };
     table.add_row({{printable(limit.name())},
                    {whole_percent(limit.busy)},
-                   {text(limit.full_at)},
-                   {limit.forecast > 0 ? text(load / limit.forecast) : "-"},
+                   {(limit.is_shielded ? "above " : "") + text(limit.full_at)},
+                   {limit.forecast > 0 && !limit.is_shielded ? text(load / limit.forecast) : "-"},
                    {limit.arithmetic ? arithmetic_text(*limit.arithmetic) : ""}});
   }
   return table;
@@ -227,7 +227,7 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
   const auto next = std::ranges::find_if(limits, [&bottleneck](const PartLimit& limit) {
     return limit.name() != bottleneck && limit.component != bottleneck;
   });
-  if (next == limits.end()) {
+  if (next == limits.end() || next->is_shielded) {
     return bottleneck.empty() ? "" : fmt::format("The bottleneck is {}.", bottleneck);
   }
   return fmt::format("The bottleneck is {}; the next limit is {}, at about {}.",

@@ -84,8 +84,10 @@ class LoadCheck {
     double at_once = cores;
     std::vector<std::string> keys;
     for (const Profile::Limit& limit : call.limits) {
-      if (!limit.is_of_instance && !limit.key.empty() && limit.size < cores) {
-        at_once = std::min(at_once, limit.size);
+      const double size =
+          limit.size * static_cast<double>(limit.is_of_callee ? servers.instances : 1);
+      if (!limit.is_of_instance && !limit.key.empty() && size < cores) {
+        at_once = std::min(at_once, size);
         keys.push_back(limit.key);
       }
     }

@@ -226,6 +226,10 @@ class PartReader {
       has_shrunk = extent_of(part.node).nodes < before;
     }
     read(context_);
+    if (Profile& profile = part.plan.profile;
+        grows && profile.addable_replicas > 0 && profile.instance_steps.size() == 1) {
+      profile.instance_steps.push_back({"node", 1, {"primary"}});
+    }
     const Node components = plan_.root.at("components");
     if (has_like(components.at(part.name)) && !part.node.at("regions")) {  // for explain
       plan_.root =

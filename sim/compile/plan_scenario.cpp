@@ -64,6 +64,27 @@ std::vector<Expectation> read_objectives(const ScenarioPlan& plan, Diagnostics& 
   return read_expectations(plan.keys.expect, diagnostics);
 }
 
+/// A stated size replaces a default, but not a larger size that is written.
+void state_sizes(ScenarioPlan& plan) {
+  if (!plan.root.at("planning").at("data")) {
+    return;
+  }
+  const PlanningKeys planning = planning_keys(plan);
+  for (ScenarioPlan::Part& part : plan.parts) {
+    for (const auto& [name, keys] : planning.data) {
+      if (names_part(name, part)) {
+        Profile& profile = part.plan.profile;
+        const auto is_written = [&part](const std::string& key) {
+          return part.node.find(key) != nullptr;
+        };
+        profile.stated_bytes =
+            std::max(static_cast<double>(keys.size),
+                     std::ranges::any_of(profile.data_keys, is_written) ? profile.data_bytes : 0);
+      }
+    }
+  }
+}
+
 void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagnostics) {
   const ReadContext context = tree.context(diagnostics);
   plan.keys = declaration_of<ScenarioKeys>().read(tree.root, context);
@@ -99,6 +120,7 @@ void read_plan(const ScenarioTree& tree, ScenarioPlan& plan, Diagnostics& diagno
     check_memory(plan, diagnostics);
     check_circles(plan, diagnostics);
     check_planning(plan, diagnostics);
+    state_sizes(plan);
     check_loads(plan);
   }
   if (plan.keys.run.warm_up.length >= plan.keys.run.duration && diagnostics.empty()) {

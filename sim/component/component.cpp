@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
 
 #include "sim/base/ranges.h"
 #include "sim/component/cpu_quota.h"
@@ -10,6 +11,14 @@
 #include "sim/net/model_path.h"
 
 namespace napkin {
+
+namespace {
+
+std::int64_t whole_number(double setting) {
+  return static_cast<std::int64_t>(std::min(setting, 0x1p62));
+}
+
+}  // namespace
 
 bool HostLoss::has(const Host& host) const {
   return std::ranges::find(hosts, &host) != hosts.end();
@@ -65,7 +74,7 @@ std::optional<double> Component::set(std::string_view key, double value) {
   if (key == "cores" && value >= 1) {
     for (Host* const host : hosts_) {
       const auto servers = static_cast<double>(host->cores().servers());
-      if (host->cores().set_servers(static_cast<std::int64_t>(std::min(value, 0x1p62)))) {
+      if (host->cores().set_servers(whole_number(value))) {
         before = servers;
       }
     }
@@ -77,8 +86,11 @@ std::optional<double> Component::set(std::string_view key, double value) {
   } else if (key == "requests" && value >= 1) {
     for (Endpoint* const endpoint : endpoints_) {
       before = static_cast<double>(endpoint->in_flight_max());
-      endpoint->set_in_flight_max(static_cast<std::int64_t>(std::min(value, 0x1p62)));
+      endpoint->set_in_flight_max(whole_number(value));
     }
+  }
+  if (before) {
+    settings_.insert_or_assign(std::string(key), value);
   }
   return before;
 }
@@ -137,23 +149,48 @@ void Component::report_assumptions(std::vector<std::string>&) const {}
 
 void Component::audit(std::vector<AuditLine>&) const {}
 
-Host& Component::add_host(Region& region, Host::Options options) {
-  for (const Machines* const machines : machines_) {
-    if (&machines->region() == &region && options.machine == nullptr) {
-      const auto is_here = [&region](Host* host) { return &host->region() == &region; };
-      machines->place(options, static_cast<std::size_t>(std::ranges::count_if(hosts_, is_here)));
-    }
+/// If the zone or the machine whose turn it is is down, the host gets the next one that is up.
+void Component::find_place(const Region& region, Host::Options& options) const {
+  const auto machines =
+      std::ranges::find(machines_, &region, [](const Machines* one) { return &one->region(); });
+  const auto is_here = [&region](Host* host) { return &host->region() == &region; };
+  const bool has_machines = machines != machines_.end();
+  auto turn = static_cast<std::size_t>(has_machines ? std::ranges::count_if(hosts_, is_here) : 0);
+  if (has_machines && options.machine == nullptr) {
+    (*machines)->place(options, turn);
   }
+  std::set<std::pair<std::uint32_t, const Machine*>> tried;
+  for (bool is_new = true; is_new && region.is_down(options);) {
+    if (has_machines) {
+      (*machines)->place(options, ++turn);
+    } else {
+      options.zone = zone_for(region, options.zone + 1);
+    }
+    is_new = tried.emplace(options.zone, options.machine).second;
+  }
+}
+
+void Component::add_endpoint(Endpoint& endpoint) {
+  endpoint.set_index(endpoints_.size());
+  endpoints_.push_back(&endpoint);
+  if (const auto requests = settings_.find("requests"); requests != settings_.end()) {
+    endpoint.set_in_flight_max(whole_number(requests->second));
+  }
+}
+
+Host& Component::add_host(Region& region, Host::Options options) {
+  find_place(region, options);
   hosts_.push_back(&region.add_host(std::move(options)));
   Host& host = *hosts_.back();
   host.set_owner(*this);
   if (region.kernel().now() > Time{0}) {
     note_path(host, "added");
-    if (std::ranges::any_of(hosts(), [&host](const Host* old) {
-          return &old->region() == &host.region() && old->blocks_from != 0;
-        })) {
-      note_path(host, "added_in_partition");
-    }
+  }
+  if (const auto cores = settings_.find("cores"); cores != settings_.end()) {
+    host.cores().set_servers(whole_number(cores->second));
+  }
+  if (const auto bandwidth = settings_.find("bandwidth"); bandwidth != settings_.end()) {
+    host.set_bandwidth(bandwidth->second);
   }
   host.set_latency_digits(hosts_.front()->latency_digits());
   if (host.options().cpu_limit > 0) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>       // unique_ptr
 #include <optional>     // optional
 #include <span>         // span
@@ -40,6 +41,7 @@ struct ComponentContext {
   bool is_outside = false;                 ///< of the zones of the system, as a payment provider is
   const Population* population = nullptr;  ///< set if it has the users of one place
   std::int64_t added = 0;                  ///< the instances that the timeline will add
+  double stated_bytes = 0;                 ///< see Profile
   /// The largest number of parts of this name that the timeline will give it; 0 without one.
   std::function<std::int64_t(const std::string&)> parts_later = [](const std::string&) {
     return 0;
@@ -139,6 +141,14 @@ class Component : public Target {
   /// The number of endpoints that get requests, counted from the first one.
   [[nodiscard]] virtual std::size_t instances_in_use() const { return endpoints_.size(); }
 
+  /// False for an endpoint that was removed.
+  [[nodiscard]] virtual bool has_member(std::size_t index) const {
+    return index < instances_in_use();
+  }
+
+  /// The next time at which it acts in several regions at once, which then need one thread.
+  [[nodiscard]] virtual Time next_joint_step() const { return kTimeMax; }
+
   /// True if the key of a request determines the instance that must serve it. Balancers must then
   /// leave the choice to this component.
   [[nodiscard]] virtual bool places_requests() const { return false; }
@@ -214,10 +224,7 @@ class Component : public Target {
   Host& add_host(Region& region, Host::Options options);
 
   /// Counts an endpoint among those of this component. Not owned; must live as long as it.
-  void add_endpoint(Endpoint& endpoint) {
-    endpoint.set_index(endpoints_.size());
-    endpoints_.push_back(&endpoint);
-  }
+  void add_endpoint(Endpoint& endpoint);
 
   /// An operation as its users see it, from the intended start to the end. Owned.
   OperationRecorder& add_recorder(std::string operation);
@@ -231,6 +238,8 @@ class Component : public Target {
   [[nodiscard]] Kernel& kernel() const { return region_.kernel(); }
 
  private:
+  void find_place(const Region& region, Host::Options& options) const;
+
   Region& region_;
   std::string name_;
   Address address_;  // the parsed name
@@ -242,7 +251,8 @@ class Component : public Target {
   std::vector<Endpoint*> endpoints_;
   std::vector<std::unique_ptr<OperationRecorder>> recorders_;
   std::span<const PartMeasure> measures_;
-  std::size_t changes_ = 0;  // those that overlap count as one
+  std::map<std::string, double, std::less<>> settings_;  // from `set`, for hosts that start later
+  std::size_t changes_ = 0;                              // those that overlap count as one
 };
 
 /// The zone for instance `index` of a component: one after the other, so that replicas are spread.

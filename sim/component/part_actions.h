@@ -23,7 +23,7 @@ struct PartAction {
   /// The keys of `with`, and the call that performs the action with them.
   struct Order {
     std::any keys;
-    std::function<EventProgress(Component&)> perform;
+    std::function<EventProgress(Component&)> perform;  ///< empty if `keys` are a MemberOrder
   };
 
   std::function<Order(const Node& with, const ReadContext& context)> read{};
@@ -71,6 +71,11 @@ class Actions {
   template <class Keys, class Result>
   Row add(std::string name, Result (Part::*perform)(const Keys&)) {
     return add_with<Keys>(std::move(name), std::mem_fn(perform));
+  }
+
+  /// Actions that several kinds share.
+  void include(const std::vector<PartAction>& shared) {
+    actions_.insert(actions_.end(), shared.begin(), shared.end());
   }
 
   [[nodiscard]] std::vector<PartAction> take() && { return std::move(actions_); }

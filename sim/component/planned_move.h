@@ -12,9 +12,12 @@ namespace napkin {
 
 /// The part of a timeline entry that may move data.
 struct MoveCause {
-  std::any keys{};             ///< of an action
-  std::int64_t added = 0;      ///< instances; negative if it removes some
-  bool returns_empty = false;  ///< a server comes back without its disk
+  std::any keys{};              ///< of an action
+  std::int64_t added = 0;       ///< instances; negative if it removes some
+  bool returns_empty = false;   ///< a server comes back without its disk
+  bool replaces = false;        ///< a new server takes the place of another one
+  bool is_of_one_part = false;  ///< such as one shard
+  double stated_bytes = 0;      ///< see Profile
 };
 
 /// The counts that moves change, by their keys: shards, replicas, nodes.

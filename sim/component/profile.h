@@ -272,6 +272,8 @@ struct Profile {
   /// keys.
   double data_bytes = 0;
   std::vector<std::string> data_keys{};
+  /// The same according to `planning.data`. The larger of the two is the size of a store.
+  double stated_bytes = 0;
   /// The memory that its open connections take on all instances together.
   double connection_bytes = 0;
   /// Components whose rows its data refers to from the start.
@@ -285,7 +287,9 @@ struct Profile {
   std::vector<SettingInfo> settings{};
   /// The name of its instances, "replicas", if a timeline may add and remove them; else empty.
   std::string instances{};
-  /// The replicas that a timeline may add to each shard, for good.
+  /// A timeline may add, remove and replace its members by name, see sim/component/members.h.
+  bool has_members = false;
+  /// The replicas that a timeline may add to each shard.
   std::int64_t addable_replicas = 0;
   /// Nothing if no data moves. `sizes` are those after earlier moves. Empty if its data never does.
   std::function<std::optional<PlannedMove>(const MoveCause&, MovedSizes sizes)> plan_move{};

@@ -57,7 +57,7 @@ class Roster {
 
 /// True if endpoint `index` of `component` gets requests. The endpoint may be down.
 [[nodiscard]] inline bool is_member(const Component& component, std::size_t index) {
-  return index < component.instances_in_use() && !is_replaced(*component.endpoints()[index]);
+  return component.has_member(index) && !is_replaced(*component.endpoints()[index]);
 }
 
 }  // namespace napkin

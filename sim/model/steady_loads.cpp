@@ -103,4 +103,36 @@ std::vector<FullResource> first_full(const Traffic& traffic, std::size_t count) 
   return found;
 }
 
+std::optional<double> times_until_full(const Traffic& traffic,
+                                       const std::string& component,
+                                       const std::string& resource,
+                                       double busy) {
+  constexpr int kStepsMax = 12;
+  constexpr double kPrecision = 0.02;
+  constexpr double kGainMax = 100;
+  const auto work_at = [&](const Traffic& load) {
+    double work = 0;
+    for (const ResourceForecast& one : steady_loads(load).known) {
+      const bool is_it =
+          one.part != nullptr && one.part->name == component && one.resource == resource;
+      work = std::max(work,
+                      is_it && !one.bound.may_be_more ? one.requests_per_second * one.hold_ns : 0);
+    }
+    return work;
+  };
+  const double now = traffic.caches().empty() || busy >= 1 ? 0 : work_at(traffic);
+  double times = 1 / busy;
+  for (int step = 0; now > 0 && step < kStepsMax; ++step) {
+    const double level = busy * work_at(traffic.scaled(times)) / now;
+    if (std::abs(level - 1) < kPrecision) {
+      return times;
+    }
+    if (level <= 0 || times * busy > kGainMax) {
+      break;
+    }
+    times /= level < 1 ? level * std::sqrt(level) : level;
+  }
+  return now > 0 ? std::nullopt : std::optional(times);
+}
+
 }  // namespace napkin

@@ -24,4 +24,11 @@ struct FullResource {
 /// The first `count` resources to fill as the load grows, while caches and fleets follow it.
 [[nodiscard]] std::vector<FullResource> first_full(const Traffic& traffic, std::size_t count);
 
+/// The multiple of the load that fills a resource which a run has found `busy`. Behind a cache, the
+/// work does not grow in proportion to the load. Nothing if the cache keeps it from filling.
+[[nodiscard]] std::optional<double> times_until_full(const Traffic& traffic,
+                                                     const std::string& component,
+                                                     const std::string& resource,
+                                                     double busy);
+
 }  // namespace napkin

@@ -40,7 +40,7 @@ Host::~Host() {
 }
 
 void Host::crash(CrashManner manner, DiskFate disk) {
-  if (!up_) {
+  if (!up_ && !std::exchange(is_stopped_, false)) {
     return;
   }
   up_ = false;
@@ -62,10 +62,25 @@ void Host::crash(CrashManner manner, DiskFate disk) {
   }
 }
 
-void Host::restart() {
+void Host::stop() {
   if (up_) {
+    crash();
+    is_stopped_ = true;
+  }
+}
+
+void Host::retire() {
+  crash();
+  is_retired_ = true;
+}
+
+void Host::restart() {
+  if (up_ || is_retired_) {
     return;
   }
+  if (!std::exchange(is_stopped_, false)) {
+ note_path(*this, "came_back_from_fault");
+ }
   up_ = true;
   note_path(*this, "came_back");
   serves_ = true;

@@ -176,6 +176,16 @@ class alignas(64) Host {
 
   void crash(CrashManner manner = CrashManner::kProcessDies, DiskFate disk = DiskFate::kKept);
   void restart();
+  /// Its operator switches it off. A crash of a stopped host still counts, and ends `is_stopped`.
+  void stop();
+
+  [[nodiscard]] bool is_stopped() const { return is_stopped_; }
+
+  /// Stops it for good: nothing restarts it.
+  void retire();
+
+  [[nodiscard]] bool is_retired() const { return is_retired_; }
+
   /// Pauses all its processes. The cores stop, and due events wait for resume().
   void pause();
   /// The same by its own program. A further pause() takes the pause over.
@@ -318,6 +328,8 @@ class alignas(64) Host {
   double machine_speed_ = 1.0;
   double program_speed_ = 1.0;
   bool stands_still_ = false;
+  bool is_stopped_ = false;
+  bool is_retired_ = false;
   bool pauses_itself_ = false;
   bool is_throttled_ = false;
   bool runs_background_ = true;

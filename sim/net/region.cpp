@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/lasting_fault.h"
 #include "sim/net/packet.h"
 
 namespace napkin {
@@ -45,7 +46,18 @@ Host& Region::add_host(Host::Options options) {
   if (tap_ != nullptr) {
     hosts_.back()->add_card_faults(kTapped);
   }
+  if (!faults_.empty()) {
+    notify(*this, Duration::zero(), [this, host = hosts_.back().get()] {
+      for (const auto& fault : faults_) {
+        fault->meet(*host);
+      }
+    });
+  }
   return *hosts_.back();
+}
+
+bool Region::is_down(const Host::Options& place) const {
+  return std::ranges::any_of(faults_, [&place](const auto& fault) { return fault->stops(place); });
 }
 
 Machine& Region::add_machine(Machine::Options options) {

@@ -24,6 +24,7 @@
 
 namespace napkin {
 
+class LastingFault;
 class TrafficBook;
 class World;
 
@@ -104,7 +105,14 @@ class Region {
 
   [[nodiscard]] const std::vector<std::unique_ptr<Host>>& hosts() const { return hosts_; }
 
+  /// A new host meets the faults that are in force, as soon as its component has built it.
   Host& add_host(Host::Options options);
+
+  /// The faults in force that reach hosts which start later.
+  [[nodiscard]] std::vector<std::shared_ptr<LastingFault>>& faults() { return faults_; }
+
+  /// True if such a fault has stopped the zone or the machine of this host.
+  [[nodiscard]] bool is_down(const Host::Options& place) const;
 
   /// A computer for several hosts. Add it before them.
   Machine& add_machine(Machine::Options options);
@@ -173,6 +181,7 @@ class Region {
   std::vector<std::unique_ptr<Machine>> machines_;
   std::vector<std::unique_ptr<Host>> hosts_;
   TrafficBook* traffic_ = nullptr;
+  std::vector<std::shared_ptr<LastingFault>> faults_;
 };
 
 }  // namespace napkin

@@ -7,6 +7,7 @@
 
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/model/steady_loads.h"
 #include "sim/run/causes/advice.h"
 #include "sim/stats/fullness.h"
 #include "sim/stats/phases.h"
@@ -111,6 +112,32 @@ void add_headroom(const RunResult& result, const ResourceResult& resource, Bottl
   }
 }
 
+/// A cache hits more often at a higher load. If another part fills first then, this one says
+/// nothing about the spare capacity.
+void follow_caches(const ScenarioPlan& plan,
+                   const std::vector<LoadedResource>& candidates,
+                   Bottleneck& found) {
+  const auto has_cache = [](const ScenarioPlan::Part& part) {
+    return !part.plan.profile.caches.empty();
+  };
+  if (!found.full_at || std::ranges::none_of(plan.parts, has_cache)) {
+    return;
+  }
+  constexpr double kLinear = 1.01;
+  const std::optional<double> times =
+      times_until_full(Traffic(plan), found.component, found.resource, 1 / found.times_the_load);
+  const double gain = times.value_or(HUGE_VAL) / found.times_the_load;
+  if (gain < kLinear) {
+    return;
+  }
+  const bool is_first = times && std::ranges::none_of(candidates, [&](const LoadedResource& one) {
+                          return one.component->name != found.component &&
+                                 one.level * gain * found.times_the_load > 1;
+                        });
+  found.full_at = is_first ? std::optional(*found.full_at * gain) : std::nullopt;
+  found.times_the_load = is_first ? gain * found.times_the_load : 0;
+}
+
 }  // namespace
 
 std::optional<Bottleneck> find_bottleneck(const ScenarioPlan& plan, const RunResult& result) {
@@ -130,6 +157,7 @@ std::optional<Bottleneck> find_bottleneck(const ScenarioPlan& plan, const RunRes
     found.symptom = first->component->name + "." + first->resource->name;
   }
   add_headroom(result, *full.resource, found);
+  follow_caches(plan, candidates, found);
   // Behind a full pool, a resource shows no queue of its own.
   if (const Overload* const overload = full.overload != nullptr ? full.overload : first->overload) {
     found.overload = *overload;

@@ -37,12 +37,11 @@ const ScalingRules& rules_of(const Control& control, const Controllers::Componen
 
 /// A keeper for each component that the controller changes.
 std::vector<InstanceKeeper> keepers_of(const Control& control,
-                                       const ScenarioPlan& plan,
                                        const Controllers::Components& components) {
   std::vector<InstanceKeeper> keepers;
   for (const auto& component : components) {
     if (component->is_named_by(control.component)) {
-      keepers.emplace_back(*component, plan, rules_of(control, components).replace_after);
+      keepers.emplace_back(*component, rules_of(control, components).replace_after);
     }
   }
   return keepers;
@@ -53,10 +52,10 @@ std::vector<InstanceKeeper> keepers_of(const Control& control,
 /// One controller with the components that it changes.
 class Controllers::Loop {
  public:
-  Loop(const Control& control, const ScenarioPlan& plan, World& world, const Components& components)
+  Loop(const Control& control, World& world, const Components& components)
       : control_(control),
         reader_(control.measure, world, components),
-        changed_(keepers_of(control, plan, components)),
+        changed_(keepers_of(control, components)),
         size_(control.is_size && !changed_.empty()
                   ? static_cast<double>(members_of(changed_.front().component()))
                   : control.from),
@@ -275,7 +274,7 @@ class Controllers::Loop {
 
 Controllers::Controllers(const ScenarioPlan& plan, World& world, const Components& components) {
   for (const Control& control : plan.controls) {
-    loops_.push_back(std::make_unique<Loop>(control, plan, world, components));
+    loops_.push_back(std::make_unique<Loop>(control, world, components));
   }
 }
 

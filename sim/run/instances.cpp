@@ -25,27 +25,11 @@ bool is_cut_off(const Host& host) {
   return users > 0 ? users_blocked == users && servers_blocked > 0 : 2 * servers_blocked > servers;
 }
 
-/// True if `target` is the region or one of its zones.
-bool names_zone(const Address& target, const Region& region, std::uint32_t zone) {
-  return matches(target, Address({{region.name(), {}}, {"zone", zone}}));
-}
-
 }  // namespace
 
 bool is_live(const Host& host) {
   return host.serves() && (!host.paused() || host.pauses_itself()) &&
          (host.blocks_from == 0 || !is_cut_off(host));
-}
-
-InstanceKeeper::InstanceKeeper(Component& component,
-                               const ScenarioPlan& plan,
-                               Duration replace_after)
-    : component_(component), replace_after_(replace_after) {
-  for (const TimelineEntry& entry : plan.keys.timeline) {
-    if (const Parsed<Address> target = parse_address(entry.verb->target())) {
-      faults_.push_back({*target, entry.when});
-    }
-  }
 }
 
 InstanceKeeper::Census InstanceKeeper::inspect(Time now) {
@@ -77,43 +61,9 @@ InstanceKeeper::Census InstanceKeeper::inspect(Time now) {
   return census;
 }
 
-/// The targets of the entries that may be in force now.
-std::vector<Address> InstanceKeeper::faulty_targets() const {
-  const Time now = component_.region().kernel().now();
-  std::vector<Address> targets;
-  for (const auto& [target, when] : faults_) {
-    const Time since = when.at.value_or(Time{0});
-    const bool is_over = when.lasting && !when.every && !when.mtbf && now - since >= *when.lasting;
-    if (now >= since && !is_over) {
-      targets.push_back(target);
-    }
-  }
-  return targets;
-}
-
-/// A zone or machine is down if the timeline has a fault for it as a whole, and none of its hosts
-/// is live. Hosts that have failed one by one say nothing about their place.
 Roster::Places InstanceKeeper::places() const {
-  const Region& region = component_.region();
-  const std::vector<Address> targets = faulty_targets();
-  std::vector<bool> is_down(region.options().zones);
-  for (std::uint32_t zone = 0; zone < is_down.size(); ++zone) {
-    const auto is_named = [&](const Address& target) { return names_zone(target, region, zone); };
-    const auto runs_there = [zone](const auto& host) {
-      return host->zone() == zone && is_in_a_zone(*host) && is_live(*host);
-    };
-    is_down[zone] =
-        std::ranges::any_of(targets, is_named) && std::ranges::none_of(region.hosts(), runs_there);
-  }
-  const auto is_up = [targets](const Machine& machine) {
-    const auto is_named = [&](const Address& target) {
-      return matches(target, machine.options().name);
-    };
-    return std::ranges::none_of(targets, is_named) ||
-           std::ranges::any_of(machine.hosts(), [](const Host* host) { return is_live(*host); });
-  };
-  return {.is_live = is_live, .is_usable = [is_down, is_up](const Host::Options& host) {
-            return !is_down[host.zone] && (host.machine == nullptr || is_up(*host.machine));
+  return {.is_live = is_live, .is_usable = [this](const Host::Options& host) {
+            return !component_.region().is_down(host);
           }};
 }
 
@@ -141,16 +91,9 @@ void InstanceKeeper::resize(std::int64_t by) {
       --by;
     }
   }
-  // The remaining instances have no choice of their place. In a place that is down, they fail.
-  const std::size_t first = component_.endpoints().size();
+  // In a place that is down, the remaining instances fail.
   if (by != 0) {
     component_.resize(by);
-  }
-  for (std::size_t index = first; index < component_.endpoints().size(); ++index) {
-    Host& host = component_.endpoints()[index]->host();
-    if (&host.region() == &component_.region() && !usable.is_usable(host.options())) {
-      host.crash();
-    }
   }
 }
 

@@ -19,7 +19,8 @@ namespace napkin {
 class InstanceKeeper {
  public:
   /// `component` must outlive the keeper.
-  InstanceKeeper(Component& component, const ScenarioPlan& plan, Duration replace_after);
+  InstanceKeeper(Component& component, Duration replace_after)
+      : component_(component), replace_after_(replace_after) {}
 
   [[nodiscard]] Component& component() const { return component_; }
 
@@ -46,18 +47,10 @@ class InstanceKeeper {
     bool is_reported = false;
   };
 
-  /// An entry of the timeline.
-  struct Fault {
-    Address target;
-    OccurrenceKeys when;
-  };
-
-  [[nodiscard]] std::vector<Address> faulty_targets() const;
   [[nodiscard]] Roster::Places places() const;
 
   Component& component_;
   Duration replace_after_;
-  std::vector<Fault> faults_;
   std::map<std::size_t, Failure> failures_;  // by member
 };
 

@@ -119,9 +119,10 @@ class TakenPaths {
 
   [[nodiscard]] double quantity_of(std::size_t part, const std::string& name) const {
     const Component& component = *components_[part];
+    const Profile& profile = plan_.parts[part].plan.profile;
     return name == "rate"        ? rate_of(part)
-           : name == "size"      ? largest_request(component, plan_.parts[part].plan.profile)
-           : name == "data"      ? plan_.parts[part].plan.profile.data_bytes
+           : name == "size"      ? largest_request(component, profile)
+           : name == "data"      ? std::max(profile.data_bytes, profile.stated_bytes)
            : name == "queued"    ? measure_of(part, "queue_max") * quantity_of(part, "size")
            : name == "in_flight" ? mean_in_flight(component, result_.duration)
            : name == "received"  ? received_share(component, result_.duration)
@@ -149,6 +150,9 @@ class TakenPaths {
 
   [[nodiscard]] bool has(std::size_t part, const std::string& path) const {
     const Component& component = *components_[part];
+    if (path == "unsized") {
+      return quantity_of(part, "data") == 0;
+    }
     const auto has_noted = [&](const auto& region) {
       return region->decisions().has_path(&component, path);
     };

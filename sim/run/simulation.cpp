@@ -130,6 +130,7 @@ void Simulation::build_component(std::size_t index) {
   const ScenarioPlan::Part& part = plan_.parts[index];
   ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
   context.is_outside = owner_of(part) != PartOwner::kSystem;
+  context.stated_bytes = part.plan.profile.stated_bytes;
   context.population = part.population.get();
   const Address address = *parse_address(part.name);
   for (const TimelineEntry& entry : plan_.keys.timeline) {
@@ -188,9 +189,14 @@ void Simulation::use_threads() {
     }
   }
   // A budget ends the run at the same event for any number of threads.
-  world_.use_threads(plan_.keys.run.budget.events ? 1 : options_.threads,
-                     kEventsForThreads,
-                     [this] { return std::min(timeline_->due(), controllers_->next_change()); });
+  world_.use_threads(
+      plan_.keys.run.budget.events ? 1 : options_.threads, kEventsForThreads, [this] {
+        Time due = std::min(timeline_->due(), controllers_->next_change());
+        for (const auto& component : components_) {
+          due = std::min(due, component->next_joint_step());
+        }
+        return due;
+      });
 }
 
 RunResult Simulation::run() {

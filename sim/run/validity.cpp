@@ -106,12 +106,18 @@ void note_open_events(const std::vector<TimelineEntry>& timeline,
   }
   for (const TimelineEvent& event : result.timeline) {
     for (const ComponentResult& part : result.components) {
+      const std::string& reason = event.outcome.reason;
+      const bool has_forecast =
+          reason.empty() &&
+          std::ranges::any_of(part.moves, [](const DataMove& one) { return !one.ended_at; });
       if (event.outcome.state == EventState::kUnderWay && event.components.contains(part.name) &&
-          part.moves.empty() && result.notices.find(NoticeCode::kUnfinished) == nullptr) {
-        result.notices.add({NoticeCode::kUnfinished,
-                            part.name,
-                            event.text + " was still under way at the end of the run",
-                            position_of(timeline.at(event.entry).mark())});
+          !has_forecast && result.notices.find(NoticeCode::kUnfinished) == nullptr) {
+        result.notices.add(
+            {NoticeCode::kUnfinished,
+             part.name,
+             event.text + (reason.empty() ? " was still under way at the end of the run"
+                                          : " has not ended: " + reason),
+             position_of(timeline.at(event.entry).mark())});
       }
     }
   }

@@ -48,6 +48,16 @@ TimelineCheck::Parts TimelineCheck::find_components(const Node& at, const Addres
   return found;
 }
 
+TimelineCheck::Parts TimelineCheck::find_holders(const Node& at, Address& address) const {
+  Parts holders = address.empty() ? Parts() : book_.find_parts(address);
+  if (holders.empty() || !holders.front()->plan.profile.has_members ||
+      matches(address, holders.front()->name)) {
+    return find_components(at, address);
+  }
+  complete(at, address);
+  return holders;
+}
+
 std::uint64_t TimelineCheck::next_partition() {
   constexpr int kPartitionsMax = 64;
   if (partitions_ == kPartitionsMax) {

@@ -42,6 +42,9 @@ class TimelineCheck {
   /// The components that an address names as a whole.
   [[nodiscard]] Parts find_components(const Node& at, const Address& address) const;
 
+  /// The same, but the address may also name a shard or a member of a store. Completes it.
+  [[nodiscard]] Parts find_holders(const Node& at, Address& address) const;
+
   /// The item with this name. Reports `mistake` if there is none.
   template <class Item>
   [[nodiscard]] std::optional<Item> find_item(const Node& at,

@@ -31,9 +31,10 @@ double most_of_streams(const DataMove& move, Value value) {
 }  // namespace
 
 std::string_view to_string(MoveKind kind) {
-  return kind == MoveKind::kResharding   ? "resharding"
-         : kind == MoveKind::kRingChange ? "ring_change"
-                                         : "replica_copy";
+  return kind == MoveKind::kResharding     ? "resharding"
+         : kind == MoveKind::kRingChange   ? "ring_change"
+         : kind == MoveKind::kReassignment ? "reassignment"
+                                           : "replica_copy";
 }
 
 double CopyStream::copy_seconds() const {

@@ -11,7 +11,7 @@
 
 namespace napkin {
 
-enum class MoveKind : std::uint8_t { kResharding, kRingChange, kReplicaCopy };
+enum class MoveKind : std::uint8_t { kResharding, kRingChange, kReplicaCopy, kReassignment };
 
 [[nodiscard]] std::string_view to_string(MoveKind kind);
 

@@ -40,6 +40,10 @@ enum class DecisionType : std::uint8_t {
   kBackedOff,  ///< the value: milliseconds until the restart
   kRolledOut,
   kCreditsEnded,
+  kJoined,
+  kHandedOver,  ///< the instance is the former leader
+  kLeft,
+  kRolled,  ///< a rolling restart is done with this instance
 };
 
 [[nodiscard]] constexpr std::string_view to_string(DecisionType type) {
@@ -73,7 +77,11 @@ enum class DecisionType : std::uint8_t {
                                          "failed_readiness",
                                          "backed_off",
                                          "rolled_out",
-                                         "credits_ended"};
+                                         "credits_ended",
+                                         "joined",
+                                         "handed_over",
+                                         "left",
+                                         "rolled"};
   return kTexts[static_cast<std::size_t>(type)];
 }
 

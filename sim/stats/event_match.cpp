@@ -22,8 +22,9 @@ nanoseconds end_of_change(const RunResult& result, const TimelineEvent& event) {
   }
   nanoseconds end = event.since;
   for (const ComponentDecision& step : result.decisions) {
-    const bool is_step =
-        step.type == kPhaseBegun || step.type == kRolledOut || step.type == kRingChanged;
+    const bool is_step = step.type == kPhaseBegun || step.type == kRolledOut ||
+                         step.type == kRingChanged || step.type == kHandedOver ||
+                         step.type == kRolled;
     if (is_step && step.time < next && event.components.contains(step.component)) {
       end = std::max(end, step.time);
     }

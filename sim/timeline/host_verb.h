@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sim/net/lasting_fault.h"
 #include "sim/spec/timeline_check.h"
 #include "sim/spec/timeline_verb.h"
 #include "sim/timeline/running_system.h"
@@ -13,7 +14,22 @@ using HostAction = std::function<void(Host&)>;
 [[nodiscard]] Effect effect_on_hosts(Region& region,
                                      std::function<RunningSystem::Hosts()> find,
                                      HostAction start,
-                                     HostAction end);
+                                     HostAction end,
+                                     const LastingFault::Reach& reach = {});
+
+/// True if an address names the region, the zone or the machine of a host.
+[[nodiscard]] bool names_place(const Address& address,
+                               const Region& region,
+                               const Host::Options& host);
+
+/// What a fault of a whole region, zone or machine does to the hosts that start there later.
+struct PlaceEffect {
+  bool lasts = false;
+  std::string_view stops_until{};  ///< the verb that repairs it; empty: hosts still work there
+};
+
+/// A verb has repaired a host, and so the faults of its place.
+void repair_place(std::string_view verb, const Host& host);
 
 /// The effects on the hosts that an address names. Random failures are separate for each host, or
 /// for each machine if the address names machines.
@@ -21,7 +37,8 @@ using HostAction = std::function<void(Host&)>;
                                        const OccurrenceKeys& when,
                                        const Address& address,
                                        const HostAction& start,
-                                       const HostAction& end);
+                                       const HostAction& end,
+                                       PlaceEffect on_places = {.lasts = true});
 
 /// A verb that does the same to each of its hosts.
 class HostVerb : public TimelineVerb {
@@ -39,6 +56,8 @@ class HostVerb : public TimelineVerb {
 
   /// Undoes it. By default nothing can be undone.
   virtual void end(Host&) const {}
+
+  [[nodiscard]] virtual PlaceEffect on_places() const { return {}; }
 };
 
 }  // namespace napkin

@@ -54,6 +54,8 @@ add_test(NAME Verdicts.AreMetOnlyForATestedSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
 add_test(NAME Commands.ShareOneSteadyState
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
+add_test(NAME Stores.ChangeTheirMembers
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/members.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/checked_answers.py $<TARGET_FILE:napkin>)
 add_test(NAME Judge.ProtectsItsQuestionAndExplainsItsVerdict
@@ -258,6 +260,10 @@ napkin_add_generator(Generated.SystemsRecover generators/recovery.py usual 15 lo
 napkin_add_generator(Generated.ThreadsChangeNoResult generators/shared_regions.py gate 1 long 150)
 napkin_add_generator(Generated.SystemsOutliveEachZoneAndRegion generators/losses.py gate 4 long 20)
 napkin_add_generator(Generated.LongRunsReachTheSteadyState generators/steady_states.py gate 5 long 60)
+napkin_add_generator(Generated.PlannedChangesCompose stores/sequences.py gate 18 long 200)
+add_test(NAME Stores.DoEachOperationOfTheManual
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores/operations.py $<TARGET_FILE:napkin>)
+set_tests_properties(Stores.DoEachOperationOfTheManual PROPERTIES LABELS gate)
 napkin_add_generator(Generated.PlantedCausesAreNamed generators/planted_causes.py gate 19 long 2000)
 napkin_add_generator(Generated.IntervalsAndOutagesAreTrue generators/true_statements.py gate 1 long 30)
 napkin_add_generator(Generated.FaultsGetTheirTrueVerdict generators/fault_samples.py gate 4 long 40)

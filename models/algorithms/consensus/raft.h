@@ -161,6 +161,11 @@ class BasicRaft final {
 
   [[nodiscard]] RaftRole role() const { return role_; }
 
+  /// True while a leader refuses proposals, because it transfers its leadership.
+  [[nodiscard]] bool is_transferring() const {
+    return role_ == RaftRole::kLeader && successor_.has_value();
+  }
+
   /// The leader, as far as this server knows.
   [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
 

@@ -146,6 +146,10 @@ void BasicRaft<Command, Image>::become_leader(Messages* out) {
   deadline_ = add_saturating(now_, options_.heartbeat_period);
   // Entries of earlier terms are committed only with one of this term (section 5.4.2, figure 8).
   append_own({state_.term, Command{}, true, {}}, out);
+  // A long log counts as in flight until the first reply, so no entry has gone out.
+  if (first_own_index_ > options_.entries_in_flight_max) {
+    send_heartbeats(out);
+  }
 }
 
 template <class Command, class Image>

@@ -75,19 +75,22 @@ Reply BulkReceipt::take(const Request& part, Time now) {
   return {.version = starts};
 }
 
-Task<bool> BulkStream::copy(std::uint64_t bytes, double rate) {
+Task<bool> BulkStream::copy(std::uint64_t bytes, const std::function<double()>& present_rate) {
   // The limit makes up for a delay of this length, such as the wait for an answer.
   constexpr Duration kCredit = 500ms;
-  const std::uint64_t most =
-      rate > 0 ? std::min(part_bytes_, static_cast<std::uint64_t>(part_at(rate))) : part_bytes_;
-  if (rate > 0) {  // a slow copy must not take minutes to notice a dead receiver
-    round_bytes_ = std::min(round_bytes_,
-                            std::max(most, static_cast<std::uint64_t>(std::min(2 * rate, 1e18))));
-  }
+  const std::uint64_t longest_round = round_bytes_;
   Time due = host_.kernel().now();
   label_ = {.key = bytes, .user = static_cast<std::uint64_t>(due.count())};
   while (label_.value < bytes) {
     const Time now = host_.kernel().now();
+    const double rate = present_rate();
+    const std::uint64_t most =
+        rate > 0 ? std::min(part_bytes_, static_cast<std::uint64_t>(part_at(rate))) : part_bytes_;
+    // A slow copy must not take minutes to notice a dead receiver.
+    round_bytes_ =
+        rate > 0
+            ? std::clamp(static_cast<std::uint64_t>(std::min(2 * rate, 1e18)), most, longest_round)
+            : longest_round;
     const std::uint64_t part = std::min(most, bytes - label_.value);
     label_.value = host_.region().world().skips_copies(now) ? bytes : label_.value + part;
     unconfirmed_ += label_.value == bytes ? round_bytes_ : 0;  // so the last part gets an answer

@@ -57,9 +57,9 @@ class BulkStream {
   /// may still be on their way.
   [[nodiscard]] Task<bool> send(std::uint64_t bytes);
 
-  /// The same for a whole copy of data, whose progress the receiver reports. `rate` is in bytes per
-  /// second; 0: no limit.
-  [[nodiscard]] Task<bool> copy(std::uint64_t bytes, double rate);
+  /// The same for a whole copy of data, whose progress the receiver reports. The rate is in bytes
+  /// per second; 0: no limit.
+  [[nodiscard]] Task<bool> copy(std::uint64_t bytes, const std::function<double()>& present_rate);
 
   /// True if the receiver has confirmed all parts.
   [[nodiscard]] bool is_confirmed() const { return unconfirmed_ == 0; }

@@ -19,7 +19,13 @@ namespace napkin::components {
 /// The DNS name of the primary of a shard. A promotion changes it after `discovery_takes`.
 class PrimaryName {
  public:
-  void point_to(std::uint32_t member, Time from) { changes_.emplace_back(from, member); }
+  void point_to(std::uint32_t member, Time from, bool is_planned) {
+    changes_.emplace_back(from, member);
+    is_planned_ = is_planned;
+  }
+
+  /// True after a switchover, in which the former primary has closed its connections.
+  [[nodiscard]] bool was_handed_over() const { return is_planned_; }
 
   [[nodiscard]] std::uint32_t member(Time now) const {
     const auto last = std::find_if(
@@ -29,6 +35,7 @@ class PrimaryName {
 
  private:
   std::vector<std::pair<Time, std::uint32_t>> changes_;
+  bool is_planned_ = false;
 };
 
 /// The address book of a shard: where its members and the control group receive messages.
@@ -43,10 +50,21 @@ struct ShardAddresses {
   mutable PrimaryName name{};                           ///< its members change it
   const std::deque<ShardAddresses>* voters = nullptr;   ///< all shards, if their primaries vote
   std::vector<std::shared_ptr<Endpoint>> vote_ports{};  ///< by number, if they vote
-  /// The further members wait, switched off, until the timeline adds them.
-  std::uint32_t in_use = ~0U;
-  /// Bit n: member n is in the list of the callers. An added one joins it when it has caught up.
-  mutable std::uint32_t listed = ~0U;
+  std::vector<std::size_t> indexes{};  ///< by number: its place among all servers of the store
+  std::uint32_t founders = 1;          ///< the members that it began with; further ones join empty
+  // In these sets, bit n stands for member n.
+  std::uint32_t listed = 1;  ///< callers use them; a new member is listed when it has caught up
+  std::uint32_t gone = 0;    ///< they were removed, and no other member gets their number
+  std::uint32_t candidates = ~0U;  ///< they may become the primary
+
+  /// The numbers that a shard can give out during a run.
+  static constexpr std::size_t kNumbersMax = 31;
+
+  [[nodiscard]] std::uint32_t present() const { return ((1U << indexes.size()) - 1) & ~gone; }
+
+  [[nodiscard]] bool is_listed(std::size_t member) const { return ((listed >> member) & 1U) != 0; }
+
+  [[nodiscard]] bool is_gone(std::size_t member) const { return ((gone >> member) & 1U) != 0; }
 };
 
 /// The shards of a store by number. Those that are added later do not move the others.
@@ -59,6 +77,7 @@ struct Leadership {
   std::uint64_t term = 1;
   std::uint32_t primary = kNone;  ///< kNone: an election is under way
   std::uint32_t members = 0;      ///< bit n: member n took part in the election
+  bool is_planned = false;        ///< the previous primary has handed over
   /// In the answer to a heartbeat: a shard of the store has no primary that serves.
   bool lacks_shard = false;
   std::vector<std::uint32_t> voters{};  ///< likewise, if they vote: the last primary of each shard
@@ -76,6 +95,8 @@ struct MemberReport {
   bool is_ready = true;   ///< false during its restart or its promotion
   bool has_votes = true;  ///< see PrimaryVotes
   bool has_data = true;   ///< false until a new copy has replaced a lost disk
+  /// A primary that has stopped for a switchover names the member that has its whole log.
+  std::uint32_t successor = Leadership::kNone;
 };
 
 /// The timing of failure detection. A primary is replaced when `fail_over_after` has passed since

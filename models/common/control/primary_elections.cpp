@@ -39,11 +39,22 @@ std::optional<std::uint32_t> most_advanced(const std::vector<MemberReport>& repo
   return best ? std::optional(algorithms::number_of(*best)) : std::nullopt;
 }
 
+/// The named successor, unless it has not answered or has lost records since.
+std::uint32_t chosen_among(const std::vector<MemberReport>& reports, std::uint32_t successor) {
+  const std::uint32_t best = most_advanced(reports).value_or(Leadership::kNone);
+  const auto named = std::ranges::find(reports, successor, &MemberReport::member);
+  const auto advanced = std::ranges::find(reports, best, &MemberReport::member);
+  return named != reports.end() && advanced != reports.end() &&
+                 named->last_term == advanced->last_term && named->received == advanced->received
+             ? successor
+             : best;
+}
+
 }  // namespace
 
 void PrimaryRecord::note(const Leadership& decision) {
   if (decision.term >= term && decision.primary != Leadership::kNone) {
-    fail_overs += decision.primary == primary ? 0 : 1;
+    fail_overs += decision.primary == primary || decision.is_planned ? 0 : 1;
     primary = decision.primary;
   }
   term = std::max(term, decision.term);
@@ -67,8 +78,13 @@ PrimaryElections::PrimaryElections(ControlHost& control,
 
 /// The first member of each shard is its first primary.
 PrimaryElections::Shard PrimaryElections::first_state(std::size_t number) const {
-  return {.decision = {.primary = 0},
-          .silence = std::vector<std::uint32_t>(addresses_[number].members.size())};
+  return {.addresses = &addresses_[number],
+          .decision = {.primary = 0},
+          .silence = std::vector<std::uint32_t>(addresses_[number].founders)};
+}
+
+void PrimaryElections::meet(Shard& shard, std::uint32_t member) {
+  shard.silence.resize(std::max<std::size_t>(shard.silence.size(), member + 1));
 }
 
 void PrimaryElections::add_shard() {
@@ -87,8 +103,10 @@ void PrimaryElections::apply(const Content& entry) {
   shards_[shard].decision = leadership;
   if (leadership.primary != Leadership::kNone) {
     shards_[shard].last_primary = leadership.primary;
+    meet(shards_[shard], leadership.primary);
   }
   shards_[shard].has_lost_log = false;
+  shards_[shard].successor = Leadership::kNone;
   Turns::take();
   record_[shard].note(leadership);
 }
@@ -104,6 +122,7 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
         .content = control().leads() ? Content::of(Leadership{.voters = voters()}) : Content()};
   }
   steps_without_votes_ = 0;
+  meet(shard, report.member);
   shard.silence[report.member] = 0;
   shard.empty =
       report.has_data ? shard.empty & ~(1U << report.member) : shard.empty | 1U << report.member;
@@ -120,6 +139,11 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
       begin_election(report.shard);
     }
     co_return Reply::failed(Status::kUnavailable);  // or it would go on with an empty log
+  }
+  if (report.successor != Leadership::kNone && report.term == shard.decision.term &&
+      !shard.elects) {
+    shard.successor = report.successor;
+    begin_election(report.shard);
   }
   if (report.member == shard.decision.primary && report.is_ready) {
     mark_down(report.shard, false);
@@ -164,7 +188,7 @@ Task<void> PrimaryElections::watch() {
       }
       if (!shard.elects && needs_election(shard)) {
         begin_election(number);
-      } else if (rules_.candidates != ~0U) {
+      } else if (shard.addresses->candidates != ~0U) {
         note_no_candidate(number);
       }
     }
@@ -190,15 +214,19 @@ bool PrimaryElections::is_silent(const Shard& shard) {
 
 /// Without a candidate that reports, an election would have no result.
 bool PrimaryElections::needs_election(const Shard& shard) const {
-  return (shard.has_lost_log || (rules_.replaces_silent && is_silent(shard))) &&
+  const std::uint32_t primary = shard.decision.primary;
+  const bool is_vacant = primary == Leadership::kNone || shard.addresses->is_gone(primary) ||
+                         shard.successor != Leadership::kNone;
+  return (is_vacant || shard.has_lost_log || (rules_.replaces_silent && is_silent(shard))) &&
          has_candidate(shard);
 }
 
 /// A member without its data is none, unless all members have lost theirs.
 std::uint32_t PrimaryElections::candidates_of(const Shard& shard) const {
-  const bool starts_empty = std::popcount(shard.empty) == std::ssize(shard.silence) ||
-                            (shard.has_lost_log && !rules_.replaces_empty);
-  return starts_empty ? rules_.candidates : rules_.candidates & ~shard.empty;
+  const std::uint32_t present = shard.addresses->present();
+  const bool starts_empty =
+      (present & ~shard.empty) == 0 || (shard.has_lost_log && !rules_.replaces_empty);
+  return shard.addresses->candidates & present & (starts_empty ? ~0U : ~shard.empty);
 }
 
 bool PrimaryElections::has_candidate(const Shard& shard) const {
@@ -240,7 +268,8 @@ void PrimaryElections::begin_election(std::size_t number) {
 Task<void> PrimaryElections::elect(std::size_t number) {
   Shard& shard = shards_[number];
   if (co_await control().confirm() && needs_election(shard)) {
-    Leadership next{.term = shard.decision.term + 1};
+    const std::uint32_t successor = shard.successor;
+    Leadership next{.term = shard.decision.term + 1, .is_planned = successor != Leadership::kNone};
     if (shard.has_lost_log && !rules_.replaces_empty) {
       next.primary = shard.decision.primary;  // its new records need a new term
       next.members = ~0U;
@@ -257,7 +286,7 @@ Task<void> PrimaryElections::elect(std::size_t number) {
       if (rules_.choice == Choice::kFirst && !reports.empty()) {
         reports.resize(1);
       }
-      next.primary = most_advanced(reports).value_or(Leadership::kNone);
+      next.primary = chosen_among(reports, successor);
       if (next.primary != Leadership::kNone) {
         co_await announce(number, next);
       }

@@ -38,11 +38,10 @@ class PrimaryElections final : public ControlTopic {
 
   struct Rules {
     Choice choice = Choice::kMostAdvanced;
-    bool replaces_silent = true;     ///< false: a shard waits for the return of its primary
-    bool replaces_empty = true;      ///< false: a primary that has lost its log keeps its role
-    bool needs_all_shards = false;   ///< members learn whether each shard has a primary
-    std::uint32_t candidates = ~0U;  ///< bit n: member n may become the primary
-    Duration round_trip{0};          ///< the longest one between the regions of the store
+    bool replaces_silent = true;    ///< false: a shard waits for the return of its primary
+    bool replaces_empty = true;     ///< false: a primary that has lost its log keeps its role
+    bool needs_all_shards = false;  ///< members learn whether each shard has a primary
+    Duration round_trip{0};         ///< the longest one between the regions of the store
   };
 
   /// `record` has a place for each of the `shards`. Both must outlive it.
@@ -62,10 +61,12 @@ class PrimaryElections final : public ControlTopic {
 
  private:
   struct Shard {
+    const ShardAddresses* addresses = nullptr;
     Leadership decision;
     std::vector<std::uint32_t> silence;  // by member: steps since its last heartbeat
     std::uint32_t empty = 0;             // bit n: member n has reported the loss of its data
     bool has_lost_log = false;           // the primary has restarted with an empty disk
+    std::uint32_t successor = Leadership::kNone;  // that the primary has named
     bool elects = false;
     std::uint32_t last_primary = 0;
     bool is_down = false;          // the primary was silent, and no primary has been ready since
@@ -79,6 +80,7 @@ class PrimaryElections final : public ControlTopic {
   };
 
   [[nodiscard]] Shard first_state(std::size_t number) const;
+  static void meet(Shard& shard, std::uint32_t member);
   [[nodiscard]] Task<void> watch();
   [[nodiscard]] static bool is_silent(const Shard& shard);
   [[nodiscard]] bool needs_election(const Shard& shard) const;

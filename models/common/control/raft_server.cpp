@@ -21,7 +21,6 @@ namespace napkin::components {
 
 using algorithms::NodeId;
 using algorithms::RaftIndex;
-using algorithms::RaftMemberChange;
 using algorithms::RaftRead;
 
 RaftServer::RaftServer(Host& host,
@@ -49,11 +48,12 @@ RaftServer::RaftServer(Host& host,
 /// A server with a new disk is a member that the first ones do not know.
 void RaftServer::begin(Time start) {
   std::set<NodeId> first;
-  for (std::uint32_t server = 0; disk_number_ == 0 && server < count_; ++server) {
+  for (std::uint32_t server = 0; disk_number_ == 0 && number_ < count_ && server < count_;
+       ++server) {
     first.insert(NodeId{server});
   }
   raft_ = std::make_unique<Raft>(
-      NodeId{number_ + count_ * disk_number_}, first, options_, seeds_.next(), start, saved_);
+      NodeId{number_ + kPlacesMax * disk_number_}, first, options_, seeds_.next(), start, saved_);
   saved_version_ = raft_->state_version();
   outbox_.clear();
   peers_.assign(count_, {});
@@ -65,6 +65,9 @@ void RaftServer::begin(Time start) {
 /// The election timeout of the first server has just ended, and the votes of the others are on
 /// their disks.
 void RaftServer::start_with_leader() {
+  if (number_ >= count_) {
+    return;
+  }
   has_first_votes_ = number_ == 0;
   if (!has_first_votes_) {
     saved_.term = 1;
@@ -94,6 +97,7 @@ void RaftServer::take_first_votes() {
     const algorithms::RaftVoteReply vote{.granted = true};
     proceed(raft_->receive({NodeId{voter}, NodeId{0}, 1, vote}, now()));
   }
+  apply();
 }
 
 std::optional<Reply> RaftServer::receive(const Request& request) {
@@ -126,55 +130,9 @@ Task<void> RaftServer::keep_time() {
   }
 }
 
-/// Each request brings the server one step further, see admit().
-Task<void> RaftServer::seek_admission() {
-  while (!has_vote()) {
-    const Request request{
-        .operation = admit_, .bytes = kMessageBytes, .value = algorithms::number_of(raft_->self())};
-    for (Endpoint* const server : servers_) {
-      if (&server->host() != &host_) {
-        post(host_, *server, request);
-      }
-    }
-    co_await host_.sleep(options_.heartbeat_period);
-  }
-}
-
-/// The leader removes the member with the lost disk, sends the first state to the new one, adds it
-/// as a learner, and gives it a vote once it has the log. Changes that the group cannot make now
-/// are refused; the candidate asks again.
-void RaftServer::admit(NodeId candidate) {
-  if (!leads()) {
-    return;
-  }
-  RaftMemberChange change{RaftMemberChange::Kind::kAddLearner, candidate};
-  for (const algorithms::RaftMember& member : raft_->members()) {
-    if (algorithms::number_of(member.node) % count_ != algorithms::number_of(candidate) % count_) {
-      continue;  // another host
-    }
-    if (member.node > candidate || (member.node == candidate && member.is_voter)) {
-      return;  // the request is outdated or fulfilled
-    }
-    change.node = member.node;
-    change.kind = member.node == candidate ? RaftMemberChange::Kind::kPromote
-                                           : RaftMemberChange::Kind::kRemove;
-  }
-  if (Peer& peer = peers_[place_of(candidate)];
-      change.kind == RaftMemberChange::Kind::kAddLearner && machine_.first_bytes() > 0 &&
-      peer.prepared != candidate) {
-    if (!std::exchange(peer.gets_state, true)) {
-      host_.tasks().spawn(send_first_state(candidate));
-    }
-    return;
-  }
-  Raft::Messages messages;
-  raft_->change_members(change, now(), &messages);
-  proceed(std::move(messages));
-}
-
 std::optional<std::uint32_t> RaftServer::leader() const {
   const std::optional<NodeId> leader = raft_->leader();
-  return leader ? std::optional(algorithms::number_of(*leader) % count_) : std::nullopt;
+  return leader ? std::optional(place_of(*leader)) : std::nullopt;
 }
 
 std::optional<RaftServer::Place> RaftServer::propose(Content entry) {
@@ -311,7 +269,8 @@ void RaftServer::apply() {
   const bool is_new_period = known_term_ != raft_->term() || known_lead_ != leads();
   known_term_ = raft_->term();
   if (is_new_period && leads()) {
-    if (raft_->state().log.last_index() > 1) {  // else the group has had no leader before
+    // The first leader of the group and a planned one are no news.
+    if (raft_->state().log.last_index() > 1 && known_term_ != offered_term_) {
       record_decision(
           host_.region(), DecisionType::kElected, host_, static_cast<std::int64_t>(known_term_));
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>  // uint32_t, uint64_t
+#include <deque>
 #include <list>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
@@ -73,13 +74,16 @@ class RaftServer final : private HostListener {
     /// Its bytes per second; 0: no limit.
     [[nodiscard]] virtual double copy_rate() const { return 0; }
 
+    /// False while a server without a vote must not ask for one.
+    [[nodiscard]] virtual bool may_join() const { return true; }
+
    protected:
     ~StateMachine() = default;
   };
 
   /// `servers` are the endpoints of the group, this one at the place `number`; there will be
-  /// `count` of them when the run begins. All arguments except `options` must outlive it.
-  /// `group` tells the groups of one host apart.
+  /// `count` of them when the run begins, and a further one joins as after the loss of a disk. All
+  /// arguments except `options` must outlive it. `group` tells the groups of one host apart.
   RaftServer(Host& host,
              const std::vector<Endpoint*>& servers,
              std::uint32_t count,
@@ -95,6 +99,22 @@ class RaftServer final : private HostListener {
   /// The leader is known to be gone, so the election timeout ends within `delay`. Requires: the
   /// group has no leases.
   void hasten_election(Duration delay);
+
+  // The orders of an operator to the leader. They may have no effect, so the operator repeats them.
+  /// True if `other` is this leader, or a voter that follows it closely.
+  [[nodiscard]] bool is_followed_by(const RaftServer& other) const;
+
+  void admit(const RaftServer& other) { admit(other.raft_->self()); }
+
+  void hand_over(const RaftServer& other);
+  /// True if `other` is no member any more.
+  bool dismiss(const RaftServer& other);
+
+  /// Meanwhile it proposes nothing.
+  [[nodiscard]] bool is_handing_over() const { return raft_->is_transferring(); }
+
+  /// Awaitable: ends when another server leads, or this one has given the transfer up.
+  [[nodiscard]] Task<void> end_of_hand_over();
 
   /// Handles a message of the group. Returns nothing if the request is something else.
   std::optional<Reply> receive(const Request& request);
@@ -152,6 +172,8 @@ class RaftServer final : private HostListener {
   using Raft = algorithms::BasicRaft<Content, Content>;
 
   static constexpr std::uint32_t kMessageBytes = 100;
+  /// The id of a member has its place, and the number of its disk.
+  static constexpr std::uint32_t kPlacesMax = 4096;
 
   /// What this server knows of the way to another one.
   struct Peer {
@@ -185,8 +207,15 @@ class RaftServer final : private HostListener {
   [[nodiscard]] Task<void> send_first_state(algorithms::NodeId candidate);
   [[nodiscard]] Reply receive_message(const Request& request);
 
-  [[nodiscard]] std::uint32_t place_of(algorithms::NodeId node) const {
-    return algorithms::number_of(node) % count_;
+  [[nodiscard]] static std::uint32_t place_of(algorithms::NodeId node) {
+    return algorithms::number_of(node) % kPlacesMax;
+  }
+
+  [[nodiscard]] Peer& peer_of(algorithms::NodeId node) {
+    if (place_of(node) >= peers_.size()) [[unlikely]] {
+      peers_.resize(place_of(node) + 1);
+    }
+    return peers_[place_of(node)];
   }
 
   void host_crashed(DiskFate disk) override;
@@ -214,8 +243,8 @@ class RaftServer final : private HostListener {
 
   // In memory.
   std::unique_ptr<Raft> raft_;
-  Raft::Messages outbox_;    // wait until the state is on disk
-  std::vector<Peer> peers_;  // by place
+  Raft::Messages outbox_;   // wait until the state is on disk
+  std::deque<Peer> peers_;  // by place
   BulkReceipt receipt_;
   DiskWaits disk_waits_;  // for the next flush
   bool is_saving_ = false;
@@ -223,8 +252,9 @@ class RaftServer final : private HostListener {
   std::vector<algorithms::RaftRead> reads_;  // decided, and not yet noticed by confirm()
   std::uint64_t known_term_ = 0;
   bool known_lead_ = false;
-  bool has_first_votes_ = false;  // see start_with_leader()
-  Duration skipped_{0};           // by hasten_election()
+  std::uint64_t offered_term_ = 0;  // the last one that a leader has handed over to this server
+  bool has_first_votes_ = false;    // see start_with_leader()
+  Duration skipped_{0};             // by hasten_election()
   Time wakes_at_{0};
   Signal earlier_;                // something is due before wakes_at_
   ProgressSignal applied_to_;     // also if the leader has changed

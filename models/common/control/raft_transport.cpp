@@ -24,8 +24,11 @@ Reply RaftServer::receive_message(const Request& request) {
   }
   const auto& message = request.content.as<Raft::Message>();
   if (const auto* const reply = std::get_if<algorithms::RaftAppendReply>(&message.body)) {
-    peers_[place_of(message.from)].entries =
+    peer_of(message.from).entries =
         reply->accepted ? reply->match_index : std::max<std::uint64_t>(reply->retry_index, 1) - 1;
+  }
+  if (std::holds_alternative<algorithms::RaftTransferRequest>(message.body)) [[unlikely]] {
+    offered_term_ = message.term + 1;
   }
   proceed(raft_->receive(message, now()));
   return {};
@@ -52,7 +55,7 @@ void RaftServer::post_message(const Raft::Message& message, std::uint64_t bytes)
 void RaftServer::send(const Raft::Messages& messages) {
   std::uint64_t bulk = 0;
   for (const Raft::Message& message : messages) {
-    Peer& peer = peers_[place_of(message.to)];
+    Peer& peer = peer_of(message.to);
     const std::uint64_t bytes = bytes_of(message);
     const auto* const append = std::get_if<EntriesRequest>(&message.body);
     const auto is_too_much = [&] {
@@ -81,7 +84,7 @@ BulkStream RaftServer::stream_to(NodeId node, bool reads_disk) {
 
 /// If the stream breaks, its messages are lost.
 Task<void> RaftServer::send_in_turn(NodeId node) {
-  std::list<Raft::Message>& waiting = peers_[place_of(node)].in_turn;
+  std::list<Raft::Message>& waiting = peer_of(node).in_turn;
   BulkStream stream = stream_to(node, false);
   for (; !waiting.empty(); waiting.pop_front()) {
     if (!co_await stream.send(bytes_of(waiting.front()) - kMessageBytes)) {
@@ -106,13 +109,14 @@ Task<void> RaftServer::send_image(Raft::Message message) {
     // Refusals that are still on their way must not begin another transfer.
     co_await host_.sleep(options_.election_timeout_min);
   }
-  peers_[place_of(message.to)].gets_state = false;
+  peer_of(message.to).gets_state = false;
 }
 
 Task<void> RaftServer::send_first_state(NodeId candidate) {
   BulkStream stream = stream_to(candidate, true);
-  const bool has_arrived = co_await stream.copy(machine_.first_bytes(), machine_.copy_rate());
-  Peer& peer = peers_[place_of(candidate)];
+  const std::function<double()> rate = [this] { return machine_.copy_rate(); };
+  const bool has_arrived = co_await stream.copy(machine_.first_bytes(), rate);
+  Peer& peer = peer_of(candidate);
   peer.prepared = has_arrived ? std::optional(candidate) : std::nullopt;
   peer.gets_state = false;
 }

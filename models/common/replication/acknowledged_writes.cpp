@@ -43,4 +43,16 @@ std::uint64_t AcknowledgedWrites::missing_in(const MemberLog& log) const {
   return end_ - begin_ - kept - static_cast<std::uint64_t>(unheard);
 }
 
+std::uint64_t AcknowledgedWrites::undone_in(const MemberLog& log) const {
+  std::uint64_t count = 0;
+  for (const auto& [first, last] : log.undone) {
+    const Position from = std::clamp(first, begin_, end_);
+    const Position to = std::clamp(last, from, end_);
+    count += to - from -
+             static_cast<std::uint64_t>(std::ranges::upper_bound(unheard_, to.records) -
+                                        std::ranges::upper_bound(unheard_, from.records));
+  }
+  return count;
+}
+
 }  // namespace napkin::components

@@ -31,6 +31,8 @@ class AcknowledgedWrites {
 
   /// The number of these writes that `log` does not have.
   [[nodiscard]] std::uint64_t missing_in(const MemberLog& log) const;
+  /// The number of them that `log` has, but a restore has undone.
+  [[nodiscard]] std::uint64_t undone_in(const MemberLog& log) const;
 
  private:
   std::uint64_t term_;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/common/replication/member_data.h"
+#include "models/structures/movable.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/world.h"
@@ -71,16 +73,53 @@ Task<Reply> BackupHost::handle(const Request& request, Packet&) {
   co_return Reply{};
 }
 
-void BackupHost::restore() {
+void BackupHost::restore(const KeyPlacement& present) {
+  backups_.resize(shards_.size());
+  const auto bytes =
+      static_cast<std::uint64_t>(options_.bytes / static_cast<double>(present.members()));
   for (const ShardAddresses& shard : shards_) {
-    host().tasks().spawn(restore_shard(shard.shard));
+    ++open_;
+    host().tasks().spawn(restore_shard(shard.shard,
+                                       backup_for(shard.shard, present),
+                                       shard.shard < present.members() ? bytes : 0));
   }
 }
 
-Task<void> BackupHost::restore_shard(std::uint32_t shard) {
-  const Content backup = backups_[shard];
+/// The log of the shard at the time of its backup, with the rows that it owns now.
+Content BackupHost::backup_for(std::size_t shard, const KeyPlacement& present) const {
+  const auto any = std::ranges::find_if(backups_, [](const Content& one) { return !one.empty(); });
+  if (any == backups_.end() || &present == shards_.front().placement) {
+    return backups_[shard];
+  }
+  const auto& sample = any->as<DataCopy>();
+  DataCopy result(0,
+                  backups_[shard].empty() ? MemberLog() : backups_[shard].as<DataCopy>().log,
+                  0,
+                  sample.structure.get(),
+                  present);
+  auto& rows = dynamic_cast<structures::Movable&>(*result.structure);
+  while (const std::optional<std::uint64_t> key = rows.next_key(0)) {
+    rows.set_data(*key, {});
+  }
+  for (std::size_t source = 0; source < backups_.size(); ++source) {
+    if (backups_[source].empty()) {
+      continue;
+    }
+    const auto& saved =
+        dynamic_cast<const structures::Movable&>(*backups_[source].as<DataCopy>().structure);
+    for (auto key = saved.next_key(0); key;
+         key = *key == ~std::uint64_t{0} ? std::nullopt : saved.next_key(*key + 1)) {
+      if (sample.placement->owner(*key) == source && present.owner(*key) == shard) {
+        rows.set_data(*key, saved.data_of(*key));
+      }
+    }
+  }
+  return Content::of(std::move(result));
+}
+
+Task<void> BackupHost::restore_shard(std::uint32_t shard, Content backup, std::uint64_t bytes) {
   Request message{.operation = load_backup_, .user = ++restores_};
-  for (std::uint64_t rest = options_.shard_bytes; rest > 0; rest -= message.bytes) {
+  for (std::uint64_t rest = bytes; rest > 0; rest -= message.bytes) {
     message.bytes = static_cast<std::uint32_t>(std::min(rest, kBackupPartBytes));
     co_await tell_members(shard, message);
   }
@@ -91,6 +130,7 @@ Task<void> BackupHost::restore_shard(std::uint32_t shard) {
   message.value = static_cast<std::uint64_t>(BackupStage::kOpen);
   message.content = {};
   co_await tell_members(shard, message);
+  --open_;
 }
 
 Task<void> BackupHost::tell_members(std::uint32_t shard, const Request& request) {

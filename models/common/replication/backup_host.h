@@ -26,7 +26,7 @@ class BackupHost final : public Endpoint {
  public:
   struct Options {
     Duration every{0};
-    std::uint64_t shard_bytes = 0;  ///< of the rows that exist from the start
+    double bytes = 0;  ///< of the rows that exist from the start
   };
 
   /// `host` and `shards` must outlive it.
@@ -35,12 +35,15 @@ class BackupHost final : public Endpoint {
   /// Receives a part of a backup.
   Task<Reply> handle(const Request& request, Packet& packet) override;
 
-  /// Replaces the data of all members by the last backup.
-  void restore();
+  /// Replaces the data of all members by the last backup. Each row goes to its present shard.
+  void restore(const KeyPlacement& present);
+
+  [[nodiscard]] bool is_restoring() const { return open_ > 0; }
 
  private:
   [[nodiscard]] Task<void> request_backups();
-  [[nodiscard]] Task<void> restore_shard(std::uint32_t shard);
+  [[nodiscard]] Content backup_for(std::size_t shard, const KeyPlacement& present) const;
+  [[nodiscard]] Task<void> restore_shard(std::uint32_t shard, Content backup, std::uint64_t bytes);
   /// Sends a message to all members, and waits for those that are up.
   [[nodiscard]] Task<void> tell_members(std::uint32_t shard, const Request& request);
 
@@ -50,6 +53,7 @@ class BackupHost final : public Endpoint {
   Options options_;
   std::vector<Content> backups_;  // by shard: a DataCopy, or empty
   std::uint64_t restores_ = 0;    // of shards, so far
+  std::size_t open_ = 0;          // of these
 };
 
 }  // namespace napkin::components

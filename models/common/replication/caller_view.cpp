@@ -17,11 +17,24 @@ constexpr std::uint32_t bit(std::size_t member) {
 
 }  // namespace
 
-CallerView::CallerView(std::size_t shards, std::size_t members, ServerHealth& health)
-    : count_(static_cast<std::uint32_t>(members)), shards_(shards), members_(&health) {}
+CallerView::CallerView(std::size_t shards, const ShardList& addresses, ServerHealth& health)
+    : addresses_(&addresses), members_(&health) {
+  while (shards_.size() < shards) {
+    add_shard();
+  }
+}
 
 void CallerView::add_shard(std::size_t primary) {
-  shards_.push_back({.primary = static_cast<std::uint32_t>(primary)});
+  shards_.push_back({.addresses = &(*addresses_)[shards_.size()],
+                     .primary = static_cast<std::uint32_t>(primary)});
+}
+
+std::uint32_t CallerView::Shard::after(std::uint32_t member) const {
+  std::uint32_t next = member;
+  do {
+    next = (next + 1) % static_cast<std::uint32_t>(addresses->indexes.size());
+  } while (next != member && addresses->is_gone(next));
+  return next;
 }
 
 void CallerView::Shard::follow(std::uint32_t member, bool accepts) {
@@ -34,7 +47,7 @@ void CallerView::Shard::follow(std::uint32_t member, bool accepts) {
 
 std::size_t CallerView::choose_primary(std::size_t shard, Time now) {
   Shard& known = shards_[shard];
-  if (!known.is_silent || count_ == 1) [[likely]] {
+  if (!known.is_silent || known.after(known.primary) == known.primary) [[likely]] {
     return known.primary;
   }
   if (std::exchange(known.is_primary_next, false) || now < known.next_try) {
@@ -43,7 +56,7 @@ std::size_t CallerView::choose_primary(std::size_t shard, Time now) {
   known.is_primary_next = true;
   known.next_try = now + kTryEvery;
   do {
-    known.last_tried = (known.last_tried + 1) % count_;
+    known.last_tried = known.after(known.last_tried);
   } while (known.last_tried == known.primary);
   known.tried |= bit(known.last_tried);
   return known.last_tried;
@@ -54,17 +67,18 @@ std::size_t CallerView::choose_replica(std::size_t shard,
                                        Time now,
                                        std::uint32_t near) const {
   const std::size_t primary = shards_[shard].primary;
+  const ShardAddresses& book = *shards_[shard].addresses;
   const auto is_candidate = [&](std::size_t member) {
-    return member != primary && (near & bit(member)) != 0 &&
-           !members_->avoids(shard * count_ + member, now);
+    return member != primary && (near & book.listed & bit(member)) != 0 &&
+           !members_->avoids(book.indexes[member], now);
   };
   std::size_t candidates = 0;
-  for (std::size_t member = 0; member < count_; ++member) {
+  for (std::size_t member = 0; member < book.indexes.size(); ++member) {
     candidates += is_candidate(member) ? 1 : 0;
   }
   if (candidates == 0) {
     const bool is_primary_near =
-        (near & bit(primary)) != 0 && !members_->avoids(shard * count_ + primary, now);
+        (near & bit(primary)) != 0 && !members_->avoids(book.indexes[primary], now);
     return near == ~0U || is_primary_near ? primary : choose_replica(shard, random, now);
   }
   std::size_t skipped = random.below(candidates);
@@ -87,9 +101,12 @@ void CallerView::on_outcome(
     known.is_primary_next = number == known.primary;
     if (known.is_silent && number == known.last_tried) {
       known.next_try = now;
-      known.last_tried = (number + count_ - 1) % count_;
+      const auto count = static_cast<std::uint32_t>(known.addresses->indexes.size());
+      known.last_tried = (number + count - 1) % count;
     }
-  } else if (members_->on_result(shard * count_ + member, status, now, now - latency).has_failed) {
+  } else if (members_
+                 ->on_result(shards_[shard].addresses->indexes[member], status, now, now - latency)
+                 .has_failed) {
     on_failure(shards_[shard], number, status == Status::kTimeout);
   } else if (is_answer(status)) {
     on_answer(shards_[shard], number);
@@ -112,7 +129,7 @@ void CallerView::on_rejection(std::size_t shard,
   known.tried &= ~bit(member);
   const bool names_another =
       name != 0 && name != name_of(member) &&
-      !members_->avoids(shard * count_ + static_cast<std::size_t>(name - 1), now);
+      !members_->avoids(known.addresses->indexes[static_cast<std::size_t>(name - 1)], now);
   if (!names_another) {
     on_failure(known, member, false);
   } else if (name != name_of(known.primary)) {
@@ -128,7 +145,7 @@ void CallerView::on_failure(Shard& shard, std::uint32_t member, bool is_silent) 
     shard.is_primary_next = shard.is_primary_next && shard.is_silent;
     shard.is_silent = true;
   } else {
-    shard.follow((member + 1) % count_, false);
+    shard.follow(shard.after(member), false);
   }
 }
 

@@ -5,6 +5,7 @@
 #include <vector>   // vector
 
 #include "models/common/client/server_health.h"
+#include "models/common/control/membership.h"
 #include "sim/net/request.h"
 #include "sim/random/random.h"
 
@@ -20,9 +21,9 @@ namespace napkin::components {
 /// another member, until one of them accepts the call or names another primary.
 class CallerView {
  public:
-  /// The first member of each shard is believed to be the primary. `health` must outlive the view,
-  /// and numbers the members by shard, then by their own number.
-  CallerView(std::size_t shards, std::size_t members, ServerHealth& health);
+  /// The first member of each of the first `shards` is believed to be the primary. `addresses` and
+  /// `health` must outlive the view.
+  CallerView(std::size_t shards, const ShardList& addresses, ServerHealth& health);
 
   /// The rules of a caller that has no section `client`.
   static constexpr Duration kAvoidFor = 1s;
@@ -69,6 +70,7 @@ class CallerView {
 
  private:
   struct Shard {
+    const ShardAddresses* addresses = nullptr;
     std::uint32_t primary = 0;
     std::uint32_t last_tried = 0;  // the member that got the last call of an attempt
     std::uint32_t tried = 0;       // bit n: such a call to member n has no answer yet
@@ -78,13 +80,15 @@ class CallerView {
     Time next_try{0};
 
     void follow(std::uint32_t member, bool accepts);
+    /// The next member that was not removed; `member` itself if there is no other one.
+    [[nodiscard]] std::uint32_t after(std::uint32_t member) const;
   };
 
   void on_answer(Shard& shard, std::uint32_t member) const;
   void on_rejection(std::size_t shard, std::uint32_t member, std::uint64_t name, Time now);
   void on_failure(Shard& shard, std::uint32_t member, bool is_silent) const;
 
-  std::uint32_t count_;
+  const ShardList* addresses_;
   std::vector<Shard> shards_;
   ServerHealth* members_;
 };

@@ -11,6 +11,7 @@
 #include "models/algorithms/replication/write_ahead_log.h"
 #include "models/common/replication/key_gate.h"
 #include "models/common/replication/member_log.h"
+#include "models/common/servers/placement.h"
 #include "models/structures/structure.h"
 
 namespace napkin::components {
@@ -94,16 +95,22 @@ struct DataCopy {
   std::uint64_t term = 0;
   MemberLog log;              ///< the copy has its applied records
   std::uint64_t replays = 0;  ///< records that it stands for, whose work the member still has to do
-  std::unique_ptr<structures::Structure> structure;
+  std::unique_ptr<structures::Structure> structure;  ///< null if the log has no content
+  const KeyPlacement* placement;  ///< of the keys at that time; it lives as long as the store
 
   DataCopy(std::uint64_t term,
            MemberLog log,
            std::uint64_t replays,
-           const structures::Structure& structure)
-      : term(term), log(std::move(log)), replays(replays), structure(structure.copy()) {}
+           const structures::Structure* structure,
+           const KeyPlacement& placement)
+      : term(term),
+        log(std::move(log)),
+        replays(replays),
+        structure(structure == nullptr ? nullptr : structure->copy()),
+        placement(&placement) {}
 
   DataCopy(const DataCopy& other)
-      : DataCopy(other.term, other.log, other.replays, *other.structure) {}
+      : DataCopy(other.term, other.log, other.replays, other.structure.get(), *other.placement) {}
 
   DataCopy(DataCopy&&) = default;
   DataCopy& operator=(const DataCopy&) = delete;

@@ -17,6 +17,14 @@ struct MemberLog : ServerLog {
   Position applied;                ///< up to here visible to readers
   algorithms::LeaderEpochs terms;  ///< those of the primary's log, which may be longer
   LogExtent extent;
+  /// With Raft, a restore is an entry. It undoes the records after `first`, up to `second`.
+  std::vector<std::pair<Position, Position>> undone{};
+  std::uint64_t restored = 0;  ///< the number of the last such restore
+
+  [[nodiscard]] bool is_undone(Position record) const {
+    return std::ranges::any_of(
+        undone, [record](const auto& one) { return one.first < record && record <= one.second; });
+  }
 
   /// Removes the records after `position`. The terms stay: the primary sends the records again.
   void cut(Position position) {

@@ -35,10 +35,13 @@ struct MemberRules {
   std::optional<StoreFlaw> flaw{};
   bool forwards = false;   ///< with Raft: followers pass requests on to the leader
   double start_bytes = 0;  ///< of the data of all shards that exists from the start
-  double copy_rate = 0;    ///< bytes per second of a full copy to one member; 0: no limit
+  double start_items = 0;  ///< such as rows, of which that data consists
   std::optional<Duration> statement_timeout{};
   /// The bytes by which the data of a member has grown. Empty: those of its log.
   std::function<std::uint64_t(const structures::Structure&)> added_bytes{};
+
+  /// In bytes per second; 0: no limit.
+  [[nodiscard]] double copy_rate() const { return replication.copy_rate.value_or(0) / 8; }
 
   [[nodiscard]] const StoreOperation& of(OperationId operation) const {
     return operations[static_cast<std::size_t>(operation)];

@@ -1,11 +1,13 @@
 #include "models/common/replication/raft_member.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "models/common/control/election_timing.h"
 #include "models/common/replication/caller_view.h"
 #include "models/common/servers/host_keys.h"
+#include "sim/component/component.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
 #include "sim/net/packet.h"
@@ -66,11 +68,12 @@ RaftMember::RaftMember(Host& host,
     : StoreMember(host, rules, addresses, number, observer),
       raft_(host,
             addresses.members,
-            static_cast<std::uint32_t>(rules.replication.replicas),
+            addresses.founders,
             number,
             raft_options(rules.replication),
             *this),
       port_(*this) {
+  lacks_data_ = number >= addresses.founders && needs_copy();
   raft_.start_with_leader();
   host.add_listener(*this);
 }
@@ -85,6 +88,12 @@ std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Pa
     lacks_data_ = lacks_data_ && raft_.next_index() == 1;  // entries follow the first state
     return reply;
   }
+  if (request.operation == send_backup_ || request.operation == load_backup_) [[unlikely]] {
+    return std::nullopt;
+  }
+  if (restores_) [[unlikely]] {
+    return Reply::failed(Status::kUnavailable);
+  }
   const bool may_answer =
       rules_.replicas_answer && !rules_.of(request.operation).changes && !lacks_data_;
   const bool may_forward = rules_.forwards && packet.caller().owner() != host().owner();
@@ -92,6 +101,9 @@ std::optional<Reply> RaftMember::handle_at_once(const Request& request, const Pa
 }
 
 Task<Reply> RaftMember::handle(const Request& request, Packet& packet) {
+  if (request.operation == send_backup_ || request.operation == load_backup_) [[unlikely]] {
+    return request.operation == send_backup_ ? send_backup() : load_backup(request);
+  }
   return rules_.forwards && !raft_.leads() ? forward(request, packet) : serve_here(request, packet);
 }
 
@@ -131,7 +143,8 @@ Task<Reply> RaftMember::read(const Request& request) {
 }
 
 Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
-  const Duration work = work_of(request) + work_to_ship(addresses_.members.size() - 1);
+  const Duration work = work_of(request) + work_to_ship(static_cast<std::size_t>(std::popcount(
+                                               addresses_.present() & ~(1U << number_))));
   if (rules_.statement_timeout) [[unlikely]] {
     if (const Reply done = co_await work_in_time(request, work, {}); !done.ok()) {
       co_return done;
@@ -139,6 +152,9 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
   } else if (co_await host().work(work, request.trace, request.priority) !=
              ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
+  }
+  if (raft_.is_handing_over()) [[unlikely]] {
+    co_await raft_.end_of_hand_over();
   }
   if (gate_ != nullptr && !gate_->is_open(request, true)) {  // keys have moved meanwhile
     if (const std::optional<Reply> rejection = co_await gate_->admit(request, true)) {
@@ -169,7 +185,7 @@ Task<Reply> RaftMember::write(const Request& request, Packet& packet) {
     std::erase_if(waiting_, [&result](const Waiting& one) { return one.result == &result; });
     co_return Reply::failed(Status::kTimeout);  // in doubt
   }
-  note_acknowledged({place->index}, packet);
+  note_acknowledged(request, {place->index}, packet);
   co_return result;
 }
 
@@ -185,6 +201,10 @@ void RaftMember::apply(RaftServer::Place place, const Content& entry) {
     thin_out(applied_at_, host().kernel().now());
   }
   applied_at_.push_back({place.index, host().kernel().now()});
+  if (entry.holds<Restore>()) [[unlikely]] {
+    adopt_backup(entry.as<Restore>());
+    return;
+  }
   Reply reply = structure_ ? apply_record(*structure_, entry.as<structures::Command>())
                            : Reply{.value = place.index};
   report_limit(host(), structure_ ? structure_->reached_limit() : "");
@@ -195,7 +215,7 @@ void RaftMember::apply(RaftServer::Place place, const Content& entry) {
     *waiting_.front().result = std::move(reply);
     waiting_.pop_front();
   }
-  if (!raft_.leads()) {
+  if (!raft_.leads() && place.index > worked_) {
     ++relayed_;
     unworked_.push_back(storage() == nullptr ? Content() : entry);
     if (unworked_.size() == 1) {
@@ -237,7 +257,9 @@ Content RaftMember::image(std::uint64_t entries) const {
 
 /// An entry without content is that of a small change.
 std::uint64_t RaftMember::bytes_of(const Content& entry) const {
-  return entry.empty() ? 0 : entry.as<structures::Command>().bytes - kLeastRecordBytes;
+  return entry.empty() || entry.holds<Restore>()
+             ? 0
+             : entry.as<structures::Command>().bytes - kLeastRecordBytes;
 }
 
 /// Without `log_length`, the image stands for the entries that the server lacks. A server without
@@ -263,17 +285,34 @@ void RaftMember::lead() {
 }
 
 void RaftMember::host_crashed(DiskFate disk) {
+  worked_ = disk == DiskFate::kLost || !rules_.persists
+                ? 0
+                : std::max(worked_, log_.applied.records - unworked_.size());
   unworked_.clear();
+  restores_ = false;
   applying_time_.set(host().kernel().now(), 0);
   if (disk == DiskFate::kLost) {
     structure_ = structure_ ? make_() : nullptr;
-    lacks_data_ = start_bytes() > 0;
+    lacks_data_ = needs_copy();
     has_lost_log_ = true;
     note_path(host(), "lost_disk");
   }
   if (raft_.leader() == number_) {
     observer_.lost_primary(shard(), host().kernel().now());
   }
+}
+
+void RaftMember::host_restarted() {
+  if (const Law& delay = rules_.replication.restart_takes; delay.mean() > 0) {
+    host().set_serving(false);
+    host().tasks().spawn(open_after(delay.sample_duration(costs_)));
+  }
+}
+
+Task<void> RaftMember::open_after(Duration delay) {
+  co_await host().sleep(delay);
+  host().set_serving(true);
+  record_decision(host().region(), DecisionType::kRestarted, host());
 }
 
 /// Without a leader, a member does not learn that its entries are committed, and applies none.

@@ -7,6 +7,7 @@
 
 #include "models/common/control/raft_server.h"
 #include "models/common/replication/store_member.h"
+#include "sim/net/world.h"
 
 namespace napkin::components {
 
@@ -61,9 +62,17 @@ class RaftMember final : public StoreMember,
 
   [[nodiscard]] bool lacks_data() const override { return lacks_data_; }
 
-  [[nodiscard]] double copy_rate() const override { return rules_.copy_rate; }
+  [[nodiscard]] double copy_rate() const override { return rules_.copy_rate(); }
 
   [[nodiscard]] const BulkReceipt& new_copy() const override { return raft_.receipt(); }
+
+  [[nodiscard]] bool is_followed_by(const StoreMember& other) const override {
+    return !restores_ && raft_.is_followed_by(raft_of(other));
+  }
+
+  void hand_over(const StoreMember& successor) override { raft_.hand_over(raft_of(successor)); }
+
+  bool dismiss(const StoreMember& other) override { return raft_.dismiss(raft_of(other)); }
 
   /// Read only by reports.
   [[nodiscard]] const RaftServer& raft() const { return raft_; }
@@ -95,6 +104,21 @@ class RaftMember final : public StoreMember,
     RaftMember& member_;
   };
 
+  /// An entry that replaces all data.
+  struct Restore {
+    std::uint64_t number = 0;
+    Content backup;  ///< a DataCopy; empty: the data of the start
+  };
+
+  [[nodiscard]] static const RaftServer& raft_of(const StoreMember& member) {
+    return dynamic_cast<const RaftMember&>(member).raft_;
+  }
+
+  // Backups, see raft_backup.cpp.
+  [[nodiscard]] Task<Reply> send_backup();
+  [[nodiscard]] Task<Reply> load_backup(const Request& request);
+  void adopt_backup(const Restore& restore);
+
   [[nodiscard]] Task<Reply> serve_here(const Request& request, Packet& packet);
   [[nodiscard]] Task<Reply> forward(const Request& request, Packet& packet);
 
@@ -113,9 +137,12 @@ class RaftMember final : public StoreMember,
 
   [[nodiscard]] std::uint64_t first_bytes() const override { return start_bytes(); }
 
+  [[nodiscard]] bool may_join() const override { return !addresses_.is_gone(number_); }
+
   void host_crashed(DiskFate disk) override;
 
-  void host_restarted() override {}
+  void host_restarted() override;
+  [[nodiscard]] Task<void> open_after(Duration delay);
 
   MemberData::Factory make_;
   std::unique_ptr<structures::Structure> structure_;  // null if the log has no content
@@ -123,9 +150,13 @@ class RaftMember final : public StoreMember,
   std::deque<Applied> applied_at_;                    // of the last entries with a change
   std::deque<Content>
       unworked_;  // entries for the apply thread; each is empty if all data is in memory
+  std::uint64_t worked_ = 0;  // entries whose effect was on its disk at its last crash
   std::int64_t relayed_ = 0;
   bool lacks_data_ = false;
   bool has_lost_log_ = false;  // the restart clears the old state
+  bool restores_ = false;      // a backup replaces its data
+  OperationId send_backup_ = host().region().world().operations().id("send_backup");
+  OperationId load_backup_ = host().region().world().operations().id("load_backup");
   RaftServer raft_;
   ForwardPort port_;
 };

@@ -55,7 +55,8 @@ void declare_fail_over(Declaration<ReplicationKeys>& keys) {
   keys.law("restart_takes", &Keys::restart_takes)
       .otherwise("0s")
       .help(
-          "time in which a restarted server refuses calls; it keeps its role meanwhile; after the "
+          "time in which a restarted server refuses calls; without raft, it keeps its role "
+          "meanwhile; after the "
           "verb crash, the time begins at the next heartbeat of heartbeat_every");
   keys.duration("step_down_after", &Keys::step_down_after)
       .otherwise("0s")
@@ -84,7 +85,6 @@ void declare_fail_over(Declaration<ReplicationKeys>& keys) {
       .acts_unless("replicas", {"1"})
       .except_with("needs_all_shards", "true");
   keys.included("step_down_after").acts_with("fencing", {"false"});
-  keys.included("restart_takes").acts_unless("replication", {"raft"});
   keys.included("needs_all_shards")
       .acts_unless("replication", {"raft"})
       .acts_unless("fail_over_after", {"never"});
@@ -112,8 +112,7 @@ void check_places(const ReplicationKeys& keys, const KeyPlaces& places) {
     }
   } else if (!keys.replication) {
     refuse(of_promotions, "with raft, the members elect their primary themselves");
-    refuse({"demote_after", "restart_takes", "needs_all_shards"},
-           "raft has no control group, which this key needs");
+    refuse({"demote_after", "needs_all_shards"}, "raft has no control group, which this key needs");
   } else if (!keys.fails_over()) {
     refuse(of_promotions, "with fail_over_after: never, no replica is promoted");
   } else if (keys.fencing) {
@@ -159,7 +158,7 @@ void declare(Declaration<ReplicationKeys>& keys) {
   keys.about("The replicas of a shard");
   keys.count("replicas", &Keys::replicas)
       .at_least(1)
-      .at_most(16)
+      .at_most(Keys::kReplicasMax)
       .otherwise("1")
       .role(KeyRole::kCopies)
       .help("servers per shard, including the primary");
@@ -201,6 +200,9 @@ void declare(Declaration<ReplicationKeys>& keys) {
       .help(
           "changes that each server keeps for replicas that were away; a replica that lacks more "
           "gets a copy of all data; default: no limit");
+  keys.bandwidth("copy_rate", &Keys::copy_rate)
+      .help(
+          "rate of the full copy to a replica that is new or has lost its disk; default: no limit");
   keys.boolean("fencing", &Keys::fencing)
       .otherwise("true")
       .acts_unless("replicas", {"1"})

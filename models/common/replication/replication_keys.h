@@ -37,6 +37,15 @@ struct ReplicationKeys {
 
   std::optional<Law> ship{};  ///< CPU time of a primary for each record and replica
   std::optional<ClientKeys> client{};
+  std::optional<double> copy_rate{};  ///< bits per second of a full copy to one member
+  bool gets_replicas = false;         ///< from the timeline
+
+  static constexpr std::int64_t kReplicasMax = 16;
+
+  /// True if a shard has several members at some time of the run.
+  [[nodiscard]] bool is_replicated() const { return replicas > 1 || gets_replicas; }
+
+  [[nodiscard]] bool uses_raft() const { return is_replicated() && !replication; }
 
   [[nodiscard]] ClientChoices client_choices() const {
     return {.of_entry = replicas > 1 && !replication};
@@ -44,7 +53,7 @@ struct ReplicationKeys {
 
   /// With Raft, the members elect their primary themselves.
   [[nodiscard]] bool needs_control() const {
-    return (replicas > 1 || needs_all_shards) && replication;
+    return (is_replicated() || needs_all_shards) && replication;
   }
 
   /// The records whose content a run keeps in memory. Without `log_length`, a member that lacks

@@ -22,7 +22,7 @@ Task<Reply> ShardMember::load_backup(const Request& request) {
   }
   if (!restores_) {
     restores_ = true;
-    observer_.began_restore(shard(), host().kernel().now());
+    note_restore();
     step_down();
   }
   if (host().disk() != nullptr && request.bytes > 0) {
@@ -34,7 +34,7 @@ Task<Reply> ShardMember::load_backup(const Request& request) {
   } else if (stage == BackupStage::kOpen && restored_ < request.user) {
     restored_ = request.user;
     restores_ = false;
-    if (rules_.replication.replicas == 1) {
+    if (!rules_.replication.is_replicated()) {
       follow({.term = acknowledged_.back().term() + 1, .primary = number_});
     }
   }
@@ -53,7 +53,7 @@ void ShardMember::adopt_backup(const Content& backup) {
     log_.restart(copy.log);
     data_->replace(copy.structure->copy(), log_.end);
   }
-  needs_term_ = rules_.replication.replicas > 1;
+  needs_term_ = rules_.replication.is_replicated();
   lacks_data_ = false;
   replays_ = 0;
   joined_ = 0;

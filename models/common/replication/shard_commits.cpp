@@ -110,6 +110,9 @@ void ShardMember::learn(const Gather& copies, std::uint64_t term) {
 void ShardMember::learn(Member replica, const Reply& reply) {
   const bool is_synchronous = rules_.replication.replication == ReplicationMode::kSynchronous;
   const bool is_down = reply.status == Status::kRefused || reply.status == Status::kReset;
+  if (addresses_.is_gone(replica)) [[unlikely]] {
+    return;
+  }
   if (reply.ok()) {
     shipping_->on_received(NodeId{replica}, {reply.value});
     if (is_synchronous) {

@@ -49,13 +49,16 @@ ShardMember::ShardMember(Host& host,
   }
   if (number_ == 0) {  // the first primary; its replicas have the same log, an empty one
     lead(~0U);
-    connected_ = addresses.listed & ((1U << static_cast<Member>(rules.replication.replicas)) - 2);
+    connected_ = addresses.listed & ~1U;
+  } else if (number_ >= addresses.founders) {
+    forget_log();
+    begin_restart();
   }
 }
 
 void ShardMember::hold(MemberData::Factory make) {
   const ReplicationKeys& keys = rules_.replication;
-  data_.emplace(std::move(make), keys.replicas > 1 ? keys.kept_records() : 0);
+  data_.emplace(std::move(make), keys.is_replicated() ? keys.kept_records() : 0);
 }
 
 std::optional<Reply> ShardMember::handle_at_once(const Request& request, const Packet&) {
@@ -70,6 +73,7 @@ std::optional<Reply> ShardMember::handle_at_once(const Request& request, const P
   }
   if (request.operation == join_ && request.content.empty()) {
     disconnect(static_cast<Member>(request.value));
+    supply_new_members();
     return Reply{};
   }
   if (request.operation == join_) {
@@ -121,14 +125,14 @@ const structures::Movable& ShardMember::movable() {
 
 bool ShardMember::leads() const {
   const Time now = host().kernel().now();
-  return is_primary_ && is_up_to_date() && now >= opens_at_ &&
+  return is_primary_ && successor_ == Leadership::kNone && is_up_to_date() && now >= opens_at_ &&
          (now <= confirmed_until_ || !rules_.replication.has_lease());
 }
 
 bool ShardMember::may_serve(OperationId operation) const {
   return !lacks_shard_ && ((rules_.replicas_answer && !rules_.of(operation).changes &&
                             takes_part() && !lacks_data_) ||
-                           (leads() && host().kernel().now() >= reachable_at_));
+                           (leads() && !drains_ && host().kernel().now() >= reachable_at_));
 }
 
 Reply ShardMember::redirection() const {
@@ -229,7 +233,9 @@ Task<Reply> ShardMember::receive_data(const Request& request) {
     replays_ = joined_ == copy.term ? static_cast<std::uint64_t>(before) : 0;
     replays_ = std::min(replays_ + copy.replays, copy.log.applied.records);
     log_.restart(copy.log);
-    data_->replace(copy.structure->copy(), log_.end);
+    if (data_) {
+      data_->replace(copy.structure->copy(), log_.end);
+    }
     relayed_ += backlog() - before;
     joined_ = copy.term;
     lacks_data_ = false;
@@ -285,9 +291,6 @@ Task<void> ShardMember::apply_log() {
 void ShardMember::note_if_caught_up() {
   if (!caught_up_at_ && !lacks_data_ && backlog() == 0) [[unlikely]] {
     caught_up_at_ = host().kernel().now();
-    if (((addresses_.listed >> number_) & 1U) == 0) {
-      addresses_.listed |= 1U << number_;
-    }
   }
 }
 
@@ -298,6 +301,17 @@ void ShardMember::apply_next() {
     report_limit(host(), data_->structure().reached_limit());
   }
   log_.applied = next;
+}
+
+void ShardMember::forget_log() {
+  log_ = {};
+  term_ = 0;
+  joined_ = 0;
+  needs_term_ = false;
+  successor_ = Leadership::kNone;
+  lacks_data_ = needs_copy();
+  caught_up_at_.reset();
+  replays_ = 0;
 }
 
 void ShardMember::host_crashed(DiskFate disk) {
@@ -311,15 +325,7 @@ void ShardMember::host_crashed(DiskFate disk) {
   lacks_shard_ = false;
   const bool is_lost = disk == DiskFate::kLost || !rules_.persists;
   if (is_lost) {
-    log_ = {};
-    term_ = 0;
-    joined_ = 0;
-    needs_term_ = false;
-    // A member that has never had its data may know only a map in which its shard has none.
-    lacks_data_ = start_bytes() > 0 || number_ >= addresses_.in_use ||
-                  (lacks_data_ && rules_.start_bytes > 0);
-    caught_up_at_.reset();
-    replays_ = 0;
+    forget_log();
     note_path(host(), "lost_disk");
   }
   receipt_.on_crash();
@@ -338,7 +344,7 @@ void ShardMember::host_crashed(DiskFate disk) {
 void ShardMember::host_restarted() {
   begin_restart();
   start_applying();
-  if (rules_.replication.replicas == 1) {
+  if (!rules_.replication.is_replicated()) {
     follow({.term = acknowledged_.back().term() + 1, .primary = number_});
   }
 }

@@ -78,6 +78,10 @@ class ShardMember final : public StoreMember, private HostListener {
 
   [[nodiscard]] Duration age_of_last(std::uint64_t count) const override;
 
+  [[nodiscard]] bool is_followed_by(const StoreMember& other) const override;
+  void hand_over(const StoreMember& successor) override;
+  bool dismiss(const StoreMember& other) override;
+
  private:
   using Member = std::uint32_t;
 
@@ -100,6 +104,7 @@ class ShardMember final : public StoreMember, private HostListener {
   void follow(const Leadership& decision);
   [[nodiscard]] bool ignores(const Leadership& decision);
   void lead(std::uint32_t members);
+  [[nodiscard]] Task<void> drain_for(Member successor);
   void prepare_to_serve(bool is_promoted, bool is_new_to_callers);
   [[nodiscard]] Task<void> open_later(bool is_promoted);
   void open(bool is_promoted);
@@ -116,6 +121,10 @@ class ShardMember final : public StoreMember, private HostListener {
   /// As the primary: it has applied the records of its predecessors.
   [[nodiscard]] bool is_up_to_date() const { return log_.applied >= led_from_ && replays_ == 0; }
 
+  [[nodiscard]] const structures::Structure* content() const {
+    return data_ ? &data_->structure() : nullptr;
+  }
+
   [[nodiscard]] bool may_serve(OperationId operation) const;
 
   // The primary.
@@ -130,6 +139,7 @@ class ShardMember final : public StoreMember, private HostListener {
   [[nodiscard]] Request piece_of(Position from, Position to, std::uint64_t bytes) const;
 
   // The replicas that lack records, see shard_supply.cpp.
+  void supply_new_members();
   [[nodiscard]] Task<void> supply(Member replica);
   [[nodiscard]] Task<void> connect(Member replica);
   [[nodiscard]] Task<Reply> send_state(Endpoint& replica, Reply joined);
@@ -180,6 +190,7 @@ class ShardMember final : public StoreMember, private HostListener {
   /// False while a backup replaces its data, and until the next term.
   [[nodiscard]] bool takes_part() const { return !restores_ && !needs_term_; }
 
+  void forget_log();
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
 
@@ -207,7 +218,12 @@ class ShardMember final : public StoreMember, private HostListener {
   Member last_primary_ = 0;     // the last one that it has heard of
   std::uint32_t awaited_ = 0;   // bit n: writes of its last term as the primary wait for replica n
 
+  Member successor_ = Leadership::kNone;  // it has stopped for this member, until the next term
+
   // In memory.
+  bool drains_ = false;  // it accepts no request, because it hands over
+  bool is_planned_term_ = false;
+  Member supplied_ = 0;  // the members below this number have a dump thread
   bool is_primary_ = false;
   Member known_primary_ = Leadership::kNone;
   Time confirmed_until_{0};           // until then, no other member becomes the primary

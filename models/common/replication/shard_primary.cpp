@@ -34,6 +34,7 @@ void ShardMember::lead(std::uint32_t members) {
   }
   if (std::exchange(lacks_data_, false)) {
     note_path(host(), "led_empty");
+    observer_.led_empty(shard(), start_items());
   }
   led_from_ = log_.durable;
   prepare_to_serve(is_promoted, is_promoted);
@@ -51,13 +52,12 @@ void ShardMember::lead(std::uint32_t members) {
     acknowledged_.emplace_back(term_);
   }
   start_applying();
-  if (rules_.replication.replicas == 1) {
+  if (!rules_.replication.is_replicated()) {
     return;
   }
   awaited_ |= keys.acknowledge_timeout == kNever ? ~0U : members;
   members &= addresses_.listed;
-  awaited_ &=
-      addresses_.listed & ((1U << static_cast<Member>(keys.replicas)) - 1 - (1U << number_));
+  awaited_ &= addresses_.listed & ~(1U << number_);
   if (keys.replication != ReplicationMode::kAsynchronous) {
     members = awaited_;  // a restart in the same term changes nothing
   }
@@ -65,14 +65,13 @@ void ShardMember::lead(std::uint32_t members) {
       .mode = *rules_.replication.replication,
       .acknowledgements = static_cast<int>(rules_.replication.acknowledgements)});
   shipping_->on_appended(log_.end);
-  for (Member member = 0; member < static_cast<Member>(rules_.replication.replicas); ++member) {
-    if (member != number_) {
-      if (((members >> member) & 1U) != 0) {
-        shipping_->add_replica(NodeId{member}, {});
-      }
-      host().tasks().spawn(supply(member));
+  for (Member member = 0; (members >> member) != 0; ++member) {
+    if (member != number_ && ((members >> member) & 1U) != 0) {
+      shipping_->add_replica(NodeId{member}, {});
     }
   }
+  supplied_ = 0;
+  supply_new_members();
 }
 
 Task<Reply> ShardMember::read(const Request& request) {
@@ -120,7 +119,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
       co_return *rejection;
     }
   }
-  if (!leads()) {
+  if (!leads() || drains_) {
     // A command that has itself held up the heartbeats has run, so its caller must not repeat it.
     const ReplicationKeys& keys = rules_.replication;
     co_return keys.heartbeats_wait&& work >= keys.fail_over_after ? Reply::failed(Status::kTimeout)
@@ -153,7 +152,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
       co_return give_up(result);
     }
   }
-  if (rules_.replication.replicas > 1) {
+  if (rules_.replication.is_replicated()) {
     if (waits_for_replicas()) {
       const Time since = host().kernel().now();
       note_card_backlog(host(), request.trace);
@@ -166,7 +165,7 @@ Task<Reply> ShardMember::write(const Request& request, Packet& packet) {
       co_return give_up(result);
     }
   }
-  note_acknowledged(position, packet);
+  note_acknowledged(request, position, packet);
   show_committed();
   co_return result;
 }

@@ -118,7 +118,8 @@ MemberReport ShardMember::report() const {
           .leads = is_primary_,
           .is_ready = is_primary_ && host().kernel().now() >= opens_at_,
           .has_votes = !votes_ || votes_->has_majority(),
-          .has_data = !lacks_data_};
+          .has_data = !lacks_data_,
+          .successor = successor_};
 }
 
 void ShardMember::follow(const Leadership& decision) {
@@ -131,6 +132,7 @@ void ShardMember::follow(const Leadership& decision) {
   if (decision.term > term_) {
     step_down();
     term_ = decision.term;
+    successor_ = Leadership::kNone;
   }
   known_primary_ = decision.primary;
   if (has_other_primary) {
@@ -141,13 +143,15 @@ void ShardMember::follow(const Leadership& decision) {
            {.operation = join_, .bytes = kHeartbeatBytes, .value = number_});
     }
   } else if (decision.primary == number_ && !is_primary_ && takes_part()) {
+    is_planned_term_ = decision.is_planned;
     lead(decision.members);
   }
 }
 
 /// True while a replaced primary goes on, see the key step_down_after.
 bool ShardMember::ignores(const Leadership& decision) {
-  if (!is_primary_ || decision.term == term_ || decision.primary == number_) {
+  if (!is_primary_ || successor_ != Leadership::kNone || decision.term == term_ ||
+      decision.primary == number_) {
     return false;
   }
   const Time now = host().kernel().now();
@@ -165,7 +169,7 @@ void ShardMember::prepare_to_serve(bool is_promoted, bool is_new_to_callers) {
   }
   if (is_new_to_callers) {
     reachable_at_ = add_saturating(opens_at_, keys.discovery_takes.sample_duration(delays_));
-    addresses_.name.point_to(number_, reachable_at_);
+    addresses_.name.point_to(number_, reachable_at_, is_planned_term_);
   }
   if (opens_at_ == now) {
     open(is_promoted);
@@ -185,7 +189,7 @@ Task<void> ShardMember::open_later(bool is_promoted) {
 
 void ShardMember::open(bool is_promoted) {
   report_if_serving();
-  if (is_promoted) {
+  if (!std::exchange(is_planned_term_, false) && is_promoted) {
     record(DecisionType::kPromoted);
   }
 }
@@ -200,7 +204,8 @@ void ShardMember::report_if_serving() {
 
 /// Writes that wait for replicas are in doubt from now on, and fail.
 void ShardMember::step_down() {
-  if (is_primary_ && !is_demoted_ && rules_.replication.replicas > 1) {
+  if (is_primary_ && !is_demoted_ && successor_ == Leadership::kNone &&
+      rules_.replication.is_replicated()) {
     record(DecisionType::kSteppedDown);
   }
   for (const WaitingCommit& commit : commits_) {
@@ -215,6 +220,7 @@ void ShardMember::step_down() {
 void ShardMember::resign() {
   relayed_ += is_primary_ ? static_cast<std::int64_t>(log_.end - log_.applied) : 0;
   is_primary_ = false;
+  drains_ = false;
   is_demoted_ = false;
   replaced_at_.reset();
   commits_.clear();
@@ -227,7 +233,7 @@ void ShardMember::resign() {
 void ShardMember::begin_restart() {
   const ReplicationKeys& keys = rules_.replication;
   const Time now = host().kernel().now();
-  const bool is_in_place = crashed_at_ == now && ((addresses_.listed >> number_) & 1U) != 0;
+  const bool is_in_place = crashed_at_ == now;
   started_at_ = add_saturating(is_in_place && keys.heartbeat_every ? next_heartbeat() : now,
                                keys.restart_takes.sample_duration(delays_));
   if (started_at_ > now) {

@@ -28,14 +28,23 @@ void ShardMember::disconnect(Member replica) {
   }
 }
 
+void ShardMember::supply_new_members() {
+  const std::size_t count = std::max<std::size_t>(addresses_.founders, addresses_.members.size());
+  for (; is_primary_ && supplied_ < count; ++supplied_) {
+    if (supplied_ != number_) {
+      host().tasks().spawn(supply(supplied_));
+    }
+  }
+}
+
 /// The dump thread of a replica: connects it, and repeats records without an answer.
 Task<void> ShardMember::supply(Member replica) {
   const std::uint64_t term = term_;
-  while (leads_in(term)) {
+  while (leads_in(term) && !addresses_.is_gone(replica)) {
     if (is_connected(replica) && shipping_->progress(NodeId{replica}).applied < log_.durable) {
       co_await repeat(replica, kLeastRecordBytes);
     }
-    if (leads_in(term) && !is_connected(replica) && replica < addresses_.in_use) {
+    if (leads_in(term) && !is_connected(replica)) {
       co_await connect(replica);
     }
     if (leads_in(term)) {
@@ -65,7 +74,7 @@ Task<void> ShardMember::connect(Member replica) {
   if (leads_in(term) && reply.ok()) {
     reply = co_await catch_up(peer, reply, sent);
   }
-  if (!leads_in(term)) {
+  if (!leads_in(term) || addresses_.is_gone(replica)) {
     co_return;
   }
   if (!reply.ok()) {
@@ -98,8 +107,8 @@ Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined) {
     note_path(host(), "copied_all");
     from = log_.applied;
     BulkStream data = stream_to(replica, storage() != nullptr);
-    if (!co_await data.copy(start_bytes() + added_bytes(&data_->structure(), log_),
-                            rules_.copy_rate)) {
+    const std::function<double()> rate = [this] { return rules_.copy_rate(); };
+    if (!co_await data.copy(start_bytes() + added_bytes(content(), log_), rate)) {
       co_return Reply::failed(Status::kTimeout);
     }
     from = host().region().world().skips_copies(host().kernel().now()) ? log_.applied : from;
@@ -119,10 +128,11 @@ Task<Reply> ShardMember::send_state(Endpoint& replica, Reply joined) {
 
 Task<Reply> ShardMember::hand_over_state(Endpoint& receiver, std::uint64_t replays) {
   const std::uint64_t term = term_;
-  const Request state{.operation = copy_,
-                      .bytes = kLeastRecordBytes,
-                      .key = addresses_.shard,
-                      .content = Content::of(DataCopy(term, log_, replays, data_->structure()))};
+  const Request state{
+      .operation = copy_,
+      .bytes = kLeastRecordBytes,
+      .key = addresses_.shard,
+      .content = Content::of(DataCopy(term, log_, replays, content(), placement()))};
   Reply reply = Reply::failed(Status::kTimeout);
   for (int tries = 0; tries < kHandOversMax && leads_in(term) && reply.status == Status::kTimeout;
        ++tries) {
@@ -163,7 +173,7 @@ Task<void> ShardMember::repeat(Member replica, std::uint64_t bytes) {
   }
   const Request request = piece_of(from, log_.durable, bytes);
   const Reply reply = co_await ask(*addresses_.members[replica], request);
-  if (!leads_in(term)) {
+  if (!leads_in(term) || addresses_.is_gone(replica)) {
     co_return;
   }
   learn(replica, reply);

@@ -25,7 +25,7 @@ StoreMember::StoreMember(Host& host,
                          const ShardAddresses& addresses,
                          std::uint32_t number,
                          StoreObserver& observer)
-    : KeyedServer(host, addresses.names.empty() ? host.name() : addresses.names[number]),
+    : KeyedServer(host, number >= addresses.names.size() ? host.name() : addresses.names[number]),
       rules_(rules),
       addresses_(addresses),
       number_(number),
@@ -142,13 +142,25 @@ Duration StoreMember::work_to_ship(std::size_t replicas) {
                   Law::kDurationMax);
 }
 
-void StoreMember::note_acknowledged(Position position, Packet& packet) {
+void StoreMember::note_acknowledged(const Request& request, Position position, Packet& packet) {
   const bool is_part = !packet.expects_reply();  // or a one-way message, which is never abandoned
   if (is_part && is_abandoned(packet)) {
     return;
   }
   if (packet.acknowledges({.scope = acknowledged_.size() - 1, .number = position.records})) {
     acknowledged_.back().add(position, host().kernel().now());
+    if (addresses_.backup != nullptr && rules_.of(request.operation).number == structures::kSetData)
+        [[unlikely]] {
+      imports_.push_back({.scope = acknowledged_.size() - 1, .number = position.records});
+    }
+  }
+}
+
+/// The backup has the rows that a resharding has moved, so their records are no lost writes.
+void StoreMember::note_restore() {
+  observer_.began_restore(shard(), host().kernel().now());
+  for (const Receipt& import : std::exchange(imports_, {})) {
+    on_unheard(import);
   }
 }
 
@@ -160,26 +172,32 @@ bool StoreMember::is_scattered(const Request& request) {
   if (request.content.empty() || !rules_.separates_keys) [[likely]] {
     return false;
   }
-  const KeyPlacement& placement = gate_ != nullptr ? gate_->placement() : *addresses_.placement;
+
   const auto& changes = request.content.as<structures::Arguments>().changes;
   const bool is_scattered = std::ranges::any_of(changes, [&](const structures::Change& change) {
-    return placement.owner(change.key) != shard();
+    return placement().owner(change.key) != shard();
   });
   scattered_ += is_scattered ? 1 : 0;
   return is_scattered;
 }
 
+const KeyPlacement& StoreMember::placement() const {
+  return gate_ != nullptr ? gate_->placement() : *addresses_.placement;
+}
+
+double StoreMember::start_share() const {
+  return shard() < placement().members() ? 1 / static_cast<double>(placement().members()) : 0;
+}
+
 std::uint64_t StoreMember::start_bytes() const {
   constexpr double kMost = 1e18;
-  const KeyPlacement& placement = gate_ != nullptr ? gate_->placement() : *addresses_.placement;
-  const double share =
-      shard() < placement.members() ? 1 / static_cast<double>(placement.members()) : 0;
-  return static_cast<std::uint64_t>(std::min(share * rules_.start_bytes, kMost));
+  return static_cast<std::uint64_t>(std::min(start_share() * rules_.start_bytes, kMost));
 }
 
 std::uint64_t StoreMember::added_bytes(const structures::Structure* structure,
                                        const MemberLog& log) const {
-  const bool is_known = structure != nullptr && rules_.added_bytes;
+  // A shard that owns no keys yet has the rows that it has fetched in its log.
+  const bool is_known = structure != nullptr && rules_.added_bytes && start_share() > 0;
   return is_known ? rules_.added_bytes(*structure) : log.extent.bytes();
 }
 

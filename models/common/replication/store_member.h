@@ -93,9 +93,7 @@ class StoreMember : public KeyedServer {
   }
 
   /// The members of its shard agree by Raft.
-  [[nodiscard]] bool uses_raft() const {
-    return rules_.replication.replicas > 1 && !rules_.replication.needs_control();
-  }
+  [[nodiscard]] bool uses_raft() const { return rules_.replication.uses_raft(); }
 
   void on_unheard(const Receipt& receipt) override;
 
@@ -103,10 +101,19 @@ class StoreMember : public KeyedServer {
 
   [[nodiscard]] std::size_t number() const { return number_; }
 
+  // What the operator of the store asks of a primary, see MemberSteps.
+  /// True if `other` is this primary and serves callers, or gets each of its records.
+  [[nodiscard]] virtual bool is_followed_by(const StoreMember& other) const = 0;
+  virtual void hand_over(const StoreMember& successor) = 0;
+  /// True if no write waits for this member any more. Requires: the address book has it as gone.
+  virtual bool dismiss(const StoreMember& other) = 0;
+
   // For reports; no other member reads it.
 
   /// The share of its shard in the data that exists from the start.
   [[nodiscard]] std::uint64_t start_bytes() const;
+
+  [[nodiscard]] double start_items() const { return start_share() * rules_.start_items; }
 
   /// True from the loss of that data until it has a new copy.
   [[nodiscard]] virtual bool lacks_data() const = 0;
@@ -204,7 +211,17 @@ class StoreMember : public KeyedServer {
   /// Counts a transaction with rows of other shards, which must be refused.
   [[nodiscard]] bool is_scattered(const Request& request);
   /// Records that the reply in `packet` acknowledges the change at this position of its log.
-  void note_acknowledged(Position position, Packet& packet);
+  void note_acknowledged(const Request& request, Position position, Packet& packet);
+  /// A backup begins to replace its data.
+  void note_restore();
+  /// The distribution of the keys, as far as it knows.
+  [[nodiscard]] const KeyPlacement& placement() const;
+  [[nodiscard]] double start_share() const;
+
+  /// True if a member with an empty disk needs a copy.
+  [[nodiscard]] bool needs_copy() const {
+    return start_bytes() > 0 || (rules_.start_bytes > 0 && !addresses_.is_listed(number_));
+  }
 
   const MemberRules& rules_;
   const ShardAddresses& addresses_;
@@ -228,6 +245,7 @@ class StoreMember : public KeyedServer {
   WriteGuard* guard_ = nullptr;
   RandomStream random_;
   std::int64_t scattered_ = 0;
+  std::vector<Receipt> imports_;  // of rows from other shards; only with backups
   std::unique_ptr<MemberStorage> storage_;
   ConnectionTable* connections_ = nullptr;  // null without a limit
 };

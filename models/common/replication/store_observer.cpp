@@ -92,7 +92,7 @@ std::uint64_t StoreObserver::last_write(std::uint64_t key,
   }
   const std::vector<Write>& writes = known->second;
   const auto found = std::find_if(writes.rbegin(), writes.rend(), [&](const Write& write) {
-    return write.shard == shard && write.position <= last &&
+    return write.shard == shard && write.position <= last && !log.is_undone(write.position) &&
            log.terms.epoch_of(write.position.records - 1) == write.term;
   });
   if (found != writes.rend()) {

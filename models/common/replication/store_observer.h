@@ -87,7 +87,16 @@ class StoreObserver {
   void began_restore(std::size_t shard, Time now) {
     Turns::take();
     restores_.without_since.emplace(shard, now);
+    lost_items_.erase(shard);
   }
+
+  /// A member without the data of the start has become the primary.
+  void led_empty(std::size_t shard, double items) {
+    Turns::take();
+    lost_items_.emplace(shard, items);
+  }
+
+  [[nodiscard]] const std::map<std::size_t, double>& lost_items() const { return lost_items_; }
 
   /// A member has become the primary of a shard.
   void found_primary(std::size_t shard, Time now);
@@ -129,6 +138,7 @@ class StoreObserver {
   const RecordedStore& store_;
   PrimaryLosses losses_;
   PrimaryLosses restores_;
+  std::map<std::size_t, double> lost_items_;  // by shard
   StoreHistory* history_ = nullptr;
   std::unordered_map<std::uint64_t, std::vector<Write>> writes_;  // by key
   std::uint64_t versions_ = 0;

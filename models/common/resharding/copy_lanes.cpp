@@ -20,6 +20,8 @@ Task<void> KeyMover::keep_rate(KeyFlow flow,
                                std::uint64_t round) {
   constexpr Duration kLookForLane = 2ms;
   const Job job = job_;
+  lanes->interval =
+      Law::to_duration(1e9 * lanes->rows * map().plan.row_bytes / rate_of(map(), flow));
   co_await host().sleep(lanes->interval);
   while (lanes->round == round && job_ == job && present_job() == job) {
     if (lanes->take(host().kernel().now())) {

@@ -54,7 +54,7 @@ struct KeyFetch {
 void KeyMover::begin_copies() {
   job_ = present_job();
   health_.clear();
-  view_ = CallerView(map().shards(), setup_.movers.front().size(), health_);
+  view_ = CallerView(map().shards(), setup_.shards, health_);
   sources_.clear();
   for (const KeyFlow& flow : *map().flows) {
     if (flow.to == shard()) {

@@ -50,7 +50,7 @@ std::optional<KeyBatch> next_large_row(const ShardMap& map,
 }  // namespace
 
 double rate_of(const ShardMap& map, const KeyFlow& flow) {
-  return map.plan.bytes_per_second * flow.share / map.last_moved;
+  return map.plan.rate() * flow.share / map.last_moved;
 }
 
 double rows_in_batch(const MovePlan& plan, double bytes) {

@@ -30,9 +30,11 @@ structures::List rows_of(std::uint64_t key, const Content& content) {
 }  // namespace
 
 MoverSetup::MoverSetup(OperationTable& operations,
+                       const ShardList& all_shards,
                        const std::vector<Endpoint*>& control_group,
                        std::optional<StoreFlaw> planted_flaw)
-    : control(control_group),
+    : shards(all_shards),
+      control(control_group),
       adopt(operations.id("adopt")),
       fetch(operations.id("fetch")),
       import(operations.id("import")),
@@ -46,7 +48,7 @@ KeyMover::KeyMover(StoreMember& member, const MoverSetup& setup, Content map)
       map_(std::move(map)),
       known_in_(member.term()),
       cleaned_(this->map().epoch),
-      view_(this->map().shards(), setup.movers.front().size(), health_) {
+      view_(this->map().shards(), setup.shards, health_) {
   member.use_gate(*this);
   host().add_listener(*this);
   host().run_in_background([this] { return work(); });

@@ -25,9 +25,12 @@ namespace napkin::components {
 /// The addresses and operations that all movers of a store share.
 struct MoverSetup {
   MoverSetup(OperationTable& operations,
+             const ShardList& all_shards,
              const std::vector<Endpoint*>& control_group,
              std::optional<StoreFlaw> planted_flaw);
 
+  const ShardList& shards;
+  std::size_t count = 0;                        ///< of all movers
   std::deque<std::vector<Endpoint*>> movers{};  ///< by shard, then by number; not owned
   const std::vector<Endpoint*>& control;        ///< its leader has the newest map
   OperationId adopt;                            ///< carry out the stage of a map

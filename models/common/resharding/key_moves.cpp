@@ -9,10 +9,11 @@
 namespace napkin::components {
 
 KeyMoves::KeyMoves(OperationTable& operations,
+                   const ShardList& shards,
                    const ControlGroup& control,
                    std::shared_ptr<const KeyPlacement> placement,
                    std::optional<StoreFlaw> flaw)
-    : setup_(operations, control.endpoints(), flaw),
+    : setup_(operations, shards, control.endpoints(), flaw),
       first_map_(Content::of(ShardMap(std::move(placement)))),
       known_maps_(control.host(0).host().region().world().regions().size(), first_map_) {
   for (std::size_t number = 0; number < control.endpoints().size(); ++number) {
@@ -24,9 +25,8 @@ void KeyMoves::add_member(StoreMember& member) {
   if (member.shard() == setup_.movers.size()) {
     setup_.movers.emplace_back();
   }
-  const auto epoch = [](const Content& map) { return map.as<ShardMap>().epoch; };
-  auto mover =
-      std::make_unique<KeyMover>(member, setup_, *std::ranges::max_element(known_maps_, {}, epoch));
+  auto mover = std::make_unique<KeyMover>(
+      member, setup_, setup_.decided->empty() ? first_map_ : setup_.decided->rbegin()->second);
   for (const auto& other : movers_) {
     if (&other->host() == &member.host()) {
       other->add_neighbour(member);
@@ -34,7 +34,8 @@ void KeyMoves::add_member(StoreMember& member) {
     }
   }
   movers_.push_back(std::move(mover));
-  setup_.movers.back().push_back(movers_.back().get());
+  setup_.movers[member.shard()].push_back(movers_.back().get());
+  ++setup_.count;
 }
 
 EventProgress KeyMoves::begin(std::shared_ptr<const KeyPlacement> placement, MovePlan plan) {
@@ -47,6 +48,12 @@ EventProgress KeyMoves::roll_back() {
   planned_ = map().stage == ShardMap::Stage::kKeep || map().rolls_back ? map().next : map().current;
   orders_.emplace_back();
   return progress_of_order();
+}
+
+void KeyMoves::end_keep() {
+  if (!orders_.back().ends_keep) {
+    orders_.push_back({.ends_keep = true});
+  }
 }
 
 bool KeyMoves::is_busy() const {
@@ -85,8 +92,7 @@ const ShardMap& KeyMoves::map() const {
 void KeyMoves::on_rejection(const StoreMember& member, std::uint64_t epoch, const Region& chooser) {
   Content& known = known_maps_[static_cast<std::size_t>(chooser.id())];
   if (&member.host().region() == &chooser) {
-    const std::size_t index = member.shard() * setup_.movers.front().size() + member.number();
-    const Content& map = movers_[index]->map_content();
+    const Content& map = movers_[member.index()]->map_content();
     known = map.as<ShardMap>().epoch > known.as<ShardMap>().epoch ? map : known;
   } else if (epoch > known.as<ShardMap>().epoch) {
     Turns::take();

@@ -19,11 +19,12 @@ class KeyMoves {
  public:
   /// The arguments must outlive it.
   KeyMoves(OperationTable& operations,
+           const ShardList& shards,
            const ControlGroup& control,
            std::shared_ptr<const KeyPlacement> placement,
            std::optional<StoreFlaw> flaw);
 
-  /// The member takes part. Requires: ascending order of shards, and of numbers within a shard.
+  /// The member takes part. Requires: the order of the endpoints of the store.
   void add_member(StoreMember& member);
 
   [[nodiscard]] std::size_t members() const { return movers_.size(); }
@@ -37,6 +38,8 @@ class KeyMoves {
   /// Orders a rollback.
   [[nodiscard]] EventProgress roll_back();
 
+  /// Lets the old shards drop their rows as soon as the ordered moves have switched.
+  void end_keep();
   /// True from an order until the old shards have deleted their rows, as the operator sees it.
   [[nodiscard]] bool is_busy() const;
 
@@ -78,7 +81,7 @@ class KeyMoves {
   Content first_map_;
   std::vector<Content> known_maps_;                // to the callers, by region
   std::vector<std::unique_ptr<ShardMaps>> maps_;   // by host of the control group
-  std::vector<std::unique_ptr<KeyMover>> movers_;  // by shard, then by number
+  std::vector<std::unique_ptr<KeyMover>> movers_;  // as the endpoints of the store
 };
 
 }  // namespace napkin::components

@@ -56,10 +56,10 @@ CopyStream KeyMover::stream_of(const ShardMap& map,
 }
 
 const KeyMover& KeyMoves::last_primary(std::size_t shard) const {
-  const std::size_t members = setup_.movers.front().size();
-  return **std::ranges::max_element(std::span(movers_).subspan(shard * members, members),
-                                    {},
-                                    [](const auto& one) { return one->member().last_led(); });
+  const auto mover = [](const Endpoint* one) { return static_cast<const KeyMover*>(one); };
+  return *mover(std::ranges::max(setup_.movers[shard], {}, [&](const Endpoint* one) {
+    return mover(one)->member().last_led();
+  }));
 }
 
 void KeyMoves::add_streams(const ShardMap& first, DataMove& move) const {
@@ -87,7 +87,7 @@ std::vector<DataMove> KeyMoves::records() const {
     const auto& map = content.as<ShardMap>();
     if (map.stage == Stage::kCopy && map.copies == epoch) {
       moves.push_back({.since = map.decided_at,
-                       .wanted_rate = map.plan.bytes_per_second,
+                       .wanted_rate = std::min(map.plan.bytes_per_second, map.plan.rate()),
                        .steps = Law::to_duration(1e9 * to_seconds(map.plan.step) *
                                                  static_cast<double>(map.plan.reads.size())),
                        .keep = map.plan.keep});

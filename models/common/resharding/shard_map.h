@@ -32,6 +32,11 @@ struct MovePlan {
   };
 
   std::vector<LargeRows> large{};
+  const std::optional<double>* changed_rate = nullptr;  ///< by the timeline; not owned
+
+  [[nodiscard]] double rate() const {
+    return changed_rate == nullptr ? bytes_per_second : changed_rate->value_or(bytes_per_second);
+  }
 };
 
 /// Keys that move from one shard to another, as a share of all keys.

@@ -85,7 +85,8 @@ Task<void> ShardMaps::lead() {
 std::optional<ShardMap> ShardMaps::next_map() const {
   const ShardMap& map = this->map();
   for (std::size_t number = orders_.size(); number > map.plan.order; --number) {
-    if (orders_[number - 1].next == nullptr) {  // a rollback also cancels the moves that wait
+    // A rollback also cancels the moves that wait.
+    if (orders_[number - 1].next == nullptr && !orders_[number - 1].ends_keep) {
       return ordered_map(number);
     }
   }
@@ -126,9 +127,11 @@ Time ShardMaps::send_stage(Gather& answers) const {
                       .bytes = kMapBytes,
                       .deadline = add_checked(control().host().kernel().now(), kStageTimeout),
                       .content = map_};
-  for (const std::vector<Endpoint*>& shard : setup_.movers) {
-    for (Endpoint* const member : shard) {
-      answers.send(*member, stage);
+  for (const ShardAddresses& shard : setup_.shards) {
+    for (std::size_t member = 0; member < shard.members.size(); ++member) {
+      if (!shard.is_gone(member)) {
+        answers.send(*setup_.movers[shard.shard][member], stage);
+      }
     }
   }
   return stage.deadline;
@@ -144,7 +147,7 @@ Task<void> ShardMaps::remind() {
     if (!control().leads() || done_ != epoch || known_ == epoch) {
       continue;
     }
-    Gather answers(host, setup_.movers.size() * setup_.movers.front().size());
+    Gather answers(host, setup_.count);
     const Time deadline = send_stage(answers);
     co_await answers.until_all_ended(deadline);
     std::size_t members = 0;
@@ -160,14 +163,13 @@ Task<void> ShardMaps::remind() {
 Task<void> ShardMaps::tell_all() {
   const std::uint64_t epoch = map().epoch;
   Host& host = control().host();
-  const std::size_t members = setup_.movers.front().size();
-  Gather answers(host, setup_.movers.size() * members);
+  Gather answers(host, setup_.count);
   const Time deadline = send_stage(answers);
   co_await answers.until(setup_.movers.size(), deadline);
   std::vector<bool> is_done(setup_.movers.size());
   for (std::size_t index = 0; index < answers.size(); ++index) {
     if (answers.ended(index) && answers.reply(index).ok()) {
-      is_done[index / members] = true;
+      is_done[static_cast<const KeyMover*>(answers.server(index))->member().shard()] = true;
     }
   }
   if (map().epoch == epoch && std::ranges::all_of(is_done, std::identity())) {

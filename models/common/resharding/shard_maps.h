@@ -17,6 +17,7 @@ namespace napkin::components {
 struct MoveOrder {
   std::shared_ptr<const KeyPlacement> next{};  ///< null: the present move is rolled back
   MovePlan plan{};
+  bool ends_keep = false;  ///< instead, it only ends `keep` of the previous move
 };
 
 /// All orders so far. Their numbers count from 1.

@@ -40,7 +40,8 @@ CopyStream ShardedStore::stream_to(const StoreMember& replica) const {
 std::vector<DataMove> ShardedStore::replica_copies() const {
   std::vector<const StoreMember*> copies;
   for (const auto& one : members_) {
-    if (one->new_copy().meter.stream().bytes > 0) {
+    if (one->new_copy().meter.stream().bytes > 0 &&
+        (one->caught_up_at() || has_member(one->index()))) {
       copies.push_back(one.get());
     }
   }
@@ -60,7 +61,7 @@ std::vector<DataMove> ShardedStore::replica_copies() const {
     }
     DataMove& move = moves.back();
     move.streams.push_back(stream);
-    move.wanted_rate += rules().copy_rate;
+    move.wanted_rate += std::min(rules().copy_rate(), written_rate_.value_or(HUGE_VAL) / 8);
     const std::optional<Time> end = replica->caught_up_at();
     move.ended_at = end && move.ended_at ? std::max({end, move.ended_at}) : std::nullopt;
     move.caught_up_at = move.switched_at = move.ended_at;
@@ -69,10 +70,6 @@ std::vector<DataMove> ShardedStore::replica_copies() const {
                                          stream.is_silent(kernel().now())));
   }
   return moves;
-}
-
-bool ShardedStore::is_changing() const {
-  return std::ranges::any_of(replica_copies(), [](const DataMove& copy) { return !copy.ended_at; });
 }
 
 }  // namespace napkin::components

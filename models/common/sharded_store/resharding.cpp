@@ -16,7 +16,8 @@ EventProgress ShardedStore::reshard(std::size_t shards, MovePlan plan) {
   if (!control_) {
     add_control_group();
   }
-  const std::size_t before = this->shards();
+  const std::size_t before = members_.size();
+  plan.changed_rate = &changed_rate_;
   if (plan.splits && !split(from, *next)) {
     return refused_because(
         "by: splitting needs replicas, and a new shard for each half of an old one, such as "
@@ -25,12 +26,12 @@ EventProgress ShardedStore::reshard(std::size_t shards, MovePlan plan) {
   while (this->shards() < shards) {
     add_shard();
   }
-  for (std::size_t index = before * replicas(); index < members_.size(); ++index) {
+  for (std::size_t index = before; index < members_.size(); ++index) {
     equip(*members_[index]);
   }
   if (!moves_) {
     moves_ = std::make_unique<KeyMoves>(
-        region().world().operations(), *control_, placement_, options_.rules.flaw);
+        region().world().operations(), addresses_, *control_, placement_, options_.rules.flaw);
   }
   for (std::size_t index = moves_->members(); index < members_.size(); ++index) {
     moves_->add_member(*members_[index]);
@@ -42,12 +43,12 @@ bool ShardedStore::split(const KeyPlacement& from, const KeyPlacement& next) {
   const std::size_t before = shards();
   std::map<std::size_t, std::size_t> sources;  // by new shard
   for (const KeyFlow& flow : flows_between(from, next)) {
-    if (flow.to < before || !sources.emplace(flow.to, flow.from).second) {
+    if (flow.to < before || hosts_for_half_of(flow.from).size() < 2 ||
+        !sources.emplace(flow.to, flow.from).second) {
       return false;
     }
   }
-  if (replicas() == 1 || options_.spares > 0 || sources.empty() ||
-      before + sources.size() != next.members()) {
+  if (sources.empty() || before + sources.size() != next.members()) {
     return false;
   }
   for (const auto& [shard, source] : sources) {
@@ -59,8 +60,10 @@ bool ShardedStore::split(const KeyPlacement& from, const KeyPlacement& next) {
 /// The first one gets the primary: a host of a replica that has as few primaries as possible.
 std::vector<Host*> ShardedStore::hosts_for_half_of(std::size_t shard) const {
   std::vector<Host*> hosts;
-  for (std::size_t number = 0; number < replicas(); ++number) {
-    hosts.push_back(&member(shard, number).host());
+  for (std::size_t number = 0; number < size_of(shard); ++number) {
+    if (addresses_[shard].is_listed(number) && has_member(member(shard, number).index())) {
+      hosts.push_back(&member(shard, number).host());
+    }
   }
   const auto primaries_on = [this](const Host* host) {
     std::size_t count = 0;

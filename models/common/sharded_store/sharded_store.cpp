@@ -9,6 +9,7 @@
 #include "models/common/calls/caller_pool.h"
 #include "models/common/calls/connection_table.h"
 #include "models/common/control/control_group.h"
+#include "models/common/members/member_copy.h"
 #include "models/common/replication/backup_host.h"
 #include "models/common/replication/caller_view.h"
 #include "models/common/replication/raft_member.h"
@@ -17,6 +18,23 @@
 
 namespace napkin::components {
 
+namespace {
+
+/// Further data of `planning.data` consists of items like the others.
+ShardedStore::Options completed(ShardedStore::Options options, const ComponentContext& context) {
+  MemberRules& rules = options.rules;
+  rules.replication.gets_replicas = context.added > 0;
+  if (context.stated_bytes > rules.start_bytes) {
+    const double each =
+        rules.start_bytes > 0 ? rules.start_bytes / rules.start_items : kStatedItemBytes;
+    rules.start_bytes = context.stated_bytes;
+    rules.start_items = rules.start_bytes / each;
+  }
+  return options;
+}
+
+}  // namespace
+
 Profile ShardedStore::profile(const HostKeys& host,
                               std::int64_t shards,
                               const ReplicationKeys& replication,
@@ -24,6 +42,9 @@ Profile ShardedStore::profile(const HostKeys& host,
   const std::int64_t copies = replication.replicas - 1;  // besides the primary
   Profile profile = host.profile("shards", shards * replication.replicas);
   profile.caller_pool = caller_pool_of(replication.client);
+  profile.has_members = true;
+  profile.addable_replicas = ReplicationKeys::kReplicasMax - replication.replicas;
+  profile.settings.push_back(copy_rate_setting());
   profile.servers.front().instances = shards;
   profile.instance_steps = {{"shard", shards}};
   if (copies > 0 || !has_short_names) {
@@ -54,19 +75,20 @@ std::vector<Profile::Work> ShardedStore::works_of_change(const Law& work,
 }
 
 ShardedStore::ShardedStore(const ComponentContext& context, Options options)
-    : WithClients(
+    : WithMembers(
           context,
           options.rules.replication.client.value_or(ClientKeys{})
               .over({.eject_for = CallerView::kAvoidFor, .timeouts = CallerView::kTimeouts}),
           options.rules.replication.client_choices()),
-      options_(std::move(options)),
+      options_(completed(std::move(options), context)),
       observer_(*this),
-      calls_by_name_(replicas() > 1 && !uses_raft() && !client_keys()->tries_next_server() &&
+      calls_by_name_(is_replicated() && !uses_raft() && !client_keys()->tries_next_server() &&
                      !client_keys()->ejects()),
       callers_choose_(calls_by_name_ || options_.max_connections ||
                       !options_.regions.members.empty()),
       placement_(std::make_shared<const KeyPlacement>(options_.placement,
-                                                      static_cast<std::size_t>(options_.shards))) {
+                                                      static_cast<std::size_t>(options_.shards))),
+      written_rate_(options_.rules.replication.copy_rate) {
   options_.rules.forwards =
       client_keys()->entry.value_or(ClientKeys::Entry::kPrimary) != ClientKeys::Entry::kPrimary;
   add_entrances();
@@ -78,87 +100,105 @@ ShardedStore::ShardedStore(const ComponentContext& context, Options options)
   }
 }
 
+ShardedStore::~ShardedStore() = default;
+
+std::optional<double> ShardedStore::set(std::string_view key, double value) {
+  if (key != copy_rate_setting().name) {
+    return Component::set(key, value);
+  }
+  std::optional<double>& rate = options_.rules.replication.copy_rate;
+  constexpr double kAsWritten = -1;  // the end of an event passes it back
+  const double before = changed_rate_ ? 8 * *changed_rate_ : kAsWritten;
+  if (value == 0) {
+    return std::nullopt;
+  }
+  rate = value > 0 ? value : written_rate_;
+  changed_rate_ = value > 0 ? std::optional(value / 8) : std::nullopt;
+  return before;
+}
+
+std::vector<Region*> ShardedStore::usual_places() const {
+  const auto count = static_cast<std::size_t>(options_.rules.replication.replicas);
+  std::vector<Region*> places =
+      options_.regions.members.empty() ? std::vector(count, &region()) : options_.regions.members;
+  for (std::size_t shard = 0;
+       std::cmp_greater_equal(shards(), options_.shards) && shard < placement().members();
+       ++shard) {
+    std::vector<Region*> own;
+    for (const Endpoint* const one : addresses_[shard].members) {
+      if (has_member(one->index())) {
+        own.push_back(&one->host().region());
+      }
+    }
+    places = shard == 0 || own.size() < places.size() ? own : places;
+  }
+  return places;
+}
+
 void ShardedStore::add_shard(const std::vector<Host*>& hosts) {
-  const auto shard = static_cast<std::uint32_t>(addresses_.size());
+  const std::vector<Region*> places = usual_places();
   ShardAddresses& addresses = addresses_.emplace_back();
-  addresses.shard = shard;
-  addresses.in_use = static_cast<std::uint32_t>(replicas_in_use());
-  addresses.listed = options_.spares > 0 ? (1U << addresses.in_use) - 1 : ~0U;
+  addresses.shard = static_cast<std::uint32_t>(addresses_.size() - 1);
+  addresses.founders = static_cast<std::uint32_t>(hosts.empty() ? places.size() : hosts.size());
+  addresses.listed = (1U << addresses.founders) - 1;
   addresses.placement = placement_.get();
   addresses.control = control_ ? &control_->endpoints() : nullptr;
   addresses.backup = backups_.get();
   addresses.voters = options_.regions.control.primaries_vote ? &addresses_ : nullptr;
-  for (std::uint32_t number = 0; number < replicas(); ++number) {
-    std::string address = fmt::format("{}.shard[{}]", name(), shard);
-    if (replicas() > 1 || !options_.has_short_names) {
-      address += fmt::format(".node[{}]", number);
-    }
+  for (std::uint32_t number = 0; number < addresses.founders; ++number) {
     if (!hosts.empty()) {
-      addresses.names.push_back(address);
-      add_member(*hosts[number], addresses, number);
-    } else {
-      add_member(add_server(address, shard, number), addresses, number);
+      addresses.names.push_back(next_address(addresses));
     }
-    if (options_.max_connections) {
-      members_.back()->count_connections(
-          ConnectionTable::add_to(members_.back()->host(), *options_.max_connections));
-    }
-    options_.host.limit(*members_.back());
-    add_endpoint(*members_.back());
-    addresses.members.push_back(members_.back().get());
-    if (number >= addresses.in_use) {
-      members_.back()->host().crash(CrashManner::kProcessDies, DiskFate::kLost);
-    }
-    if (addresses.voters != nullptr) {
-      addresses.vote_ports.push_back(std::make_shared<LivenessPort>(
-          *members_.back(),
-          options_.rules.replication.heartbeats_wait ? LivenessPort::Needs::kCore
-                                                     : LivenessPort::Needs::kProcess));
-    }
+    add_member(hosts.empty() ? add_server(addresses, *places[number]) : *hosts[number], addresses);
   }
   if (control_) {
     control_->add_shard();
   }
 }
 
+std::string ShardedStore::next_address(const ShardAddresses& shard) const {
+  return fmt::format("{}.shard[{}]", name(), shard.shard) +
+         (is_replicated() || !options_.has_short_names
+              ? fmt::format(".node[{}]", shard.members.size())
+              : "");
+}
+
 /// Replicas are in other zones than their primary, and the primaries of all shards are spread over
 /// the zones.
-Host& ShardedStore::add_server(const std::string& address,
-                               std::uint32_t shard,
-                               std::uint32_t number) {
-  const std::vector<Region*>& places = options_.regions.members;
-  Region& place = places.empty() ? region() : *places[number];
-  const auto before =
-      places.empty() ? number : std::count(places.begin(), places.begin() + number, &place);
-  Host::Options machine =
-      options_.host.host(address, place, shard + static_cast<std::size_t>(before));
+Host& ShardedStore::add_server(const ShardAddresses& shard, Region& place) {
+  MemberList others = shard.indexes;
+  std::erase_if(others, [this](std::size_t one) { return !has_member(one); });
+  Host::Options machine = options_.host.host(
+      next_address(shard), place, operator_.emptiest_zone(others, place, shard.shard));
   machine.disk = options_.disk;
   return add_host(place, std::move(machine));
 }
 
-std::int64_t ShardedStore::resize(std::int64_t by) {
-  by = std::clamp<std::int64_t>(by, 0, options_.spares);
-  options_.spares -= by;
-  for (ShardAddresses& shard : addresses_) {
-    while (shard.in_use < replicas_in_use()) {
-      // It starts like a server that has just lost its disk.
-      Host& host = shard.members[shard.in_use++]->host();
-      host.restart();
-      host.crash(CrashManner::kProcessDies, DiskFate::kLost);
-      host.restart();
-    }
-  }
-  return by;
-}
-
-ShardedStore::~ShardedStore() = default;
-
-void ShardedStore::add_member(Host& host, const ShardAddresses& addresses, std::uint32_t number) {
+void ShardedStore::add_member(Host& host, ShardAddresses& addresses) {
   const MemberRules& rules = options_.rules;
+  const auto number = static_cast<std::uint32_t>(addresses.members.size());
   if (uses_raft()) {
     members_.push_back(std::make_unique<RaftMember>(host, rules, addresses, number, observer_));
   } else {
     members_.push_back(std::make_unique<ShardMember>(host, rules, addresses, number, observer_));
+  }
+  StoreMember& added = *members_.back();
+  if (options_.max_connections) {
+    added.count_connections(ConnectionTable::add_to(host, *options_.max_connections));
+  }
+  options_.host.limit(added);
+  add_endpoint(added);
+  addresses.members.push_back(&added);
+  addresses.indexes.push_back(added.index());
+  if (const Region* const home = options_.regions.of_primaries;
+      home != nullptr && home != &host.region()) {
+    addresses.candidates &= ~(1U << number);
+  }
+  if (addresses.voters != nullptr) {
+    addresses.vote_ports.push_back(std::make_shared<LivenessPort>(
+        added,
+        rules.replication.heartbeats_wait ? LivenessPort::Needs::kCore
+                                          : LivenessPort::Needs::kProcess));
   }
 }
 
@@ -178,7 +218,6 @@ void ShardedStore::add_control_group() {
                               .replaces_silent = keys.fails_over(),
                               .replaces_empty = keys.fails_over() && keys.replaces_empty_primary,
                               .needs_all_shards = keys.needs_all_shards,
-                              .candidates = options_.regions.candidates,
                               .round_trip = options_.regions.round_trip()},
       std::move(places));
   for (ShardAddresses& addresses : addresses_) {
@@ -186,32 +225,32 @@ void ShardedStore::add_control_group() {
   }
 }
 
-void ShardedStore::keep_backups(Duration every, double bytes) {
-  if (uses_raft()) {
-    return;
-  }
+void ShardedStore::keep_backups(Duration every) {
   Host::Options machine;
   machine.name = name() + ".backup";
   machine.in_data_centre = false;
   Host& host = region().add_host(std::move(machine));
   host.set_owner(*this);
   backups_ = std::make_unique<BackupHost>(
-      host,
-      addresses_,
-      BackupHost::Options{
-          .every = every,
-          .shard_bytes = static_cast<std::uint64_t>(bytes / static_cast<double>(shards()))});
+      host, addresses_, BackupHost::Options{.every = every, .bytes = rules().start_bytes});
   for (ShardAddresses& addresses : addresses_) {
     addresses.backup = backups_.get();
   }
 }
 
-bool ShardedStore::restore() {
-  if (!backups_ || moves_) {
-    return false;
+EventProgress ShardedStore::restore() {
+  const std::size_t number = ++restores_ordered_;
+  if (proceed()) {
+    operator_.wake();
   }
-  backups_->restore();
-  return true;
+  return [this, number]() -> EventOutcome {
+    if (restores_begun_ < number) {
+      return {EventState::kWaiting,
+              "it was still waiting for the cut-over of a resharding at the end of the run"};
+    }
+    return {restores_begun_ == number && backups_->is_restoring() ? EventState::kUnderWay
+                                                                  : EventState::kDone};
+  };
 }
 
 std::vector<Host*> ShardedStore::find_hosts(const Address& address) const {
@@ -245,11 +284,9 @@ StoreMember& ShardedStore::primary(std::size_t shard) const {
   if (control_ && !uses_raft()) {
     return member(shard, control_->record(shard).primary);
   }
-  const auto first = members_.begin() + static_cast<std::ptrdiff_t>(shard * replicas());
-  return **std::max_element(
-      first,
-      first + static_cast<std::ptrdiff_t>(replicas()),
-      [](const auto& one, const auto& other) { return one->last_led() < other->last_led(); });
+  return *members_[std::ranges::max(addresses_[shard].indexes, {}, [this](std::size_t one) {
+    return members_[one]->last_led();
+  })];
 }
 
 const structures::Structure& ShardedStore::structure(std::size_t server) const {
@@ -257,7 +294,7 @@ const structures::Structure& ShardedStore::structure(std::size_t server) const {
 }
 
 bool ShardedStore::is_primary(std::size_t server) const {
-  return &primary(server / replicas()) == members_[server].get();
+  return &primary(members_[server]->shard()) == members_[server].get();
 }
 
 }  // namespace napkin::components

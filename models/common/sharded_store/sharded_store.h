@@ -1,7 +1,8 @@
 #pragma once
 
-#include <cstddef>   // size_t
-#include <cstdint>   // int64_t, uint64_t
+#include <cstddef>  // size_t
+#include <cstdint>  // int64_t, uint64_t
+#include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
 #include <string>    // string
@@ -10,6 +11,7 @@
 #include "models/common/calls/sharded_callee.h"
 #include "models/common/client/callee.h"
 #include "models/common/control/membership.h"
+#include "models/common/members/store_operator.h"
 #include "models/common/replication/member_rules.h"
 #include "models/common/replication/store_observer.h"
 #include "models/common/resharding/shard_map.h"
@@ -32,7 +34,7 @@ class StoreMember;
 /// silent primary by the replica with the most advanced log. Acknowledged changes that this replica
 /// has not received are lost, and counted. The component builds the members, gives each calling
 /// host a client, and reports.
-class ShardedStore : public WithClients<structures::StructureServers>,
+class ShardedStore : public WithMembers<WithClients<structures::StructureServers>>,
                      public RecordedStore,
                      public ShardedCallee,
                      public ShowsInside {
@@ -48,7 +50,6 @@ class ShardedStore : public WithClients<structures::StructureServers>,
     bool can_move_keys = false;  ///< a resharding may change the map of the shards
     StoreRegions regions{};
     std::optional<std::int64_t> max_connections{};  ///< of each server
-    std::int64_t spares = 0;  ///< of the replicas of a shard: those that the timeline adds later
   };
 
   ~ShardedStore() override;
@@ -64,10 +65,8 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   /// The index of the replicas in `Profile::servers`.
   static constexpr std::size_t kReplicas = 1;
 
-  /// Starts so many spare replicas in each shard.
-  std::int64_t resize(std::int64_t by) override;
-  [[nodiscard]] bool is_changing() const override;
-
+  /// Also `copy_rate`, which then holds for reshardings too.
+  std::optional<double> set(std::string_view key, double value) override;
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   [[nodiscard]] bool run_regions_apart(std::size_t first) override;
 
@@ -127,38 +126,38 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   [[nodiscard]] std::size_t shards() const { return addresses_.size(); }
 
-  /// Servers per shard.
-  [[nodiscard]] std::size_t replicas() const {
-    return static_cast<std::size_t>(options_.rules.replication.replicas);
+  [[nodiscard]] bool is_replicated() const { return options_.rules.replication.is_replicated(); }
+
+  /// The members that a shard has or had.
+  [[nodiscard]] std::size_t size_of(std::size_t shard) const {
+    return addresses_[shard].members.size();
   }
 
-  /// Without the spare ones.
-  [[nodiscard]] std::size_t replicas_in_use() const {
-    return replicas() - static_cast<std::size_t>(options_.spares);
+  /// In the order of the endpoints.
+  [[nodiscard]] const std::vector<std::unique_ptr<StoreMember>>& members() const {
+    return members_;
   }
 
   [[nodiscard]] const StoreHistory* history() const { return observer_.history(); }
 
   [[nodiscard]] StoreMember& member(std::size_t shard, std::size_t number) const {
-    return *members_[shard * replicas() + number];
+    return *members_[addresses_[shard].indexes[number]];
   }
 
   /// The member that became the primary last.
   [[nodiscard]] StoreMember& primary(std::size_t shard) const;
 
-  /// Gives a member its data. Called for each member of a shard that is added during the run.
-  virtual void equip(StoreMember&) {}
+  /// Gives a member its data. Called for each member that is added during the run.
+  virtual void equip(StoreMember& member) = 0;
 
   /// Moves the keys to another number of shards. The reason appears in a warning if it cannot.
   [[nodiscard]] EventProgress reshard(std::size_t shards, MovePlan plan);
   [[nodiscard]] EventProgress roll_back();
 
-  /// Makes backups from now on. `bytes`: those of the rows that exist from the start.
-  void keep_backups(Duration every, double bytes);
-  /// Goes back to the last backup. Returns false if there are no backups, or if the keys have moved
-  /// to other shards since the start.
-  [[nodiscard]] bool restore();
-
+  /// Makes backups from now on.
+  void keep_backups(Duration every);
+  /// Goes back to the last backup, after the cut-over of a resharding. Requires: it keeps backups.
+  [[nodiscard]] EventProgress restore();
   /// The present distribution of the keys over the shards.
   [[nodiscard]] const KeyPlacement& placement() const;
 
@@ -185,8 +184,7 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   /// The shared state of the clients whose requests one region routes.
   struct Entrance {
-    RandomStream routing;      ///< chooses between equal servers
-    std::uint32_t near = ~0U;  ///< see CallerView::choose_replica
+    RandomStream routing;  ///< chooses between equal servers
   };
 
   [[nodiscard]] Entrance& entrance_of(const Host& caller) {
@@ -195,15 +193,14 @@ class ShardedStore : public WithClients<structures::StructureServers>,
 
   void add_entrances();
   [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
-  [[nodiscard]] Host& add_server(const std::string& address,
-                                 std::uint32_t shard,
-                                 std::uint32_t number);
+  [[nodiscard]] std::string next_address(const ShardAddresses& shard) const;
+  [[nodiscard]] Host& add_server(const ShardAddresses& shard, Region& place);
+  /// The regions of the members of a new shard: those of the smallest present one.
+  [[nodiscard]] std::vector<Region*> usual_places() const;
   [[nodiscard]] AuditLine agreement() const;
 
   /// The members of a shard agree by Raft.
-  [[nodiscard]] bool uses_raft() const {
-    return replicas() > 1 && !options_.rules.replication.needs_control();
-  }
+  [[nodiscard]] bool uses_raft() const { return options_.rules.replication.uses_raft(); }
 
   void add_control_group();
   /// A further shard, with a primary and replicas that have no data. They are on new hosts, or on
@@ -215,7 +212,31 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   [[nodiscard]] std::vector<Host*> hosts_for_half_of(std::size_t shard) const;
   void add_notes(const StoreMember& member, InstanceResult& instance) const;
   [[nodiscard]] Duration split_brain(const StoreMember& member) const;
-  void add_member(Host& host, const ShardAddresses& addresses, std::uint32_t number);
+  void add_member(Host& host, ShardAddresses& addresses);
+
+  // The steps of its members, see store_members.cpp.
+  [[nodiscard]] std::size_t group_of(std::size_t member) const override;
+
+  [[nodiscard]] MemberList all_of(std::size_t group, std::size_t) const override {
+    return addresses_[group].indexes;
+  }
+
+  [[nodiscard]] bool is_ready(std::size_t member) const override;
+  [[nodiscard]] std::string limit_of_growth(const MemberList& group) const override;
+  std::size_t join(const MemberList& group, Region* region) override;
+  bool finish_join(std::size_t member) override;
+  [[nodiscard]] bool leads(std::size_t member) const override;
+  [[nodiscard]] bool may_succeed(std::size_t member) const override;
+  void hand_over(std::size_t member, const MemberList& successors) override;
+  [[nodiscard]] std::string limit_of_shrinking(const MemberList& rest) const override;
+
+  [[nodiscard]] bool passes_on_when_leaving() const override { return false; }
+
+  bool leave(std::size_t member) override;
+  bool proceed() override;
+
+  /// True if no present member has the data of the start.
+  [[nodiscard]] bool has_no_copy(std::size_t shard) const;
   [[nodiscard]] std::vector<DataMove> replica_copies() const;
   [[nodiscard]] CopyStream stream_to(const StoreMember& replica) const;
   /// A warning about members without their data; may be empty.
@@ -232,10 +253,16 @@ class ShardedStore : public WithClients<structures::StructureServers>,
   std::shared_ptr<const KeyPlacement> placement_;      // at the start
   std::vector<Entrance> entrances_;                    // by region if callers choose; otherwise one
   ShardList addresses_;                                // by shard
-  std::vector<std::unique_ptr<StoreMember>> members_;  // by shard, then by number
+  std::vector<std::unique_ptr<StoreMember>> members_;  // as the endpoints
   std::unique_ptr<KeyMoves> moves_;                    // null if keys have never moved
   std::unique_ptr<BackupHost> backups_;                // null without them
   std::unique_ptr<ControlGroup> control_;              // null if the members need none
+  std::set<std::size_t> handing_over_;       // former primaries, until their successors serve
+  std::map<std::size_t, Time> unlisted_at_;  // of the members that leave
+  std::optional<double> written_rate_;       // copy_rate of the scenario
+  std::optional<double> changed_rate_;       // by the timeline, in bytes per second
+  std::size_t restores_ordered_ = 0;
+  std::size_t restores_begun_ = 0;
 };
 
 }  // namespace napkin::components

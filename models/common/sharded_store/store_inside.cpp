@@ -100,9 +100,9 @@ InsideState::Move shown_move(const KeyMoves& moves) {
 InsideState ShardedStore::inside() const {
   InsideState state{.shard_count = shards()};
   std::multimap<std::pair<bool, std::uint64_t>, std::size_t, std::greater<>> ranked;
-  for (std::size_t shard = 0; replicas() > 1 && shard < shards(); ++shard) {
+  for (std::size_t shard = 0; is_replicated() && shard < shards(); ++shard) {
     std::pair<bool, std::uint64_t> rank;
-    for (std::size_t number = 0; number < replicas(); ++number) {
+    for (std::size_t number = 0; number < size_of(shard); ++number) {
       const Host& host = member(shard, number).host();
       rank.first = rank.first || !host.up() || host.paused();
       rank.second = std::max(rank.second, member(shard, number).term());
@@ -112,8 +112,11 @@ InsideState ShardedStore::inside() const {
   for (auto next = ranked.begin(); next != ranked.end() && state.shards.size() < kShownShardsMax;
        ++next) {
     InsideState::Shard shown{.number = next->second, .votes = uses_raft()};
-    for (std::size_t number = 0; number < std::min(replicas(), kShownMembersMax); ++number) {
-      shown.members.push_back(shown_member(member(shown.number, number)));
+    for (std::size_t number = 0; number < std::min(size_of(shown.number), kShownMembersMax);
+         ++number) {
+      if (!addresses_[shown.number].is_gone(number)) {
+        shown.members.push_back(shown_member(member(shown.number, number)));
+      }
     }
     state.shards.push_back(std::move(shown));
   }

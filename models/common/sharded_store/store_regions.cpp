@@ -112,17 +112,9 @@ StoreRegions StoreRegions::of(const ComponentContext& context, const StoreRegion
             .regions;
   }
   if (keys.promote == StoreRegionKeys::Promote::kSameRegion) {
-    regions.candidates = regions.members_in(*regions.members.front());
+    regions.of_primaries = regions.members.front();
   }
   return regions;
-}
-
-std::uint32_t StoreRegions::members_in(const Region& region) const {
-  std::uint32_t bits = 0;
-  for (std::size_t number = 0; number < members.size(); ++number) {
-    bits |= members[number] == &region ? 1U << number : 0U;
-  }
-  return bits;
 }
 
 Duration StoreRegions::round_trip() const {

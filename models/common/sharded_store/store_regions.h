@@ -36,13 +36,10 @@ void declare(Declaration<StoreRegionKeys>& keys);
 struct StoreRegions {
   std::vector<Region*> members{};  ///< by number in a shard; empty: all are in the store's region
   ControlPlaces control{};         ///< without regions: three hosts in that of the store
-  std::uint32_t candidates = ~0U;  ///< bit n: member n may become the primary
+  const Region* of_primaries = nullptr;  ///< null: a member in any region may become the primary
 
   [[nodiscard]] static StoreRegions of(const ComponentContext& context,
                                        const StoreRegionKeys& keys);
-
-  /// Bit n: member n is in `region`.
-  [[nodiscard]] std::uint32_t members_in(const Region& region) const;
 
   /// The longest mean time of a message and its reply between two of these regions.
   [[nodiscard]] Duration round_trip() const;

@@ -1,5 +1,6 @@
 // The reports of a store about its members. This code reads all of them, but decides nothing.
 #include <algorithm>
+#include <bit>
 #include <map>
 #include <set>
 #include <tuple>
@@ -31,23 +32,24 @@ void ShardedStore::report_notices(Notices& notices) const {
   if (control_) {
     control_->report_notices(notices);
   }
-  for (std::size_t shard = 0; uses_raft() && replicas() > 1 && shard < shards(); ++shard) {
+  for (std::size_t shard = 0; uses_raft() && shard < shards(); ++shard) {
     std::size_t voters = 0;
     bool has_leader = false;
-    for (std::size_t number = 0; number < replicas(); ++number) {
+    for (std::size_t number = 0; number < size_of(shard); ++number) {
       const auto& one = dynamic_cast<const RaftMember&>(member(shard, number));
-      voters += one.raft().has_vote() ? 1 : 0;
+      voters += one.raft().has_vote() && addresses_[shard].is_listed(number) ? 1 : 0;
       has_leader = has_leader || one.leads();
     }
-    if (!has_leader && 2 * voters <= replicas()) {
+    const auto all = static_cast<std::size_t>(std::popcount(addresses_[shard].listed));
+    if (!has_leader && 2 * voters <= all) {
       notices.add(NoticeCode::kNoMajority,
                   name(),
                   fmt::format("{} could not fail over, because that needs the votes of {} of the "
                               "{} members of a shard, and a member that has lost its "
                               "disk has no vote",
                               name(),
-                              replicas() / 2 + 1,
-                              replicas()));
+                              all / 2 + 1,
+                              all));
     }
   }
   for (std::size_t shard = 0; shard < shards(); ++shard) {
@@ -65,7 +67,7 @@ void ShardedStore::report_notices(Notices& notices) const {
   for (std::size_t shard = 0; !options_.regions.members.empty() && shard < shards(); ++shard) {
     if (const Region& now = primary(shard).host().region(); &now != &region()) {
       std::size_t at_home = 0;
-      for (std::size_t number = 0; number < replicas(); ++number) {
+      for (std::size_t number = 0; number < size_of(shard); ++number) {
         const Host& host = member(shard, number).host();
         at_home += number > 0 && &host.region() == &region() && host.up() ? 1 : 0;
       }
@@ -80,7 +82,9 @@ void ShardedStore::report_notices(Notices& notices) const {
               now.name(),
               region().name(),
               text_of(Law::to_duration(2 * region().line_to(now.id()).options.latency.mean())),
-              uses_raft() || at_home == 0 ? "" : "; promote: same_region prevents this"));
+              uses_raft() || at_home == 0 || addresses_[shard].name.was_handed_over()
+                  ? ""
+                  : "; promote: same_region prevents this"));
     }
   }
   if (const std::string stall = moves_ ? moves_->stall() : ""; !stall.empty()) {
@@ -90,20 +94,22 @@ void ShardedStore::report_notices(Notices& notices) const {
   }
 }
 
+bool ShardedStore::has_no_copy(std::size_t shard) const {
+  return std::ranges::all_of(addresses_[shard].indexes, [&](std::size_t one) {
+    return members_[one]->lacks_data() || addresses_[shard].is_gone(members_[one]->number());
+  });
+}
+
 std::string ShardedStore::lack_of_copies(std::size_t shard) const {
-  std::size_t lacking = 0;
-  const StoreMember* rebuilt = nullptr;
-  for (std::size_t number = 0; number < replicas(); ++number) {
-    const StoreMember& one = member(shard, number);
-    lacking += one.lacks_data() ? 1 : 0;
-    rebuilt = one.lacks_data() && one.host().up() && number < replicas_in_use() ? &one : rebuilt;
-  }
-  if (lacking < replicas() && rebuilt == nullptr) {
+  const auto is_rebuilt = [this](std::size_t one) {
+    return members_[one]->lacks_data() && members_[one]->host().up();
+  };
+  if (!has_no_copy(shard) && std::ranges::none_of(addresses_[shard].indexes, is_rebuilt)) {
     return "";
   }
-  const auto bytes = static_cast<double>(member(shard, 0).start_bytes());
+  const auto bytes = static_cast<double>(primary(shard).start_bytes());
   const std::string whose = shards() == 1 ? name() : "a shard of " + name();
-  if (lacking == replicas()) {
+  if (has_no_copy(shard)) {
     return fmt::format("All {} of {} are lost: no server has a whole copy",
                        reports::with_prefix(bytes) + "B",
                        whose);
@@ -114,7 +120,7 @@ std::string ShardedStore::lack_of_copies(std::size_t shard) const {
 }
 
 std::string ShardedStore::layout() const {
-  return fmt::format("{} x {}", shards(), replicas());
+  return fmt::format("{} x {}", shards(), usual_places().size());
 }
 
 void ShardedStore::report(ComponentResult& result) const {
@@ -156,7 +162,7 @@ Duration ShardedStore::split_brain(const StoreMember& member) const {
     return Duration{0};
   }
   Duration longest{0};
-  for (std::size_t number = 0; number < replicas(); ++number) {
+  for (std::size_t number = 0; number < size_of(member.shard()); ++number) {
     for (const AcknowledgedWrites& later : this->member(member.shard(), number).acknowledged()) {
       for (const AcknowledgedWrites& one : member.acknowledged()) {
         const bool both = !one.empty() && !later.empty() && one.term() < later.term();
@@ -172,7 +178,7 @@ Duration ShardedStore::split_brain(const StoreMember& member) const {
 /// catches up also waits for those that the network has not brought yet, except during a full copy.
 std::vector<Backlog> ShardedStore::backlogs() const {
   std::vector<Backlog> backlogs;
-  if (replicas() > 1) {
+  if (is_replicated()) {
     for (const auto& one : members_) {
       const StoreMember& source = primary(one->shard());
       const CopyStream& copy = one->new_copy().meter.stream();
@@ -192,7 +198,7 @@ std::vector<Backlog> ShardedStore::backlogs() const {
 /// The apply thread of each member. More shards give each of them fewer writes.
 void ShardedStore::add_resources(Time now, std::vector<ResourceState>& resources) const {
   Component::add_resources(now, resources);
-  if (replicas() == 1) {
+  if (!is_replicated()) {
     return;
   }
   for (const auto& one : members_) {
@@ -209,7 +215,7 @@ void ShardedStore::add_resources(Time now, std::vector<ResourceState>& resources
 }
 
 void ShardedStore::audit(std::vector<AuditLine>& lines) const {
-  if (replicas() == 1) {
+  if (!is_replicated()) {
     return;
   }
   AuditLine line{.name = fmt::format("{} has one primary per term", name())};
@@ -232,7 +238,7 @@ AuditLine ShardedStore::agreement() const {
   std::map<std::tuple<std::size_t, std::uint64_t, std::uint64_t>, std::uint64_t> digests;
   for (const auto& member : members_) {
     const MemberLog& log = member->log();
-    if (!member->has_structure() || log.applied.records == 0) {
+    if (!member->has_structure() || member->host().is_retired() || log.applied.records == 0) {
       continue;
     }
     const std::uint64_t term = log.terms.epoch_of(log.applied.records - 1);
@@ -249,24 +255,30 @@ AuditLine ShardedStore::agreement() const {
 
 std::uint64_t ShardedStore::lost(std::size_t shard) const {
   const MemberLog* log = &primary(shard).log();
-  for (std::size_t number = 0; log->end.records == 0 && number < replicas(); ++number) {
-    log = &member(shard, number).log();  // its disk is lost
+  for (std::size_t number = 0; log->end.records == 0 && number < size_of(shard); ++number) {
+    // Its disk is lost.
+    log = addresses_[shard].is_gone(number) ? log : &member(shard, number).log();
   }
   const auto missing_in_all = [this, shard](const AcknowledgedWrites& writes) {
     const auto& last = dynamic_cast<const RaftMember&>(primary(shard));
     std::uint64_t least = last.count_missing(writes);
     // A leader overwrites the entries that it lacks.
     const bool has_leader = last.raft().leads();
-    for (std::size_t number = 0; !has_leader && number < replicas(); ++number) {
+    for (std::size_t number = 0; !has_leader && number < size_of(shard); ++number) {
       const auto& one = dynamic_cast<const RaftMember&>(member(shard, number));
-      least = std::min(least, one.count_missing(writes));
+      least =
+          addresses_[shard].is_gone(number) ? least : std::min(least, one.count_missing(writes));
     }
-    return least;
+    return least + writes.undone_in(last.log());
   };
-  std::uint64_t lost = 0;
-  for (std::size_t number = 0; number < replicas(); ++number) {
+  const auto emptied = observer_.lost_items().find(shard);
+  auto lost =
+      static_cast<std::uint64_t>(std::ceil(emptied != observer_.lost_items().end() ? emptied->second
+                                           : has_no_copy(shard) ? primary(shard).start_items()
+                                                                : 0));
+  for (std::size_t number = 0; number < size_of(shard); ++number) {
     for (const AcknowledgedWrites& writes : member(shard, number).acknowledged()) {
-      lost += uses_raft() && replicas() > 1 ? missing_in_all(writes) : writes.missing_in(*log);
+      lost += uses_raft() ? missing_in_all(writes) : writes.missing_in(*log);
     }
   }
   return lost;
@@ -283,10 +295,9 @@ Reading ShardedStore::lost() const {
 Duration ShardedStore::lag(std::size_t shard) const {
   const StoreMember& source = primary(shard);
   std::uint64_t missing = 0;
-  for (std::size_t number = 0; number < replicas(); ++number) {
+  for (std::size_t number = 0; number < size_of(shard); ++number) {
     const StoreMember& replica = member(shard, number);
-    if (&replica != &source && replica.host().up() &&
-        ((addresses_[shard].listed >> number) & 1U) != 0) {
+    if (&replica != &source && replica.host().up() && addresses_[shard].is_listed(number)) {
       missing = std::max(missing, (source.log().end - replica.log().applied) + replica.replays());
     }
   }
@@ -308,7 +319,7 @@ Reading ShardedStore::lag() const {
   for (std::size_t shard = 0; shard < shards(); ++shard) {
     lag = std::max(lag, this->lag(shard));
   }
-  return Reading(static_cast<double>(lag.count()), replicas() > 1 ? 1 : 0);
+  return Reading(static_cast<double>(lag.count()), is_replicated() ? 1 : 0);
 }
 
 std::vector<Safeguard> ShardedStore::safeguards() const {

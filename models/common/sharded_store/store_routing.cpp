@@ -19,11 +19,9 @@ void ShardedStore::add_entrances() {
   }
   World& world = region().world();
   for (const auto& from : world.regions()) {
-    const std::uint32_t near = options_.regions.members_in(*from);
     entrances_.push_back(
-        {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name()),
-         .near = near == 0 ? ~0U : near});
-    if (calls_by_name_ || options_.spares > 0 ||
+        {.routing = random(from.get() == &region() ? "routing" : "routing in " + from->name())});
+    if (calls_by_name_ || (is_replicated() && !rules().replication.fails_over()) ||
         (options_.can_move_keys && binds_connections())) {  // callers read the names
 
       world.keep_together(region(), *from);
@@ -67,15 +65,15 @@ class ShardedStore::ShardClient final : public Client {
         store_(store),
         rules_(store.options_.rules),
         shared_(store.entrance_of(setup.host)),
-        members_(store.replicas()),
-        view_(0, members_, health()) {
+        is_replicated_(store.is_replicated()),
+        follows_name_(store.calls_by_name_ || !rules_.replication.fails_over()),
+        view_(0, store.addresses_, health()) {
     record_no_decisions();
   }
 
   [[nodiscard]] std::size_t known_primary(std::size_t shard) {
     add_shards(shard);
-    return store_.calls_by_name_ ? store_.addresses_[shard].name.member(now())
-                                 : view_.known_primary(shard);
+    return follows_name_ ? store_.addresses_[shard].name.member(now()) : view_.known_primary(shard);
   }
 
  private:
@@ -111,8 +109,8 @@ class ShardedStore::ShardClient final : public Client {
       if (&server != avoid && !is_avoided) {
         return &server;
       }
-      if (is_avoided && members_ > 1 && shards > 1 &&
-          server.index() % members_ == view_.known_primary(shard)) {
+      if (is_avoided && is_replicated_ && shards > 1 &&
+          static_cast<StoreMember&>(server).number() == view_.known_primary(shard)) {
         view_.on_primary_avoided(shard);
       }
       last = last == nullptr || last == avoid ? &server : last;
@@ -121,7 +119,7 @@ class ShardedStore::ShardClient final : public Client {
   }
 
   Endpoint& choose_in(std::size_t shard, const Request& request, Time now) {
-    if (members_ == 1) {
+    if (!is_replicated_) {
       return store_.member(shard, 0);
     }
     add_shards(shard);
@@ -129,17 +127,22 @@ class ShardedStore::ShardClient final : public Client {
       return store_.member(shard, choose_entry(shard, now));
     }
     if (rules_.replicas_answer && !rules_.of(request.operation).changes) {
-      return store_.member(
-          shard,
-          view_.choose_replica(
-              shard, shared_.routing, now, shared_.near & store_.addresses_[shard].listed));
+      return store_.member(shard,
+                           view_.choose_replica(shard, shared_.routing, now, near_in(shard)));
     }
-    if (store_.calls_by_name_) [[unlikely]] {
-      return store_.member(shard, known_primary(shard));
-    }
-    // Without fail-overs, callers have no reason to look for another primary.
     return store_.member(shard,
-                         rules_.replication.fails_over() ? view_.choose_primary(shard, now) : 0);
+                         follows_name_ ? known_primary(shard) : view_.choose_primary(shard, now));
+  }
+
+  /// See CallerView::choose_replica.
+  [[nodiscard]] std::uint32_t near_in(std::size_t shard) const {
+    std::uint32_t near = 0;
+    for (std::size_t number = 0;
+         !store_.options_.regions.members.empty() && number < store_.size_of(shard);
+         ++number) {
+      near |= &store_.member(shard, number).host().region() == &host().region() ? 1U << number : 0U;
+    }
+    return near == 0 ? ~0U : near;
   }
 
   /// A follower that seems to be up, or else the primary. If all seem dead, they take turns.
@@ -147,32 +150,35 @@ class ShardedStore::ShardClient final : public Client {
     entries_.resize(std::max(entries_.size(), shard + 1));
     Entry& entry = entries_[shard];
     const bool takes_turns = keys().entry == ClientKeys::Entry::kAny;
+    const ShardAddresses& book = store_.addresses_[shard];
+    const std::size_t count = book.indexes.size();
     const auto is_up = [&](std::size_t member) {
-      const std::size_t index = shard * members_ + member;
-      return !health().avoids(index, now) && !health().doubts(index);
+      const std::size_t index = book.indexes[member];
+      return book.is_listed(member) && !health().avoids(index, now) && !health().doubts(index);
     };
-    for (std::size_t step = 0; step < members_; ++step) {
-      const std::size_t member = (entry.member + step + (takes_turns ? 1 : 0)) % members_;
+    for (std::size_t step = 0; step < count; ++step) {
+      const std::size_t member = (entry.member + step + (takes_turns ? 1 : 0)) % count;
       if (is_up(member) && (takes_turns || member != entry.primary)) {
         entry.member = member;
         return member;
       }
     }
-    entry.member = is_up(entry.primary) ? entry.primary : (entry.member + 1) % members_;
+    entry.member = is_up(entry.primary) ? entry.primary : (entry.member + 1) % count;
     return entry.member;
   }
 
   [[nodiscard]] std::size_t choices(const Request& request) const override {
     constexpr std::size_t kShardsOfAMovingKey = 3;  // a rollback may send it back
     const std::size_t owners = store_.moves_ ? kShardsOfAMovingKey : 1;
-    return members_ * (store_.shard_of(request, chooser()) ? owners : store_.shards());
+    const std::optional<std::size_t> shard = store_.shard_of(request, chooser());
+    return shard ? owners * store_.size_of(*shard) : store_.members_.size();
   }
 
   void learn(const Endpoint& server, const Reply& reply, Duration latency, Time now) override {
     const auto& member = static_cast<const StoreMember&>(server);
     if (reply.status == Status::kUnavailable && reply.version != 0 && store_.moves_) {
       store_.moves_->on_rejection(member, reply.version, chooser());
-    } else if (members_ == 1) {
+    } else if (!is_replicated_) {
       if (chooses_shards_) {
         Client::learn(server, reply, latency, now);
       }
@@ -203,7 +209,8 @@ class ShardedStore::ShardClient final : public Client {
   ShardedStore& store_;
   const MemberRules& rules_;
   Entrance& shared_;
-  std::size_t members_;  // of each shard
+  bool is_replicated_;
+  bool follows_name_;  // without failovers, callers have no reason to look for another primary
   CallerView view_;
   bool chooses_shards_ = false;  // any shard could serve one of its requests
   std::vector<Entry> entries_;   // by shard
@@ -217,7 +224,7 @@ std::unique_ptr<Client> ShardedStore::make_client(const Client::Setup& setup) {
 bool ShardedStore::outlives(const HostLoss& loss) const {
   const ReplicationKeys& keys = options_.rules.replication;
   if (!keys.fails_over() || keys.replication == algorithms::ReplicationMode::kSynchronous ||
-      options_.regions.candidates != ~0U || (control_ && !control_->outlives(loss))) {
+      options_.regions.of_primaries != nullptr || (control_ && !control_->outlives(loss))) {
     return false;
   }
   const auto has_voter = [&loss](const ShardAddresses& shard) {
@@ -230,12 +237,12 @@ bool ShardedStore::outlives(const HostLoss& loss) const {
   const bool waits_for_replicas =
       keys.replication == algorithms::ReplicationMode::kSemiSynchronous &&
       keys.acknowledge_timeout == kNever;
-  const std::size_t needed = uses_raft() ? replicas() / 2 + 1
+  const std::size_t needed = uses_raft() ? size_of(0) / 2 + 1
                              : waits_for_replicas
                                  ? static_cast<std::size_t>(keys.acknowledgements) + 1
                                  : 1;
   return callers_evade(loss) && std::ranges::all_of(addresses_, [&](const ShardAddresses& shard) {
-           return replicas_in_use() >= needed + loss.count_of(shard.members);
+           return shard.founders >= needed + loss.count_of(shard.members);
          });
 }
 
@@ -243,7 +250,9 @@ bool ShardedStore::may_stay_with(const Endpoint& connected,
                                  const Endpoint& chosen,
                                  const Request& request) const {
   const MemberRules& rules = options_.rules;
-  return calls_by_name_ && connected.index() / replicas() == chosen.index() / replicas() &&
+  const std::size_t shard = group_of(chosen.index());
+  return calls_by_name_ && group_of(connected.index()) == shard &&
+         (&connected == &chosen || !addresses_[shard].name.was_handed_over()) &&
          (!rules.replicas_answer || rules.of(request.operation).changes);
 }
 
@@ -251,9 +260,8 @@ Endpoint& ShardedStore::known_primary(std::uint64_t key, Host& caller) {
   const std::size_t shard = moves_ == nullptr
                                 ? placement_->owner(key)
                                 : moves_->shard_of(key, true, entrance(caller.region()));
-  const bool may_change = replicas() > 1 && options_.rules.replication.fails_over();
   auto& client = static_cast<ShardClient&>(client_of(caller));
-  return member(shard, may_change ? client.known_primary(shard) : 0);
+  return member(shard, is_replicated() ? client.known_primary(shard) : 0);
 }
 
 /// Draws keys until each shard has one. The keys are those of the start, if the store has rows.

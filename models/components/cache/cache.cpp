@@ -89,7 +89,7 @@ Profile Cache::profile(const Options& options) {
 }
 
 Cache::Cache(const ComponentContext& context, const Options& options)
-    : WithClients(context,
+    : WithMembers(context,
                   options.client.value_or(ClientKeys{}).over({.eject_for = options.eject_for}),
                   {}),
       options_(options),
@@ -151,23 +151,49 @@ void Cache::start() {
   std::ranges::for_each(servers_, &CacheServer::restart_counts);
 }
 
-/// No object moves. Each server keeps its objects, also those that now belong to other servers and
-/// are not read any more. Removed servers return first, with their old objects.
-std::int64_t Cache::resize(std::int64_t by) {
-  const auto before = static_cast<std::int64_t>(map_.placement.members());
-  const std::int64_t wanted = within_limit(*hosts().front(),
-                                           std::max(before + by, options_.copies),
-                                           kServersMax,
-                                           "a cache has at most 1,000 servers; write larger ones");
-  while (std::cmp_less(servers_.size(), wanted)) {
+/// A roll that did not wait for the end of an ejection could leave callers without any server.
+bool Cache::is_ready(std::size_t member) const {
+  const auto down = down_at_.find(member);
+  return down == down_at_.end() ||
+         kernel().now() - down->second >= client_keys()->eject_for.value_or(Duration::zero());
+}
+
+std::string Cache::limit_of_growth(const MemberList& group) const {
+  if (std::ssize(group) < kServersMax) {
+    return {};
+  }
+  report_limit(*hosts().front(), "a cache has at most 1,000 servers; write larger ones");
+  return size_limit(true);
+}
+
+std::string Cache::limit_of_shrinking(const MemberList& rest) const {
+  return std::ssize(rest) < options_.copies || rest.back() >= rest.size() ? size_limit(false) : "";
+}
+
+/// Removed servers return first, with their old objects.
+std::size_t Cache::join(const MemberList& group, Region*) {
+  if (group.size() == servers_.size()) {
     add_server();
     servers_.back()->connect(*directory_);
     if (options_.hit_ratio && first_map_) {
       servers_.back()->settle(settled_, *first_map_, 0);
     }
   }
-  map_.placement = map_.placement.resized(static_cast<std::size_t>(wanted));
-  return wanted - before;
+  return group.size();
+}
+
+/// No object moves. Each server keeps its objects, also those that now belong to other servers and
+/// are not read any more.
+bool Cache::proceed() {
+  for (const auto& server : servers_) {
+    if (!server->host().serves()) {
+      down_at_[server->index()] = kernel().now();
+    }
+  }
+  if (const std::size_t wanted = operator_.members().size(); wanted != map_.placement.members()) {
+    map_.placement = map_.placement.resized(wanted);
+  }
+  return false;
 }
 
 void Cache::restart_statistics() {
@@ -210,6 +236,7 @@ void Cache::clear() {
 
 void declare(Actions<Cache>& actions) {
   actions.add("clear", &Cache::clear).help("all servers lose their objects, as in a cold start");
+  actions.include(member_actions({MemberOrder::Kind::kRoll}));
 }
 
 void declare(Measures<Cache>& measures) {

@@ -6,6 +6,7 @@
 #include <vector>    // vector
 
 #include "models/common/client/callee.h"
+#include "models/common/members/store_operator.h"
 #include "models/components/cache/map.h"
 #include "models/components/cache/options.h"
 #include "sim/component/component_kind.h"
@@ -21,7 +22,7 @@ class CacheServer;
 ///
 /// Without `behind`, a miss returns "not found", and the caller reads the store and puts the value
 /// (cache-aside). With `behind`, the cache reads the store itself and keeps the value.
-class Cache : public WithClients<>, public ShowsInside {
+class Cache : public WithMembers<WithClients<>>, public ShowsInside {
  public:
   static constexpr std::string_view kKind = "cache";
   static constexpr std::string_view kSynonyms = "memcache valkey elasticache varnish";
@@ -36,7 +37,6 @@ class Cache : public WithClients<>, public ShowsInside {
   void connect(const Directory& directory) override;
   void settle(const std::shared_ptr<const SettledCache>& cache) override;
   void start() override;
-  std::int64_t resize(std::int64_t by) override;
 
   [[nodiscard]] std::size_t instances_in_use() const override { return map_.placement.members(); }
 
@@ -62,6 +62,17 @@ class Cache : public WithClients<>, public ShowsInside {
 
   class KeyClient;
 
+  // Its servers join empty and leave at once, the newest first.
+  [[nodiscard]] bool is_ready(std::size_t member) const override;
+
+  [[nodiscard]] std::string limit_of_growth(const MemberList& group) const override;
+  std::size_t join(const MemberList& group, Region* region) override;
+  [[nodiscard]] std::string limit_of_shrinking(const MemberList& rest) const override;
+
+  bool leave(std::size_t) override { return true; }
+
+  bool proceed() override;
+
   void add_server();
   [[nodiscard]] CacheCounts counts() const;
   [[nodiscard]] std::unique_ptr<Client> make_client(const Client::Setup& setup) override;
@@ -69,7 +80,8 @@ class Cache : public WithClients<>, public ShowsInside {
   Options options_;
   std::optional<Directory> directory_;
   OperationId get_;
-  RandomStream reads_;  // of objects with copies
+  RandomStream reads_;                   // of objects with copies
+  std::map<std::size_t, Time> down_at_;  // when the operator last saw a server down
   CacheMap map_;
   std::vector<std::unique_ptr<CacheServer>> servers_;
   std::optional<CacheMap> first_map_;  // of a settled start

@@ -65,7 +65,7 @@ void AntiEntropy::forget(bool disk_lost) {
 
 /// Compares with one other node after the other, so that the work is spread over time.
 Task<void> AntiEntropy::work() {
-  if (lost_at_ != kTimeMax) {
+  if (lost_at_ != kTimeMax && !parts_.options.refills_by_stream) {
     co_await restore();
   }
   while (true) {
@@ -79,7 +79,7 @@ Task<void> AntiEntropy::work() {
         break;
       }
     }
-    if (algorithms::number_of(last_) != parts_.self) {
+    if (algorithms::number_of(last_) != parts_.self && lost_at_ == kTimeMax) {
       co_await compare(last_);
     }
   }
@@ -106,7 +106,11 @@ Task<void> AntiEntropy::restore() {
       co_await parts_.host.sleep(parts_.options.timeout);
     }
   }
-  if (has_all_first_rows()) {
+  end_restore(has_all_first_rows());
+}
+
+void AntiEntropy::end_restore(bool has_first_rows) {
+  if (has_first_rows) {
     parts_.copies.regain_first_rows();
   }
   restore_time_ += parts_.host.kernel().now() - std::exchange(lost_at_, kTimeMax);
@@ -305,7 +309,8 @@ Task<Reply> AntiEntropy::answer(const Request& request) {
     if (lost_at_ != kTimeMax && !question.is_restoring) {
       co_return Reply::failed(Status::kConflict);
     }
-    answer.with_first_rows = question.with_first_rows || !parts_.copies.has_first_rows();
+    answer.with_first_rows = !parts_.options.refills_by_stream &&
+                             (question.with_first_rows || !parts_.copies.has_first_rows());
     Snapshot shown = snapshot(peer, answer.with_first_rows);
     co_await parts_.host.work(kHashTime * static_cast<std::int64_t>(shown.entries.size()));
     answer.hashes.push_back(shown.tree.root());

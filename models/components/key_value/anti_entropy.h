@@ -47,6 +47,12 @@ class AntiEntropy {
   /// The host has crashed. With `disk_lost`, all copies are lost.
   void forget(bool disk_lost);
 
+  /// True from the loss of the disk until `end_restore`.
+  [[nodiscard]] bool is_restoring() const { return lost_at_ != kTimeMax; }
+
+  /// The other nodes have sent what they have.
+  void end_restore(bool has_first_rows);
+
   // For reports, summed over the comparisons that this node began.
 
   /// Bytes of all messages, in both directions.

@@ -81,9 +81,11 @@ Profile KeyValue::profile(const Options& options) {
   profile.operations[1].copies_sent = copies - 1;
   profile.data_keys = {"rows"};
   profile.instances = "nodes";
+  profile.has_members = true;
+  profile.settings.push_back(copy_rate_setting());
   profile.plan_move = [options](const MoveCause& cause, MovedSizes sizes) {
     return planned_ring_change(
-        options, sizes.try_emplace("nodes", options.nodes).first->second, cause.added);
+        options, sizes.try_emplace("nodes", options.nodes).first->second, cause);
   };
   options.disk.add_to(profile);
   if (options.topology == Options::Topology::kControlGroup) {
@@ -96,7 +98,7 @@ Profile KeyValue::profile(const Options& options) {
 }
 
 KeyValue::KeyValue(const ComponentContext& context, const Options& options)
-    : WithClients(context,
+    : WithMembers(context,
                   options.client.value_or(ClientKeys{}).over({.eject_for = options.eject_for}),
                   {}),
       options_(options),
@@ -108,11 +110,19 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
                 static_cast<std::size_t>(options.total_copies())),
       samples_(context.world.regions().size()),
       rings_(options_) {
-  for (std::int64_t number = 0; number < options_.nodes; ++number) {
-    add_node();
+  constexpr std::int64_t kComparedRowsMax = 10'000'000;
+  options_.stated_bytes = context.stated_bytes;
+  const bool compares_all = options.compare_every > Duration::zero() && !options.copy_rate &&
+                            options.rows <= kComparedRowsMax &&
+                            options_.start_bytes() == options.start_bytes();
+  options_.refills_by_stream = options_.start_bytes() > 0 && !compares_all;
+  std::map<RegionId, std::size_t> placed;
+  while (std::ssize(nodes_) < options_.nodes) {
+    Region& place = *spread_[nodes_.size() % spread_.size()];
+    add_node(place, placed[place.id()]++);
   }
-  in_use_ = nodes_.size();
-  ring_ = Content::of(rings_.ring(in_use_, 1));
+  ring_ = Content::of(rings_.ring(nodes_.size(), 1));
+  ordered_ = ring_.as<KeyValueRing>().nodes;
   if (!gossips()) {
     control_ = std::make_unique<RingControl>(*this, spread_, operations_, rings_, ring_);
   }
@@ -128,14 +138,10 @@ KeyValue::KeyValue(const ComponentContext& context, const Options& options)
 
 KeyValue::~KeyValue() = default;
 
-void KeyValue::add_node() {
+void KeyValue::add_node(Region& region, std::size_t zone) {
   const std::size_t number = nodes_.size();
-  Region& region = *spread_[number % spread_.size()];
-  const auto index = std::count_if(nodes_.begin(), nodes_.end(), [&region](const auto& node) {
-    return &node->host().region() == &region;
-  });
   const std::string address = fmt::format("{}[{}]", name(), number);
-  Host::Options host_options = options_.host.host(address, region, static_cast<std::size_t>(index));
+  Host::Options host_options = options_.host.host(address, region, zone);
   host_options.disk = options_.disk.options();
   Host& host = add_host(region, std::move(host_options));
   nodes_.push_back(std::make_unique<KeyValueNode>(
@@ -151,61 +157,44 @@ void KeyValue::add_node() {
   options_.host.limit(*nodes_.back());
   add_endpoint(*nodes_.back());
   rings_.add(*nodes_.back());
+  host.add_listener(*this);
 }
 
-std::int64_t KeyValue::resize(std::int64_t by) {
-  // A node that a change has left out does not count. A new one replaces it.
-  const std::int64_t absent = std::ssize(ring().as<KeyValueRing>().absent);
-  const auto before = static_cast<std::int64_t>(in_use_);
-  const std::int64_t after =
-      within_limit(*hosts().front(),
-                   std::max(before + by, static_cast<std::int64_t>(options_.total_copies())),
-                   kNodesMax - absent,
-                   "a store has at most 1,000 nodes; write larger ones");
-  while (std::ssize(nodes_) < after + absent) {
-    add_node();
-    nodes_.back()->adopt(ring());
-  }
-  in_use_ = static_cast<std::size_t>(after);
-  if (control_) {
-    if (after != before) {
-      earlier_moves_ = moves();
-      std::erase_if(earlier_moves_, [](const DataMove& one) { return !one.ended_at; });
-      changed_at_ = kernel().now();
-    }
-    control_->order(in_use_);
-  } else {
-    note_path(*hosts().front(), "joined_by_gossip");
-    ring_ = Content::of(rings_.ring(in_use_, 1));
-    for (std::int64_t number = std::min(before, after); number < std::max(before, after);
-         ++number) {
-      GossipedRing& news = *nodes_[static_cast<std::size_t>(number)]->gossip();
-      after > before ? news.join() : news.leave();
-      record_decision(
-          region(), DecisionType::kRingChanged, *hosts()[static_cast<std::size_t>(number)], after);
-    }
-  }
-  return after - before;
+std::optional<double> KeyValue::set(std::string_view key, double value) {
+  return key == copy_rate_setting().name ? set_copy_rate(options_.copy_rate, value)
+                                         : Component::set(key, value);
 }
 
+std::vector<DataMove> KeyValue::all_moves() const {
+  return joined(moves(), copies_.moves(options_.copy_rate.has_value()));
+}
+
+/// A change that has begun again without a dead node counts with its last streams.
 std::vector<DataMove> KeyValue::moves() const {
-  if (!changed_at_) {
-    return {};
+  std::vector<DataMove> moves;
+  if (!control_) {
+    return moves;
   }
-  DataMove move{.kind = MoveKind::kRingChange,
-                .since = *changed_at_,
-                .wanted_rate = options_.copy_rate.value_or(0) / 8};
-  if (control_->is_done()) {
-    move.caught_up_at = move.switched_at = move.ended_at = control_->settled_at();
-  }
-  const std::uint64_t epoch =
-      std::ranges::max(collected(nodes_, [](const auto& node) { return node->streams().epoch(); }));
-  for (const auto& node : nodes_) {
-    if (node->streams().epoch() == epoch) {
-      node->streams().add_to(move);
+  for (const auto& [first, times] : control_->changes()) {
+    const auto next = control_->changes().upper_bound(first);
+    std::uint64_t epoch = first;
+    for (const auto& node : nodes_) {
+      epoch = std::max(
+          epoch,
+          node->streams().last_epoch(next == control_->changes().end() ? UINT64_MAX : next->first));
+    }
+    DataMove move{.kind = MoveKind::kRingChange,
+                  .since = times.first,
+                  .wanted_rate = options_.copy_rate.value_or(0) / 8};
+    move.caught_up_at = move.switched_at = move.ended_at = times.second;
+    for (const auto& node : nodes_) {
+      node->streams().add_to(move, epoch);
+    }
+    if (!move.streams.empty()) {
+      moves.push_back(std::move(move));
     }
   }
-  return move.streams.empty() ? earlier_moves_ : joined(earlier_moves_, {move});
+  return moves;
 }
 
 bool KeyValue::is_settled() const {
@@ -218,7 +207,7 @@ bool KeyValue::is_settled() const {
       epochs.insert(node->epoch());
     }
   }
-  return epochs.size() <= 1;
+  return epochs.size() <= 1 && ring_.as<KeyValueRing>().nodes == ordered_;
 }
 
 std::vector<Host*> KeyValue::find_hosts(const Address& address) const {
@@ -237,10 +226,8 @@ void KeyValue::restart_statistics() {
   }
 }
 
-/// With gossip, the epoch stays, and only the number of nodes changes.
 std::optional<std::uint64_t> KeyValue::ring_version() const {
-  const auto& known = ring().as<KeyValueRing>();
-  return known.epoch * (kNodesMax + 1) + known.count;
+  return ring().as<KeyValueRing>().epoch;
 }
 
 bool KeyValue::run_regions_apart(std::size_t first) {
@@ -279,12 +266,12 @@ RingState KeyValue::key_owners() const {
 }
 
 std::string KeyValue::layout() const {
-  return fmt::format("{} nodes", in_use_);
+  return fmt::format("{} nodes", ordered_.size());
 }
 
 void KeyValue::report_notices(Notices& notices) const {
   constexpr std::int64_t kReadsMin = 100;
-  if (!is_settled() && std::ranges::all_of(moves(), [](const DataMove& one) {
+  if (!is_settled() && std::ranges::all_of(all_moves(), [](const DataMove& one) {
         return one.ended_at || one.is_interrupted;
       })) {
     notices.add(

@@ -8,6 +8,8 @@
 #include <vector>       // vector
 
 #include "models/common/client/callee.h"
+#include "models/common/members/member_copy.h"
+#include "models/common/members/store_operator.h"
 #include "models/components/key_value/cluster/ring_control.h"
 #include "models/components/key_value/node.h"
 #include "sim/component/component_kind.h"
@@ -25,7 +27,10 @@ namespace napkin::components {
 ///
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007,
 /// sections 4.2 to 4.6. The version with the latest time stamp wins.
-class KeyValue final : public WithClients<>, public RecordedStore, public ShowsInside {
+class KeyValue final : public WithMembers<WithClients<>>,
+                       public RecordedStore,
+                       public ShowsInside,
+                       private HostListener {
  public:
   static constexpr std::string_view kKind = "key_value";
   static constexpr std::string_view kSynonyms =
@@ -41,15 +46,10 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   KeyValue(const ComponentContext& context, const Options& options);
   ~KeyValue() override;
 
-  /// Adds or removes nodes: an order to the control group, or to these nodes themselves.
-  std::int64_t resize(std::int64_t by) override;
-
-  [[nodiscard]] bool is_changing() const override { return !is_settled(); }
-
+  /// Also `copy_rate`.
+  std::optional<double> set(std::string_view key, double value) override;
   /// `carts.control[1]` is a host of the control group, and `carts.control.leader` its leader.
   [[nodiscard]] std::vector<Host*> find_hosts(const Address& address) const override;
-
-  [[nodiscard]] std::size_t instances_in_use() const override { return in_use_; }
 
   /// Each region chooses for its own callers.
   [[nodiscard]] Region& entrance(Region& from) const override { return from; }
@@ -73,7 +73,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] RingState key_owners() const override;
   [[nodiscard]] InsideState inside() const override;
 
-  void report(ComponentResult& result) const override { result.moves = moves(); }
+  void report(ComponentResult& result) const override { result.moves = all_moves(); }
 
   void report_notices(Notices& notices) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
@@ -92,7 +92,7 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
 
   [[nodiscard]] bool gossips() const { return options_.topology == Options::Topology::kGossip; }
 
-  void add_node();
+  void add_node(Region& region, std::size_t zone);
 
   /// For reports: the newest ring that all nodes know, or should know.
   [[nodiscard]] const Content& ring() const { return control_ ? control_->ring() : ring_; }
@@ -111,8 +111,10 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   [[nodiscard]] Reading lost() const;
   [[nodiscard]] Reading at_risk() const;
   [[nodiscard]] Reading restore_time() const;
-  /// Adds a warning if clients write without reading, so that the versions of a key pile up.
+  /// The changes that the control group has made.
   [[nodiscard]] std::vector<DataMove> moves() const;
+  [[nodiscard]] std::vector<DataMove> all_moves() const;
+  /// Adds a warning if clients write without reading, so that the versions of a key pile up.
   void report_siblings(Notices& notices) const;
   /// The sum of the work of the storage engines of all nodes.
   [[nodiscard]] EngineCounts engine_counts() const;
@@ -126,6 +128,43 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   /// Bytes of all values on a node. Those from the start are spread evenly over the nodes.
   [[nodiscard]] double stored_bytes(std::size_t node) const;
 
+  /// The rows from before the run on their way to new owners with gossip, or to a new disk.
+  struct Transfer {
+    KeyValueRing change;
+    std::vector<std::pair<algorithms::NodeId, MemberCopy*>> copies{};  ///< with their senders
+    std::uint32_t disk = 0;                     ///< of a refill: the number of the disk
+    std::vector<std::weak_ptr<void>> writes{};  ///< likewise, while nodes send the written keys
+
+    void close() const;
+  };
+
+  // The steps of its nodes, see ring_members.cpp.
+  [[nodiscard]] bool is_ready(std::size_t member) const override;
+  [[nodiscard]] std::string limit_of_growth(const MemberList& group) const override;
+  std::size_t join(const MemberList& group, Region* region) override;
+  bool finish_join(std::size_t member) override;
+  [[nodiscard]] std::string limit_of_shrinking(const MemberList& rest) const override;
+
+  bool leave(std::size_t) override { return order_nodes(); }
+
+  bool proceed() override;
+  /// Orders the change to the present members. True once it has ended.
+  bool order_nodes();
+  void change_by_gossip();
+  void announce(const std::vector<algorithms::NodeId>& next);
+
+  // Transfers, see row_transfers.cpp.
+  [[nodiscard]] Transfer begin_transfer(KeyValueRing change,
+                                        std::optional<algorithms::NodeId> refilled);
+  /// True once all has arrived that can still arrive.
+  [[nodiscard]] bool go_on_with(const Transfer& transfer) const;
+  /// True while a node that is up needs a refill.
+  bool refill_nodes();
+  void note_lost_rows();
+  [[nodiscard]] std::int64_t lost_rows() const;
+  void host_crashed(DiskFate disk) override;
+  void host_restarted() override;
+
   Options options_;
   KeyValueOperations operations_;
   std::vector<Region*> spread_;  // the regions of the nodes in turn
@@ -136,12 +175,16 @@ class KeyValue final : public WithClients<>, public RecordedStore, public ShowsI
   VersionValues values_;
   RingBuilder rings_;
   std::vector<std::unique_ptr<KeyValueNode>> nodes_;
-  std::size_t in_use_ = 0;                // number of nodes that own keys, the first ones
-  Content ring_;                          // with the nodes in use
-  std::unique_ptr<RingControl> control_;  // null with topology: gossip
-  std::vector<View> views_;               // by region
-  std::optional<Time> changed_at_;        // the last order to the control group, for reports
-  std::vector<DataMove> earlier_moves_;
+  std::vector<algorithms::NodeId> ordered_;  // the nodes that should own keys
+  Content ring_;                             // with the nodes in use
+  std::unique_ptr<RingControl> control_;     // null with topology: gossip
+  std::vector<View> views_;                  // by region
+  MemberCopies copies_{operations_.move};
+  std::optional<Transfer> change_;           // with gossip
+  std::map<std::size_t, Transfer> refills_;  // by node
+  std::set<std::uint64_t> lost_keys_;        // among the sampled rows
 };
+
+void declare(Actions<KeyValue>& actions);
 
 }  // namespace napkin::components

@@ -57,10 +57,10 @@ ValueLedger::Tally KeyValue::tally_siblings(const VersionsByKey& also) const {
 Reading KeyValue::lost() const {
   const VersionsByKey hints = hinted();
   if (options_.has_siblings()) {
-    return {tally_siblings(hints).lost, 1};
+    return {tally_siblings(hints).lost + lost_rows(), 1};
   }
   const std::optional<std::int64_t> lost = observer_.lost(held(hints));
-  return {lost.value_or(0), lost ? 1 : 0};
+  return {lost.value_or(0) + lost_rows(), lost || lost_rows() > 0 ? 1 : 0};
 }
 
 Reading KeyValue::at_risk() const {

@@ -84,6 +84,9 @@ std::optional<Reply> KeyValueNode::handle_at_once(const Request& request, const 
     // The others would refuse its copies and questions, so it cannot coordinate.
     return refusal();
   }
+  if (needs_refill() && request.operation == setup_.operations.fetch) [[unlikely]] {
+    return Reply::failed(Status::kConflict);
+  }
   if (request.content.empty()) [[likely]] {
     return std::nullopt;
   }

@@ -61,6 +61,25 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   void on_unheard(const Receipt& receipt) override;
   std::optional<Reply> handle_at_once(const Request& request, const Packet& packet) override;
 
+  // For the operator of the store.
+  /// True while it waits for the stream that fills its new disk. It answers no read meanwhile.
+  [[nodiscard]] bool needs_refill() const {
+    return setup_.options.refills_by_stream && anti_entropy_.is_restoring();
+  }
+
+  [[nodiscard]] std::uint32_t disks_lost() const { return disks_lost_; }
+
+  /// Sends an owner the keys that were written during the run. It holds `token` until then.
+  [[nodiscard]] Task<void> refill(algorithms::NodeId owner, std::shared_ptr<void> token);
+
+  void end_refill(bool has_first_rows) { anti_entropy_.end_restore(has_first_rows); }
+
+  /// True if it takes this node for dead, or has writes that the node has missed.
+  [[nodiscard]] bool misses(algorithms::NodeId peer) const {
+    return algorithms::number_of(peer) >= ring().members.size() || !seems_up(peer) ||
+           hints_.hints_for(peer) > 0;
+  }
+
   // For reports.
 
   [[nodiscard]] std::uint32_t number() const { return setup_.number; }

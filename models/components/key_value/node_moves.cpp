@@ -146,6 +146,9 @@ Task<Reply> KeyValueNode::move_keys(std::uint64_t epoch) {
 
 Task<void> KeyValueNode::hand_over_keys() {
   const Content change = ring_;
+  while (needs_refill() && must_copy_for(change)) {
+    co_await host().sleep(options().timeout);
+  }
   co_await copy_keys(change);
   const std::function<bool()> is_wanted = [this, change] { return must_copy_for(change); };
   co_await streams_.send(change, id(), is_wanted);
@@ -208,6 +211,23 @@ Task<void> KeyValueNode::copy_keys(Content change) {
     }
   }
   co_await deliver(std::move(batch), change);
+}
+
+Task<void> KeyValueNode::refill(algorithms::NodeId owner, std::shared_ptr<void> token) {
+  std::vector<std::pair<algorithms::NodeId, Copy>> batch;
+  for (std::uint32_t slot = 0; slot < copies_.slots(); ++slot) {
+    if (const std::uint64_t key = copies_.key_at(slot);
+        std::ranges::count(ring().owners(key), owner) +
+            std::ranges::count(ring().further_owners(key), owner) >
+        0) {
+      batch.emplace_back(owner, Copy{key, copies_.at(slot), copies_.bytes_to_move(key)});
+    }
+    if (batch.size() >= kMoveBatch || slot + 1 == copies_.slots()) {
+      const Content present = ring_;
+      co_await deliver(std::exchange(batch, {}), present);
+    }
+  }
+  token.reset();
 }
 
 /// Sends copies until all of them have arrived, or have other owners. Without a control group, a

@@ -92,6 +92,15 @@ Task<void> KeyValueNode::ask_quorum(Gather& answers, const Request& question, Qu
     }
   }
   co_await answers.until(quorum.wanted, question.deadline);
+  // A node without its data says so, and the next copy takes its place.
+  for (std::size_t index = 0; answers.successes() < quorum.wanted && index < answers.size() &&
+                              answers.size() < nodes.size();
+       ++index) {
+    if (answers.ended(index) && answers.reply(index).status == Status::kConflict) {
+      answers.send(ring().member(nodes[answers.size()]), question);
+      co_await answers.until(quorum.wanted, question.deadline);
+    }
+  }
   if (answers.successes() >= quorum.wanted) {
     speculation_.add(host().kernel().now() - began);
   }

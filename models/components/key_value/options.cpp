@@ -87,12 +87,8 @@ void check_quorum(const Options& options, const KeyPlaces& places) {
     places.error(key, fmt::format("{} is more than nodes", key));
   }
   if (options.compare_every > Duration::zero()) {
-    constexpr std::int64_t kRowsMax = 10'000'000;
     if (options.keep == Options::Keep::kUnsettled) {
       places.error("compare_every", "the nodes keep no copies to compare", "remove keep");
-    }
-    if (options.rows > kRowsMax) {
-      places.error("rows", "too many keys to compare", "write at most 10M");
     }
   }
   constexpr std::int64_t kGossipingNodesMax = 100;
@@ -122,7 +118,7 @@ void declare_copies(Declaration<Options>& keys) {
   keys.count("rows", &Options::rows)
       .scales_as(Scaling::kAmount)
       .otherwise("1M")
-      .help("keys that exist at the start: all numbers below this one; added nodes have them, too");
+      .help("keys that exist at the start: all numbers below this one");
   keys.count("n", &Options::n)
       .at_least(1)
       .at_most(kCopiesMax)
@@ -350,10 +346,9 @@ void declare(Declaration<KeyValueOptions>& keys) {
           "size of a value that exists at the start, and the least size of one that moves to "
           "another node; default: 1KiB, but in replies the mean of the written values");
   keys.bandwidth("copy_rate", &Options::copy_rate)
-      .acts_with("rows")
-      .acts_unless("topology", {"gossip"})
       .help(
-          "rate at which the rows move to or from added or removed nodes, over all of them; "
+          "rate at which the rows move to or from added or removed nodes, over all of them, or to "
+          "a node that has lost its disk; "
           "default: no limit");
   declare_disk(keys);
   keys.include(&Options::host);

@@ -102,6 +102,16 @@ struct KeyValueOptions {
     return static_cast<std::uint32_t>(move_bytes.value_or(1024));
   }
 
+  double stated_bytes = 0;  ///< see Profile
+
+  /// One copy of the data of the start.
+  [[nodiscard]] double start_bytes() const {
+    return stated_bytes > 0 ? stated_bytes : static_cast<double>(rows) * first_bytes();
+  }
+
+  /// A lost disk gets that data as a stream. False if there is none, or if a comparison can send it
+  /// key by key: the rows are all of it, they are few, and no rate is stated.
+  bool refills_by_stream = false;
   Duration compare_every{0};  ///< 0: never
   int tree_depth = 0;
   MembershipMethod membership = MembershipMethod::kCalls;

@@ -2,46 +2,62 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <vector>
+
+#include "models/common/members/member_copy.h"
 
 namespace napkin::components {
 
-namespace {
-
-/// Bytes per second. The network limits only senders, so the cards of the receivers count here.
-double rate_of_ring(const KeyValueOptions& options, double receivers) {
-  constexpr double kFastestCard = 100e9;
-  const double card = options.host.bandwidth > 0 ? options.host.bandwidth : kFastestCard;
-  return std::min(options.copy_rate.value_or(HUGE_VAL), receivers * card) / 8;
+std::uint64_t sampled_rows(const KeyValueOptions& options) {
+  constexpr double kMost = 20'000;
+  return static_cast<std::uint64_t>(
+      std::min(std::ceil(options.start_bytes() / std::max(options.first_bytes(), 1U)), kMost));
 }
 
-}  // namespace
+std::vector<RowFlow> row_flows(const KeyValueOptions& options,
+                               const KeyValueRing& change,
+                               std::optional<algorithms::NodeId> refilled) {
+  using Nodes = std::vector<algorithms::NodeId>;
+  const std::uint64_t samples = sampled_rows(options);
+  std::map<std::pair<algorithms::NodeId, algorithms::NodeId>, double>
+      rows;  // by sender and receiver
+  std::set<algorithms::NodeId> receivers;
+  double all = 0;
+  for (std::uint64_t key = 0; key < samples; ++key) {
+    Nodes senders(change.owners(key).begin(), change.owners(key).end());
+    Nodes to = change.further_owners(key);
+    if (refilled) {
+      to = Nodes(std::erase(senders, *refilled) + std::erase(to, *refilled), *refilled);
+    }
+    std::erase_if(senders, [&change](algorithms::NodeId one) { return change.is_absent(one); });
+    for (const algorithms::NodeId receiver : senders.empty() ? Nodes() : to) {
+      ++rows[{senders[key % senders.size()], receiver}];
+      receivers.insert(receiver);
+      ++all;
+    }
+  }
+  std::vector<RowFlow> flows;
+  for (const auto& [ends, count] : rows) {
+    const auto rate = [&options, cards = static_cast<double>(receivers.size()), own = count, all] {
+      return copy_rate_within(options.copy_rate, options.host.bandwidth, cards) * own / all;
+    };
+    flows.push_back({ends.first,
+                     ends.second,
+                     options.start_bytes() * count / static_cast<double>(samples),
+                     rate});
+  }
+  return flows;
+}
 
 Task<void> RowStreams::send(Content change,
                             algorithms::NodeId self,
                             std::function<bool()> is_wanted) {
-  constexpr std::int64_t kSampledRows = 20'000;
   const auto& ring = change.as<KeyValueRing>();
-  const auto samples = static_cast<std::uint64_t>(std::min(options_.rows, kSampledRows));
-  std::map<algorithms::NodeId, double> own;  // sampled rows by receiver
-  double all = 0;
-  for (std::uint64_t key = 0; key < samples; ++key) {
-    for (const algorithms::NodeId receiver : ring.further_owners(key)) {
-      std::vector<algorithms::NodeId> senders(ring.owners(key).begin(), ring.owners(key).end());
-      std::erase_if(senders, [&ring](algorithms::NodeId one) { return ring.is_absent(one); });
-      own[receiver] += !senders.empty() && senders[key % senders.size()] == self ? 1 : 0;
-      ++all;
-    }
-  }
-  const double bytes = static_cast<double>(options_.rows) * options_.first_bytes();
-  const double rate = rate_of_ring(options_, static_cast<double>(own.size()));
-  for (const auto& [receiver, rows] : own) {
-    if (rows > 0) {
+  for (const RowFlow& flow : row_flows(options_, ring)) {
+    if (flow.from == self) {
       ++sending_;
-      host_.tasks().spawn(send_to(ring.member(receiver),
-                                  bytes * rows / static_cast<double>(samples),
-                                  rate * rows / all,
-                                  is_wanted));
+      host_.tasks().spawn(send_to(ring.member(flow.to), flow.bytes, flow.rate, is_wanted));
     }
   }
   while (sending_ > 0) {
@@ -51,7 +67,7 @@ Task<void> RowStreams::send(Content change,
 
 Task<void> RowStreams::send_to(Endpoint& receiver,
                                double bytes,
-                               double rate,
+                               std::function<double()> rate,
                                std::function<bool()> is_wanted) {
   constexpr double kBytesMost = 1e18;
   while (is_wanted()) {
@@ -69,11 +85,8 @@ Task<Reply> RowStreams::receive(const Request& part, const Host& sender, std::ui
   if (host_.disk() != nullptr) {
     co_await host_.write_durably(part.bytes);
   }
-  if (epoch > epoch_) {
-    epoch_ = epoch;
-    receipts_.clear();
-  }
-  co_return receipts_[sender.name()].take(part, host_.kernel().now());
+  BulkReceipt& receipt = receipts_[std::pair(epoch, sender.name())];
+  co_return receipt.take(part, host_.kernel().now());
 }
 
 void RowStreams::on_crash() {
@@ -83,11 +96,11 @@ void RowStreams::on_crash() {
   }
 }
 
-void RowStreams::add_to(DataMove& move) const {
-  for (const auto& [sender, receipt] : receipts_) {
-    if (const CopyStream& stream = receipt.meter.stream(); stream.began >= move.since) {
+void RowStreams::add_to(DataMove& move, std::uint64_t epoch) const {
+  for (const auto& [key, receipt] : receipts_) {
+    if (const CopyStream& stream = receipt.meter.stream(); key.first == epoch) {
       move.streams.push_back(stream);
-      move.source = sender;
+      move.source = key.second;
       move.target = host_.name();
       move.is_interrupted =
           move.is_interrupted ||
@@ -96,30 +109,35 @@ void RowStreams::add_to(DataMove& move) const {
   }
 }
 
-std::optional<PlannedMove> planned_ring_change(const KeyValueOptions& options,
+std::optional<PlannedMove> planned_ring_change(KeyValueOptions options,
                                                std::int64_t before,
-                                               std::int64_t added) {
+                                               const MoveCause& cause) {
+  options.stated_bytes = cause.stated_bytes;
   const std::int64_t after =
-      std::clamp<std::int64_t>(before + added, options.total_copies(), kKeyValueNodesMax);
-  if (after == before || options.rows == 0 ||
-      options.topology == KeyValueOptions::Topology::kGossip) {
+      std::clamp<std::int64_t>(before + cause.added, options.total_copies(), kKeyValueNodesMax);
+  const bool refills = cause.returns_empty && options.total_copies() > 1;
+  if ((after == before && !refills && !cause.replaces) || options.start_bytes() <= 0) {
     return std::nullopt;
   }
-  const double bytes = static_cast<double>(options.rows) * options.first_bytes() *
-                       options.total_copies() * static_cast<double>(std::abs(after - before)) /
+  // A replacement has other tokens, so the rows that only the old node had get another owner too.
+  const double shares = cause.replaces ? 2 - (options.total_copies() + 1) / static_cast<double>(before + 1)
+                        : refills      ? 1
+                                       : static_cast<double>(std::abs(after - before));
+  const double bytes = options.start_bytes() * options.total_copies() * shares /
                        static_cast<double>(std::max(before, after));
-  const auto receivers = static_cast<double>(after > before ? after - before : after);
+  const auto receivers = static_cast<double>(after > before ? after - before : refills ? 1 : after);
   const std::optional<DiskOptions> disk = options.disk.options();
-  return PlannedMove{.kind = MoveKind::kRingChange,
-                     .bytes = bytes,
-                     .rate = std::min(rate_of_ring(options, receivers),
-                                      disk ? receivers * disk->bytes_per_second : HUGE_VAL),
-                     .rate_key = "copy_rate",
-                     .servers = after - before,
-                     .disk_bytes = bytes,
-                     .size_key = "nodes",
-                     .size_before = before,
-                     .size_after = after};
+  return PlannedMove{
+      .kind = refills ? MoveKind::kReplicaCopy : MoveKind::kRingChange,
+      .bytes = bytes,
+      .rate = std::min(copy_rate_within(options.copy_rate, options.host.bandwidth, receivers),
+                       disk ? receivers * disk->bytes_per_second : HUGE_VAL),
+      .rate_key = "copy_rate",
+      .servers = after - before,
+      .disk_bytes = refills ? 0 : bytes,
+      .size_key = after == before ? "" : "nodes",
+      .size_before = before,
+      .size_after = after};
 }
 
 }  // namespace napkin::components

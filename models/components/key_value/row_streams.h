@@ -14,8 +14,24 @@
 
 namespace napkin::components {
 
-/// The rows from before the run on the way to their next owners. One of the present owners of a row
-/// sends it. The next owners get the writes of that time anyway, so they need no catch-up.
+/// The number of keys, from 0 on, that stand for all rows from before the run.
+[[nodiscard]] std::uint64_t sampled_rows(const KeyValueOptions& options);
+
+/// Who sends which share of these rows. One of the present owners of a row sends it.
+struct RowFlow {
+  algorithms::NodeId from;
+  algorithms::NodeId to;
+  double bytes;
+  std::function<double()> rate;  ///< its share of `copy_rate`, in bytes per second
+};
+
+/// To the further owners of `change`, or else to the owner `refilled`.
+[[nodiscard]] std::vector<RowFlow> row_flows(const KeyValueOptions& options,
+                                             const KeyValueRing& change,
+                                             std::optional<algorithms::NodeId> refilled = {});
+
+/// The rows from before the run on the way to their next owners, in a stage of the control group.
+/// The next owners get the writes of that time anyway, so they need no catch-up.
 class RowStreams {
  public:
   /// `host` and `options` must outlive it.
@@ -31,16 +47,19 @@ class RowStreams {
 
   void on_crash();
 
-  /// Of the ring for which it has last received rows.
-  [[nodiscard]] std::uint64_t epoch() const { return epoch_; }
+  // For reports.
+  /// That of the last ring before `end` for which it has received rows; 0 if there is none.
+  [[nodiscard]] std::uint64_t last_epoch(std::uint64_t end) const {
+    const auto next = receipts_.lower_bound({end, ""});
+    return next == receipts_.begin() ? 0 : std::prev(next)->first.first;
+  }
 
-  /// For reports.
-  void add_to(DataMove& move) const;
+  void add_to(DataMove& move, std::uint64_t epoch) const;
 
  private:
   [[nodiscard]] Task<void> send_to(Endpoint& receiver,
                                    double bytes,
-                                   double rate,
+                                   std::function<double()> rate,
                                    std::function<bool()> is_wanted);
 
   Host& host_;
@@ -48,12 +67,11 @@ class RowStreams {
   OperationId operation_;
   int sending_ = 0;
   Signal sent_;
-  std::uint64_t epoch_ = 0;
-  std::map<std::string, BulkReceipt> receipts_;  // by sender
+  std::map<std::pair<std::uint64_t, std::string>, BulkReceipt> receipts_;  // by epoch and sender
 };
 
-[[nodiscard]] std::optional<PlannedMove> planned_ring_change(const KeyValueOptions& options,
+[[nodiscard]] std::optional<PlannedMove> planned_ring_change(KeyValueOptions options,
                                                              std::int64_t before,
-                                                             std::int64_t added);
+                                                             const MoveCause& cause);
 
 }  // namespace napkin::components

@@ -84,16 +84,9 @@ void MessageQueue::Broker::start() {
     host().run_in_background([this] { return flush_for_ever(); });
   }
   const Content& first = queue_.in(host().region()).first;
-  for (std::uint32_t number = 0; number < queue_.raft_groups_.size(); ++number) {
-    const BrokerList& brokers = first.as<QueueState>().partitions[number].brokers;
-    if (has_broker(brokers, number_)) {
-      Partition& partition = add_partition(number);
-      partition.brokers = brokers;
-      partition.consensus =
-          raft_members_.emplace_back(std::make_unique<Consensus>(*this, partition)).get();
-    }
-  }
-  if (!queue_.options_.uses_raft()) {
+  if (queue_.options_.uses_raft()) {
+    take_routes(first);
+  } else {
     follow(first);
   }
   if (queue_.elects()) {
@@ -106,8 +99,10 @@ void MessageQueue::Broker::start_heartbeats() {
 }
 
 Reply MessageQueue::Broker::redirection(std::uint32_t partition) const {
-  if (queue_.options_.uses_raft() && partitions_.contains(partition)) {
-    return partitions_.at(partition).consensus->redirection();
+  if (queue_.options_.uses_raft()) {
+    return has_copy(partition)
+               ? partitions_.at(partition).consensus->redirection()
+               : Reply{.status = Status::kUnavailable, .is_redirect = true, .content = routes_};
   }
   return {.status = decisions_.empty() ? Status::kRefused : Status::kUnavailable,
           .is_redirect = true,

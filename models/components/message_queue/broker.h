@@ -3,7 +3,8 @@
 #include <map>
 #include <memory>    // unique_ptr
 #include <optional>  // optional
-#include <vector>    // vector
+#include <set>
+#include <vector>  // vector
 
 #include "models/algorithms/queue/in_sync_replicas.h"
 #include "models/common/calls/caller.h"
@@ -47,6 +48,27 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   /// The endpoint for the messages of the control group and of other brokers.
   [[nodiscard]] Endpoint& port() { return port_; }
+
+  // For the operator of the queue.
+  /// False after a restart, until the control group has noticed it.
+  [[nodiscard]] bool knows_roles() const { return !decisions_.empty(); }
+
+  /// Its partitions whose log from before the run it lacks. It follows no leader for them.
+  [[nodiscard]] const std::set<std::uint32_t>& unfilled() const { return unfilled_; }
+
+  void mark_filled(std::uint32_t partition) { unfilled_.erase(partition); }
+
+  [[nodiscard]] bool has_retained(std::uint32_t partition) const {
+    return has_copy(partition) && !unfilled_.contains(partition);
+  }
+
+  /// The partitions that it has led without that log, which is lost therefore.
+  [[nodiscard]] const std::set<std::uint32_t>& led_empty() const { return led_empty_; }
+
+  /// With Raft: it joins and leaves groups as this QueueState says.
+  void take_routes(const Content& routes);
+  /// Requires: it has or had a copy of the partition, with Raft.
+  [[nodiscard]] RaftServer& raft_of(std::uint32_t partition) const;
 
   void restart_statistics() { counts_ = {}; }
 
@@ -142,6 +164,13 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
 
   [[nodiscard]] const ConsumerKeys& keys(std::size_t consumer) const;
   Partition& add_partition(std::uint32_t number);
+
+  [[nodiscard]] bool has_copy(std::uint32_t partition) const {
+    return partitions_.contains(partition) &&
+           has_broker(partitions_.at(partition).brokers, number_);
+  }
+
+  void set_brokers(Partition& partition, const PartitionState& state);
   /// Null unless it leads the partition.
   [[nodiscard]] Partition* led(std::uint32_t number);
 
@@ -257,6 +286,9 @@ class MessageQueue::Broker final : public Endpoint, private HostListener {
   bool has_lost_disk_ = false;  // at any time of the run
   std::uint64_t starts_ = 0;
   Content decisions_;  // the latest ones of the control group
+  Content routes_;     // with Raft: the QueueState, on disk
+  std::set<std::uint32_t> unfilled_;
+  std::set<std::uint32_t> led_empty_;
   Counts counts_;
 };
 

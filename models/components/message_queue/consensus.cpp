@@ -28,23 +28,23 @@ class MessageQueue::Broker::Consensus::OpenProposal {
   const Message& message_;
 };
 
-MessageQueue::Broker::Consensus::Consensus(Broker& broker, Partition& partition)
+MessageQueue::Broker::Consensus::Consensus(Broker& broker, Partition& partition, std::size_t place)
     : Endpoint(broker.host(), broker.address()),
       broker_(broker),
       partition_(partition),
       group_(broker.queue_.raft_groups_[partition.number]),
-      place_(static_cast<std::uint32_t>(std::ranges::find(partition.brokers, broker.number_) -
-                                        partition.brokers.begin())),
+      place_(static_cast<std::uint32_t>(place)),
       timing_(ElectionTiming{
           options().fail_over_after, options().election_jitter, options().heartbeat_every}
                   .options()),
       raft_(host(),
             group_,
-            static_cast<std::uint32_t>(group_.size()),
+            static_cast<std::uint32_t>(options().replicas),
             place_,
             timing_,
             *this,
             std::to_string(partition.number)) {
+  group_.resize(std::max(group_.size(), place + 1));
   group_[place_] = this;
   raft_.start_with_leader();
   if (const std::optional<Law>& delay = options().after_crash) {
@@ -57,6 +57,9 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
   if (co_await host().work(shipping * (options().replicas - 1), request.trace) !=
       ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
+  }
+  if (raft_.is_handing_over()) [[unlikely]] {
+    co_await raft_.end_of_hand_over();
   }
   if (!serves()) {
     co_return redirection();
@@ -105,15 +108,39 @@ Task<Reply> MessageQueue::Broker::Consensus::publish(const Request& request, Pac
 }
 
 bool MessageQueue::Broker::lacks_majority(const std::vector<Endpoint*>& group) {
-  std::size_t voters = 0;
-  for (const Endpoint* const member : group) {
-    const RaftServer& raft = dynamic_cast<const Consensus&>(*member).raft();
-    if (raft.leads()) {
+  std::int64_t majority = 0;  // the members with a vote, less the others
+  for (Endpoint* const endpoint : group) {
+    auto& member = dynamic_cast<Consensus&>(*endpoint);
+    if (member.raft().leads()) {
       return false;
     }
-    voters += raft.has_vote() ? 1 : 0;
+    majority += !member.is_member() ? 0 : member.raft().has_vote() ? 1 : -1;
   }
-  return 2 * voters <= group.size();
+  return majority <= 0;
+}
+
+RaftServer& MessageQueue::Broker::raft_of(std::uint32_t partition) const {
+  return partitions_.at(partition).consensus->raft();
+}
+
+void MessageQueue::Broker::take_routes(const Content& routes) {
+  routes_ = routes;
+  const std::vector<PartitionState>& states = routes.as<QueueState>().partitions;
+  for (std::uint32_t number = 0; number < states.size(); ++number) {
+    const BrokerList& brokers = states[number].brokers;
+    if (has_broker(brokers, number_) && !partitions_.contains(number)) {
+      const std::size_t place =
+          states[number].version == 1
+              ? static_cast<std::size_t>(std::ranges::find(brokers, number_) - brokers.begin())
+              : queue_.raft_groups_[number].size();
+      Partition& partition = add_partition(number);
+      partition.consensus =
+          raft_members_.emplace_back(std::make_unique<Consensus>(*this, partition, place)).get();
+    }
+    if (const auto own = partitions_.find(number); own != partitions_.end()) {
+      set_brokers(own->second, states[number]);
+    }
+  }
 }
 
 /// Requires: it leads.
@@ -136,7 +163,7 @@ void MessageQueue::Broker::Consensus::share_progress() {
 }
 
 Task<void> MessageQueue::Broker::Consensus::send_progress() {
-  while (has_progress_ && serves()) {
+  while (has_progress_ && serves() && !raft_.is_handing_over()) {
     const RaftServer::Place place = propose(std::nullopt);
     co_await raft_.committed(place);
   }
@@ -145,12 +172,13 @@ Task<void> MessageQueue::Broker::Consensus::send_progress() {
 
 Reply MessageQueue::Broker::Consensus::redirection() const {
   const std::optional<std::uint32_t> leader = raft_.leader();
-  return {
-      .status = Status::kUnavailable,
-      .is_redirect = true,
-      .content = Content::of(LeaderHint{.partition = partition_.number,
-                                        .leader = leader ? partition_.brokers[*leader] : kNoBroker,
-                                        .term = raft_.term()})};
+  return {.status = Status::kUnavailable,
+          .is_redirect = true,
+          .content = Content::of(LeaderHint{
+              .partition = partition_.number,
+              .leader = leader ? static_cast<const Consensus*>(group_[*leader])->broker_.number_
+                               : kNoBroker,
+              .term = raft_.term()})};
 }
 
 Task<Reply> MessageQueue::Broker::Consensus::handle(const Request&, Packet&) {

@@ -16,8 +16,8 @@ namespace napkin::components {
 /// messages once it has applied all entries of earlier terms.
 class MessageQueue::Broker::Consensus final : public Endpoint, private RaftServer::StateMachine {
  public:
-  /// Requires: the partition has its brokers, and the run has not begun.
-  Consensus(Broker& broker, Partition& partition);
+  /// `place` is its place in the group, or the next free one if it joins during the run.
+  Consensus(Broker& broker, Partition& partition, std::size_t place);
 
   /// Requires: the broker leads the partition.
   [[nodiscard]] Task<Reply> publish(const Request& request, Packet& packet);
@@ -28,8 +28,10 @@ class MessageQueue::Broker::Consensus final : public Endpoint, private RaftServe
   /// Rejects a call for the leader with a LeaderHint.
   [[nodiscard]] Reply redirection() const;
 
-  /// Read only by reports.
-  [[nodiscard]] const RaftServer& raft() const { return raft_; }
+  /// For reports and for the operator.
+  [[nodiscard]] RaftServer& raft() { return raft_; }
+
+  [[nodiscard]] bool is_member() const { return broker_.has_copy(partition_.number); }
 
   std::optional<Reply> handle_at_once(const Request& request, const Packet&) override {
     return raft_.receive(request);
@@ -60,6 +62,9 @@ class MessageQueue::Broker::Consensus final : public Endpoint, private RaftServe
   [[nodiscard]] Content image(std::uint64_t entries) const override;
   void restore(const Content& image) override;
   void lead() override;
+
+  [[nodiscard]] bool may_join() const override { return broker_.has_retained(partition_.number); }
+
   [[nodiscard]] std::uint64_t bytes_of(const Content& entry) const override;
 
   /// The image has only the messages that a consumer still needs.

@@ -14,8 +14,11 @@ std::uint32_t MessageQueue::LeaderClient::broker_for(std::uint32_t partition) {
     return partition % queue_.layout_.brokers;
   }
   advance(now());
-  return leaders().choose(
-      partition, queue_.elects() ? static_cast<std::uint32_t>(queue_.brokers_.size()) : 0, now());
+  return leaders().choose(partition,
+                          queue_.elects() || queue_.order_.brokers.number > 0
+                              ? static_cast<std::uint32_t>(queue_.brokers_.size())
+                              : 0,
+                          now());
 }
 
 Endpoint* MessageQueue::LeaderClient::choose(const Request& request, const Endpoint*, Time now) {

@@ -45,6 +45,7 @@ void LeaderView::on_outcome(std::uint32_t broker, const Reply& reply, Duration l
     follow(reply.content.as<LeaderHint>());
     return;
   }
+  hints_.clear();  // with Raft, the broker has no copy any more
   const std::uint64_t known = state_.as<QueueState>().routes;
   const std::uint64_t told = reply.content.as<QueueState>().routes;
   if (told < known) {  // the broker is cut off from the control group

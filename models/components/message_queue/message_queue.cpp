@@ -68,6 +68,9 @@ Profile MessageQueue::profile(const Options& options) {
     profile.instance_steps.front().roles.emplace_back("leader");
   }
   profile.instances = "nodes";
+  profile.has_members = true;
+  profile.plan_move = std::bind_front(planned_move, options);
+  profile.settings.push_back(copy_rate_setting());
   profile.settings.push_back(
       {"partitions", QuantityKind::kCount, static_cast<double>(options.partitions), 100'000});
   Profile::Operation publish{.name = "publish",
@@ -122,8 +125,10 @@ Profile MessageQueue::profile(const Options& options) {
 }
 
 MessageQueue::MessageQueue(const ComponentContext& context, const Options& options)
-    : WithClients(context, client_keys_of(options), {}),
+    : WithMembers(context, client_keys_of(options), {}),
       options_(options),
+      retained_bytes_(context.stated_bytes),
+      copies_(context.world.operations().id("fetch")),
       layout_{.brokers = static_cast<std::uint32_t>(options.brokers),
               .partitions = static_cast<std::uint32_t>(
                   std::max(options.partitions, context.parts_later("partition"))),
@@ -145,7 +150,7 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
           }(),
           is_spread_ ? &kernel() : nullptr,
           context.world.regions().size()),
-      order_{.brokers = layout_.brokers} {
+      order_{.state = first_state(layout_)} {
   delivering_.assign(options.consumers.size(), std::vector<Duration>(layout_.partitions));
   late_batches_.resize(options.consumers.size());
   while (holdups_.size() < options.consumers.size()) {
@@ -155,7 +160,8 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
     add_region(*one);
   }
   for (std::uint32_t index = 0; index < layout_.brokers; ++index) {
-    add_broker();
+    add_broker(*spread_[index % spread_.size()], layout_.place_of(index).second);
+    order_.brokers.members.push_back(index);
   }
   if (std::ranges::any_of(options_.consumers, &ConsumerKeys::has_group)) {
     group_operations_.emplace(context.world.operations());
@@ -168,16 +174,17 @@ MessageQueue::MessageQueue(const ComponentContext& context, const Options& optio
   }
 }
 
-void MessageQueue::add_broker() {
+void MessageQueue::add_broker(Region& place, std::size_t zone) {
   const auto number = static_cast<std::uint32_t>(brokers_.size());
-  Region& place = *spread_[number % spread_.size()];
-  Host::Options machine = options_.host.host(
-      fmt::format("{}[{}]", name(), number), place, layout_.place_of(number).second);
+  Host::Options machine = options_.host.host(fmt::format("{}[{}]", name(), number), place, zone);
   machine.disk = options_.disk;
   brokers_.push_back(std::make_unique<Broker>(*this, add_host(place, std::move(machine)), number));
   options_.host.limit(*brokers_.back());
   add_endpoint(*brokers_.back());
   ports_.push_back(&brokers_.back()->port());
+  open_copies_.emplace_back();
+  order_.brokers.places.emplace_back(static_cast<std::uint32_t>(place.id()),
+                                     hosts().back()->zone());
 }
 
 void MessageQueue::add_region(Region& region) {
@@ -216,43 +223,6 @@ void MessageQueue::add_elections(const Content& first) {
         ports_,
         order_));
   }
-}
-
-/// A queue without replicas needs elections only from its first change on. They continue with the
-/// terms that the brokers have counted for themselves.
-std::int64_t MessageQueue::resize(std::int64_t by) {
-  if (options_.uses_raft()) {
-    return 0;
-  }
-  const std::int64_t before = order_.brokers;
-  const std::int64_t after = within_limit(
-      *hosts().front(),
-      std::max(std::min(before + by, std::max<std::int64_t>(layout_.partitions, options_.brokers)),
-               options_.replicas),
-      kBrokersMax,
-      "a queue has at most 1,000 brokers; write larger ones");
-  if (after == before) {
-    return 0;
-  }
-  if (!elects()) {
-    QueueState first = first_state(layout_);
-    for (std::uint32_t number = 0; number < layout_.partitions; ++number) {
-      PartitionState& partition = first.partitions[number];
-      partition.term = brokers_[partition.leader]->term_of(number);
-    }
-    add_elections(Content::of(std::move(first)));
-    for (const auto& broker : brokers_) {
-      broker->start_heartbeats();
-    }
-  }
-  while (std::ssize(brokers_) < after) {
-    add_broker();
-    brokers_.back()->connect(*directory_);
-    brokers_.back()->start();
-  }
-  order_.brokers = static_cast<std::uint32_t>(after);
-  order_.is_done = false;
-  return after - before;
 }
 
 MessageQueue::~MessageQueue() = default;
@@ -311,7 +281,7 @@ std::vector<Host*> MessageQueue::find_hosts(const Address& address) const {
     return control_ ? control_->find_hosts(steps.subspan(depth() + 1)) : std::vector<Host*>{};
   }
   if (steps.size() > depth() + 1 && steps[depth() + 1].name == "leader") {
-    const BrokerList copies = layout_.brokers_of(0);
+    const BrokerList& copies = order_.state.partitions.front().brokers;
     const auto term = [this](std::uint32_t broker) { return brokers_[broker]->term_of(0); };
     return {&brokers_[*std::ranges::max_element(copies, {}, term)]->host()};
   }
@@ -327,6 +297,7 @@ void MessageQueue::restart_statistics() {
 }
 
 void MessageQueue::report(ComponentResult& result) const {
+  result.moves = copies_.moves(options_.copy_rate.has_value());
   for (const auto& broker : brokers_) {
     // The members of a group fetch their messages without a delivery by the broker.
     const std::int64_t messages = std::max(broker->counts().sent, broker->counts().delivered);

@@ -13,6 +13,8 @@
 #include "models/common/calls/request_number.h"
 #include "models/common/client/callee.h"
 #include "models/common/control/control_group.h"
+#include "models/common/members/member_copy.h"
+#include "models/common/members/store_operator.h"
 #include "models/common/servers/host_keys.h"
 #include "models/components/message_queue/consumer_holdups.h"
 #include "models/components/message_queue/group_control.h"
@@ -105,7 +107,9 @@ void declare(Declaration<PublisherKeys>& keys);
 ///
 /// When a broker crashes, unfinished deliveries are repeated, by another broker that has a copy of
 /// the partition, or after its restart. Messages that were acknowledged and are gone are counted.
-class MessageQueue final : public WithClients<>, public NumberedRequests, public ShowsInside {
+class MessageQueue final : public WithMembers<WithClients<>>,
+                           public NumberedRequests,
+                           public ShowsInside {
  public:
   static constexpr std::string_view kKind = "queue";
   static constexpr std::string_view kSynonyms =
@@ -140,6 +144,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     std::int64_t length = 1;  ///< messages that wait in a partition
     WhenFull when_full = WhenFull::kReject;
     std::optional<Duration> retention;
+    std::optional<double> copy_rate;  ///< bits per second, to one broker
     Duration metadata_every{0};
     Duration flush_every{0};
     bool has_page_cache = false;
@@ -152,7 +157,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
     [[nodiscard]] bool uses_raft() const { return by_raft && replicas > 1; }
 
     /// A further broker would hold no copy.
-    [[nodiscard]] std::int64_t useful_brokers() const { return partitions + replicas - 1; }
+    [[nodiscard]] std::int64_t useful_brokers() const { return partitions * replicas; }
   };
 
   [[nodiscard]] static Profile profile(const Options& options);
@@ -163,16 +168,9 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   void connect(const Directory& directory) override;
   void start() override;
 
-  /// Also `partitions`. The layout has all of them from the start, but no client knows them.
+  /// Also `copy_rate` and `partitions`. The layout has all of them from the start, but no client
+  /// knows them.
   std::optional<double> set(std::string_view key, double value) override;
-
-  /// Adds or removes brokers: an order to the control group, which moves the partitions.
-  std::int64_t resize(std::int64_t by) override;
-  [[nodiscard]] std::string size_limit(bool grows) const override;
-
-  [[nodiscard]] bool is_changing() const override { return !order_.is_done; }
-
-  [[nodiscard]] std::size_t instances_in_use() const override { return order_.brokers; }
 
   /// With brokers in several regions, each region chooses for its own callers.
   [[nodiscard]] Region& entrance(Region& from) const override {
@@ -240,7 +238,7 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   [[nodiscard]] bool elects() const { return !elections_.empty(); }
 
   void add_region(Region& region);
-  void add_broker();
+  void add_broker(Region& place, std::size_t zone);
   /// `directory` as a broker in `region` sees it.
   [[nodiscard]] Directory seen_from(const Region& region, const Directory& directory) const;
   void add_control();
@@ -256,8 +254,44 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
   /// False if brokers send it the messages.
   [[nodiscard]] bool has_members(std::size_t consumer) const { return has_members_[consumer]; }
 
+  // The steps of its brokers, see queue_members.cpp.
+  [[nodiscard]] bool is_ready(std::size_t member) const override;
+  [[nodiscard]] std::string limit_of_growth(const MemberList& group) const override;
+  std::size_t join(const MemberList& group, Region* region) override;
+
+  bool finish_join(std::size_t) override { return order_brokers(); }
+
+  [[nodiscard]] bool leads(std::size_t member) const override;
+  void hand_over(std::size_t member, const MemberList& successors) override;
+  void on_stopped(std::size_t member) override;
+  [[nodiscard]] std::string limit_of_shrinking(const MemberList& rest) const override;
+
+  bool leave(std::size_t) override { return order_brokers(); }
+
+  bool proceed() override;
+  /// Orders the move to the present members. True once it has ended.
+  bool order_brokers();
+  void need_elections();
+  /// Null if the partition has no leader that is up.
+  [[nodiscard]] Broker* leader_of(std::uint32_t partition) const;
+  void publish_routes();
+  void move_raft_groups();
+  [[nodiscard]] bool move_raft_group(std::uint32_t partition);
+
+  // The log from before the run, see retained_log.cpp.
+  [[nodiscard]] static std::optional<PlannedMove> planned_move(const Options& options,
+                                                               const MoveCause& cause,
+                                                               MovedSizes sizes);
+  [[nodiscard]] double retained_bytes(std::uint32_t partition) const;
+  /// True while a broker that is up lacks a part of it.
+  bool copy_retained_logs();
+  [[nodiscard]] std::int64_t lost_retained() const;
+
   Options options_;
-  QueueLayout layout_;           // at the start
+  double retained_bytes_;  // of all partitions, without their copies
+  MemberCopies copies_;
+  std::deque<std::map<std::uint32_t, MemberCopy*>> open_copies_;  // by broker and partition
+  QueueLayout layout_;                                            // at the start
   std::vector<Region*> spread_;  // the regions of the brokers in turn
   std::optional<Directory> directory_;
   HeartbeatTimes times_;
@@ -283,5 +317,6 @@ class MessageQueue final : public WithClients<>, public NumberedRequests, public
 };
 
 void declare(Declaration<MessageQueue::Options>& keys);
+void declare(Actions<MessageQueue>& actions);
 
 }  // namespace napkin::components

@@ -90,13 +90,20 @@ void QueueControl::apply(const Content& entry) {
       break;
     case Event::Type::kResize:
       rules_.resize(event.brokers);
-      silence_.resize(std::max<std::size_t>(silence_.size(), event.brokers));
+      silence_.resize(std::max<std::size_t>(silence_.size(), rules_.brokers()));
+      break;
+    case Event::Type::kHandOver:
+      rules_.hand_over(event.broker, event.brokers.members);
+      break;
+    case Event::Type::kStopped:
+      rules_.declare_dead(event.broker);
       break;
   }
   const Content before = std::exchange(state_, Content::of(rules_.state()));
   Turns::take();
   if (++entries_ > order_.entries) {
     order_.entries = entries_;
+    order_.state = rules_.state();
     record(event, before.as<QueueState>());
   }
   if (control().leads() && rules_.state().routes != before.as<QueueState>().routes) {
@@ -120,7 +127,7 @@ void QueueControl::record(const Event& event, const QueueState& before) {
   for (std::size_t number = 0; number < after.partitions.size(); ++number) {
     const std::uint32_t old = before.partitions[number].leader;
     const std::uint32_t leader = after.partitions[number].leader;
-    if (leader != old && leader != kNoBroker) {
+    if (leader != old && leader != kNoBroker && event.type != Event::Type::kHandOver) {
       const bool has_failed = event.type == Event::Type::kSilent;
       gains[leader].push_back(has_failed ? DecisionType::kPromoted : DecisionType::kLeaderMoved);
     }
@@ -131,9 +138,10 @@ void QueueControl::record(const Event& event, const QueueState& before) {
           region, type, brokers_[broker]->host(), static_cast<std::int64_t>(after.version));
     }
   }
-  if (!order_.is_done && rules_.brokers_in_use() == order_.brokers && !rules_.is_moving()) {
+  if (!order_.is_done && rules_.order() == order_.brokers.number && !after.is_moving()) {
     order_.is_done = true;
-    record_decision(region, DecisionType::kScaled, control().host(), order_.brokers);
+    record_decision(
+        region, DecisionType::kScaled, control().host(), std::ssize(order_.brokers.members));
   }
 }
 
@@ -171,8 +179,9 @@ Task<void> QueueControl::watch() {
     if (!silence.silent.empty()) {
       co_await decide(std::move(silence));
     }
-    if (control().leads() && order_.brokers != rules_.brokers_in_use()) {
-      co_await decide({.type = Event::Type::kResize, .brokers = order_.brokers});
+    if (control().leads() && order_.brokers.number != rules_.order()) {
+      Event resize{.type = Event::Type::kResize, .brokers = order_.brokers};
+      co_await decide(std::move(resize));
     }
     const std::optional<Duration>& every = setup_.return_leaders_every;
     if (control().leads() && every && host.kernel().now() - returned_at_ >= *every) {
@@ -186,6 +195,26 @@ Task<void> QueueControl::watch() {
 
 Task<bool> QueueControl::decide(Event event) {
   return control().commit(*this, Content::of(std::move(event)));
+}
+
+void QueueControl::hand_over(std::uint32_t broker, BrokerList successors) {
+  order({.type = Event::Type::kHandOver,
+         .broker = broker,
+         .brokers = {.members = std::move(successors)}});
+}
+
+void QueueControl::note_stop(std::uint32_t broker) {
+  order({.type = Event::Type::kStopped, .broker = broker});
+}
+
+void QueueControl::order(Event event) {
+  if (control().leads() && !control().host().paused() && event.broker < rules_.brokers()) {
+    control().host().tasks().spawn(try_to_decide(std::move(event)));
+  }
+}
+
+Task<void> QueueControl::try_to_decide(Event event) {
+  co_await decide(std::move(event));
 }
 
 }  // namespace napkin::components

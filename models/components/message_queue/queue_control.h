@@ -19,11 +19,12 @@ namespace napkin::components {
 
 /// The order of a queue's operator, and the progress of the control group.
 struct QueueOrder {
-  std::uint32_t brokers = 0;
+  BrokerOrder brokers{};
 
-  // For reports. The hosts of the group do not decide by them.
+  // For reports and for the operator. The hosts of the group do not decide by them.
   std::uint64_t entries = 0;  ///< of the log, whose decisions are recorded
-  bool is_done = true;        ///< the partitions are on `brokers` brokers
+  bool is_done = true;        ///< the partitions are on these brokers
+  QueueState state{};         ///< the newest one
 };
 
 /// Chooses the leader of each partition of a queue, and moves partitions to other brokers.
@@ -52,19 +53,34 @@ class QueueControl final : public ControlTopic {
   /// Receives a BrokerReport. The reply has the QueueState, unless the broker knows it.
   Task<Reply> handle(const Request& request) override;
 
+  // The orders of the operator. Only the leader of the group takes them.
+  void hand_over(std::uint32_t broker, BrokerList successors);
+  /// No message waits for this broker any more, as after a controlled shutdown of Kafka.
+  void note_stop(std::uint32_t broker);
+
  private:
   /// An entry of the log.
   struct Event {
-    enum class Type : std::uint8_t { kHeard, kSilent, kReturnLeaders, kResize };
+    enum class Type : std::uint8_t {
+      kHeard,
+      kSilent,
+      kReturnLeaders,
+      kResize,
+      kHandOver,
+      kStopped
+    };
 
     Type type = Type::kHeard;
-    std::uint32_t brokers = 0;  ///< their number after a resize
+    std::uint32_t broker = 0;  ///< that hands over, or has stopped
+    BrokerOrder brokers{};     ///< after a resize, or the successors
     BrokerList silent{};
     BrokerReport report{};
   };
 
   [[nodiscard]] Task<void> watch();
   [[nodiscard]] Task<bool> decide(Event event);
+  void order(Event event);
+  [[nodiscard]] Task<void> try_to_decide(Event event);
   void record(const Event& event, const QueueState& before);
 
   Setup setup_;

@@ -199,6 +199,11 @@ void declare(Declaration<MessageQueue::Options>& keys) {
       .role(KeyRole::kLifetime)
       .help("how long a message may wait; default: forever");
 
+  keys.bandwidth("copy_rate", &Options::copy_rate)
+      .more_than("0bps")
+      .help(
+          "rate at which one broker gets the retained log of its partitions, whose size is in "
+          "planning.data; default: no limit");
   declare_crashes(keys);
   keys.law("publish", &Options::publish)
       .otherwise("50us")

@@ -13,7 +13,8 @@ namespace napkin::components {
 std::string MessageQueue::layout() const {
   const std::string copies =
       layout_.replicas > 1 ? fmt::format(" x {}", layout_.replicas) : std::string();
-  return fmt::format("{} partitions{} on {} brokers", layout_.partitions, copies, order_.brokers);
+  return fmt::format(
+      "{} partitions{} on {} brokers", layout_.partitions, copies, order_.brokers.members.size());
 }
 
 std::vector<Backlog> MessageQueue::backlogs() const {
@@ -86,7 +87,9 @@ void declare(Measures<MessageQueue>& measures) {
              })
       .unit(QuantityKind::kBytes)
       .help("bytes that a store holds, with all copies");
-  const auto lost = [](const MessageQueue& queue) { return Reading(queue.book_.lost()); };
+  const auto lost = [](const MessageQueue& queue) {
+    return Reading(queue.book_.lost() + queue.lost_retained());
+  };
   measures.total("lost", "messages", lost)
       .of_run()
       .direction(Direction::kLowerIsBetter)
@@ -125,12 +128,6 @@ void MessageQueue::Broker::mark_kept(std::map<std::uint32_t, bool>& is_kept) con
     bool& kept = is_kept[number];
     kept = kept || !has_lost_disk_ || partition.followers.has_value();
   }
-}
-
-std::string MessageQueue::size_limit(bool grows) const {
-  return options_.uses_raft() ? "partitions do not move with replication: raft"
-         : grows              ? "napkin adds brokers only up to the number of partitions"
-                              : Component::size_limit(grows);
 }
 
 void MessageQueue::report_notices(Notices& notices) const {
@@ -173,7 +170,8 @@ void MessageQueue::report_notices(Notices& notices) const {
                     layout_.replicas / 2 + 1,
                     layout_.replicas));
   }
-  if (!order_.is_done) {
+  const auto has_stopped = [](const DataMove& one) { return one.ended_at || one.is_interrupted; };
+  if (!order_.is_done && std::ranges::all_of(copies_.moves(false), has_stopped)) {
     notices.add(
         NoticeCode::kUnfinished,
         name(),

@@ -30,10 +30,13 @@ BrokerList QueueLayout::brokers_of(std::uint32_t partition) const {
   std::map<std::pair<std::uint32_t, std::uint32_t>, int> in_zone;
   // Regions and zones take turns, so the next few brokers have all of them.
   const std::uint32_t near = std::min(brokers, replicas + 32);
+  // With more brokers, the partitions begin so far apart that each broker has a copy.
+  const std::uint32_t first =
+      brokers < partitions + replicas ? partition : partition * brokers / partitions;
   while (list.size() < replicas) {
     std::optional<std::tuple<int, int, std::uint32_t>> best;
     for (std::uint32_t step = 0; step < near; ++step) {
-      const std::uint32_t broker = (partition + step) % brokers;
+      const std::uint32_t broker = (first + step) % brokers;
       const auto place = place_of(broker);
       const std::tuple rank{in_region[place.first], in_zone[place], step};
       if (std::ranges::count(list, broker) == 0 && (!best || rank < *best)) {
@@ -41,7 +44,7 @@ BrokerList QueueLayout::brokers_of(std::uint32_t partition) const {
       }
     }
     NAPKIN_ASSERT(best);  // there are at least as many brokers as copies
-    list.push_back((partition + std::get<2>(*best)) % brokers);
+    list.push_back((first + std::get<2>(*best)) % brokers);
     const auto place = place_of(list.back());
     ++in_region[place.first];
     ++in_zone[place];
@@ -60,10 +63,10 @@ QueueState first_state(const QueueLayout& layout) {
 }
 
 QueueRules::QueueRules(const QueueLayout& layout, QueueState first)
-    : layout_(layout), state_(std::move(first)), brokers_(layout.brokers) {}
+    : state_(std::move(first)), brokers_(layout.brokers) {}
 
-bool QueueRules::is_moving() const {
-  return std::ranges::any_of(state_.partitions,
+bool QueueState::is_moving() const {
+  return std::ranges::any_of(partitions,
                              [](const PartitionState& one) { return !one.target.empty(); });
 }
 
@@ -143,24 +146,31 @@ void QueueRules::return_leaders() {
   }
 }
 
-void QueueRules::resize(std::uint32_t brokers) {
-  layout_.brokers = brokers;
-  brokers_.resize(std::max<std::size_t>(brokers_.size(), brokers));
-  for (std::uint32_t number = 0; number < layout_.partitions; ++number) {
-    PartitionState& partition = state_.partitions[number];
-    const BrokerList target = layout_.brokers_of(number);
-    if (target == (partition.target.empty() ? partition.brokers : partition.target)) {
-      continue;
-    }
-    partition.target = target;
-    for (const std::uint32_t broker : target) {
-      if (!has_broker(partition.brokers, broker)) {
-        partition.brokers.push_back(broker);
-      }
-    }
-    note_change(partition);
-    ++state_.routes;
+void QueueRules::resize(const BrokerOrder& order) {
+  order_ = order.number;
+  brokers_.resize(std::max(brokers_.size(), order.places.size()));
+  reassign(state_, order);
+  for (PartitionState& partition : state_.partitions) {
     finish_move(partition);
+  }
+}
+
+/// The broker with the fewest leaders gets the next one.
+void QueueRules::hand_over(std::uint32_t broker, const BrokerList& successors) {
+  std::map<std::uint32_t, int> led;
+  for (const PartitionState& partition : state_.partitions) {
+    ++led[partition.leader];
+  }
+  for (PartitionState& partition : state_.partitions) {
+    BrokerList others = partition.leader == broker ? partition.brokers : BrokerList();
+    std::erase(others, broker);
+    std::ranges::sort(others, {}, [&](std::uint32_t one) {
+      return std::tuple(!has_broker(successors, one), led[one], one);
+    });
+    if (const std::uint32_t next = best_of(others, partition); next != kNoBroker) {
+      appoint(partition, next);
+      ++led[next];
+    }
   }
 }
 

@@ -22,6 +22,9 @@ inline constexpr std::uint32_t kNoBroker = ~std::uint32_t{0};
   return std::ranges::find(brokers, broker) != brokers.end();
 }
 
+/// The region of a broker, and its zone.
+using BrokerPlace = std::pair<std::uint32_t, std::uint32_t>;
+
 /// The placement of the copies of the partitions: the first copy of partition 5 is on broker 5, the
 /// second one on broker 6, and so on.
 struct QueueLayout {
@@ -36,8 +39,8 @@ struct QueueLayout {
 
   std::vector<Site> sites{{0, 1}};  ///< of the brokers in turn
 
-  /// The region of a broker, and its zone. The brokers of a region go to its zones in turn.
-  [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> place_of(std::uint32_t broker) const;
+  /// The brokers of a region go to its zones in turn.
+  [[nodiscard]] BrokerPlace place_of(std::uint32_t broker) const;
 
   /// The preferred leader comes first. Each further copy is on the next broker in the region, and
   /// then the zone, with the fewest copies.
@@ -58,10 +61,23 @@ struct QueueState {
   std::uint64_t version = 1;  ///< rises with every change
   std::uint64_t routes = 1;   ///< rises if a leader or the brokers of a partition change
   std::vector<PartitionState> partitions{};
+
+  [[nodiscard]] bool is_moving() const;
 };
 
 /// The state at the start of a run: the preferred brokers lead, and all copies are in sync.
 [[nodiscard]] QueueState first_state(const QueueLayout& layout);
+
+/// The brokers that the operator of a queue wants.
+struct BrokerOrder {
+  std::uint64_t number = 0;           ///< of the changes so far
+  BrokerList members{};               ///< ascending
+  std::vector<BrokerPlace> places{};  ///< of all brokers by number, also of the removed ones
+};
+
+/// Gives each partition that must move its target, and adds the new brokers to its present ones.
+/// It moves as few copies as an even load needs, and keeps them apart as `brokers_of` does.
+void reassign(QueueState& state, const BrokerOrder& order);
 
 /// The heartbeat of a broker.
 struct BrokerReport {
@@ -91,8 +107,8 @@ class QueueRules {
 
   [[nodiscard]] const QueueState& state() const { return state_; }
 
-  /// The number of brokers that the partitions are on, or move to.
-  [[nodiscard]] std::uint32_t brokers_in_use() const { return layout_.brokers; }
+  /// The number of the last BrokerOrder that it has taken.
+  [[nodiscard]] std::uint64_t order() const { return order_; }
 
   /// The number of brokers, including removed ones.
   [[nodiscard]] std::uint32_t brokers() const {
@@ -100,8 +116,6 @@ class QueueRules {
   }
 
   [[nodiscard]] bool is_alive(std::uint32_t broker) const { return brokers_[broker].is_alive; }
-
-  [[nodiscard]] bool is_moving() const;
 
   /// False if `hear` would change nothing.
   [[nodiscard]] bool is_news(const BrokerReport& report) const;
@@ -112,8 +126,10 @@ class QueueRules {
   void declare_dead(std::uint32_t broker);
   /// Gives each partition to its preferred broker, if that one is alive and in sync.
   void return_leaders();
-  /// Begins to move the partitions to the places that they have with this number of brokers.
-  void resize(std::uint32_t brokers);
+  /// Begins to move the partitions to these brokers.
+  void resize(const BrokerOrder& order);
+  /// Gives the partitions of a leader to in-sync replicas, if possible among `successors`.
+  void hand_over(std::uint32_t broker, const BrokerList& successors);
 
  private:
   struct Broker {
@@ -131,7 +147,7 @@ class QueueRules {
   void finish_move(PartitionState& partition);
   void note_change(PartitionState& partition);
 
-  QueueLayout layout_;
+  std::uint64_t order_ = 0;
   QueueState state_;
   std::vector<Broker> brokers_;
 };

@@ -5,6 +5,7 @@
 #include "models/components/message_queue/broker.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/call.h"
+#include "sim/net/model_path.h"
 
 namespace napkin::components {
 
@@ -116,7 +117,7 @@ void MessageQueue::Broker::adopt(Partition& partition, const PartitionState& sta
   const bool has_copy = has_broker(state.brokers, number_);
   const bool is_new_term = state.term > partition.term;
   partition.version = state.version;
-  partition.brokers = state.brokers;
+  set_brokers(partition, state);
   partition.in_sync = state.in_sync;
   if (is_new_term || !has_copy || partition.leader == kNoBroker) {
     step_down(partition);
@@ -143,6 +144,9 @@ void MessageQueue::Broker::adopt(Partition& partition, const PartitionState& sta
 }
 
 void MessageQueue::Broker::lead(Partition& partition, const PartitionState& state) {
+  if (unfilled_.erase(partition.number) > 0) {
+    led_empty_.insert(partition.number);
+  }
   partition.leader = number_;
   partition.log.lead(state.term);
   track_followers(partition,
@@ -260,7 +264,7 @@ Task<void> MessageQueue::Broker::fetch_for_ever(Partition& partition, std::uint6
   while (partition.role == role) {
     if (has_joined) {
       has_joined = co_await fetch(partition, leader);
-    } else {
+    } else if (!unfilled_.contains(partition.number)) {
       has_joined = co_await join(partition, leader);
     }
     if (!has_joined) {
@@ -315,6 +319,9 @@ Task<bool> MessageQueue::Broker::fetch(Partition& partition, Endpoint& leader) {
 
 void MessageQueue::Broker::host_crashed(DiskFate disk) {
   has_lost_disk_ = has_lost_disk_ || disk == DiskFate::kLost;
+  if (disk == DiskFate::kLost) {
+    note_path(host(), "lost_disk");
+  }
   ++starts_;
   decisions_ = Content();
   for (auto& [number, partition] : partitions_) {
@@ -329,6 +336,9 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
       partition.log.flush();
     }
     partition.log.crash(disk == DiskFate::kLost);
+    if (disk == DiskFate::kLost && has_copy(number) && queue_.retained_bytes(number) > 0) {
+      unfilled_.insert(number);
+    }
     if (was_alone) {
       partition.log.lead(partition.term);  // no other broker has the lost messages
     }
@@ -336,6 +346,9 @@ void MessageQueue::Broker::host_crashed(DiskFate disk) {
 }
 
 void MessageQueue::Broker::host_restarted() {
+  if (!unfilled_.empty()) {
+    queue_.operator_.wake();
+  }
   if (queue_.options_.restart_takes.mean() <= 0) {
     open();
     return;

@@ -41,7 +41,6 @@ struct SqlOptions {
   DiskKeys disk;                     ///< without one, the log is durable at once
   std::optional<EngineKeys> engine;  ///< without one, all rows are in memory
   std::optional<BackupKeys> backup;
-  std::optional<double> copy_rate;  ///< bits per second
   std::optional<Duration> statement_timeout;
   HostKeys host;
   StoreRegionKeys regions;

@@ -7,11 +7,6 @@
 
 namespace napkin::components {
 
-/// The members of a Raft group are fixed.
-[[nodiscard]] std::int64_t addable_replicas(const SqlOptions& options);
-
-void declare_copy_rate(Declaration<SqlOptions>& keys);
-
 /// Requires: `profile` has the operations and the size of the data. `keys` is for shard_by: range.
 void add_moves(const SqlOptions& options,
                const TableList& tables,

@@ -45,6 +45,7 @@ void declare(Actions<Sql>& actions) {
       .help("ends the present move, and gives the old shards their rows back");
   actions.add("restore", &Sql::restore_backup)
       .help("replaces all rows by those of the last backup; needs the key backup");
+  actions.include(member_actions());
 }
 
 EventProgress Sql::reshard(const ReshardKeys& keys) {
@@ -52,7 +53,8 @@ EventProgress Sql::reshard(const ReshardKeys& keys) {
     return refused_because("there is nothing to move; add rows or tables to " + name() +
                            ", such as rows: 10M");
   }
-  auto [rows, bytes] = start_size();
+  double rows = rules().start_items;
+  double bytes = rules().start_bytes;
   constexpr std::int64_t kLargeRowsMax = 10'000;
   const auto is_small = [](const auto& table) {
     return table.second.rows > 0 && static_cast<double>(table.second.bytes) <= kBatchBytes;

@@ -76,7 +76,6 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
                 .separates_keys = true,
                 .flaw = options.flaw,
                 .start_bytes = start_bytes_of(tables_of(options)),
-                .copy_rate = options.copy_rate.value_or(0) / 8,
                 .statement_timeout = options.statement_timeout,
                 .added_bytes =
                     [](const auto& data) {
@@ -84,9 +83,10 @@ ShardedStore::Options store_of(const ComponentContext& context, const SqlOptions
                     }},
       .can_move_keys = !tables_of(options).empty(),
       .regions = StoreRegions::of(context, options.regions),
-      .max_connections = options.max_connections,
-      .spares = std::min(context.added, addable_replicas(options))};
-  store.rules.replication.replicas += store.spares;
+      .max_connections = options.max_connections};
+  for (const auto& [name, table] : tables_of(options)) {
+    store.rules.start_items += static_cast<double>(table.rows);
+  }
   OperationTable& operations = context.world.operations();
   for (const SqlOperation& operation : operations_of(options)) {
     store.rules.add(operations.id(operation.name)) = {
@@ -172,12 +172,10 @@ Sql::Sql(const ComponentContext& context, const Options& options)
 void Sql::connect(const Directory& directory) {
   named_rows_ = constant_keys_at(*this, directory);
   if (options_.backup) {
-    keep_backups(options_.backup->every, start_size().bytes);
+    keep_backups(options_.backup->every);
   }
-  for (std::size_t shard = 0; shard < shards(); ++shard) {
-    for (std::size_t number = 0; number < replicas(); ++number) {
-      equip(member(shard, number));
-    }
+  for (const auto& one : members()) {
+    equip(*one);
   }
 }
 
@@ -280,8 +278,8 @@ void Sql::report_notices(Notices& notices) const {
   constexpr double kIdle = 0.2;
   ShardedStore::report_notices(notices);
   std::int64_t scattered = 0;
-  for (std::size_t index = 0; index < shards() * replicas(); ++index) {
-    scattered += member(index / replicas(), index % replicas()).scattered();
+  for (const auto& one : members()) {
+    scattered += one->scattered();
   }
   if (scattered > 0) {
     notices.add(
@@ -292,7 +290,7 @@ void Sql::report_notices(Notices& notices) const {
                     name(),
                     scattered));
   }
-  if (replicas() < 2 || rules().replicas_answer) {
+  if (!is_replicated() || rules().replicas_answer) {
     return;
   }
   constexpr double kReadsMin = 0.2;  // of the CPU time
@@ -317,7 +315,7 @@ void Sql::report_notices(Notices& notices) const {
   for (std::size_t shard = 0; shard < shards(); ++shard) {
     Host* const server = &primary(shard).host();
     double copies = 0;
-    for (std::size_t number = 0; number < replicas(); ++number) {
+    for (std::size_t number = 0; number < size_of(shard); ++number) {
       Host* const host = &member(shard, number).host();
       copies = std::max(copies, host == server ? 0 : utilisation(host));
     }

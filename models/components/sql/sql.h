@@ -68,12 +68,6 @@ class Sql final : public ShardedStore {
   friend void declare(Measures<Sql>& measures);
   friend void declare_storage(Measures<Sql>& measures);
 
-  /// The rows that exist from the start.
-  struct StartSize {
-    double rows = 0;
-    double bytes = 0;
-  };
-
   Options options_;
   TableList tables_;
   OperationKeys named_rows_;
@@ -87,7 +81,6 @@ class Sql final : public ShardedStore {
   [[nodiscard]] Reading moving() const;
   [[nodiscard]] Reading copied() const;
   [[nodiscard]] Reading duplicated() const;
-  [[nodiscard]] StartSize start_size() const;
   /// The sum of the work of the storage engines of all servers.
   [[nodiscard]] EngineCounts engine_counts() const;
 };

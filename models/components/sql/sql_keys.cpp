@@ -94,7 +94,6 @@ void declare(Declaration<Sql::Options>& keys) {
           "further "
           "tables end with the name of the table, such as read_orders; default: see rows");
   declare_storage(keys);
-  declare_copy_rate(keys);
   declare_connections(keys);
   keys.include(&Options::host);
   keys.check(check_options);

@@ -40,22 +40,10 @@ void declare_storage(Declaration<SqlOptions>& keys) {
   });
 }
 
-Sql::StartSize Sql::start_size() const {
-  StartSize size{.bytes = start_bytes_of(tables_)};
-  for (const auto& [name, table] : tables_) {
-    size.rows += static_cast<double>(table.rows);
-  }
-  return size;
-}
-
 EventProgress Sql::restore_backup() {
-  if (restore()) {
-    return {};
-  }
-  return refused_because(
-      !options_.backup     ? "there is no backup; add backup: {every: 1d} to " + name()
-      : moves() != nullptr ? "the backup has the rows of the shards before the move"
-                           : "napkin restores no backup with replication: raft");
+  return options_.backup
+             ? restore()
+             : refused_because("there is no backup; add backup: {every: 1d} to " + name());
 }
 
 void Sql::restart_statistics() {
@@ -65,8 +53,8 @@ void Sql::restart_statistics() {
       table->restart_statistics();
     }
   }
-  for (std::size_t index = 0; index < shards() * replicas(); ++index) {
-    if (MemberStorage* const storage = member(index / replicas(), index % replicas()).storage()) {
+  for (const auto& one : members()) {
+    if (MemberStorage* const storage = one->storage()) {
       storage->restart_statistics();
     }
   }
@@ -74,8 +62,8 @@ void Sql::restart_statistics() {
 
 EngineCounts Sql::engine_counts() const {
   EngineCounts counts;
-  for (std::size_t index = 0; index < shards() * replicas(); ++index) {
-    if (MemberStorage* const storage = member(index / replicas(), index % replicas()).storage()) {
+  for (const auto& one : members()) {
+    if (MemberStorage* const storage = one->storage()) {
       counts.add(static_cast<StoredTables*>(storage)->counts());
     }
   }

@@ -10,7 +10,7 @@ struct AddKeys {
 
 void declare(Declaration<AddKeys>& keys) {
   keys.about("Instances that join a component");
-  keys.address("to", &AddKeys::to).required().help("the component");
+  keys.address("to", &AddKeys::to).required().help("the component, or one shard of a store");
   keys.include(&AddKeys::instances);
 }
 

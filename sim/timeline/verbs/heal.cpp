@@ -1,3 +1,4 @@
+#include "sim/net/lasting_fault.h"
 #include "sim/spec/timeline_verb.h"
 #include "sim/timeline/running_system.h"
 
@@ -15,6 +16,8 @@ struct Heal final : TimelineVerb {
     Effects effects;
     for (const auto& region : system.regions()) {
       const auto start = [&system, healed = region.get()](TimelineEvent&) {
+        std::erase_if(healed->faults(),
+                      [](const auto& fault) { return fault->is_ended_by("heal"); });
         for (const auto& host : healed->hosts()) {
           host->blocks_from = 0;
         }

@@ -14,7 +14,8 @@ struct HostMarks {
 /// until the next start.
 inline Effect mark_hosts(Region& region,
                          const HostMarks& marks,
-                         const std::function<RunningSystem::Hosts()>& find) {
+                         const std::function<RunningSystem::Hosts()>& find,
+                         std::function<bool(const Host::Options&)> stops = {}) {
   const auto find_anew = [&region, marks, find] {
     for (const auto& host : region.hosts()) {
       host->blocks_to &= ~marks.to;
@@ -26,7 +27,8 @@ inline Effect mark_hosts(Region& region,
     host.blocks_to |= marks.to;
   };
   const auto end = [marks](Host& host) { host.blocks_from &= ~marks.from; };
-  return effect_on_hosts(region, find_anew, start, end);
+  const auto hits = [find](const Host& host) { return std::ranges::count(find(), &host) > 0; };
+  return effect_on_hosts(region, find_anew, start, end, {hits, std::move(stops), "heal"});
 }
 
 }  // namespace napkin

@@ -23,7 +23,10 @@ struct Isolate final : TimelineVerb {
     Effects effects;
     for (Region* const region : system.regions_of(hosts)) {
       const auto isolated = [this, &system, region] { return system.find_side(hosts, *region); };
-      effects.push_back(mark_hosts(*region, {.from = out, .to = in}, isolated));
+      const auto stops = [this, &system, region](const Host::Options& place) {
+        return !system.is_region(hosts) && names_place(hosts, *region, place);
+      };
+      effects.push_back(mark_hosts(*region, {.from = out, .to = in}, isolated, stops));
     }
     for (const auto& region : system.regions()) {
       const auto others = [this, &system, home = region.get()] {

@@ -14,8 +14,10 @@ struct Kill final : HostVerb {
 
   void end(Host& host) const override { host.restart(); }
 
+  [[nodiscard]] PlaceEffect on_places() const override { return {true, "restart"}; }
+
   [[nodiscard]] std::optional<MoveCause> move_at(const Address& component) const override {
-    return disk_lost && hosts.text().starts_with(component.text() + ".")
+    return disk_lost && names_part(hosts, component) && !matches(hosts, component)
                ? std::optional(MoveCause{.returns_empty = true})
                : std::nullopt;
   }

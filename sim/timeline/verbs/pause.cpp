@@ -7,6 +7,8 @@ struct Pause final : HostVerb {
   void start(Host& host) const override { host.pause(); }
 
   void end(Host& host) const override { host.resume(); }
+
+  [[nodiscard]] PlaceEffect on_places() const override { return {true, "resume"}; }
 };
 
 void declare(Declaration<Pause>& keys) {

@@ -9,8 +9,11 @@ struct RemoveKeys {
 };
 
 void declare(Declaration<RemoveKeys>& keys) {
-  keys.about("Instances that leave a component, the newest first");
-  keys.address("from", &RemoveKeys::from).required().help("the component");
+  keys.about(
+      "Instances that leave a component, the newest first; a store first loses its dead members");
+  keys.address("from", &RemoveKeys::from)
+      .required()
+      .help("the component, or one shard of a store, or without a number one of its members");
   keys.include(&RemoveKeys::instances);
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>   // int64_t
 #include <optional>  // optional
 
+#include "sim/component/members.h"
 #include "sim/spec/timeline_check.h"
 
 namespace napkin {
@@ -12,9 +13,10 @@ struct InstanceCount {
   std::optional<std::int64_t> nodes;
   std::optional<std::int64_t> replicas;
   std::optional<std::int64_t> instances;  ///< stands for either
+  std::optional<std::string> region;
 
   [[nodiscard]] std::int64_t count() const {
-    return nodes ? *nodes : replicas.value_or(instances.value_or(0));
+    return nodes ? *nodes : replicas.value_or(instances.value_or(1));
   }
 };
 
@@ -38,10 +40,18 @@ class ResizeVerb : public TimelineVerb {
   };
 
  private:
-  void check_new_replicas(const Node& given,
-                          const ScenarioPlan::Part& part,
-                          const TimelineCheck& check) const;
+  void check_count(const Node& given,
+                   const ScenarioPlan::Part& part,
+                   const TimelineCheck& check) const;
+  void check_region(const Node& given,
+                    const ScenarioPlan::Part& part,
+                    const TimelineCheck& check) const;
+  /// Adds or removes `count` instances.
+  HasMembers::Acceptance apply(Component& component, bool adds, std::int64_t count) const;
   [[nodiscard]] virtual Change change() const = 0;
+
+  Address where_;  // the address of the change, completed
+  bool names_member_ = false;
 };
 
 }  // namespace napkin

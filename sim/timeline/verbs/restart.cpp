@@ -4,7 +4,10 @@ namespace napkin {
 namespace {
 
 struct Restart final : HostVerb {
-  void start(Host& host) const override { host.restart(); }
+  void start(Host& host) const override {
+    repair_place("restart", host);
+    host.restart();
+  }
 };
 
 void declare(Declaration<Restart>& keys) {

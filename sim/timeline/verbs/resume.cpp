@@ -4,7 +4,10 @@ namespace napkin {
 namespace {
 
 struct Resume final : HostVerb {
-  void start(Host& host) const override { host.resume(); }
+  void start(Host& host) const override {
+    repair_place("resume", host);
+    host.resume();
+  }
 };
 
 void declare(Declaration<Resume>& keys) {

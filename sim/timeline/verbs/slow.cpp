@@ -8,6 +8,8 @@ struct Slow final : HostVerb {
 
   void start(Host& host) const override { host.set_speed(*speed); }
 
+  [[nodiscard]] PlaceEffect on_places() const override { return {.lasts = true}; }
+
   void end(Host& host) const override { host.set_speed(1); }
 };
 

@@ -16,7 +16,7 @@ DISAGREEING = {"cluster_reshard_kill": "the model goes on resharding, and redis-
 # The blind drills that it misses, with some words of the warning that says why.
 WARNED = {"mongodb_primary_pause": "6 s more", "rabbitmq_leader_kill": "no duplicates",
           "rabbitmq_leader_pause": "no duplicates", "rabbitmq_two_faults": "steps down",
-          "haproxy_queue_backup": "gave it none", "grpc_kill": "1.6 times"}
+          "haproxy_queue_backup": "gave it none", "grpc_kill": "1.6 times", "patroni_switchover": "0.6 s longer"}
 # After Redis's issue 13122. A key of 300 MB takes 7.5 s, if one of 200 B takes 5 us.
 BIG_KEY = """napkin: 1
 name: A large key moves

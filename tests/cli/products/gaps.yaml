@@ -20,6 +20,7 @@ cases:
   server_joins: {timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   primary_dies: {timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
   primary_hangs: {timeline: [{at: 2s, pause: "it.shard[0].primary"}]}
+  primary_hands_over: {timeline: [{at: 2s, do: it.switch_over}]}
   primary_crashes: {duration: 40s, timeline: [{at: 2s, crash: "it.shard[0].primary"}]}
   primary_is_cut_off: {duration: 70s, timeline: [{at: 2s, isolate: "it.shard[0].primary", for: 40s}]}
   quick_fail_over: {it: {fail_over_after: 2s}, timeline: [{at: 2s, kill: "it.shard[0].primary"}]}
@@ -62,7 +63,7 @@ gaps:
     restarted node: server_restarts
     dynamic_snitch: slow
     commitlog_sync: server_loses_power
-    joining node: server_joins
+    stream_throughput_outbound: server_joins
     max_hint_window: server_stays_dead
     digest: busy
   cloudfront: {ConnectionAttempts: web_hangs, regional caches: web_is_busy, dead edge: dies}
@@ -73,8 +74,8 @@ gaps:
             redispatch: web_dies, global maxconn: few_requests}
   kafka:
     silent consumer: worker_hangs
-    controlled way: server_restarts
-    added brokers: server_joins
+    controlled shutdown: server_restarts
+    whole retained: server_joins
     failed message: web_fails
     batch.size: busy
     buffer.memory: server_hangs
@@ -97,6 +98,7 @@ gaps:
     watchdog: primary_hangs
     primary_start_timeout: primary_crashes
     etcd is down: control_dies
+    real switchover: primary_hands_over
   postgresql: {superusers: few_connections, keeps waiting: primary_hangs, new copy: replica_misses_the_log}
   rabbitmq:
     own node: server_dies

@@ -26,15 +26,10 @@ cases:
   clients:
     shared_guard: {of: service, users: {breaker: {}}, timeline: [{at: 2s, kill: it}]}
   instances:
-    rolled_out and lost_power:
-      {of: service, timeline: [{at: 1s, kill: "it[0]", power_fails: true}, {at: 2s, do: it.roll}], run: {duration: 2min}}
     in_flight > 1000 and with on_demand:
       of: service
       users: {arrivals: {constant: 400/s}, timeout: 10s}
       it: {replicas: 3000, on_demand: {}, on: {get: [{wait: 5s}]}}
-  key_value:
-    joined_by_gossip and data > 10GB:
-      {of: key_value, it: {rows: 1G, topology: gossip}, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
   network:
     received > 70%: {of: service, users: {bytes: 1MB}, it: {bandwidth: 10MB/s}}
   push:
@@ -47,7 +42,7 @@ cases:
     hung and without through: {of: push, timeline: [{at: 2s, pause: "it[0]"}]}
     rate > 10k/s: {of: mobile_push, users: {arrivals: {constant: 11k/s}}, run: {duration: 1s}}
   queue:
-    scaled and without like: {of: queue, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
+    scaled and unsized and without like: {of: queue, timeline: [{at: 2s, add: {to: it, nodes: 1}}]}
     slow_link and rate > 1k/s: {of: queue, users: {arrivals: {constant: 1100/s}}, timeline: [{at: 2s, slow_link: it, by: 10ms}]}
     slowed and rate > 1k/s: {of: queue, users: {arrivals: {constant: 1100/s}}, timeline: [{at: 2s, slow: it, speed: 50%}]}
     in_flight > 1000: {of: queue, users: {arrivals: {constant: 900/s}}, it: {publish: 10ms}}
@@ -55,10 +50,9 @@ cases:
   services:
     in_flight > 100k and without memory:
       {of: service, users: {arrivals: {constant: 22k/s}, timeout: 1min}, it: {on: {get: [{wait: 20s}]}}}
-    added_in_partition: {of: service, timeline: [{at: 1s, isolate: it}, {at: 2s, add: {to: it, replicas: 1}}]}
   sql:
     unlocked_hot_key: {of: sql, users: {users: 1, arrivals: {constant: 300/s}}, it: {cores: 8}}
-    lost_disk and came_back and without rows and without tables:
+    lost_disk and came_back and unsized and without rows and without tables:
       {of: sql, it: {replicas: 2}, timeline: [{at: 2s, kill: "it.shard[0].node[1]", disk_lost: true, for: 1s}]}
     led_empty: {of: sql, it: {rows: 1M}, timeline: [{at: 2s, kill: it, disk_lost: true, for: 1s}]}
   storage:

@@ -66,6 +66,15 @@ class Steady(Case):
 
 
 class Caches(Steady):
+    def test_a_store_behind_a_cache_is_full_later_than_in_proportion(self):
+        """The misses are r / (1 + r * ttl / keys), so 250 a second at 500/s, and never 500."""
+        keys = ("users.users=1000", "users.arrivals.poisson=200/s", "memo.ttl=2s", "memo.warm=settled", "db.cores=1",
+                "run.duration=60s", "expect=[p99(get) < 1s]")
+        limits = [json.loads(self.napkin(0, "run --json", ASIDE, *keys, f"db.read={read}"))["bottleneck"]
+                  for read in ("4ms", "1.5ms")]
+        self.assertAlmostEqual(limits[0]["full_at_per_s"], 500, delta=40)
+        self.assertIsNone(limits[1]["full_at_per_s"])
+
     def test_estimate_and_a_settled_start_have_the_hits_of_theory(self):
         early = "api.on.get=[{call: memo.get, on: {ok: [{return: ok}]}}, {call: db.read}, {call: memo.put}]"
         drawn = ("api.on.get=[{set: {id: {uniform: {low: 0, high: 200k}}}},"

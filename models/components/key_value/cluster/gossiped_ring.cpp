@@ -28,16 +28,11 @@ GossipedRing::GossipedRing(Host& host,
   host.run_in_background([this] { return spread(); });
 }
 
-void GossipedRing::join() {
-  const std::optional<MemberUpdate> known = members_.find(NodeId{self_});
-  merge({{.node = NodeId{self_}, .incarnation = known ? known->incarnation + 1 : 1}});
-}
-
-void GossipedRing::leave() {
-  const std::optional<MemberUpdate> known = members_.find(NodeId{self_});
-  merge({{.node = NodeId{self_},
-          .state = MemberState::kDead,
-          .incarnation = known ? known->incarnation : 0}});
+void GossipedRing::announce(NodeId node, bool is_member) {
+  const std::optional<MemberUpdate> known = members_.find(node);
+  merge({{.node = node,
+          .state = is_member ? MemberState::kAlive : MemberState::kDead,
+          .incarnation = (known ? known->incarnation : 0) + (is_member ? 1 : 0)}});
 }
 
 std::optional<Reply> GossipedRing::receive(const Request& request) {

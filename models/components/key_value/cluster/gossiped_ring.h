@@ -29,9 +29,8 @@ class GossipedRing {
                const KeyValueOptions& options,
                const RingBuilder& rings);
 
-  /// This node is on the ring from now on, or no longer.
-  void join();
-  void leave();
+  /// A node is on the ring from now on, or no longer. Another one announces that for a dead node.
+  void announce(algorithms::NodeId node, bool is_member);
 
   /// Merges the list of another node, and answers with its own one. Returns nothing if the request
   /// is something else.

@@ -31,8 +31,8 @@ struct KeyValueRing {
   std::optional<HomesTable> more;  ///< during a change: its owners get all writes, too
   /// The owners of a key and the nodes after them, which stand in for those that are down.
   std::optional<HomesTable> preference{};
-  std::size_t count = 0;                    ///< nodes that the operator wants
-  std::vector<algorithms::NodeId> nodes{};  ///< those that own keys after the change, ascending
+  std::vector<algorithms::NodeId> wanted{};  ///< nodes that the operator wants
+  std::vector<algorithms::NodeId> nodes{};   ///< those that own keys after the change, ascending
   /// Nodes that were down during a change, which went on without them. They may know only an old
   /// ring, so the others do not ask them, and refuse their copies and questions.
   std::vector<algorithms::NodeId> absent{};

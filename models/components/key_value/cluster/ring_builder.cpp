@@ -11,7 +11,7 @@ using algorithms::NodeId;
 
 KeyValueRing RingBuilder::ring(const std::vector<NodeId>& members, std::uint64_t epoch) const {
   KeyValueRing ring{.epoch = epoch, .members = nodes_, .homes = owners_on(members), .more = {}};
-  ring.count = members.size();
+  ring.wanted = members;
   ring.nodes = members;
   if (options_.is_sloppy) {
     constexpr std::int64_t kListsPerCopy = 3;  // three times as many nodes as owners

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/ranges.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/turns.h"
@@ -50,6 +51,11 @@ RingChanges::RingChanges(ControlHost& control,
 /// Two leaders may have decided different rings after the present one. The first decision counts.
 void RingChanges::apply(const Content& entry) {
   if (entry.as<KeyValueRing>().epoch == ring().epoch + 1) {
+    if (ring().stage == KeyValueRing::Stage::kSettled &&
+        entry.as<KeyValueRing>().stage != ring().stage) {
+      Turns::take();
+      order_.changes.try_emplace(ring().epoch + 1, control().host().kernel().now(), std::nullopt);
+    }
     ring_ = entry;
   }
 }
@@ -104,7 +110,8 @@ Task<void> RingChanges::carry_out() {
     }
     if (ring.stage == KeyValueRing::Stage::kSettled &&
         order_.known.as<KeyValueRing>().stage != ring.stage) {
-      order_.settled_at = control().host().kernel().now();
+      std::prev(order_.changes.upper_bound(ring.epoch))->second.second =
+          control().host().kernel().now();
       record_decision(control().host().region(),
                       DecisionType::kRingChanged,
                       control().host(),
@@ -174,15 +181,16 @@ Task<bool> RingChanges::go_on_without(Nodes silent, Time asked) {
   for (const NodeId node : silent) {
     const auto known = silent_since_.find(node);
     since[node] = known == silent_since_.end() ? asked : known->second;
-    if (now - since[node] >= rings_.options().dead_after) {
+    if (now - since[node] >= rings_.options().dead_after ||
+        std::ranges::count(order_.dead, node) > 0) {
       absent.push_back(node);
     }
   }
   silent_since_ = std::move(since);
   const Nodes left = choose(absent);
-  const bool is_safe = rings_.suffices(left) &&
-                       (left.size() == order_.nodes ||  // the operator has given up the others
-                        ring().homes.together(absent) <= rings_.options().outdated_max());
+  const bool is_safe =
+      rings_.suffices(left) && (left == order_.nodes ||  // the operator has given up the others
+                                ring().homes.together(absent) <= rings_.options().outdated_max());
   if (absent.size() == ring().absent.size() || !is_safe) {
     co_return false;
   }
@@ -203,30 +211,32 @@ Task<void> RingChanges::readmit() {
   }
 }
 
-/// As many nodes as the operator wants, if there are enough. Those on the ring come first, so that
-/// few keys move.
+/// The nodes that the operator wants, as far as they take part. Others stay while these are too
+/// few.
 RingChanges::Nodes RingChanges::choose(const Nodes& absent) const {
-  Nodes chosen = ring().nodes;
-  for (std::uint32_t number = 0; number < rings_.nodes().size(); ++number) {
-    if (!std::ranges::binary_search(ring().nodes, NodeId{number})) {
-      chosen.push_back(NodeId{number});
+  const auto is_absent = [&absent](NodeId node) { return std::ranges::count(absent, node) > 0; };
+  Nodes chosen = order_.nodes;
+  std::erase_if(chosen, is_absent);
+  for (NodeId node{0};
+       algorithms::number_of(node) < rings_.nodes().size() && !rings_.suffices(chosen);
+       node = NodeId{algorithms::number_of(node) + 1}) {
+    if (!is_absent(node)) {
+      add_once(chosen, node);
     }
   }
-  std::erase_if(chosen, [&absent](NodeId node) { return std::ranges::count(absent, node) > 0; });
-  chosen.resize(std::min(chosen.size(), order_.nodes));
   std::ranges::sort(chosen);
   return chosen;
 }
 
 bool RingChanges::is_as_ordered() const {
-  return ring().count == order_.nodes && ring().nodes == choose(ring().absent);
+  return ring().wanted == order_.nodes && ring().nodes == choose(ring().absent);
 }
 
 /// The first stage of a change, or a repetition of this stage with other nodes.
 KeyValueRing RingChanges::begun(const Nodes& absent) const {
   const KeyValueRing& now = ring();
   KeyValueRing next = rings_.ring(choose(absent), now.epoch + 1);
-  next.count = order_.nodes;
+  next.wanted = order_.nodes;
   next.absent = absent;
   next.stage = KeyValueRing::Stage::kCopy;
   next.more = std::exchange(next.homes, now.homes);
@@ -241,7 +251,7 @@ KeyValueRing RingChanges::next_ring() const {
     return begun(now.absent);
   }
   KeyValueRing next = rings_.ring(now.nodes, now.epoch + 1);
-  next.count = now.count;
+  next.wanted = now.wanted;
   next.absent = now.absent;
   if (now.stage == KeyValueRing::Stage::kCopy) {
     next.stage = KeyValueRing::Stage::kSwitch;
@@ -262,7 +272,7 @@ RingControl::RingControl(const Component& store,
                          const KeyValueOperations& operations,
                          const RingBuilder& rings,
                          Content first)
-    : order_{.nodes = first.as<KeyValueRing>().count, .known = first},
+    : order_{.nodes = first.as<KeyValueRing>().wanted, .known = first},
       group_(store, raft_options(), ControlPlaces::beside(regions)) {
   for (std::uint32_t number = 0; number < ControlHost::kHosts; ++number) {
     topics_.push_back(
@@ -270,8 +280,9 @@ RingControl::RingControl(const Component& store,
   }
 }
 
-void RingControl::order(std::size_t nodes) {
-  order_.nodes = nodes;
+void RingControl::order(std::vector<NodeId> nodes, std::vector<NodeId> dead) {
+  order_.dead = std::move(dead);
+  order_.nodes = std::move(nodes);
   for (const auto& topic : topics_) {
     topic->look();
   }
@@ -279,7 +290,7 @@ void RingControl::order(std::size_t nodes) {
 
 bool RingControl::is_done() const {
   const auto& ring = order_.known.as<KeyValueRing>();
-  return ring.stage == KeyValueRing::Stage::kSettled && ring.count == order_.nodes;
+  return ring.stage == KeyValueRing::Stage::kSettled && ring.wanted == order_.nodes;
 }
 
 }  // namespace napkin::components

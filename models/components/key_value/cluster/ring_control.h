@@ -14,9 +14,11 @@ namespace napkin::components {
 
 /// The nodes that the operator of a store wants on its ring, and the result of that order.
 struct RingOrder {
-  std::size_t nodes = 0;  ///< the first ones
-  Content known{};        ///< for reports: the newest KeyValueRing that all nodes have
-  Time settled_at{0};     ///< for reports: the end of the last change
+  std::vector<algorithms::NodeId> nodes{};  ///< ascending
+  std::vector<algorithms::NodeId> dead{};   ///< of the others: no change waits for them
+  Content known{};  ///< for reports: the newest KeyValueRing that all nodes have
+  /// For reports: when each change began and ended, by the epoch of its first stage.
+  std::map<std::uint64_t, std::pair<Time, std::optional<Time>>> changes{};
 };
 
 /// The ring of a key-value store, as its control group has decided it.
@@ -83,8 +85,8 @@ class RingControl {
               const RingBuilder& rings,
               Content first);
 
-  /// The operator wants the first `nodes` nodes on the ring. A later order replaces an earlier one.
-  void order(std::size_t nodes);
+  /// The operator wants these nodes on the ring. A later order replaces an earlier one.
+  void order(std::vector<algorithms::NodeId> nodes, std::vector<algorithms::NodeId> dead);
 
   // For reports.
 
@@ -96,7 +98,7 @@ class RingControl {
 
   [[nodiscard]] const ControlGroup& group() const { return group_; }
 
-  [[nodiscard]] Time settled_at() const { return order_.settled_at; }
+  [[nodiscard]] const auto& changes() const { return order_.changes; }
 
  private:
   RingOrder order_;

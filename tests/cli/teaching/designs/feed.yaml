@@ -20,7 +20,7 @@ components: {feeds: {replication: async, acknowledge_timeout: null}}
 components: {feeds: {cores: 8}}
 --- # pushes the posts of celebrities: loses hot_key: overloaded|feeds.* was full|lacks the item
 components: {fan_out: {on: {spread: [{call: graph.followers, as: followers}, {call: feeds.add, keys: followers}]}}}
---- # pulls from all authors: loses day: own_posts.* was full
+--- # pulls from all authors: loses day: own_posts.* (was full|is overloaded)
 components:
   {new_posts: null, texts: null, fan_out: null, feeds: null, posts: null,
    web: {on: {post: [{call: own_posts.add}], read: [{call: graph.following, as: followed},

@@ -1,0 +1,130 @@
+#include "models/common/members/member_copy.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "models/common/client/bulk_stream.h"
+
+namespace napkin::components {
+
+MemberCopy::MemberCopy(Host& receiver,
+                       double bytes,
+                       OperationId operation,
+                       std::function<double()> rate)
+    : Endpoint(receiver, receiver.name()), operation_(operation), rate_(std::move(rate)) {
+  meter_.begin(receiver.kernel().now(), std::ceil(std::min(bytes, 0x1p53)), 0);
+  receiver.add_listener(*this);
+}
+
+void MemberCopy::send_from(Host& sender) {
+  if (is_done() || (&sender == sender_ && !open_.expired()) || !sender.serves() ||
+      !host().serves()) {
+    return;
+  }
+  const auto number = std::make_shared<std::uint64_t>(++streams_);
+  open_ = number;
+  sender_ = &sender;
+  opened_at_ = sender.kernel().now();
+  meter_.interrupt();
+  sender.tasks().spawn(
+      send(sender, static_cast<std::uint64_t>(stream().bytes - stream().copied), number));
+}
+
+Task<void> MemberCopy::send(Host& sender,
+                            std::uint64_t bytes,
+                            std::shared_ptr<std::uint64_t> number) {
+  BulkStream stream(
+      sender, *this, {operation_, true, [&] { return !closed_at_ && *number == streams_; }});
+  const std::function<double()> rate = [this] {
+    const double now = rate_();
+    lowest_rate_ = lowest_rate_ > 0 ? std::min(lowest_rate_, now) : now;
+    return now;
+  };
+  co_await stream.copy(bytes, rate);
+}
+
+/// The label of a part has the bytes of its stream, and how many of them were sent.
+Task<Reply> MemberCopy::handle(const Request& part, Packet&) {
+  if (host().disk() != nullptr) {
+    co_await host().write_durably(part.bytes);
+  }
+  if (Time{static_cast<std::int64_t>(part.user)} < opened_at_) {
+    co_return Reply::failed(Status::kConflict);
+  }
+  const double copied = stream().bytes - static_cast<double>(part.key - part.value);
+  if (copied > stream().copied) {
+    meter_.note(host().kernel().now(), copied - stream().copied, copied);
+  }
+  co_return Reply{};
+}
+
+void MemberCopy::host_crashed(DiskFate disk) {
+  opened_at_ = kTimeMax;
+  sender_ = nullptr;
+  if (disk == DiskFate::kLost && !closed_at_) {
+    meter_.begin(host().kernel().now(), stream().bytes, 0);
+  }
+}
+
+void MemberCopy::add_to(DataMove& move) const {
+  CopyStream& added = move.streams.emplace_back(stream());
+  added.bytes = !closed_at_ ? added.bytes : added.copied;
+  move.wanted_rate += lowest_rate_;
+  move.target = host().name();
+  move.source = sender_ == nullptr ? move.source : sender_->name();
+  move.is_interrupted =
+      move.is_interrupted ||
+      (added.copied < added.bytes && (open_.expired() || added.is_silent(host().kernel().now())));
+}
+
+MemberCopy& MemberCopies::add(MoveKind kind,
+                              Host& receiver,
+                              double bytes,
+                              std::function<double()> rate) {
+  auto move = std::ranges::find_if(moves_, [kind](const Move& one) {
+    return one.kind == kind &&
+           std::ranges::any_of(one.copies, [](const auto& copy) { return !copy->closed_at(); });
+  });
+  if (move == moves_.end()) {
+    move = moves_.insert(move, Move{kind, receiver.kernel().now()});
+  }
+  return *move->copies.emplace_back(
+      std::make_unique<MemberCopy>(receiver, bytes, operation_, std::move(rate)));
+}
+
+std::vector<DataMove> MemberCopies::moves(bool has_limit) const {
+  std::vector<DataMove> moves;
+  for (const Move& one : moves_) {
+    DataMove move{.kind = one.kind, .since = one.since, .ended_at = one.since};
+    bool has_arrived = false;
+    for (const auto& copy : one.copies) {
+      copy->add_to(move);
+      has_arrived = has_arrived || copy->is_done();
+      move.ended_at = move.ended_at && copy->closed_at()
+                          ? std::max({move.ended_at, copy->closed_at()})
+                          : std::nullopt;
+    }
+    move.wanted_rate = has_limit ? move.wanted_rate : 0;
+    move.caught_up_at = move.switched_at = has_arrived ? move.ended_at : std::nullopt;
+    moves.push_back(std::move(move));
+  }
+  return moves;
+}
+
+std::optional<double> set_copy_rate(std::optional<double>& rate, double value) {
+  if (value <= 0) {
+    return std::nullopt;
+  }
+  return std::exchange(rate, std::isfinite(value) ? std::optional(value) : std::nullopt)
+      .value_or(HUGE_VAL);
+}
+
+double copy_rate_within(std::optional<double> copy_bps, double card_bps, double receivers) {
+  constexpr double kFastestCard = 100e9;
+  return std::min(copy_bps.value_or(HUGE_VAL),
+                  receivers * (card_bps > 0 ? card_bps : kFastestCard)) /
+         8;
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,46 @@
+#include "models/common/sharded_store/replica_planner.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace napkin::components {
+
+double ReplicaPlanner::top_rate() const {
+  return std::min(card_bps > 0 ? card_bps / 8 : HUGE_VAL, disk ? disk->bytes_per_second : HUGE_VAL);
+}
+
+PlannedMove ReplicaPlanner::with_catch_up(PlannedMove move, double seconds) const {
+  for (const std::string& name : writes) {
+    move.catch_up[name] = seconds;
+  }
+  return move;
+}
+
+std::optional<PlannedMove> ReplicaPlanner::operator()(const MoveCause& cause,
+                                                      MovedSizes sizes) const {
+  const std::int64_t count = sizes.try_emplace("shards", shards).first->second;
+  const std::int64_t replicas = sizes.try_emplace("replicas", replication.replicas).first->second;
+  const double each = std::max(bytes, cause.stated_bytes) / static_cast<double>(count);
+  if (each <= 0 ||
+      (cause.added <= 0 && !cause.replaces && (!cause.returns_empty || replicas == 1))) {
+    return std::nullopt;
+  }
+  const std::int64_t servers = cause.added * (cause.is_of_one_part ? 1 : count);
+  const bool changes_key = cause.added > 0 && servers == cause.added * count;
+  const auto streams = static_cast<double>(std::max<std::int64_t>(servers, 1));
+  const double top = top_rate() / static_cast<double>(std::max<std::int64_t>(cause.added, 1));
+  return with_catch_up(
+      {.kind = MoveKind::kReplicaCopy,
+       .bytes = streams * each,
+       .rate = streams * std::min(replication.copy_rate.value_or(HUGE_VAL) / 8, top),
+       .rate_key = "copy_rate",
+       .streams = streams,
+       .servers = servers,
+       .disk_bytes = static_cast<double>(servers) * each,
+       .size_key = changes_key ? "replicas" : "",
+       .size_before = replicas,
+       .size_after = replicas + (changes_key ? cause.added : 0)},
+      replication.replication ? apply.mean() / 1e9 / static_cast<double>(count) : 0);
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,141 @@
+// The copies of the rows from before the run that no control group orders, and the loss of these
+// rows.
+
+#include <algorithm>
+#include <cmath>
+
+#include "models/components/key_value/key_value.h"
+
+namespace napkin::components {
+
+void KeyValue::Transfer::close() const {
+  for (const auto& [sender, copy] : copies) {
+    copy->close();
+  }
+}
+
+KeyValue::Transfer KeyValue::begin_transfer(KeyValueRing change,
+                                            std::optional<algorithms::NodeId> refilled) {
+  Transfer transfer{.change = std::move(change)};
+  for (const RowFlow& flow : row_flows(options_, transfer.change, refilled)) {
+    transfer.copies.emplace_back(
+        flow.from,
+        &copies_.add(refilled ? MoveKind::kReplicaCopy : MoveKind::kRingChange,
+                     transfer.change.member(flow.to).host(),
+                     flow.bytes,
+                     flow.rate));
+  }
+  return transfer;
+}
+
+/// Another owner stands in for a sender that is down or empty. If some rows are only on members
+/// that are down, the transfer waits for them.
+bool KeyValue::go_on_with(const Transfer& transfer) const {
+  std::vector<algorithms::NodeId> unable;
+  std::vector<Host*> able;
+  bool may_return = false;
+  for (const algorithms::NodeId id : ring().as<KeyValueRing>().nodes) {
+    const KeyValueNode& one = node(algorithms::number_of(id));
+    if (one.host().serves() && !one.host().paused() && one.copies().has_first_rows()) {
+      able.push_back(&one.host());
+    } else {
+      unable.push_back(id);
+      may_return = may_return || (one.copies().has_first_rows() && has_member(one.number()));
+    }
+  }
+  const bool waits =
+      may_return && transfer.change.homes.together(unable) >= options_.total_copies();
+  bool has_ended = true;
+  for (const auto& [id, copy] : transfer.copies) {
+    const KeyValueNode& sender = node(algorithms::number_of(id));
+    std::vector<Host*> others = able;
+    std::erase(others, &copy->host());
+    if (std::ranges::count(others, &sender.host()) > 0) {
+      copy->send_from(sender.host());
+    } else if (!waits && !others.empty()) {
+      copy->send_from(*others[sender.number() % others.size()]);
+    }
+    has_ended = has_ended && (copy->is_done() || (others.empty() && !waits));
+  }
+  return has_ended;
+}
+
+bool KeyValue::refill_nodes() {
+  bool has_work = false;
+  for (const auto& one : nodes_) {
+    const algorithms::NodeId id{one->number()};
+    auto refill = refills_.find(one->number());
+    if (refill != refills_.end() &&
+        (refill->second.disk != one->disks_lost() || !has_member(one->number()))) {
+      refill->second.close();
+      refills_.erase(std::exchange(refill, refills_.end()));
+    }
+    if (!one->needs_refill() || !one->host().up()) {
+      continue;
+    }
+    if (!has_member(one->number())) {  // it gets its rows if it joins again
+      one->end_refill(true);
+      continue;
+    }
+    if (refill == refills_.end()) {
+      refill = refills_.emplace(one->number(), begin_transfer(ring().as<KeyValueRing>(), id)).first;
+      refill->second.disk = one->disks_lost();
+      for (const auto& other : nodes_) {
+        if (other != one && other->host().up() && !other->host().paused()) {
+          const auto token = std::make_shared<bool>();
+          refill->second.writes.emplace_back(token);
+          other->host().tasks().spawn(other->refill(id, token));
+        }
+      }
+    }
+    const Transfer& transfer = refill->second;
+    if (go_on_with(transfer) &&
+        std::ranges::all_of(transfer.writes, [](const auto& token) { return token.expired(); })) {
+      one->end_refill(options_.total_copies() > 1 &&
+                      std::ranges::all_of(transfer.copies,
+                                          [](const auto& copy) { return copy.second->is_done(); }));
+      transfer.close();
+      refills_.erase(refill);
+    } else {
+      has_work = true;
+    }
+  }
+  return has_work;
+}
+
+void KeyValue::host_crashed(DiskFate disk) {
+  if (disk == DiskFate::kLost) {
+    note_lost_rows();
+  }
+}
+
+void KeyValue::host_restarted() {
+  if (std::ranges::any_of(nodes_, &KeyValueNode::needs_refill)) {
+    operator_.wake();
+  }
+}
+
+/// A dead node that was removed has taken its copies with it.
+void KeyValue::note_lost_rows() {
+  for (std::uint64_t key = 0, count = sampled_rows(options_); key < count; ++key) {
+    const auto has_it = [this, key](algorithms::NodeId id) {
+      const KeyValueNode& owner = node(algorithms::number_of(id));
+      const KeyCopies& copies = owner.copies();
+      return (copies.has_first_rows() ||
+              (!options_.refills_by_stream && copies.version_of(key) > 0)) &&
+             (has_member(owner.number()) || !operator_.is_dead(owner.number()));
+    };
+    if (std::ranges::none_of(ring().as<KeyValueRing>().owners(key), has_it)) {
+      lost_keys_.insert(key);
+    }
+  }
+}
+
+std::int64_t KeyValue::lost_rows() const {
+  return lost_keys_.empty() ? 0
+                            : std::llround(options_.start_bytes() / options_.first_bytes() *
+                                           static_cast<double>(lost_keys_.size()) /
+                                           static_cast<double>(sampled_rows(options_)));
+}
+
+}  // namespace napkin::components

@@ -1,0 +1,117 @@
+// The log that a queue has retained from before the run. Consumers are done with it, but a broker
+// needs all of it before it can follow the leader of a partition.
+
+#include <algorithm>
+#include <cmath>
+
+#include "models/components/message_queue/broker.h"
+
+namespace napkin::components {
+
+double MessageQueue::retained_bytes(std::uint32_t partition) const {
+  return partition < options_.partitions
+             ? retained_bytes_ / static_cast<double>(options_.partitions)
+             : 0;
+}
+
+/// A broker that gets a partition back needs it anew.
+void MessageQueue::Broker::set_brokers(Partition& partition, const PartitionState& state) {
+  if (!has_broker(state.brokers, number_)) {
+    unfilled_.erase(partition.number);
+  } else if (!has_copy(partition.number) && state.version > 1 &&
+             queue_.retained_bytes(partition.number) > 0) {
+    unfilled_.insert(partition.number);
+  }
+  partition.brokers = state.brokers;
+}
+
+/// The partitions of a broker share its rate, and each comes from its leader.
+bool MessageQueue::copy_retained_logs() {
+  bool has_work = false;
+  for (const auto& broker : brokers_) {
+    std::map<std::uint32_t, MemberCopy*>& open = open_copies_[broker->number()];
+    const bool is_wanted = has_member(broker->number());
+    const auto rate = [this, &open] {
+      return copy_rate_within(options_.copy_rate, options_.host.bandwidth, 1) /
+             static_cast<double>(std::max<std::size_t>(open.size(), 1));
+    };
+    for (const std::uint32_t partition : broker->unfilled()) {
+      if (is_wanted && broker->host().serves() && !open.contains(partition)) {
+        const bool moves = !order_.state.partitions[partition].target.empty();
+        open[partition] = &copies_.add(moves ? MoveKind::kReassignment : MoveKind::kReplicaCopy,
+                                       broker->host(),
+                                       retained_bytes(partition),
+                                       rate);
+      }
+    }
+    for (const auto& [partition, copy] : std::map(open)) {
+      const auto has_lost_it = [number = partition](const auto& one) {
+        return one->led_empty().contains(number);
+      };
+      if (copy->is_done() || std::ranges::any_of(brokers_, has_lost_it)) {
+        broker->mark_filled(partition);
+      }
+      if (!is_wanted || !broker->unfilled().contains(partition)) {
+        copy->close();
+        open.erase(partition);
+      } else if (const Broker* const leader = leader_of(partition);
+                 leader != nullptr && leader->has_retained(partition)) {
+        copy->send_from(leader->host());
+      }
+    }
+    has_work = has_work || (is_wanted && broker->host().up() && !broker->unfilled().empty());
+  }
+  return has_work;
+}
+
+std::int64_t MessageQueue::lost_retained() const {
+  std::set<std::uint32_t> lost;
+  for (const auto& broker : brokers_) {
+    lost.insert(broker->led_empty().begin(), broker->led_empty().end());
+    for (const std::uint32_t partition : broker->unfilled()) {
+      if (std::ranges::none_of(order_.state.partitions[partition].brokers, [&](std::uint32_t one) {
+            return brokers_[one]->has_retained(partition);
+          })) {
+        lost.insert(partition);
+      }
+    }
+  }
+  return std::llround(static_cast<double>(lost.size()) *
+                      std::ceil(retained_bytes(0) / kStatedItemBytes));
+}
+
+/// Whole copies of partitions move, until the brokers have equally many.
+std::optional<PlannedMove> MessageQueue::planned_move(const Options& options,
+                                                      const MoveCause& cause,
+                                                      MovedSizes sizes) {
+  const std::int64_t before = sizes.try_emplace("brokers", options.brokers).first->second;
+  const std::int64_t all = options.useful_brokers();
+  const std::int64_t after = std::clamp(before + cause.added, options.replicas, all);
+  const bool refills = cause.replaces || (cause.returns_empty && options.replicas > 1);
+  if (cause.stated_bytes <= 0 || (after == before && !refills)) {
+    return std::nullopt;
+  }
+  const std::int64_t changed = refills ? 1 : std::abs(after - before);
+  const std::int64_t larger = std::max(before, after);
+  const std::int64_t copies =
+      changed * (all / larger) + std::max<std::int64_t>(all % larger - (larger - changed), 0);
+  const double bytes =
+      static_cast<double>(copies) * cause.stated_bytes / static_cast<double>(options.partitions);
+  const auto receivers = static_cast<double>(after < before ? std::min(after, copies) : changed);
+  const double streams =
+      static_cast<double>(copies) / std::ceil(static_cast<double>(copies) / receivers);
+  const double each = std::min(copy_rate_within(options.copy_rate, options.host.bandwidth, 1),
+                               options.disk ? options.disk->bytes_per_second : HUGE_VAL);
+  return PlannedMove{.kind = cause.returns_empty ? MoveKind::kReplicaCopy : MoveKind::kReassignment,
+                     .bytes = bytes,
+                     .rate = streams * each,
+                     .rate_key = "copy_rate",
+                     .streams = streams,
+                     .servers = after - before,
+                     .disk_bytes = refills ? 0 : bytes,
+                     .size_key = refills ? "" : "brokers",
+                     .size_before = before,
+                     .size_after = after};
+}
+
+}  // namespace napkin::components
