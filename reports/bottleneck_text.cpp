@@ -89,8 +89,12 @@ std::string headroom_text(const RunResult& result, const Bottleneck& limit) {
     text += fmt::format("; it would be full at about {}, {} times this load",
                         with_unit(two_digits(*limit.full_at), "1/s"),
                         with_prefix(two_digits(limit.times_the_load)));
-    text += is_behind_a_cache(result, limit.component) ? ", if its cache misses grow with the load"
-                                                       : "";
+    if (is_behind_a_cache(result, limit.component) && resource != nullptr) {
+      constexpr double kLinear = 1.005;
+      text += limit.times_the_load * std::max(resource->demand, resource->utilisation) < kLinear
+                  ? ", if its cache misses grow with the load"
+                  : ", since its cache then lets a smaller share through";
+    }
     const auto limits_batches = [](const ResourceResult& one) { return one.key.is_duration; };
     if (instance != nullptr && std::ranges::any_of(instance->resources, limits_batches)) {
       text += ", or far earlier if a backlog slows its batches; plan --max tests that";

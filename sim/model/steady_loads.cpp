@@ -122,6 +122,8 @@ std::optional<double> times_until_full(const Traffic& traffic,
   };
   const double now = traffic.caches().empty() || busy >= 1 ? 0 : work_at(traffic);
   double times = 1 / busy;
+  double low = 1;
+  double high = HUGE_VAL;
   for (int step = 0; now > 0 && step < kStepsMax; ++step) {
     const double level = busy * work_at(traffic.scaled(times)) / now;
     if (std::abs(level - 1) < kPrecision) {
@@ -130,7 +132,8 @@ std::optional<double> times_until_full(const Traffic& traffic,
     if (level <= 0 || times * busy > kGainMax) {
       break;
     }
-    times /= level < 1 ? level * std::sqrt(level) : level;
+    (level < 1 ? low : high) = times;
+    times = high == HUGE_VAL ? 2 * times / level : std::sqrt(low * high);
   }
   return now > 0 ? std::nullopt : std::optional(times);
 }

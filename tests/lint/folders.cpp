@@ -56,6 +56,7 @@ constexpr std::string_view kFolders[] = {
     "models/common/embedded",
     "models/common/steps",
     "models/common/engines",
+    "models/common/members",
     "models/common/control",
     "models/common/replication",
     "models/common/resharding",

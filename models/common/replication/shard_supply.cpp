@@ -81,6 +81,11 @@ Task<void> ShardMember::connect(Member replica) {
     learn(replica, reply);
     co_return;
   }
+  // Synchronous writes must not begin to wait for a replica that still applies old records.
+  if (rules_.replication.replication == ReplicationMode::kSynchronous &&
+      !addresses_.is_listed(replica) && (awaited_ & bit) == 0 && reply.version < reply.value) {
+    co_return;
+  }
   shipping_->remove_replica(NodeId{replica});
   shipping_->add_replica(NodeId{replica}, {reply.version});
   behind_ &= ~bit;

@@ -285,7 +285,8 @@ class MessageQueue final : public WithMembers<WithClients<>>,
   [[nodiscard]] double retained_bytes(std::uint32_t partition) const;
   /// True while a broker that is up lacks a part of it.
   bool copy_retained_logs();
-  [[nodiscard]] std::int64_t lost_retained() const;
+  /// The messages of that log that are gone, and those of the run.
+  [[nodiscard]] Reading lost() const;
 
   Options options_;
   double retained_bytes_;  // of all partitions, without their copies

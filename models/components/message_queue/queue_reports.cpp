@@ -87,10 +87,7 @@ void declare(Measures<MessageQueue>& measures) {
              })
       .unit(QuantityKind::kBytes)
       .help("bytes that a store holds, with all copies");
-  const auto lost = [](const MessageQueue& queue) {
-    return Reading(queue.book_.lost() + queue.lost_retained());
-  };
-  measures.total("lost", "messages", lost)
+  measures.total("lost", "messages", &MessageQueue::lost)
       .of_run()
       .direction(Direction::kLowerIsBetter)
       .help("items that were accepted and are gone");

@@ -64,7 +64,7 @@ bool MessageQueue::copy_retained_logs() {
   return has_work;
 }
 
-std::int64_t MessageQueue::lost_retained() const {
+Reading MessageQueue::lost() const {
   std::set<std::uint32_t> lost;
   for (const auto& broker : brokers_) {
     lost.insert(broker->led_empty().begin(), broker->led_empty().end());
@@ -76,8 +76,8 @@ std::int64_t MessageQueue::lost_retained() const {
       }
     }
   }
-  return std::llround(static_cast<double>(lost.size()) *
-                      std::ceil(retained_bytes(0) / kStatedItemBytes));
+  return {book_.lost() + std::ssize(lost) * static_cast<std::int64_t>(
+                                                std::ceil(retained_bytes(0) / kStatedItemBytes))};
 }
 
 /// Whole copies of partitions move, until the brokers have equally many.

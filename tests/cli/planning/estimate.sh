@@ -77,7 +77,8 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s}
 YAML
 ends 0 run merged.yaml
-tr '\n' ' ' <out | grep -q 'if its cache misses grow' || fail "the limit behind a cache has no condition: $(cat out)"
+# Each of the ten keys is being read for 80% of the time at 8,000/s.
+tr '\n' ' ' <out | grep -q 'full at about [78].* smaller share' || fail "the limit ignores the cache: $(cat out)"
 cat >loop.yaml <<'YAML'
 napkin: 1
 name: Loop

@@ -136,12 +136,15 @@ class AddedReplicas(unittest.TestCase):
             ORDERS, *self.SMALL, "db.read_from=replicas", "expect=[failed(read) < 5]",
             'timeline=[{at: 2s, kill: "db.shard[0].node[1]", disk_lost: true, for: 1s}]'))
 
+    def test_it_can_join_raft_and_leave_again(self):
+        for count, *settings in ((3, f"timeline=[{ADD}]", "db.replication=raft"),
+                                 (2, "timeline=[{at: 2s, for: 1s, add: {to: db, replicas: 1}}]"),
+                                 (1, "timeline=[{at: 2s, remove: {from: db, replicas: 1}}]")):
+            expect = f'expect=["instances(db, after 20s) == {count}"]'
+            self.assertEqual(verdicts(ORDERS, *self.SMALL, "db.replicas=2", expect, *settings), ["met"], settings)
+
     def test_what_cannot_work_is_refused(self):
-        for settings in ((f"timeline=[{ADD}]", "db.replication=raft"),
-                         ("timeline=[{at: 2s, for: 1s, add: {to: db, replicas: 1}}]",),
-                         ("timeline=[{at: 2s, add: {to: db, replicas: 15}}]",),
-                         ("timeline=[{at: 2s, remove: {from: db, replicas: 1}}]",)):
-            self.assertEqual(napkin(ORDERS, "validate", *settings).returncode, 2, settings)
+        self.assertEqual(napkin(ORDERS, "validate", "timeline=[{at: 2s, add: {to: db, replicas: 15}}]").returncode, 2)
 
 
 class AddedPartitions(unittest.TestCase):

@@ -25,7 +25,7 @@ OF_THE_SCENARIO = {
     "controller": "watch change keep below above add otherwise resumes from to",
     "key_value": "nodes rows n copies values promise keep read write move_bytes copy_rate",
     "object_store": "objects bytes",
-    "queue": "brokers partitions replicas publish deliver consumers.call consumers.workers consumers.bytes "
+    "queue": "brokers partitions replicas copy_rate publish deliver consumers.call consumers.workers consumers.bytes "
              "consumers.deadline consumers.retry consumers.hedge_after consumers.tied consumers.breaker "
              "consumers.throttle consumers.limit consumers.connections consumers.tcp consumers.client",
     "sql": "shards shard_by virtual_nodes replicas rows row_bytes primary read write apply tables backup ship "

@@ -174,7 +174,7 @@ class Events(Case):
 
     def test_an_operation_that_did_not_happen_is_missed(self):
         for scenario, event in ((STORE, "do: db.restore"), (STORE, "do: db.roll_back"),
-                                (JOBS, "add: {to: jobs, nodes: 3}"), (WEB, "remove: {from: web, replicas: 3}")):
+                                (JOBS, "remove: {from: jobs, nodes: 1}"), (WEB, "remove: {from: web, replicas: 3}")):
             with self.subTest(event):
                 self.assertEqual(self.outcomes(1, scenario, f"{{at: 5s, {event}}}"), ["refused"])
                 told = self.napkin(1, "run --force", scenario, f"timeline=[{{at: 5s, {event}}}]")

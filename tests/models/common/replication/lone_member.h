@@ -34,6 +34,10 @@ class LoneMember : public testing::Test {
     machine.disk = disk;
     Host& host = region_.add_host(machine);
     addresses_.members.assign(static_cast<std::size_t>(rules_.replication.replicas), stranger_);
+    addresses_.indexes.resize(addresses_.members.size());
+    addresses_.founders = static_cast<std::uint32_t>(addresses_.members.size());
+    addresses_.listed = addresses_.present();
+    addresses_.placement = &placement_;
     addresses_.control = &control_;
     node_ = std::make_unique<Member>(host, rules_, addresses_, number, observer_);
     addresses_.members[number] = &*node_;
@@ -71,6 +75,7 @@ class LoneMember : public testing::Test {
   World world_{1};
   Region& region_ = world_.add_region({});
   MemberRules rules_;
+  KeyPlacement placement_{{.method = "modulo"}, 1};
   ShardAddresses addresses_;
   Unrecorded store_;
   StoreObserver observer_{store_};

@@ -207,8 +207,9 @@ class ReplicaWithData : public Replica {
 
   /// The last part of the data of a primary, which has ten records.
   Reply send_copy(std::uint64_t term) {
+    const EmptyStructure rows;
     return ask({.operation = id("copy"),
-                .content = Content::of(DataCopy(term, log_of_ten(), 0, EmptyStructure()))});
+                .content = Content::of(DataCopy(term, log_of_ten(), 0, &rows, placement_))});
   }
 };
 
