@@ -25,7 +25,8 @@ KeyValueOperations operations_in(OperationTable& table) {
           .hold = table.id("hold"),
           .gossip = table.id("gossip"),
           .compare = table.id("compare"),
-          .move = table.id("move")};
+          .move = table.id("move"),
+          .refill = table.id("refill")};
 }
 
 /// The mean number of copies that one read asks.
@@ -166,7 +167,11 @@ std::optional<double> KeyValue::set(std::string_view key, double value) {
 }
 
 std::vector<DataMove> KeyValue::all_moves() const {
-  return joined(moves(), copies_.moves(options_.copy_rate.has_value()));
+  std::vector<DataMove> all = joined(moves(), copies_.moves(options_.copy_rate.has_value()));
+  for (const auto& node : nodes_) {
+    all = joined(std::move(all), node->refills());
+  }
+  return all;
 }
 
 /// A change that has begun again without a dead node counts with its last streams.

@@ -128,12 +128,10 @@ class KeyValue final : public WithMembers<WithClients<>>,
   /// Bytes of all values on a node. Those from the start are spread evenly over the nodes.
   [[nodiscard]] double stored_bytes(std::size_t node) const;
 
-  /// The rows from before the run on their way to new owners with gossip, or to a new disk.
+  /// The rows from before the run on their way to new owners with gossip.
   struct Transfer {
     KeyValueRing change;
     std::vector<std::pair<algorithms::NodeId, MemberCopy*>> copies{};  ///< with their senders
-    std::uint32_t disk = 0;                     ///< of a refill: the number of the disk
-    std::vector<std::weak_ptr<void>> writes{};  ///< likewise, while nodes send the written keys
 
     void close() const;
   };
@@ -154,16 +152,14 @@ class KeyValue final : public WithMembers<WithClients<>>,
   void announce(const std::vector<algorithms::NodeId>& next);
 
   // Transfers, see row_transfers.cpp.
-  [[nodiscard]] Transfer begin_transfer(KeyValueRing change,
-                                        std::optional<algorithms::NodeId> refilled);
+  [[nodiscard]] Transfer begin_transfer(KeyValueRing change);
   /// True once all has arrived that can still arrive.
   [[nodiscard]] bool go_on_with(const Transfer& transfer) const;
-  /// True while a node that is up needs a refill.
-  bool refill_nodes();
   void note_lost_rows();
   [[nodiscard]] std::int64_t lost_rows() const;
   void host_crashed(DiskFate disk) override;
-  void host_restarted() override;
+
+  void host_restarted() override {}
 
   Options options_;
   KeyValueOperations operations_;
@@ -180,9 +176,8 @@ class KeyValue final : public WithMembers<WithClients<>>,
   std::unique_ptr<RingControl> control_;     // null with topology: gossip
   std::vector<View> views_;                  // by region
   MemberCopies copies_{operations_.move};
-  std::optional<Transfer> change_;           // with gossip
-  std::map<std::size_t, Transfer> refills_;  // by node
-  std::set<std::uint64_t> lost_keys_;        // among the sampled rows
+  std::optional<Transfer> change_;     // with gossip
+  std::set<std::uint64_t> lost_keys_;  // among the sampled rows
 };
 
 void declare(Actions<KeyValue>& actions);

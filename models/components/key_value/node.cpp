@@ -17,7 +17,7 @@ KeyCopies::Kind kind_of(const KeyValueOptions& options) {
 
 bool is_of_user(OperationId operation, const KeyValueOperations& all) {
   const std::array internal{
-      all.store, all.fetch, all.adopt, all.hold, all.gossip, all.compare, all.move};
+      all.store, all.fetch, all.adopt, all.hold, all.gossip, all.compare, all.move, all.refill};
   return std::ranges::find(internal, operation) == internal.end();
 }
 
@@ -68,6 +68,9 @@ Task<Reply> KeyValueNode::handle(const Request& request, Packet& packet) {
   if (request.operation == operations.move) {
     return request.key > 0 ? streams_.receive(request, packet.caller(), ring().epoch)
                            : move_keys(request.value);
+  }
+  if (request.operation == operations.refill) {
+    return answer_refill(request);
   }
   if (has_keys(request)) {
     return handle_each(request, packet);
@@ -215,6 +218,9 @@ void KeyValueNode::host_crashed(DiskFate disk) {
   if (disk == DiskFate::kLost) {
     copies_.lose_disk();
     ++disks_lost_;
+    if (!refills_.empty() && !refills_.back().ended_at) {
+      refills_.pop_back();
+    }
     hints_ = algorithms::HintLog<Copy>(hint_options());
     setup_.observer.disk_lost(number());
   }
@@ -223,6 +229,9 @@ void KeyValueNode::host_crashed(DiskFate disk) {
 
 void KeyValueNode::host_restarted() {
   peers_.begin();
+  if (needs_refill()) {
+    host().tasks().spawn(refill());
+  }
   setup_.detection.restarted(number());
 }
 

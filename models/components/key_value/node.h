@@ -67,13 +67,6 @@ class KeyValueNode final : public KeyedServer, private HostListener {
     return setup_.options.refills_by_stream && anti_entropy_.is_restoring();
   }
 
-  [[nodiscard]] std::uint32_t disks_lost() const { return disks_lost_; }
-
-  /// Sends an owner the keys that were written during the run. It holds `token` until then.
-  [[nodiscard]] Task<void> refill(algorithms::NodeId owner, std::shared_ptr<void> token);
-
-  void end_refill(bool has_first_rows) { anti_entropy_.end_restore(has_first_rows); }
-
   /// True if it takes this node for dead, or has writes that the node has missed.
   [[nodiscard]] bool misses(algorithms::NodeId peer) const {
     return algorithms::number_of(peer) >= ring().members.size() || !seems_up(peer) ||
@@ -81,6 +74,7 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   }
 
   // For reports.
+  [[nodiscard]] std::vector<DataMove> refills() const;
 
   [[nodiscard]] std::uint32_t number() const { return setup_.number; }
 
@@ -210,6 +204,23 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   Task<Reply> fetch(const Request& request, bool sends_value);
   Task<Reply> move_keys(std::uint64_t epoch);
 
+  // The refill of a new disk, see node_refill.cpp.
+  struct Refill {
+    Time since{0};
+    std::vector<RowFlow> flows;
+    std::vector<CopyMeter> meters{};  // by flow
+    std::optional<Time> ended_at{};
+  };
+
+  /// The nodes that could not send, and whether each may still have its rows.
+  using Unable = std::map<algorithms::NodeId, bool>;
+  Task<void> refill();
+  Task<void> fetch_rows(const RowFlow& flow, CopyMeter& meter, std::size_t& open);
+  [[nodiscard]] std::optional<algorithms::NodeId> sender_for(const RowFlow& flow,
+                                                             const Unable& unable) const;
+  Task<Reply> answer_refill(const Request& request);
+  Task<void> send_written_keys(algorithms::NodeId owner);
+
   // Background processes.
   Task<void> hand_over_hints();
   Task<void> hand_over_hints(algorithms::NodeId peer, std::size_t count);
@@ -266,6 +277,8 @@ class KeyValueNode final : public KeyedServer, private HostListener {
   bool is_moving_ = false;
   std::uint64_t moved_epoch_ = 0;  // of the last ring whose new owners have all keys
   Signal moved_all_;
+  std::vector<Refill> refills_;  // the last one may be under way
+  Signal fetched_rows_;
   RowStreams streams_{host(), setup_.options, setup_.operations.move};
   std::int64_t hints_dropped_ = 0;
   std::int64_t repairs_ = 0;

@@ -213,7 +213,7 @@ Task<void> KeyValueNode::copy_keys(Content change) {
   co_await deliver(std::move(batch), change);
 }
 
-Task<void> KeyValueNode::refill(algorithms::NodeId owner, std::shared_ptr<void> token) {
+Task<void> KeyValueNode::send_written_keys(algorithms::NodeId owner) {
   std::vector<std::pair<algorithms::NodeId, Copy>> batch;
   for (std::uint32_t slot = 0; slot < copies_.slots(); ++slot) {
     if (const std::uint64_t key = copies_.key_at(slot);
@@ -227,7 +227,6 @@ Task<void> KeyValueNode::refill(algorithms::NodeId owner, std::shared_ptr<void> 
       co_await deliver(std::exchange(batch, {}), present);
     }
   }
-  token.reset();
 }
 
 /// Sends copies until all of them have arrived, or have other owners. Without a control group, a

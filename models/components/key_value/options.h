@@ -151,6 +151,7 @@ struct KeyValueOperations {
   OperationId gossip{};   ///< a message of the FailureDetector
   OperationId compare{};  ///< a question of AntiEntropy
   OperationId move{};     ///< copy all keys to their new owners, and reply when that is done
+  OperationId refill{};   ///< a question of a node with a new disk, or a part of the answer
 };
 
 }  // namespace napkin::components

@@ -82,7 +82,7 @@ bool KeyValue::proceed() {
   if (gossips()) {
     change_by_gossip();
   }
-  return refill_nodes() || !has_ended;
+  return !has_ended;
 }
 
 /// A later order waits for the change, unless it removes one of its nodes.
@@ -95,7 +95,7 @@ void KeyValue::change_by_gossip() {
   if (!change_ && present.nodes != ordered_) {
     KeyValueRing change = rings_.ring(ordered_, present.epoch + 1);
     change.more = std::exchange(change.homes, present.homes);
-    change_ = begin_transfer(std::move(change), std::nullopt);
+    change_ = begin_transfer(std::move(change));
   }
   if (change_ && go_on_with(*change_)) {
     announce(change_->change.nodes);

@@ -1,5 +1,4 @@
-// The copies of the rows from before the run that no control group orders, and the loss of these
-// rows.
+// The rows from before the run: their copies to new owners with gossip, and their loss.
 
 #include <algorithm>
 #include <cmath>
@@ -14,16 +13,13 @@ void KeyValue::Transfer::close() const {
   }
 }
 
-KeyValue::Transfer KeyValue::begin_transfer(KeyValueRing change,
-                                            std::optional<algorithms::NodeId> refilled) {
+KeyValue::Transfer KeyValue::begin_transfer(KeyValueRing change) {
   Transfer transfer{.change = std::move(change)};
-  for (const RowFlow& flow : row_flows(options_, transfer.change, refilled)) {
+  for (const RowFlow& flow : row_flows(options_, transfer.change)) {
     transfer.copies.emplace_back(
         flow.from,
-        &copies_.add(refilled ? MoveKind::kReplicaCopy : MoveKind::kRingChange,
-                     transfer.change.member(flow.to).host(),
-                     flow.bytes,
-                     flow.rate));
+        &copies_.add(
+            MoveKind::kRingChange, transfer.change.member(flow.to).host(), flow.bytes, flow.rate));
   }
   return transfer;
 }
@@ -60,58 +56,9 @@ bool KeyValue::go_on_with(const Transfer& transfer) const {
   return has_ended;
 }
 
-bool KeyValue::refill_nodes() {
-  bool has_work = false;
-  for (const auto& one : nodes_) {
-    const algorithms::NodeId id{one->number()};
-    auto refill = refills_.find(one->number());
-    if (refill != refills_.end() &&
-        (refill->second.disk != one->disks_lost() || !has_member(one->number()))) {
-      refill->second.close();
-      refills_.erase(std::exchange(refill, refills_.end()));
-    }
-    if (!one->needs_refill() || !one->host().up()) {
-      continue;
-    }
-    if (!has_member(one->number())) {  // it gets its rows if it joins again
-      one->end_refill(true);
-      continue;
-    }
-    if (refill == refills_.end()) {
-      refill = refills_.emplace(one->number(), begin_transfer(ring().as<KeyValueRing>(), id)).first;
-      refill->second.disk = one->disks_lost();
-      for (const auto& other : nodes_) {
-        if (other != one && other->host().up() && !other->host().paused()) {
-          const auto token = std::make_shared<bool>();
-          refill->second.writes.emplace_back(token);
-          other->host().tasks().spawn(other->refill(id, token));
-        }
-      }
-    }
-    const Transfer& transfer = refill->second;
-    if (go_on_with(transfer) &&
-        std::ranges::all_of(transfer.writes, [](const auto& token) { return token.expired(); })) {
-      one->end_refill(options_.total_copies() > 1 &&
-                      std::ranges::all_of(transfer.copies,
-                                          [](const auto& copy) { return copy.second->is_done(); }));
-      transfer.close();
-      refills_.erase(refill);
-    } else {
-      has_work = true;
-    }
-  }
-  return has_work;
-}
-
 void KeyValue::host_crashed(DiskFate disk) {
   if (disk == DiskFate::kLost) {
     note_lost_rows();
-  }
-}
-
-void KeyValue::host_restarted() {
-  if (std::ranges::any_of(nodes_, &KeyValueNode::needs_refill)) {
-    operator_.wake();
   }
 }
 

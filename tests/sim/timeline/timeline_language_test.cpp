@@ -215,7 +215,7 @@ timeline:
 TEST(TimelineLanguage, ActionsAndTheirKeysAreChecked) {
   const auto mistakes = [](const std::string& entry) {
     return mistakes_in(
-        "components:\n  cache: {kind: cache}\n  db: {kind: record}\ntimeline:\n  - " + entry +
+        "components:\n  cache: {kind: cache}\n  db: {kind: object_store}\ntimeline:\n  - " + entry +
         "\n");
   };
   EXPECT_EQ(mistakes("{at: 1s, do: cache.clear}"), "");

@@ -39,7 +39,8 @@ TEST(Backup, TheFirstOneHasTheRowsOfTheStart) {
 TEST(Backup, BringsBackTheRowsAfterTheLossOfTheDisk) {
   const std::string backup = "backup: {every: 30s}";
   const std::string loss = "{at: 60.005s, kill: db, disk_lost: true, for: 1s}";
-  EXPECT_NEAR(run_with(backup, loss).value("lost(db)"), 600, 3);
+  EXPECT_NEAR(
+      run_with(backup, loss).value("lost(db)"), 10e6 + 600, 3);  // with the rows of the start
   const Outcome restored = run_with(backup, loss + ", {at: 61.01s, do: db.restore}");
   EXPECT_LT(restored.value("lost(db)"), 310);
   EXPECT_GT(restored.value("lost(db)"), 50);

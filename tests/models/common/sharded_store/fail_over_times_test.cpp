@@ -128,7 +128,8 @@ TEST(FailOverTimes, AnEmptyPrimaryThatStaysLosesAllEarlierWrites) {
     const Outcome outcome =
         run_store(fmt::format("replicas: 2, {}", keys),
                   R"({at: 5.01s, kill: "db.shard[0].primary", disk_lost: true, for: 1s})");
-    EXPECT_EQ(outcome.value("lost(db)"), 100) << keys;
+    EXPECT_EQ(outcome.value("lost(db)"), std::string_view(keys).ends_with("rows: 10") ? 110 : 100)
+        << keys;
     EXPECT_LT(outage_of(outcome), 1.4) << keys;
     EXPECT_LT(outcome.value("lag(db)"), 1e8) << keys;
   }

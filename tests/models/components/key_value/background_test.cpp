@@ -186,8 +186,10 @@ timeline:
 }
 
 TEST(KeyValueAntiEntropy, NeedsCopiesThatCanBeCompared) {
-  EXPECT_THAT(mistakes_in("components: {kv: {kind: key_value, compare_every: 1s, rows: 1G}}\n"),
-              HasSubstr("too many keys to compare"));
+  EXPECT_THAT(
+      mistakes_in("components: {kv: {kind: key_value, compare_every: 1s, keep: unsettled}}\n"),
+      HasSubstr("no copies to compare"));
+  EXPECT_EQ(mistakes_in("components: {kv: {kind: key_value, compare_every: 1s, rows: 1G}}\n"), "");
 }
 
 /// Successful writes in the smaller one of two regions, with one copy of three, while it cannot

@@ -154,8 +154,9 @@ TEST(KeyValue, WithAQuorumOneLostDiskLosesNothing) {
 }
 
 TEST(KeyValue, WithoutFurtherCopiesALostDiskLosesAllThatItHeld) {
-  const Outcome outcome =
-      puts("nodes: 3, n: 1, r: 1, w: 1", "[{at: 20.04s, kill: \"kv[0]\", disk_lost: true}]");
+  const std::string loss = "[{at: 20.04s, kill: \"kv[0]\", disk_lost: true}]";
+  EXPECT_NEAR(puts("nodes: 3, n: 1, r: 1, w: 1, rows: 3M", loss).value("lost(kv)"), 1e6, 1e5);
+  const Outcome outcome = puts("nodes: 3, n: 1, r: 1, w: 1, rows: 0", loss);
   EXPECT_GT(outcome.value("lost(kv)"), 500);
   // Some key may have been written to twice.
   EXPECT_NEAR(

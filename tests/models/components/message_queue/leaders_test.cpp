@@ -92,12 +92,13 @@ TEST(QueueBrokers, ShareTheLoadAsIfTheyHadBeenThereFromTheStart) {
       EXPECT_EQ(whole.failed("publish"), 0) << keys(change.before);
       EXPECT_EQ(whole.value("lost(mail)"), 0) << keys(change.before);
       EXPECT_EQ(whole.sum("mail", "length"), 0) << keys(change.before);
-      const Outcome changed =
-          publish_to(keys(change.before), fmt::format("{{at: 3s, {}}}", change.verb), "8.01s");
-      const Outcome built = publish_to(keys(change.after), "", "8.01s");
+      // Each broker leads equally many partitions; one more would add at least 25%.
+      const Outcome changed = publish_to(
+          keys(change.before), fmt::format("{{at: 3s, {}}}", change.verb), "8.01s", "500/s");
+      const double share = 12.0 * 500 / change.after;
       for (int broker = 0; broker < change.after; ++broker) {
-        const std::string address = fmt::format("mail[{}]", broker);
-        EXPECT_EQ(changed.value(address, "published"), built.value(address, "published"))
+        EXPECT_NEAR(
+            changed.value(fmt::format("mail[{}]", broker), "published"), share, 0.08 * share)
             << keys(change.before);
       }
     }
