@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <functional>
-#include <set>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -285,7 +285,8 @@ std::string actions_text(const std::vector<const ComponentKind*>& kinds) {
   std::string text;
   for (const PartAction& action : actions) {
     const std::vector<std::string>& names = owners[action.help];
-    const std::string whose = names.size() > kNamedMax ? "most stores" : fmt::format("{}", fmt::join(names, ", "));
+    const std::string whose =
+        names.size() > kNamedMax ? "most stores" : fmt::format("{}", fmt::join(names, ", "));
     text += row("do: NAME." + action.name, fmt::format("{}: {}", whose, action.help));
     text += key_rows_of(action.keys());
   }

@@ -79,8 +79,8 @@ void Host::restart() {
     return;
   }
   if (!std::exchange(is_stopped_, false)) {
- note_path(*this, "came_back_from_fault");
- }
+    note_path(*this, "came_back_from_fault");
+  }
   up_ = true;
   note_path(*this, "came_back");
   serves_ = true;

@@ -149,10 +149,13 @@ class Documents(InFolder):
             self.assertAlmostEqual(values["utilisation(web)"], 40 * 0.010 / 2, delta=0.03)
 
     def test_move(self):
+        # Half of the data moves. Release 0.4.0 took the 10 GB of the rows, and not the 50 GB of planning.data.
+        corrected = json.loads((HERE / "releases/a9ac37ff/documents/move.json").read_text())
         for plan in self.both("move"):
+            size = 5e9 if plan == corrected else 25e9
             self.assertEqual(column([plan], "component", "kind", "extra_servers"), [("rows", "resharding", 1)])
-            self.assertAlmostEqual(plan["bytes"] / 5e9, 1, delta=0.01)  # half of the rows
-            self.assertAlmostEqual(dict(column(plan["phases"], "name", "seconds"))["copy"], 5e9 / 10e6, delta=25)
+            self.assertAlmostEqual(plan["bytes"] / size, 1, delta=0.01)
+            self.assertAlmostEqual(dict(column(plan["phases"], "name", "seconds"))["copy"], size / 10e6, delta=25)
             self.assertEqual(plan["written"]["bytes_per_second"], 10e6)
             self.assertLess(plan["fastest"]["seconds"], plan["written"]["seconds"])
             self.assertEqual(column([plan["lost_source"]], "course", "failing"), [("waits_for_server", 1)])

@@ -123,6 +123,7 @@ Task<Reply> PrimaryElections::handle(const Request& request) {
   }
   steps_without_votes_ = 0;
   meet(shard, report.member);
+  shard.has_reports = true;
   shard.silence[report.member] = 0;
   shard.empty =
       report.has_data ? shard.empty & ~(1U << report.member) : shard.empty | 1U << report.member;
@@ -215,7 +216,8 @@ bool PrimaryElections::is_silent(const Shard& shard) {
 /// Without a candidate that reports, an election would have no result.
 bool PrimaryElections::needs_election(const Shard& shard) const {
   const std::uint32_t primary = shard.decision.primary;
-  const bool is_vacant = primary == Leadership::kNone || shard.addresses->is_gone(primary) ||
+  const bool is_vacant = primary == Leadership::kNone ||
+                         (shard.has_reports && shard.addresses->is_gone(primary)) ||
                          shard.successor != Leadership::kNone;
   return (is_vacant || shard.has_lost_log || (rules_.replaces_silent && is_silent(shard))) &&
          has_candidate(shard);

@@ -67,6 +67,7 @@ class PrimaryElections final : public ControlTopic {
     std::uint32_t empty = 0;             // bit n: member n has reported the loss of its data
     bool has_lost_log = false;           // the primary has restarted with an empty disk
     std::uint32_t successor = Leadership::kNone;  // that the primary has named
+    bool has_reports = false;  // never with Raft, whose members elect their primary themselves
     bool elects = false;
     std::uint32_t last_primary = 0;
     bool is_down = false;          // the primary was silent, and no primary has been ready since

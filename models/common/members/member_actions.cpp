@@ -50,9 +50,9 @@ void declare(Declaration<ReplacementKeys>& keys) {
 }
 
 template <class Keys>
-PartAction action_with(std::string_view name, std::string help) {
+PartAction action_with(std::string_view name, std::string_view help) {
   return {.name = std::string(name),
-          .help = std::move(help),
+          .help = std::string(help),
           .keys = +[]() -> const DeclarationInfo& { return declaration_of<Keys>().info(); },
           .read =
               [](const Node& with, const ReadContext& context) {

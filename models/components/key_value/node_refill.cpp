@@ -40,7 +40,7 @@ Task<void> KeyValueNode::refill() {
     host().tasks().spawn(fetch_rows(own.flows[index], own.meters[index], open));
   }
   co_await written.until_all_ended(now + kRefillPatience);
-  while (open > 0) {
+  while (open > 0) {  // NOLINT(bugprone-infinite-loop): the other processes count down
     co_await fetched_rows_.wait(host().tasks());
   }
   own.ended_at = host().kernel().now();

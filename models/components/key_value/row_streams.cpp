@@ -120,9 +120,10 @@ std::optional<PlannedMove> planned_ring_change(KeyValueOptions options,
     return std::nullopt;
   }
   // A replacement has other tokens, so the rows that only the old node had get another owner too.
-  const double shares = cause.replaces ? 2 - (options.total_copies() + 1) / static_cast<double>(before + 1)
-                        : refills      ? 1
-                                       : static_cast<double>(std::abs(after - before));
+  const double shares = cause.replaces
+                            ? 2 - (options.total_copies() + 1) / static_cast<double>(before + 1)
+                        : refills ? 1
+                                  : static_cast<double>(std::abs(after - before));
   const double bytes = options.start_bytes() * options.total_copies() * shares /
                        static_cast<double>(std::max(before, after));
   const auto receivers = static_cast<double>(after > before ? after - before : refills ? 1 : after);

@@ -60,9 +60,9 @@ struct Do final : TimelineVerb {
     std::string verb = action.name;
     std::ranges::replace(verb, '_', ' ');
     if (!orders.empty() && !orders.begin()->second.perform) {  // it may wait for its turn
- return {fmt::format("{} was told to {}", action.component.text(), verb)};
-}
-const std::int64_t shards = parts_of(action.component, "shard");
+      return {fmt::format("{} was told to {}", action.component.text(), verb)};
+    }
+    const std::int64_t shards = parts_of(action.component, "shard");
     return {fmt::format("{} began to {}{}",
                         action.component.text(),
                         verb,

@@ -117,7 +117,8 @@ EventWords ResizeVerb::words() const {
                        change().instances.count());
   };
   if (names_member_) {
-    return {where_.text() + " was told to leave", "a new member took the place of " + where_.text()};
+    return {where_.text() + " was told to leave",
+            "a new member took the place of " + where_.text()};
   }
   return {by(change().adds), by(!change().adds)};
 }

@@ -90,7 +90,8 @@ class Members(Case):
             for every, before, right in (("1d", [], 1500), ("20s", [], 500), ("1d", reshard, 1500),
                                          ("20s", reshard, 500), ("26s", reshard, 200)):
                 with self.subTest((mode, every, before)):
-                    store = f"kind: sql, shards: 2, replicas: 3, replication: {mode}, rows: 10k, backup: {{every: {every}}}"
+                    store = (f"kind: sql, shards: 2, replicas: 3, replication: {mode}, rows: 10k, "
+                             f"backup: {{every: {every}}}")
                     lost, failing = self.values(system(store, *before, "at: 30s, do: db.restore"),
                                                 ["lost(db)", "error_rate(write, after 45s)"])
                     self.assertAlmostEqual(lost, right, delta=25)
@@ -114,6 +115,11 @@ class Members(Case):
         file = system("kind: sql, replicas: 3, replication: raft", "at: 200s, do: db.roll", seconds=226)
         self.assertEqual(self.result(file)["timeline"][0]["outcome"], "done")
         self.napkin(0, "run", file, "expect=[max(write) < 200ms]")
+
+    def test_raft_reshards_after_its_first_leader_was_replaced(self):
+        file = system("kind: sql, replicas: 3, replication: raft, rows: 10k", "at: 2s, do: db.primary.replace",
+                      "at: 15s, do: db.reshard, with: {shards: 2}")
+        self.assertEqual({one["outcome"] for one in self.result(file)["timeline"]}, {"done"})
 
     def test_members_change_by_name_by_shard_and_by_region(self):
         file = system("kind: sql, shards: 2, rows: 10k, regions: {eu: 1, us: 1}",
