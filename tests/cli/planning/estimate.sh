@@ -77,8 +77,8 @@ components:
 run: {seed: 1, duration: 20s, warm_up: 2s}
 YAML
 ends 0 run merged.yaml
-# Each of the ten keys is being read for 80% of the time at 8,000/s.
-tr '\n' ' ' <out | grep -q 'full at about [78].* smaller share' || fail "the limit ignores the cache: $(cat out)"
+# Nine keys, each read for 5ms of 5.5ms, need at most 8.2 cores: 85% of db at 8k/s, and 98% at 40k/s.
+tr '\n' ' ' <out | grep -q 'full at about [3-9][0-9]k/s.* smaller share' || fail "the limit ignores the cache: $(cat out)"
 cat >loop.yaml <<'YAML'
 napkin: 1
 name: Loop

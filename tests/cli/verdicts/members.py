@@ -117,8 +117,8 @@ class Members(Case):
         self.napkin(0, "run", file, "expect=[max(write) < 200ms]")
 
     def test_raft_reshards_after_its_first_leader_was_replaced(self):
-        file = system("kind: sql, replicas: 3, replication: raft, rows: 10k", "at: 2s, do: db.primary.replace",
-                      "at: 15s, do: db.reshard, with: {shards: 2}")
+        file = system("kind: sql, replicas: 3, replication: raft, rows: 10k",
+                      'at: 2s, do: "db.shard[0].primary.replace"', "at: 15s, do: db.reshard, with: {shards: 2}")
         self.assertEqual({one["outcome"] for one in self.result(file)["timeline"]}, {"done"})
 
     def test_members_change_by_name_by_shard_and_by_region(self):
