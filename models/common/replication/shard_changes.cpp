@@ -17,7 +17,7 @@ bool ShardMember::is_followed_by(const StoreMember& other) const {
          replica.host().kernel().now() >= replica.started_at_;
 }
 
-/// Without a control group that answers, nobody would promote the successor.
+/// Only the control group can promote the successor, so the primary waits until that group answers.
 void ShardMember::hand_over(const StoreMember& successor) {
   if (is_followed_by(*this) && leader_ != nullptr) {
     drains_ = true;
