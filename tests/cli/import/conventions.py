@@ -28,6 +28,24 @@ class Conclusions(Case):
         self.create(web(resource=lambda draw, at: {"k8s.pod.name": f"web-{draw.randrange(2) + 2 * (at > 10_000)}"}))
         self.assertEqual(self.value("components.web.replicas"), 2)
 
+    def test_a_hundred_traces_show_a_rollout(self) -> None:
+        self.create(web(5, lambda draw, at: {"k8s.pod.name": f"web-{draw.randrange(3) + 3 * (at > 10_000)}"}))
+        self.assertEqual(self.value("components.web.replicas"), 3)
+
+    def test_a_hundred_traces_show_many_steady_replicas(self) -> None:
+        for pods in (6, 12, 16):
+            with self.subTest(pods):
+                self.create(web(5, lambda draw, at, pods=pods: {"k8s.pod.name": f"web-{draw.randrange(pods)}"}))
+                self.assertEqual(self.value("components.web.replicas"), pods)
+
+    def test_a_placeholder_agrees_with_nothing(self) -> None:
+        text = logs.log("traefik.log", [logs.Request(at, 250) for at in STARTS])
+        self.assertIn("within 15%", self.napkin("init", "x", "--from-traces", self.write("a.log", text)))
+        self.assertEqual(self.value("evidence.traced.p50"), "250ms")
+        self.write("a.log", text.replace(" 250ms", ""))
+        self.assertNotIn("within 15%", self.napkin("init", "x", "--force", "--from-traces", "a.log"))
+        self.assertIsNone(self.value("evidence.traced"))
+
     def test_the_traces_of_a_folder_count_and_not_its_log(self) -> None:
         requests = [logs.Request(10 * number, 12) for number in range(2000)]
         self.write("out/access.log", logs.log(next(one for one in logs.FORMATS if one.endswith(".log")), requests))
@@ -84,7 +102,39 @@ class Conclusions(Case):
         self.assertEqual(self.value("components.web.cores") * self.value("components.web.replicas"), 4)
 
 
+class SharedRules(Case):
+    def test_logs_and_spans_have_the_same_requests_and_failures(self) -> None:
+        """Of these ten, a WebSocket and a probe are no requests, and three of the others fail."""
+        kinds = [logs.Request(0, 10, status) for status in (200, 404, 404, 404, 404, 408, 429, 499)]
+        kinds += [logs.Request(0, 60_000, 101), logs.Request(0, 1, agent="kube-probe/1.31")]
+        requests = [one._replace(start=at + 1 + 12 * number) for at in STARTS for number, one in enumerate(kinds)]
+        traces = Traces()
+        for one in requests:
+            traces.add("web", None, SERVER, "GET /quote", one.start, one.start + one.takes,
+                       {"http.response.status_code": str(one.status), "user_agent.original": one.agent})
+        for name in (self.write("t.json", traces), self.write("a.log", logs.log("envoy.log", requests))):
+            with self.subTest(name):
+                self.napkin("init", "x", "--force", "--from-traces", name)
+                self.assertEqual((self.load(), self.value("evidence.traced.errors")), (80, "37.5%"))
+
+    def test_grpc_fails_if_it_is_exhausted_and_not_for_a_missing_object(self) -> None:
+        traces = Traces()
+        for at, code in zip(STARTS, "0058" * 50):
+            traces.add("web", None, SERVER, "Shop/Get", at, at + 10, {"rpc.grpc.status_code": code})
+        self.create(traces)
+        self.assertEqual(self.value("evidence.traced.errors"), "25%")
+
+
 class Identities(Case):
+    def test_a_summary_names_a_query(self) -> None:
+        traces = web()
+        for root in list(traces.spans):
+            traces.add("web", root, CLIENT, "EXECUTE", root.start + 1, root.start + 3,
+                       {"db.system.name": "mysql", "db.operation.name": "EXECUTE",
+                        "db.query.summary": ("EXECUTE tax", "EXECUTE stock")[root.number % 2]})
+        self.create(traces)
+        self.assertRegex(self.read("x.yaml"), r"(?s)(?=.*mysql\.EXECUTE_tax)(?=.*mysql\.EXECUTE_stock)")
+
     def test_a_namespace_is_part_of_a_name(self) -> None:
         self.create(web(resource=lambda draw, at: {"service.namespace": draw.choice(("shop", "billing"))}))
         self.assertEqual(len(self.names()), 2)
@@ -157,6 +207,53 @@ class Messages(Case):
             sent = self.add("web", root, PRODUCER, "send", root.start + 2)
             self.add("worker", None, CLIENT, "receive", root.start + 20).link = sent
         self.assert_one_message_reaches_the_worker()
+
+    def test_a_link_joins_destinations_with_different_names(self) -> None:
+        for root in self.roots:
+            handled = self.add("worker", None, CONSUMER, "process", root.start + 20)
+            handled.link = self.add("web", root, PRODUCER, "send", root.start + 2)
+            handled.tags["messaging.destination.name"] = "mails"
+        self.assert_one_message_reaches_the_worker()
+
+    def test_a_consumer_of_rabbitmq_appends_its_queue(self) -> None:
+        for root in self.roots:
+            self.add("web", root, PRODUCER, "send", root.start + 2)
+            self.add("worker", None, CONSUMER, "process", root.start + 20).tags["messaging.destination.name"] += ":mail"
+        self.assert_one_message_reaches_the_worker()
+
+    def assert_the_worker_is_busy(self, share: float) -> None:
+        """The CPU seconds are those of its spans, and 4,000 messages have a standard error of 1.6%."""
+        worker = f"worker: {{cpu_seconds: {20 * share}, threads: 1, cores: 1, replicas: 1, workers: 3}}"
+        printed = self.create(self.traces, self.write("f.yaml", f"sampling: 100%\ncomponents: {{{worker}}}"))
+        self.assertNotIn("each message causes", printed)
+        self.assertEqual((self.load(), self.value("params.worker_workers")), (10, 3))
+        self.assertEqual({one["workers"] for one in self.value("components.orders.consumers")}, {"{worker_workers}"})
+        self.napkin("check", "x.yaml", "--set", "run.duration=400s", "--set",
+                    f"expect=[utilisation(worker) > {93 * share:g}%, utilisation(worker) < {107 * share:g}%]")
+
+    def test_each_group_gets_each_message(self) -> None:
+        for root in self.roots:
+            sent = self.add("web", root, PRODUCER, "send", root.start + 2)
+            for group, start in (("mail", 20), ("audit", 30)):
+                handled = self.add("worker", sent, CONSUMER, "process", root.start + start)
+                handled.tags["messaging.consumer.group.name"] = group
+        self.assert_the_worker_is_busy(0.02)
+        self.assertEqual(len(self.value("components.orders.consumers")), 2)
+
+    def test_the_messages_of_a_batch_share_its_time(self) -> None:
+        for sent in [self.add("web", root, PRODUCER, "send", root.start + 2) for root in self.roots][9::10]:
+            batch = self.add("worker", None, CONSUMER, "process", sent.end)
+            batch.link, batch.end = sent, batch.start + 300
+            batch.tags["messaging.batch.message_count"] = "10"
+        self.assert_the_worker_is_busy(0.3)
+
+    def test_a_producer_may_send_a_batch(self) -> None:
+        for root in self.roots:
+            sent = self.add("web", root, PRODUCER, "send", root.start + 2)
+            sent.tags["messaging.batch.message_count"] = "3"
+            for start in (20, 30, 40):
+                self.add("worker", None, CONSUMER, "process", root.start + start).link = sent
+        self.assert_the_worker_is_busy(0.03)
 
     def test_create_and_send_are_one_message(self) -> None:
         for root in self.roots:

@@ -2,14 +2,12 @@
 
 import json
 import math
-import os
 import re
 import unittest
-from typing import Any
 
 import logs
-from exact_traces import fan_out, locked_row, web
-from folder import Folder, Statuses, main
+from exact_traces import busy_loop, fan_out, locked_row, web
+from folder import CALIBRATED, IS_SAMPLE, Folder, main, not_in_sample, one_service
 from logs import Request
 from reference import Call, Server, System, Time, Work, capacity
 from spans import CLIENT, EPOCH, SERVER, Traces
@@ -21,8 +19,6 @@ WEB = FACTS + "  web: {cpu_seconds: 4, threads: none, cores: 2, replicas: 4}\n"
 HEADER = "load (1/s),p50 (ms),p99 (ms)"
 LOCK_LADDER = HEADER + "\n30,11.3,30.2\n50,12.2,44.0\n70,17.9,76.3\n80,23.3,114.5\n90,41.7,220.0\n"
 LOCK_CAPACITY = 77
-IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
-CALIBRATED = "x.calibrated.yaml"
 
 
 def steps(*loads: int) -> list[Request]:
@@ -31,23 +27,26 @@ def steps(*loads: int) -> list[Request]:
             for step, load in enumerate(loads) for number in range(20 * load)]
 
 
-class Case(Folder):
-    def plan(self, file: str = "x.yaml", seconds: int = 100, status: Statuses = (0,)) -> Any:
-        self.napkin("plan", file, "--max", "load", "--json", "-q", "--effort", 0, "--set", "run.warm_up=1s",
-                    "--set", f"run.duration={seconds}s", status=status)
-        return json.loads(self.done.stdout)
-
-    def calibrate(self, *files: str, status: Statuses = (0,)) -> str:
-        (self.folder / CALIBRATED).unlink(missing_ok=True)
-        return self.napkin("calibrate", "x.yaml", "--measured", *files, status=status)
-
-
-class Waits(Case):
+class Waits(Folder):
     def test_the_overlap_of_spans_shows_a_lock(self) -> None:
         for tagged, facts in ((True, MYSQL), (False, TICKETS)):
             with self.subTest(tagged=tagged):
-                self.create(locked_row(tagged), self.write("f.yaml", facts))
+                printed = self.create(locked_row(tagged), self.write("f.yaml", facts))
+                self.assertIn("a lock or a pool in mysql that admits 1 at once", printed)
                 self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
+
+    def test_an_event_loop_is_no_lock_of_its_database(self) -> None:
+        facts = MYSQL.replace("200, cores: 2", "1, cores: 1").replace("0.36", "8")
+        self.assertNotIn("suggest a lock", self.create(busy_loop(), self.write("f.yaml", facts)))
+        self.assertNotEqual(self.value("params.mysql_places"), 1)
+
+    def test_a_real_lock_behind_an_event_loop_is_found(self) -> None:
+        facts = MYSQL.replace("200, cores: 2", "1, cores: 1")
+        self.assertIn("mysql: {places: none}", self.create(locked_row(), self.write("f.yaml", facts)))
+        self.assertEqual(self.value("params.mysql_places"), 1)
+        self.write("f.yaml", facts.replace("0.3,", "0.3, places: none,"))
+        self.assertNotIn("suggest a lock", self.create(locked_row(), "f.yaml"))
+        self.assertIsNone(self.value("params.mysql_places"))
 
     def test_the_queue_of_a_callee_counts_once(self) -> None:
         traces = fan_out()
@@ -75,7 +74,7 @@ class Waits(Case):
         self.assertIsNone(self.plan(status=(3,)).get("load"))
 
 
-class HiddenLock(Case):
+class HiddenLock(Folder):
     def setUp(self) -> None:
         """Requests arrive 100 ms apart, so the traces cannot show that they would wait for each other."""
         super().setUp()
@@ -102,7 +101,7 @@ class HiddenLock(Case):
         self.assertAlmostEqual(self.plan()["load"] / LOCK_CAPACITY, 1, delta=0.2)
 
 
-class LoadTests(Case):
+class LoadTests(Folder):
     """By its facts, web takes about 750/s."""
 
     has_searched = False  # the sample searches one capacity in each test
@@ -130,7 +129,7 @@ class LoadTests(Case):
     def test_failed_requests_count_in_each_format(self) -> None:
         requests = [one._replace(status=503) if one.start >= 40_000 and number % 2 else one
                     for number, one in enumerate(steps(20, 40, 80))]
-        for name in ("k6.csv", "jmeter.csv", "alb.log", "envoy.log", "haproxy.log"):
+        for name in ("k6.csv", "jmeter.csv", "alb.log", "envoy.log", "haproxy.log", "k6.json", "traefik.log"):
             with self.subTest(name):
                 self.assert_refutes_80(self.write(name, logs.log(name, requests)))
 
@@ -142,7 +141,8 @@ class LoadTests(Case):
     def test_cumulative_percentiles_of_locust_are_not_those_of_a_step(self) -> None:
         self.calibrate(self.write("history.csv", logs.locust_history([(20, 0), (40, 0)], full=False)))
         self.assertEqual(self.value("evidence.tests", CALIBRATED),
-                         [{"load": load, "mean": "10ms", "errors": "0%"} for load in ("20/s", "40/s")])
+                         [{"load": load, "mean": "10ms", "errors": "0%", "completed": True}
+                          for load in ("20/s", "40/s")])
 
     def test_the_logs_of_two_balancers_add_up(self) -> None:
         self.calibrate(*(self.write(f"{node}.log", logs.log("alb.log", steps(40, 80)[node::2])) for node in (0, 1)))
@@ -151,6 +151,8 @@ class LoadTests(Case):
     def test_dropped_iterations_are_load_that_failed(self) -> None:
         dropped = "".join(f"dropped_iterations,{EPOCH * 1000 + at},1,,,,,\n" for at in range(20_000, 40_000, 25))
         self.assert_refutes_80(self.write("k6.csv", logs.log("k6.csv", steps(20, 40)) + dropped))
+        dropped = "".join(logs.k6_point("dropped_iterations", at, 1) for at in range(20_000, 40_000, 25))
+        self.assert_refutes_80(self.write("k6.json", logs.log("k6.json", steps(20, 40)) + dropped))
 
     def test_the_summary_of_a_ramp_is_no_steady_load(self) -> None:
         metrics = {"vus": {"value": 1, "min": 1, "max": 400}, "http_reqs": {"count": 18000, "rate": 60},
@@ -168,7 +170,56 @@ class LoadTests(Case):
         self.assertAlmostEqual(self.plan(CALIBRATED, 20)["load"] / 750, 1, delta=0.2)
 
 
-class Mix(Case):
+class Misses(Folder):
+    def test_five_milliseconds_matter_only_for_a_tight_limit(self) -> None:
+        self.write("m.csv", HEADER + "\n10,15,17\n20,15,18\n")
+        facts, short = WEB.replace("replicas: 4", "replicas: 1"), ("--set", "run.duration=100s")
+        self.create(web(), self.write("f.yaml", facts.replace("100ms", "300ms")))
+        self.assertIn("too small to matter", self.calibrate("m.csv", *short))
+        if not IS_SAMPLE:
+            self.assertAlmostEqual(self.plan(CALIBRATED, effort=3_000_000)["load"] / 190, 1, delta=0.15)
+        self.create(web(), self.write("f.yaml", facts.replace("100ms", "30ms")))
+        self.calibrate("m.csv", *short, status=(1,))
+
+    def test_a_route_that_is_nine_times_off_gives_no_capacity(self) -> None:
+        """The route has a tenth of the requests, and 8 ms more change no percentile of the whole."""
+        traces = web()
+        for span in traces.spans[::10]:
+            span.name, span.end = "GET /light", span.start + 1
+        self.create(traces, self.write("f.yaml", WEB.replace("100ms", "300ms")))
+        self.assertIsNone(self.value("evidence.differs"))
+        self.write("x.yaml", re.sub(r"(GET_light:  #.*\n)", r"\1        - wait: 8ms\n", self.read("x.yaml")))
+        self.assertIsNone(self.plan(status=(3,)).get("load"))
+        self.assertIn("of GET_light was 1ms", self.done.stdout)
+
+
+class Throughput(Folder):
+    """900 users without a pause keep one core full. They complete 150/s, so a request needs 6.67 ms."""
+
+    def scenario(self, cpu: str) -> None:
+        self.write("x.yaml", one_service(cpu, cores=1))
+        self.write("history.csv", logs.locust_history([(150, 0)], full=False).replace(",10.0,", ",6000,"))
+
+    def test_a_saturated_closed_loop_gives_its_throughput(self) -> None:
+        self.scenario("1ms to 200ms")
+        self.assertIn("its throughput counts", self.calibrate("history.csv", status=(3,)))
+        self.assertAlmostEqual(self.likely("params.cpu", CALIBRATED) / 6.67, 1, delta=0.05)
+
+    @not_in_sample
+    def test_the_throughput_in_a_table_gives_the_capacity(self) -> None:
+        self.scenario("1ms to 200ms")
+        self.calibrate(self.write("m.csv", "throughput,p50 (ms)\n150,6000\n"), status=(3,))
+        self.napkin("plan", CALIBRATED, "--max", "load", "--json", "-q")
+        self.assertAlmostEqual(json.loads(self.done.stdout)["load"] / 145, 1, delta=0.1)
+
+    @not_in_sample
+    def test_no_model_is_full_below_a_sustained_load(self) -> None:
+        self.scenario("10ms to 20ms")
+        self.assertIn("the real system completed 150/s", self.calibrate("history.csv", status=(1,)))
+        self.assertIsNone(self.plan(CALIBRATED, status=(3,)).get("load"))
+
+
+class Mix(Folder):
     def test_the_fit_sends_the_operations_of_the_test(self) -> None:
         """The test sends only quotes. With the mix of the scenario, the median would be that of the pages."""
         self.write("x.yaml", """napkin: 1
@@ -184,7 +235,7 @@ components:
 run: {duration: 60s, warm_up: 1s}
 """)
         self.calibrate(self.write("k6.csv", logs.log("k6.csv", steps(20, 40))))
-        self.assertAlmostEqual(float(self.value("params.quote", CALIBRATED).split("ms")[0]), 10, delta=0.5)
+        self.assertAlmostEqual(self.likely("params.quote", CALIBRATED), 10, delta=0.5)
         self.assertEqual(self.value("components.users", CALIBRATED), self.value("components.users"))
 
 

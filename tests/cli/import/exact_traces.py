@@ -37,6 +37,25 @@ def locked_row(tagged: bool = True) -> Traces:
     return traces
 
 
+def busy_loop() -> Traces:
+    """An event loop parses each result for 4 ms, before the span of the query ends. The database has no queue."""
+    traces, draw, free = Traces(), random.Random(4), 0.0
+    for at in arrivals(draw, 100):
+        free = max(at + 0.3, free) + draw.uniform(3.2, 4.8)
+        root = traces.add("tickets", None, SERVER, "GET /seats", at, free + 0.05)
+        traces.add("tickets", root, CLIENT, "SELECT", at + 0.05, free, {"db.system": "mysql"})
+    return traces
+
+
+def light_and_heavy() -> Traces:
+    """At 20/s, nine of ten requests compute for 1 ms, and the others for 41 ms. That is 2 CPU seconds."""
+    traces = Traces()
+    for number in range(400):
+        name, time = ("GET /item", 1) if number % 10 < 9 else ("GET /report", 41)
+        traces.add("web", None, SERVER, name, 50 * number, 50 * number + time)
+    return traces
+
+
 def fan_out() -> Traces:
     """Four calls at once to one event loop, which needs 3 ms for each. A server span starts after the queue."""
     traces, draw, free = Traces(), random.Random(2), 0.0

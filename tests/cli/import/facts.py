@@ -210,6 +210,15 @@ class Kubernetes(Case):
         self.skeleton(deployment(containers="{name: web, image: web}", pod="resources: {limits: {cpu: 2}}"))
         self.assertEqual(self.size(), (6, 2))
 
+    def test_the_target_of_an_autoscaler_does_not_grow_with_the_cores(self) -> None:
+        """1.1 busy cores need six pods of 200m each."""
+        app = "{name: app, image: shop/web, resources: {requests: {cpu: 250m}}}"
+        self.skeleton(deployment(replicas=3, containers=app) + autoscaler().replace("60", "80"))
+        self.assertEqual([one["keep"] for one in self.of_kind("controller")], ["200m"])
+        for cores in (1, 4):
+            self.estimates("load=1100/s", f"web.cores={cores}", "run.duration=60s")
+            self.assertEqual([len(one["instances"]) for one in self.result["components"] if one["name"] == "web"], [6])
+
     def test_an_autoscaler_keeps_its_behavior(self) -> None:
         self.skeleton(deployment() + autoscaler() + """  behavior:
     scaleUp: {policies: [{type: Pods, value: 1, periodSeconds: 600}]}
@@ -222,7 +231,7 @@ class Kubernetes(Case):
         """60% of the pod's request are 30% of two cores, and 60% of one container's request are 15%."""
         pod = deployment(containers=APP + ", {name: proxy, image: proxy, resources: {requests: {cpu: 500m}}}")
         container = f"type: ContainerResource, containerResource: {{container: app, {TARGET}}}"
-        for scaler, keep in ((autoscaler(), "30%"), (autoscaler(container), "15%")):
+        for scaler, keep in ((autoscaler(), "600m"), (autoscaler(container), "300m")):
             self.skeleton(pod + scaler)
             self.assertEqual([one["keep"] for one in self.of_kind("controller")], [keep])
             self.assertEqual(self.size(), (3, 2))

@@ -1,7 +1,9 @@
 """A test that runs napkin in a folder of its own. The program is the first argument of the script."""
 
 import json
+import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -13,7 +15,21 @@ import yaml
 from spans import Traces
 
 NAPKIN = str(pathlib.Path(sys.argv[1]).resolve())
+CALIBRATED = "x.calibrated.yaml"
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
 Statuses = tuple[int, ...]
+not_in_sample = unittest.skipIf(IS_SAMPLE, "only the long tier has the time")
+
+
+def one_service(cpu: str, cores: int) -> str:
+    return f"""napkin: 1
+name: One service
+params: {{cpu: {cpu}}}
+components:
+  users: {{kind: clients, arrivals: {{poisson: 50/s}}, calls: web.get, timeout: 60s}}
+  web: {{kind: service, cores: {cores}, on: {{get: [{{work: {{exponential: "{{cpu}}"}}}}]}}}}
+expect: [p99(get) < 1s]
+"""
 
 
 class Folder(unittest.TestCase):
@@ -52,12 +68,25 @@ class Folder(unittest.TestCase):
             found = (found or {}).get(key)
         return found
 
+    def likely(self, path: str, file: str = "x.yaml") -> float:
+        """The first number of a value such as 3ms (2ms to 5ms)."""
+        return float(re.findall(r"-?[\d.]+", self.value(path, file))[0])
+
     def estimates(self, *settings: str) -> dict[str, float]:
         """Runs x.yaml, and returns the estimates of its first operation."""
         options = [word for setting in settings for word in ("--set", setting)]
         self.napkin("run", "x.yaml", "--out", "out", "--force", *options, status=(0, 3))
         self.result = json.loads(self.read("out/result.json"))
         return {one["name"]: one["value"] for one in self.result["operations"][0]["estimates"]}
+
+    def plan(self, file: str = "x.yaml", seconds: int = 100, status: Statuses = (0,), effort: int = 0) -> Any:
+        self.napkin("plan", file, "--max", "load", "--json", "-q", "--effort", effort, "--set", "run.warm_up=1s",
+                    "--set", f"run.duration={seconds}s", status=status)
+        return json.loads(self.done.stdout)
+
+    def calibrate(self, *files: str, status: Statuses = (0,)) -> str:
+        (self.folder / CALIBRATED).unlink(missing_ok=True)
+        return self.napkin("calibrate", "x.yaml", "--measured", *files, status=status)
 
 
 def main() -> None:

@@ -312,8 +312,8 @@ class Facts(Case):
                    "sampling: 0.1\ncomponents: {web: {threads: 50, pools: {pg: none}}, pg: {unlimited: true}}")
         self.assertIn("within 15%", self.init([ITEM] * 200, self.write("k.yaml", KUBERNETES), answer(EPOCH), "f.yaml"))
         for part in ("0.2 CPU seconds (p.json)", "replicas: 2  # p.json", "cores: 2  # k.yaml:1", "every: 7s",
-                     "keep: 20%", "to: 9",
-                     "{name: threads, max: 50}"):
+                     "keep: 400m", "to: 9",
+                     "web_threads: 50", '{name: threads, max: "{web_threads}"}'):
             self.assertIn(part, self.read("x.yaml"))
         self.assertNotIn("unknown:", self.read("x.yaml"))
         self.assertIn("no sample is from the time", self.init("t.jsonl", answer(EPOCH - 9999), status=(2,)))

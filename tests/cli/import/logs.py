@@ -8,6 +8,7 @@ from typing import NamedTuple
 from spans import EPOCH
 
 K6 = "metric_name,timestamp,metric_value,expected_response,method,name,status,url\n"
+K6_JSON = '{"type":"Metric","data":{"name":"http_req_duration","type":"trend"},"metric":"http_req_duration"}\n'
 JMETER = ("timeStamp,elapsed,label,responseCode,responseMessage,threadName,dataType,success,failureMessage,bytes,"
           "sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect\n")
 LOCUST_SHARES = (50, 66, 75, 80, 90, 95, 98, 99, 99.9, 99.99, 100)
@@ -20,6 +21,7 @@ class Request(NamedTuple):
     takes: int
     status: int = 200
     path: str = "/quote"
+    agent: str = "Mozilla/5.0 (X11; Linux, x86_64)"
 
 
 def date(time: int, form: str = "%Y-%m-%dT%H:%M:%S") -> str:
@@ -29,7 +31,7 @@ def date(time: int, form: str = "%Y-%m-%dT%H:%M:%S") -> str:
 def aws_fields(one: Request) -> str:
     times = "- -1 -1 -1" if one.status >= 500 else f"192.0.2.9:80 0.001 {(one.takes - 1) / 1000:.3f} 0.000"
     return (f"192.0.2.7:4000 {times} {one.status} {'-' if one.status >= 500 else one.status} 80 612 "
-            f'"GET https://shop.example:443{one.path} HTTP/1.1" "Mozilla/5.0 (X11; Linux, x86_64)" - -')
+            f'"GET https://shop.example:443{one.path} HTTP/1.1" "{one.agent}" - -')
 
 
 def classic_elb(one: Request) -> str:
@@ -45,8 +47,8 @@ def alb(one: Request) -> str:
 
 
 def envoy(one: Request, details: str = "", route: str = "") -> str:
-    return (f'[{date(one.start)}Z] "GET {one.path} HTTP/1.1" {one.status} - {details}0 612 {one.takes} - "-" "curl/8" '
-            f'"-" "shop.example" "192.0.2.9:80"{route}\n')
+    return (f'[{date(one.start)}Z] "GET {one.path} HTTP/1.1" {one.status} - {details}0 612 {one.takes} - "-" '
+            f'"{one.agent}" "-" "shop.example" "192.0.2.9:80"{route}\n')
 
 
 def istio(one: Request, cluster: str = "inbound|80||") -> str:
@@ -56,17 +58,43 @@ def istio(one: Request, cluster: str = "inbound|80||") -> str:
 def haproxy(one: Request) -> str:
     timers, state = ("0/0/-1/-1", "SC--") if one.status >= 500 else ("0/0/1/2", "----")
     return (f"Jan  1 00:00:00 lb haproxy[7]: 192.0.2.7:4000 [{date(one.start, '%d/%b/%Y:%H:%M:%S')}] in~ web/a "
-            f'{timers}/{one.takes} {one.status} 612 - - {state} 1/1/1/1/0 0/0 {{a b|c}} "GET {one.path} HTTP/1.1"\n')
+            f'{timers}/{one.takes} {one.status} 612 - - {state} 1/1/1/1/0 0/0 {{a b|{one.agent}}} '
+            f'"GET {one.path} HTTP/1.1"\n')
 
 
 def nginx_json(one: Request) -> str:
     return json.dumps({"msec": f"{EPOCH + (one.start + one.takes) / 1000:.3f}", "request": f"GET {one.path} HTTP/1.1",
-                       "status": one.status, "request_time": one.takes / 1000}) + "\n"
+                       "status": one.status, "request_time": one.takes / 1000, "http_user_agent": one.agent}) + "\n"
 
 
 def envoy_json(one: Request) -> str:
     return json.dumps({"start_time": f"{date(one.start)}Z", "method": "GET", "path": one.path,
-                       "response_code": one.status, "duration": one.takes}) + "\n"
+                       "response_code": one.status, "duration": one.takes, "user_agent": one.agent}) + "\n"
+
+
+def traefik(one: Request) -> str:
+    return (f'192.0.2.7 - - [{date(one.start, "%d/%b/%Y:%H:%M:%S")[:-4]} +0000] "GET {one.path} HTTP/1.1" {one.status} '
+            f'612 "-" "{one.agent}" 7 "web@docker" "http://192.0.2.9:80" {one.takes}ms\n')
+
+
+def traefik_json(one: Request) -> str:
+    return json.dumps({"DownstreamStatus": one.status, "Duration": one.takes * 10**6, "OriginDuration": 1000,
+                       "RequestMethod": "GET", "RequestPath": one.path, "StartUTC": f"{date(one.start)}000000Z",
+                       "msg": "", "request_User-Agent": one.agent,
+                       "time": f"{date(one.start + one.takes)[:-4]}Z"}) + "\n"
+
+
+def k6_point(metric: str, time: int, value: float, tags: object = None) -> str:
+    return json.dumps({"metric": metric, "type": "Point",
+                       "data": {"time": f"{date(time)}+00:00", "value": value, "tags": tags}}) + "\n"
+
+
+def k6_json(one: Request) -> str:
+    url = f"http://shop.example{one.path}"
+    tags = {"expected_response": str(one.status < 400).lower(), "method": "GET", "name": url,
+            "status": str(one.status), "url": url}
+    return "".join(k6_point(metric, one.start + one.takes, value, tags)
+                   for metric, value in (("http_reqs", 1), ("http_req_duration", one.takes), ("http_req_waiting", 2)))
 
 
 def k6(one: Request, resolution: int = 1) -> str:
@@ -84,7 +112,9 @@ def jmeter(one: Request, label: str = "", message: str = "OK") -> str:
 FORMATS: dict[str, tuple[str, Callable[[Request], str]]] = {
     "alb.log": ("", alb), "short_alb.log": ("", short_alb), "elb.log": ("", classic_elb), "envoy.log": ("", envoy),
     "istio.log": ("", istio), "haproxy.log": ("", haproxy), "k6.csv": (K6, k6), "jmeter.csv": (JMETER, jmeter),
-    "no_header.jtl": ("", jmeter), "nginx.jsonl": ("", nginx_json), "envoy.jsonl": ("", envoy_json)}
+    "no_header.jtl": ("", jmeter), "nginx.jsonl": ("", nginx_json), "envoy.jsonl": ("", envoy_json),
+    "traefik.log": ("", traefik), "traefik.jsonl": ("", traefik_json), "k6.json": (K6_JSON, k6_json)}
+OF_SERVERS = [name for name in FORMATS if name.endswith((".log", ".jsonl"))]
 
 
 def log(name: str, requests: Iterable[Request]) -> str:

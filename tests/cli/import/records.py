@@ -41,13 +41,17 @@ run: {{seed: 1, warm_up: 0s, duration: 22s}}
 class Requests(Case):
     def test_a_stall_of_the_server_is_no_burst_of_the_users(self) -> None:
         """Requests arrive 100 ms apart, so none waits for the 20 ms of another."""
-        for name in logs.FORMATS:
+        for name in sorted(logs.FORMATS.keys() - {"traefik.log"}):
             with self.subTest(name):
                 self.assertEqual(self.arrived(name, logs.log(name, STALLED)), 200)
                 self.assertLess(self.replayed["p99"], 21e6)
 
     def test_k6_stamps_whole_seconds_by_default(self) -> None:
         self.assertEqual(self.arrived("k6.csv", logs.K6 + "".join(logs.k6(one, 1000) for one in STALLED)), 200)
+        self.assertLess(self.replayed["p99"], 100e6)
+
+    def test_traefik_stamps_the_start_in_whole_seconds(self) -> None:
+        self.assertEqual(self.arrived("traefik.log", logs.log("traefik.log", STALLED)), 200)
         self.assertLess(self.replayed["p99"], 100e6)
 
     def test_failed_requests_arrive_too(self) -> None:
@@ -64,12 +68,18 @@ class Requests(Case):
         self.assert_all_take(12, "elb.log", logs.log("elb.log", STEADY + [Request(50, 3, 503)] * 50))
 
     def test_a_websocket_is_no_request(self) -> None:
-        for name in ("envoy.log", "haproxy.log", "nginx.jsonl", "envoy.jsonl"):
+        for name in ("envoy.log", "haproxy.log", "nginx.jsonl", "envoy.jsonl", "traefik.log", "traefik.jsonl"):
             with self.subTest(name):
                 self.assert_all_take(12, name, logs.log(name, [*STEADY, Request(50, 600_000, 101)]))
 
+    def test_a_probe_is_no_request(self) -> None:
+        others = [Request(50, 1, agent=agent) for agent in ("kube-probe/1.31", "Envoy/HC", "PrometheusBrowser/1")]
+        for name in logs.OF_SERVERS:
+            with self.subTest(name):
+                self.assertEqual(self.arrived(name, logs.log(name, STEADY + others)), 201)
+
     def test_containers_add_prefixes_and_other_lines(self) -> None:
-        for name in ("envoy.log", "haproxy.log", "envoy.jsonl"):
+        for name in ("envoy.log", "haproxy.log", "envoy.jsonl", "traefik.log", "traefik.jsonl"):
             for prefix in ("proxy-1  | ", "2026-01-01T00:00:00.123456789Z stdout F "):
                 with self.subTest(name + prefix):
                     lines = ["starting the proxy", *logs.log(name, STEADY).splitlines()]
@@ -109,7 +119,8 @@ class Requests(Case):
     def test_requests_without_a_row_of_their_own_get_a_warning(self) -> None:
         batches = logs.JMETER.replace("\n", ",SampleCount\n") + logs.log("no_header.jtl", STEADY).replace("\n", ",5\n")
         dropped = logs.log("k6.csv", STEADY) + f"dropped_iterations,{EPOCH * 1000 + 20_000},1,,,,,\n"
-        for warning, text in (("SampleCount above 1", batches), ("k6 dropped", dropped)):
+        in_json = logs.log("k6.json", STEADY) + logs.k6_point("dropped_iterations", 20_000, 1)
+        for warning, text in (("SampleCount above 1", batches), ("k6 dropped", dropped), ("k6 dropped", in_json)):
             self.assertIn(warning, self.napkin("run", self.scenario(f"trace: {self.write('r.csv', text)}")))
 
     def test_empirical_takes_the_name_of_a_plain_table(self) -> None:
