@@ -67,10 +67,10 @@ def glossary() -> str:
             places, key, common, words, meaning = (field.strip().replace("<", "&lt;") for field in line.split("|"))
             named = places.split() if len(places.split()) <= 8 else [*places.split()[:2], "*"]
             topics = ", ".join("other kinds" if one == "*" else f"[{one}](topics/{one}.md)" for one in named)
-            names = " or ".join(f"`{name}`" for name in (key, common) if name)
-            row = f"| {words or common} | {names + ' in ' if names else ''}{topics} | {meaning} |\n"
+            known = ", ".join(filter(None, [*(f"`{name}`" for name in common.split()), words]))
+            row = f"| {known} | {f'`{key}` in ' if key else ''}{topics} | {meaning} |\n"
             sections.setdefault(places.split()[0], []).append(row)
-    text = ("Words from other tools, and the keys that they stand for. Where a key has two names, both are accepted.\n"
+    text = ("Words from other tools, and the keys that they stand for. Those in `code` are accepted too.\n"
             "`napkin help WORD` looks a word up.\n")
     for topic, rows in sections.items():
         text += f"\n## {topic}\n\n| you may know it as | in napkin | meaning |\n|---|---|---|\n{''.join(rows)}"

@@ -1,0 +1,666 @@
+# Usual guesses that have another shape or unit than napkin's keys, and their corrections. They only give the hints of
+# errors, and change no valid scenario. vocabulary.txt has the words that are accepted.
+#
+# A rule applies to a map with an error at or below one of the keys of `match`. The first rule wins whose result loads.
+#
+#   in     places as in vocabulary.txt, separated by spaces. A path leads to a nested map: balancer.check, *.check
+#   match  keys of the map with their patterns. The map may have further keys; nested maps and lists must match whole
+#   item   instead of match: the pattern of a text in a list, such as an objective. `write` is then a text too
+#   write  the keys that replace the matched ones. Without `write` and `add`, the rule only has its `say`
+#   add    keys for the top of the scenario, such as a further component. Maps are merged, and lists grow
+#   each   {of, match, write}: rewrites each item of the variable `of`, or each entry as {key, value}. The results are in
+#          the variable `items`, and merged into one map in `entries`
+#   say    a clause after the correction
+#
+# Patterns: "{v}" is any value, and "{c}.query" a part of a text. "{v:TYPE}" must be a map, list, text, duration, rate,
+# ratio, bytes, bandwidth, money, count or number, or the name of a `component` or of one of some kind, such as "{c:cache}".
+# A key may be a|b. With a final ?, in quotes, it may be missing, and in `write` it is then left out.
+#
+# Results use the variables as scenarios use params, also in keys. Further variables: `self` is the name of the
+# component, `rest` has the other keys of the map, which then move, and `operation` is the first one of users. For a
+# component c, `c_operations` lists the calls of its `on`, and `c_operation` is the first one.
+#
+# A correction must keep the meaning. A rule with only `say` ends the search, so it must not match a valid key whose
+# mistake lies deeper. Each rule has an example in tests/data/guesses.txt.
+scenarios:
+  # The rate of requests
+  - {in: clients, match: {arrivals|rate|rps|qps|load|arrival_rate: "{r:rate}"}, write: {arrivals: {poisson: "{r}"}}}
+  - {in: clients, match: {arrivals|rate|rps|qps|load: "{n:count}"}, write: {arrivals: {poisson: "{n}/s"}}}
+  - in: clients
+    match: {arrivals: {closed|users|vus|concurrency: "{n:count}", "think|think_time?": "{t}"}}
+    write: &population {population: "{n}", "think_time?": "{t}"}
+  - in: clients
+    match: {arrivals: {closed|closed_loop: &closed {users|vus|count|clients: "{n}", "think|think_time?": "{t}"}}}
+    write: *population
+  - {in: clients, match: {closed|closed_loop: *closed}, write: *population}
+  - {in: clients, match: {count|users: "{n:count}", think|think_time: "{t}"}, write: *population}
+  - in: clients
+    match: {count: "{n:count}"}
+    write: {users: "{n}"}
+    say: these are user ids; population counts users who each wait for a reply
+  - {in: arrivals, match: {type|kind|distribution|process: "{law:text}", rate: "{r:rate}"}, write: {"{law}": "{r}"}}
+  - in: arrivals
+    match: {poisson: &ramp {from: "{a:rate}", to: "{b:rate}", over|duration: "{t}"}}
+    write: &ramped {ramp: {from: "{a}", to: "{b}", over: "{t}"}}
+  - {in: arrivals, match: {poisson: {ramp: *ramp}}, write: *ramped}
+  - {in: arrivals, match: {poisson: "{a:rate}", ramp: {to: "{b}", over: "{t}"}}, write: *ramped}
+  - {in: arrivals, match: {ramp: ["{a:rate}", "{b:rate}"], over|duration: "{t}"}, write: *ramped}
+  - in: arrivals
+    match: {spike|spikes|burst: &times {at|start: "{t}", for|duration: "{d}", times|factor|multiplier|x: "{x}"}}
+    write: &spiked {spikes: [{at: "{t}", for: "{d}", times: "{x}"}]}
+  - {in: clients, match: {spike|burst: *times}, write: {arrivals: *spiked}}
+  - in: arrivals
+    match:
+      poisson|base: "{r:rate}"
+      spike|spikes|burst: &peak {at|start: "{t}", for|duration: "{d}", rate|to|peak|poisson: "{p:rate}"}
+    write: &peaked {poisson: "{r}", spikes: [{at: "{t}", for: "{d}", times: "{p / r}"}]}
+  - {in: arrivals, match: {poisson: "{r:rate}", spikes|bursts: [*peak]}, write: *peaked}
+  - {in: clients, match: {arrivals: {poisson: "{r:rate}"}, spike|burst: *peak}, write: {arrivals: *peaked}}
+  - in: arrivals
+    match: {spike|burst: {base|from|baseline: "{r:rate}", peak|to: "{p:rate}", at|start: "{t}", for|duration: "{d}"}}
+    write: *peaked
+  - in: arrivals clients
+    match: {spike|burst: "{v}"}
+    say: "a spike multiplies the rate, as in arrivals: {{poisson: 100/s, spikes: [{{at: 20s, for: 5s, times: 3}}]}}"
+  - in: arrivals
+    match:
+      stages|ramp:
+        - &stage1 {duration|over: "{a:duration}", target|to: "{p:rate}"}
+        - &stage2 {duration|over: "{b:duration}", target|to: "{q:rate}"}
+    write:
+      curve: [&point0 {at: 0s, rate: 0/s}, &point1 {at: "{a}", rate: "{p}"}, &point2 {at: "{a + b}", rate: "{q}"}]
+  - in: arrivals
+    match: {stages|ramp: [*stage1, *stage2, {duration|over: "{c:duration}", target|to: "{r:rate}"}]}
+    write: {curve: [*point0, *point1, *point2, {at: "{a + b + c}", rate: "{r}"}]}
+  - in: arrivals
+    match: {ramp|points|profile: "{l:list}"}
+    each: {of: l, match: {at|time: "{t}", rate|poisson: "{r}"}, write: {at: "{t}", rate: "{r}"}}
+    write: {curve: "{items}"}
+  - in: arrivals clients
+    match: {stages|steps|phases|schedule|profile|poisson|arrivals: "{l:list}"}
+    say: >-
+      a curve joins points in time by straight lines, so a step needs two, as in
+      arrivals: {{curve: [{{at: 0s, rate: 100/s}}, {{at: 30s, rate: 100/s}}, {{at: 31s, rate: 500/s}}]}}
+  - in: arrivals
+    match: {diurnal|sine|daily: {min|low|trough: "{a:rate}", max|high|peak: "{b:rate}", period: "{t:duration}"}}
+    write: {curve: [{at: 0s, rate: "{a}"}, {at: "{t / 2}", rate: "{b}"}, {at: "{t}", rate: "{a}"}]}
+    say: "this is one period in straight lines; daily: {{peak: {b}, day: {t}}} repeats a typical day"
+
+  # Mixes of operations, and keys
+  - in: clients
+    match: &mix {calls|mix|requests|operations: "{m:map}"}
+    each: {of: m, match: {key: "{c}", value: "{s:ratio}"}, write: {call: "{c}", share: "{s}"}}
+    write: &requests {requests: "{items}"}
+  - in: clients
+    match: *mix
+    each: {of: m, match: {key: "{c}", value: "{s:number}"}, write: {call: "{c}", share: "{s * 100}%"}}
+    write: *requests
+  - in: clients
+    match: *mix
+    each: {of: m, match: {key: "{c}", value: "{s:number}"}, write: {call: "{c}", share: "{s}%"}}
+    write: *requests
+  - in: clients
+    match:
+      calls|mix|requests: [{call|op|to: "{a}", weight: "{v:number}"}, {call|op|to: "{b}", weight: "{w:number}"}]
+    write: {requests: [{call: "{a}", share: "{100 * v / (v + w)}%"}, {call: "{b}", share: "{100 * w / (v + w)}%"}]}
+  - in: clients
+    match: {calls|mix: ["{a:text}", "{b:text}"]}
+    write: {requests: [{call: "{a}", share: 50%}, {call: "{b}", share: 50%}]}
+  - {in: clients, match: {calls: ["{c:text}"]}, write: {calls: "{c}"}}
+  - in: clients
+    match: {calls: "{l:list}"}
+    each: {of: l, match: {call|op|to: "{c}", share|weight: "{s:ratio}"}, write: {call: "{c}", share: "{s}"}}
+    write: *requests
+  - in: clients
+    match: {calls|mix: "{l:list}"}
+    say: "a mix has another key, as in requests: [{{call: web.view, share: 80%}}, {{call: web.buy, share: 20%}}]"
+  - {in: clients, match: {calls|call|to|target: "{c:service}"}, write: {calls: "{c_operation}"}}
+  - {in: clients, match: {calls: "{c:cdn}.{op}"}, write: {requests: [{call: "{c}.get", as: "{op}"}]}}
+  - in: clients.requests steps.branch
+    match: {share|weight|probability|ratio: "{s:number}"}
+    write: {share: "{s * 100}%"}
+  - {in: clients.requests steps.branch, match: {share|weight|percent: "{s:number}"}, write: {share: "{s}%"}}
+  - in: clients steps
+    match: {key|keys: {zipf|skew: "{s:number}", count|n|keys|size|over|of: "{n:count}"}}
+    write: &zipf {key: {zipf: {n: "{n}", "s?": "{s}"}}}
+  - in: clients steps
+    match: {key|keys: {distribution|type: zipf|zipfian, count|n|size: "{n}", "s|skew|alpha|exponent?": "{s}"}}
+    write: *zipf
+  - in: clients steps
+    match: {key|keys: {zipf|zipfian: {n|count|keys|size: "{n}", "s|skew|alpha|exponent?": "{s}"}}}
+    write: *zipf
+  - in: clients steps
+    match: {key|keys: {zipf: "{s:number}"}}
+    write: {key: {zipf: {n: 1M, s: "{s}"}}}
+    say: n is the number of keys
+  - {in: clients, match: {keys|keyspace|key_space: "{n:count}"}, write: &even {key: {uniform: {low: 0, high: "{n - 1}"}}}}
+  - {in: clients, match: {key|keys: {count|uniform: "{n:count}", "distribution?": uniform}}, write: *even}
+
+  # Steps
+  - {in: steps, match: {call: "{c:sql}.query"}, write: {call: "{c}.read"}, say: "a query that changes rows is {c}.write"}
+  - {in: steps, match: {call: "{c:sql}.get"}, write: {call: "{c}.read"}}
+  - {in: steps, match: {call: "{c:sql}.put"}, write: {call: "{c}.write"}}
+  - {in: steps, match: {call: "{c:service}"}, write: {call: "{c_operation}"}}
+  - {in: steps, match: {call|enqueue|produce: "{c:queue}"}, write: {call: "{c}.publish"}}
+  - {in: steps, match: {publish|send|emit: "{c:queue}"}, write: {publish: "{c}.publish"}}
+  - {in: steps, match: {call: "{c}", async: "true"}, write: {publish: "{c}"}}
+  - in: steps
+    match: {cache: "{c:cache}", miss|not_found: ["{step:map}"]}
+    write: {call: "{c}.get", not_found: ["{step}", {call: "{c}.put"}]}
+  - in: steps
+    match: {cache: "{c:cache}", miss|not_found: "{op:text}"}
+    write: &aside {call: "{c}.get", not_found: [{call: "{op}"}, {call: "{c}.put"}]}
+  - {in: steps, match: {call: "{op:text}", cache: "{c:cache}"}, write: *aside}
+  - {in: steps, match: {call: "{c:cache}.get", miss|not_found: "{op:text}"}, write: *aside}
+  - {in: steps, match: {cache: "{c:cache}"}, write: {call: "{c}.get"}}
+  - {in: steps, match: {miss|not_found: "{step:map}"}, write: {not_found: ["{step}"]}}
+  - {in: steps, match: {otherwise: "{step:map}"}, write: {otherwise: ["{step}"]}}
+  - {in: steps, match: {otherwise: "{op:text}"}, write: {otherwise: [{call: "{op}"}]}}
+  - in: steps
+    match: {probability|chance|share|p: "{s:ratio}"}
+    write: {branch: [{share: "{s}", steps: ["{rest}"]}, {share: "{100 - 100 * s}%"}]}
+  - in: steps
+    match: {probability|chance|share|p: "{s:number}"}
+    write: {branch: [{share: "{s * 100}%", steps: ["{rest}"]}, {share: "{100 - s * 100}%"}]}
+  - in: steps
+    match: {fail|error|error_rate: "{s:ratio}"}
+    write: {branch: [{share: "{s}", steps: [{fail: unavailable}]}, {share: "{100 - 100 * s}%"}]}
+  - in: steps
+    match: {call: "{c:push_service}.{op}", fanout|fan_out|recipients: "{n:count}"}
+    write: {for_each: "{n}", at_once: "{n}", steps: [{call: "{c}.push", key: user + item, user: user + item}]}
+  - {in: steps, match: {call: "{c:push_service}.publish"}, write: {call: "{c}.push"}}
+  - {in: steps, match: {call: "{c:push_service}.send"}, write: {call: "{c}.push"}}
+  - in: steps
+    match: {fanout|fan_out|parallel: "{n:count}"}
+    write: {for_each: "{n}", at_once: "{n}", steps: ["{rest}"]}
+    say: "the calls have the same key unless you add key: key + item"
+  - {in: steps, match: {call: "{op}", repeat: "{n}"}, write: {repeat: "{n}", steps: [{call: "{op}"}]}}
+  - {in: steps, match: {times|count: "{n:count}"}, write: {repeat: "{n}", steps: ["{rest}"]}}
+  - in: steps
+    match: {parallel: "{l:list}"}
+    each: {of: l, match: "{op:text}", write: {call: "{op}"}}
+    write: {parallel: "{items}"}
+  - {in: steps, match: {read|query: "{c:sql}"}, write: {call: "{c}.read"}}
+  - {in: steps, match: {write: "{c:sql}"}, write: {call: "{c}.write"}}
+  - {in: steps, match: {call: "{c:queue}.put"}, write: {call: "{c}.publish"}}
+  - {in: steps, match: {work: "{a:duration}..{b:duration}"}, write: {work: {uniform: {low: "{a}", high: "{b}"}}}}
+  - in: steps
+    match: {call: "{c:cache}.get", hit_rate|hit_ratio: "{s:ratio}"}
+    write: {call: "{c}.get"}
+    add: {components: {"{c}": {hit_ratio: "{s}"}}}
+  - in: steps
+    match: {if|when|unless: miss|cache_miss|hit}
+    say: "steps after a miss go into the lookup: {{call: cache.get, not_found: [{{call: db.read}}, {{call: cache.put}}]}}"
+  - in: steps
+    match: {call: "{c:sql}.read", from|read_from|target: replica|replicas}
+    write: {call: "{c}.read"}
+    add: {components: {"{c}": {read_from: replicas}}}
+    say: "this applies to all reads of {c}"
+  - in: &laws steps.work steps.wait *.read *.write *.get *.latency clients.think_time
+    match: {lognormal: {median: "{a}", p99: "{b}"}}
+    write: {p50: "{a}", p99: "{b}"}
+  - {in: *laws, match: {uniform: ["{a}", "{b}"]}, write: &uniform {uniform: {low: "{a}", high: "{b}"}}}
+  - {in: *laws, match: {uniform: {min|from: "{a}", max|to: "{b}"}}, write: *uniform}
+  - {in: *laws, match: {normal: {mean: "{a}", stddev|sd|std|sigma: "{b}"}}, write: {normal: {mean: "{a}", deviation: "{b}"}}}
+  - {in: *laws, match: {fixed: "{a}"}, write: {constant: "{a}"}}
+
+  # Retries, timeouts, breakers and pools
+  - {in: queue.consumers, match: {retries|max_retries: "{n:count}"}, write: {attempts: "{n + 1}"}}
+  - in: &callers steps clients client
+    match: {retry|retries|max_retries: "{n:count}", backoff|retry_delay|retry_backoff: "{t:duration}"}
+    write: {retry: {retries: "{n}", base: "{t}"}}
+  - in: *callers
+    match: {retry|retries|max_retries: "{n:count}", backoff: {exponential|base: "{t:duration}"}}
+    write: {retry: {retries: "{n}", base: "{t}"}}
+  - in: steps clients client balancer
+    match: {retry|retries|max_retries: "{n:count}", "backoff?": "{b}"}
+    write: {retry: {retries: "{n}", "backoff?": "{b}"}}
+  - in: steps clients client balancer
+    match: {attempts|max_attempts|tries: "{n:count}"}
+    write: {retry: {retries: "{n - 1}"}}
+  - {in: retry, match: {attempts|max_attempts|maxAttempts|tries: "{n:count}"}, write: {retries: "{n - 1}"}}
+  - {in: retry, match: {backoff: "{t:duration}"}, write: {base: "{t}"}, say: "the wait doubles unless you add backoff: fixed"}
+  - in: retry
+    match: {backoff: {exponential|base|initial: "{t:duration}", "max|cap?": "{c}", "factor|multiplier?": "{x}", "jitter?": true|full}}
+    write: {base: "{t}", "cap?": "{c}", "multiplier?": "{x}"}
+  - {in: retry, match: {jitter: "true"}, write: {jitter: full}}
+  - {in: retry, match: {jitter: "false"}, write: {jitter: none}}
+  - {in: retry, match: {budget: "{s:number}"}, write: {budget: "{s * 100}%"}}
+  - {in: steps clients, match: {breaker: "true"}, write: {breaker: {failures: 5, open_for: 30s}}}
+  - {in: breaker, match: {threshold|failure_threshold|error_threshold: "{n:count}"}, write: {failures: "{n}"}}
+  - in: breaker
+    match: {failure_ratio|threshold|failure_threshold|error_threshold|error_rate: "{s:number}"}
+    write: {failure_ratio: "{s * 100}%"}
+  - {in: *callers, match: {pool|pool_size|connections|max_connections: "{n:count}"}, write: {connections: {max: "{n}"}}}
+  - {in: steps clients, match: {hedge: {after|delay: "{t}"}}, write: {hedge_after: "{t}"}}
+  - in: &callees service sql cache key_value object_store
+    match: {retry|retries|max_retries: "{n:count}"}
+    write: {client: {retry: {retries: "{n}"}}}
+    say: &incoming "this is for calls to {self}; for a call that it makes, the key goes beside call"
+  - {in: *callees, match: {retry|retries: "{m:map}"}, write: {client: {retry: "{m}"}}, say: *incoming}
+  - {in: service sql cache object_store, match: {timeout: "{t:duration}"}, write: {client: {timeout: "{t}"}}, say: *incoming}
+  - in: service sql cache key_value balancer client
+    match: {breaker|circuit_breaker: "{v}"}
+    say: "a breaker goes into clients, or beside the call, as in {{call: db.read, breaker: {{failures: 5, open_for: 10s}}}}"
+  - in: service
+    match: {pool|pools|connection_pool|connections: "{m:map}"}
+    each: {of: m, match: {key: "{c:component}", value: "{n:count}"}, write: {"{c}": {client: {connections: {max: "{n}"}}}}}
+    add: {components: "{entries}"}
+    say: &pooled each calling instance has such a pool
+  - in: sql cache key_value
+    match: {pool|pool_size|connection_pool: "{n:count}"}
+    write: {client: {connections: {max: "{n}"}}}
+    say: *pooled
+  - {in: sql cache key_value, match: {pool|connection_pool: "{m:map}"}, write: {client: {connections: "{m}"}}, say: *pooled}
+  - in: service
+    match: {pool|pools|pool_size|db_pool|connection_pool|connections: "{v}"}
+    say: "a pool goes beside the call, as in {{call: db.read, connections: {{max: 10}}}}"
+
+  # Servers
+  - {in: "*", match: {kind: autoscaler|autoscaling|scaler}, write: {kind: controller}}
+  - {in: "*", match: {kind: external|third_party|dependency, "on": "{m}"}, write: {kind: service, "on": "{m}"}}
+  - in: "*"
+    match: {kind: external|third_party|dependency}
+    say: "an external API is a service that only waits, as in {{kind: service, on: {{charge: [{{wait: 200ms}}]}}}}"
+  - {in: sql cache queue, match: {engine|product|type: "{p:text}"}, write: {like: "{p}"}}
+  - in: service
+    match: {"on": "{m:map}"}
+    each: {of: m, match: {key: "{op}", value: "{step:map}"}, write: {"{op}": ["{step}"]}}
+    write: {"on": "{entries}"}
+  - {in: "*", match: {cpu|cpus|cores: "{n:count}m"}, write: {cpu_limit: "{n}m"}}
+  - {in: "*", match: {cpu|cpus|vcpus: "{n:count}"}, write: {cores: "{n}"}}
+  - {in: "*", match: {cpu|cpus|cores: "{n:number}"}, write: {cpu_limit: "{n}"}}
+  - in: service
+    match: {resources: {limits: {cpu|cpus: "{n}", "memory?": "{m}"}, "requests?": "{r}"}}
+    write: {cpu_limit: "{n}"}
+    say: &memory "a limit of memory needs the use of a request, as in memory: {{limit: 512MiB, per_request: 1MB}}"
+  - {in: service, match: {resources|limits: {cpu|cpus: "{n:text}", "memory?": "{m}"}}, write: {cpu_limit: "{n}"}, say: *memory}
+  - in: service
+    match: {memory|memory_limit|ram: "{m:text}"}
+    say: &per_request "per_request is missing, as in memory: {{limit: {m}, per_request: 1MB}}; or remove the key"
+  - {in: service, match: {memory: {limit: "{m:bytes}"}}, say: *per_request}
+  - {in: service, match: {terminationGracePeriodSeconds: "{n:count}"}, write: {grace: "{n}s"}}
+  - {in: &probes service.readiness service.liveness, match: {periodSeconds: "{n:count}"}, write: {every: "{n}s"}}
+  - {in: *probes, match: {timeoutSeconds: "{n:count}"}, write: {timeout: "{n}s"}}
+  - {in: *probes, match: {initialDelaySeconds: "{n:count}"}, write: {delay: "{n}s"}}
+  - in: service.readiness service.liveness *.check
+    match: {path|httpGet|port: "{v}"}
+    write: {}
+    say: a check needs no address; call names an operation that it should run
+  - {in: "*", match: {image|port|ports|env|environment|depends_on|labels: "{v}"}, write: {}, say: it has no effect on a simulation}
+  - in: service
+    match: {warm_up|warmup|slow_start: "{t:duration}"}
+    say: "a slow time after each start is warm_up: {{for: {t}, speed: 50%}}; a time without requests is start_up: {t}"
+  - {in: "*", match: {queue: {max|size|limit|max_length|capacity: "{n:count}"}}, write: {queue: "{n}"}}
+  - in: service
+    match: {latency|delay|work|service_time: "{v}"}
+    say: "times are steps of an operation, as in on: {{get: [{{work: 2ms}}, {{wait: 50ms}}]}}; only work occupies a core"
+  - in: service
+    match: {error_rate|failure_rate|errors: "{s:ratio}"}
+    say: "failures are a step: {{branch: [{{share: {s}, steps: [{{fail: unavailable}}]}}, {{share: {100 - 100 * s}%}}]}}"
+  - in: "*"
+    match: {cost|price|cost_per_hour|monthly_cost: "${v}"}
+    say: >-
+      remove it, and napkin estimate FILE uses list prices. Your own price is that of a machine for an hour:
+      machine: box here, and machines: {{box: {{vcpus: 2, count: 3, price: $0.10}}}} at the top
+  - in: "*"
+    match: {instance|instance_type|instance_class|machine: "{a}.{b}", "replicas?": "{n}"}
+    write: {machine: "{self}_host", "replicas?": "{n}"}
+    add: {machines: {"{self}_host": {type: "{a}.{b}", "count?": "{n}"}}}
+
+  # Balancers, rate limits and autoscaling
+  - {in: balancer limiter, match: {to|targets|target|backends|backend|upstream|calls: "{c:service}"}, write: {to: "{c_operations}"}}
+  - {in: balancer limiter, match: {to|targets|backends|upstreams|upstream: ["{c:service}"]}, write: {to: "{c_operations}"}}
+  - {in: balancer limiter dns, match: {to|targets|target|backends|backend|upstream|calls: "{op:text}"}, write: {to: ["{op}"]}}
+  - in: balancer limiter
+    match: {"on": "{m:map}"}
+    each: {of: m, match: {key: "{op}", value: [{call: "{c}"}]}, write: "{c}"}
+    write: {to: "{items}"}
+  - {in: balancer service, match: {balance|policy: least_conn|leastconn|least_loaded|least_outstanding}, write: {balance: least_connections}}
+  - {in: balancer service, match: {balance|policy: p2c|power_of_two|two_choices}, write: {balance: power_of_two_choices}}
+  - {in: balancer service, match: {balance|sticky|sticky_sessions: sticky|true}, write: {balance: ip_hash}}
+  - {in: balancer dns, match: {check|health_check_interval: "{t:duration}"}, write: {check: {every: "{t}"}}}
+  - {in: balancer dns, match: {check: "true"}, write: {check: {every: 5s}}}
+  - {in: limiter, match: {rate|limit|rate_limit: "{n:count}/{unit}"}, write: {limit: "{n}", per: "1{unit}"}}
+  - in: service
+    match: {rate_limit|limiter: &limit {rate|limit: "{n:count}/{unit}", "burst?": "{b}", "algorithm?": "{a}"}}
+    add: &limiter
+      components:
+        "{self}_limit": {kind: limiter, limit: "{n}", per: "1{unit}", "burst?": "{b}", "algorithm?": "{a}", to: "{self_operations}"}
+    say: &limited "then let the callers of {self} call {self}_limit"
+  - {in: service, match: {rate_limit|max_rate: "{n:count}/{unit}"}, add: *limiter, say: *limited}
+  - in: balancer
+    match: {rate_limit|limiter: *limit}
+    say: >-
+      a limiter is a component, which the users then call:
+      gate: {{kind: limiter, limit: {n}, per: 1{unit}, burst: {b}, to: [{self}.OPERATION]}}
+  - in: "* steps"
+    match: {rate_limit|ratelimit|limit_req: "{v}"}
+    say: "a limiter is a component, which the users then call: gate: {{kind: limiter, limit: 200, per: 1s, to: [web.view]}}"
+  - in: service
+    match:
+      autoscale|autoscaling|autoscaler|scaling|scale|hpa:
+        <<: &scaling
+          "min|min_replicas|minReplicas?": "{low}"
+          max|max_replicas|maxReplicas: "{high}"
+          "metric|on?": cpu|utilisation|utilization
+          "startup|start_up|startup_time|boot_time|delay|scale_up_delay|warm_up|warmup?": "{start}"
+          "cooldown|cool_down|scale_down_delay?": "{cool}"
+          "interval|every|period?": "{period}"
+        target|target_cpu|cpu|target_utilisation|target_utilization|utilisation|utilization: "{s:ratio}"
+    add: &scaler
+      components:
+        "{self}_scaler": &controller
+          kind: controller
+          watch: "utilisation({self})"
+          keep: "{s}"
+          change: "{self}.replicas"
+          "from?": "{low}"
+          to: "{high}"
+          "takes?": "{start}"
+          "cool_down?": "{cool}"
+          "every?": "{period}"
+  - in: service
+    match: {autoscale|autoscaling|scaling|hpa: {<<: *scaling, target: {cpu|utilisation|utilization: "{s:ratio}"}}}
+    add: *scaler
+  - in: service
+    match:
+      autoscale|autoscaling|scaling|hpa: {<<: *scaling, target|target_cpu|cpu|targetCPUUtilizationPercentage: "{s:count}"}
+    add: {components: {"{self}_scaler": {<<: *controller, keep: "{s}%"}}}
+  - in: service
+    match:
+      autoscale|autoscaling|scaling|hpa: {<<: *scaling, target|target_cpu|target_utilisation|target_utilization: "{s:number}"}
+    add: {components: {"{self}_scaler": {<<: *controller, keep: "{s * 100}%"}}}
+  - in: service
+    match: {autoscale|autoscaling|autoscaler|scaling|hpa|min_replicas|max_replicas: "{v}"}
+    say: &scaled >-
+      autoscaling is a component, as in
+      scaler: {{kind: controller, watch: utilisation({self}), keep: 60%, change: {self}.replicas, from: 2, to: 10}}
+  - {in: service, match: {replicas: "{m:map}"}, say: *scaled}
+  - in: controller
+    match: {target|service|scales|scale: "{c:service}", "metric?": cpu|utilisation|utilization}
+    write: {watch: "utilisation({c})", change: "{c}.replicas"}
+
+  # Caches and CDNs
+  - {in: cache cdn, match: {hit_ratio: "{s:number}"}, write: {hit_ratio: "{s * 100}%"}}
+  - in: cache
+    match: {keys|keyspace|working_set|popularity: "{v}"}
+    say: "clients choose the keys, as in key: {{zipf: {{n: 100k, s: 1.1}}}}; capacity is the number that fit here"
+  - {in: cache cdn, match: {miss_ratio|miss_rate: "{s:ratio}"}, write: {hit_ratio: "{100 - 100 * s}%"}}
+  - {in: cache cdn, match: {capacity|size: "{m:bytes}"}, write: {memory: "{m}"}}
+  - {in: cache, match: {latency: "{t}"}, write: {get: "{t}", put: "{t}"}, say: &cpu "this is CPU time, and the network adds its own"}
+  - {in: cache, match: {behind|origin|backend|backing|read_through|source|on_miss: "{c:sql}"}, write: {behind: {call: "{c}.read"}}}
+  - {in: cache, match: {behind|origin|backend|backing|read_through|source|on_miss|miss: "{op:text}"}, write: {behind: {call: "{op}"}}}
+  - {in: cache cdn, match: {warm|prewarm|preload: "true"}, write: {warm: settled}}
+  - in: cache
+    match: {lease|coalesce|single_flight|singleflight|request_coalescing: "true"}
+    write: {lease: 1s}
+    say: the others wait this long for the first caller
+  - {in: cdn, match: {origin|to|backend: "{c:service}"}, write: {origin: "{c_operation}"}}
+  - {in: cdn, match: {origin|to|backend: "{c:object_store}"}, write: {origin: "{c}.get"}}
+  - {in: cdn, match: {latency|edge_latency: "{t:duration}"}, say: "the users' network is a key of clients, one way: access: {t / 2}"}
+
+  # Databases
+  - in: sql
+    match: {read_replicas|readers: "{n:count}"}
+    write: {replicas: "{n + 1}", read_from: replicas}
+    say: &primary replicas counts the primary too
+  - {in: sql, match: {standbys|standby|followers|secondaries|read_replicas: "{n:count}"}, write: {replicas: "{n + 1}"}, say: *primary}
+  - {in: sql, match: {shards|sharding: {count|shards: "{n}", "by|strategy?": hash}}, write: {shards: "{n}"}}
+  - in: sql
+    match: {memory|ram: "{m:bytes}"}
+    write: {}
+    say: "read and write give the times; to simulate the disk and its buffer pool, see napkin help engine"
+  - {in: sql, match: {multi_az: "true"}, write: {like: rds_multi_az, replicas: 2}}
+  - in: sql
+    match: {replication_lag|replica_lag|lag: "{v}"}
+    write: {}
+    say: &lag "the lag is a result of the network and of apply; expect can limit lag({self})"
+  - {in: sql, match: {replication: {mode|type: "{m}", "lag|delay?": "{t}"}}, write: {replication: "{m}"}, say: *lag}
+  - {in: sql, match: {replication: synchronous}, write: {replication: sync}}
+  - {in: sql, match: {replication: asynchronous}, write: {replication: async}}
+  - {in: sql, match: {failover: true|auto|automatic}, write: {}, say: "with replicas: 2 or more, one is promoted after fail_over_after"}
+  - in: sql
+    match: {failover: {after|detect|detection|timeout|time: "{t}", "promote|promotion?": "{p}"}}
+    write: {fail_over_after: "{t}", "promotion_takes?": "{p}"}
+  - {in: sql cache key_value, match: {sharding|shard_by|partitioning: consistent_hash|consistent_hashing|consistent}, write: {shard_by: ring}}
+  - {in: sql cache, match: {sharding|shard_by|partitioning: hash}, write: {shard_by: modulo}}
+  - {in: sql cache key_value, match: {sharding|partitioning: "{v:text}"}, write: {shard_by: "{v}"}}
+  - in: sql cache key_value queue
+    match: {shard_key|partition_key: "{v}"}
+    write: {}
+    say: the key of each request decides, which is the user id unless clients or the call set key
+  - {in: sql, match: {size|data|data_size|storage: "{m:bytes}"}, write: {rows: "{m / 1kB}", row_bytes: 1kB}}
+  - {in: sql, match: {size|data|data_size|storage: "{m}"}, say: "the size of the data is rows times row_bytes, as in rows: 2M, row_bytes: 1kB"}
+  - {in: sql key_value, match: {latency: "{t}"}, write: {read: "{t}", write: "{t}"}, say: *cpu}
+  - {in: key_value, match: {consistency|consistency_level: one|ONE|eventual}, write: {r: 1, w: 1}}
+  - {in: key_value, match: {consistency|consistency_level: quorum|QUORUM, "n?": "3"}, write: {n: 3, r: 2, w: 2}}
+
+  # Queues and connections
+  - in: queue
+    match: {consumers|consumer|subscribers|to: "{c:service}", "workers|concurrency?": "{n}"}
+    write: {consumers: [{call: "{c_operation}", "workers?": "{n}"}]}
+    say: &workers "workers in that map is the number of messages at once, by default 1, and at most one for each partition"
+  - in: queue
+    match: {consumers|consumer|subscribers|to|calls|deliver: "{c:component}.{op}", "workers|concurrency?": "{n}"}
+    write: {consumers: [{call: "{c}.{op}", "workers?": "{n}"}]}
+    say: *workers
+  - in: queue
+    match: {consumers|subscribers: "{l:list}"}
+    each: {of: l, match: "{c:service}", write: {call: "{c_operation}"}}
+    write: {consumers: "{items}"}
+    say: *workers
+  - in: queue
+    match: {consumers|subscribers: "{l:list}"}
+    each: {of: l, match: "{op:text}", write: {call: "{op}"}}
+    write: {consumers: "{items}"}
+    say: *workers
+  - {in: queue, match: {consumers|consumer: "{m:map}"}, write: {consumers: ["{m}"]}}
+  - in: queue
+    match: {consumers|workers: "{n:count}"}
+    say: "a queue calls its consumers, as in consumers: [{{call: worker.handle, workers: {n}}}]"
+  - in: service
+    match: {consumes|consume|subscribes|queue: "{q:queue}", concurrency|workers: "{n:count}"}
+    add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n}", in_order: false}]}}}
+    say: workers counts those of all replicas together
+  - in: service
+    match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}", replicas: "{n:count}", cores: "{c:count}"}
+    write: {replicas: "{n}", cores: "{c}"}
+    add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n * c}", in_order: false}]}}}
+    say: this is one worker for each core, in any order
+  - in: service
+    match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}"}
+    add: {components: {"{q}": {consumers: [{call: "{self_operation}"}]}}}
+    say: *workers
+  - in: service
+    match: {consumes|consume|subscribes|subscribe: "{v}"}
+    say: "the queue names its consumers, as in consumers: [{{call: {self_operation}, workers: 4}}]"
+  - in: queue
+    match: {retries|max_retries|max_attempts|visibility_timeout|dead_letter|dlq: "{v}"}
+    say: >-
+      this goes into a consumer, whose attempts count the first too:
+      consumers: [{{call: worker.handle, attempts: 4, timeout: 30s, dead_letters: failed.publish}}]
+  - {in: queue.consumers, match: {dead_letters|dead_letter|dlq: "{q:queue}"}, write: {dead_letters: "{q}.publish"}}
+  - {in: queue, match: {acks|acknowledge: "1"}, write: {acknowledge: leader}}
+  - {in: queue, match: {acks|acknowledge: "0"}, write: {acknowledge: none}}
+  - in: clients
+    match: {connects|connect|connects_to|websocket|reconnect: "{v}"}
+    say: >-
+      remove it; the servers hold the connections, as in
+      ws: {{kind: push_service, users: 5k, connected: 5k, deliver: {self}.deliver, reconnect_after: 1s}}
+  - in: push_service
+    match: {max_connections: "{n:count}"}
+    write: {}
+    say: "no limit is simulated; connected is the number of all connections, and expect can limit connections({self})"
+
+  # Regions and the top of the file
+  - in: scenario
+    match: {regions: "{l:list}"}
+    each: {of: l, match: "{r:text}", write: {"{r}": {}}}
+    write: {regions: "{entries}"}
+  - {in: scenario, match: {zones|availability_zones: "{n:count}"}, write: {regions: {main: {zones: "{n}"}}}}
+  - in: scenario *
+    match: {zone|zones|availability_zones|az: "{v}"}
+    say: >-
+      instances spread over the numbered zones of their region: regions: {{main: {{zones: 3}}}} at the top;
+      kill: "main.zone[0]" ends one
+  - {in: scenario, match: {network: {latency|links: "{l:list}"}}, write: {links: "{l}"}}
+  - in: scenario
+    match: {network|latency|latencies|links: "{m:map}"}
+    say: "latencies are one way, as in links: [{{between: [east, west], latency: 40ms}}]; within a region, see napkin help regions"
+  - {in: links, match: {rtt|round_trip: "{t:duration}"}, write: {latency: "{t / 2}"}, say: a latency is one way}
+  - {in: links, match: {from: "{a}", to: "{b}"}, write: {between: ["{a}", "{b}"]}}
+  - {in: scenario, match: {duration: "{t}"}, write: {run: {duration: "{t}"}}}
+  - {in: scenario, match: {seed: "{n}"}, write: {run: {seed: "{n}"}}}
+
+  # Events
+  - in: timeline
+    match: {reshard: "{db:component}", shards|to: "{n:count}", "rate|copy|copy_rate|throttle?": "{r}"}
+    write: &reshard {do: "{db}.reshard", with: {shards: "{n}", "copy?": "{r}"}}
+  - in: timeline
+    match: {reshard: {target|component: "{db}", "from?": "{old}", shards|to: "{n}", "rate|copy_rate?": "{r}"}}
+    write: *reshard
+  - in: timeline sql scenario
+    match: {reshard|resharding|move|moves: "{v}"}
+    say: "a resharding is an event, as in timeline: [{{at: 10s, do: db.reshard, with: {{shards: 4, copy: 50MB/s}}}}]"
+  - in: timeline
+    match:
+      deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:service|push_service}"
+      batch|batch_size|at_a_time: "{n}"
+      "startup|start_up|downtime?": "{t}"
+    write: {do: "{c}.roll", with: {unavailable: "{n}", surge: 0, "start_up?": "{t}"}}
+  - in: timeline
+    match:
+      deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:component}"
+      max_unavailable|maxUnavailable: "{n}"
+      "max_surge|maxSurge?": "{s}"
+    write: {do: "{c}.roll", with: {unavailable: "{n}", "surge?": "{s}"}}
+  - in: timeline
+    match: {deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:component}", "strategy?": rolling}
+    write: {do: "{c}.roll"}
+  - {in: timeline, match: {restart: "{c:component}", rolling|strategy: true|rolling}, write: {do: "{c}.roll"}}
+  - {in: timeline, match: {flush|clear|purge|flush_cache|invalidate: "{c:cache|cdn}"}, write: {do: "{c}.clear"}}
+  - {in: timeline, match: {switchover|switch_over|promote: "{c:component}"}, write: {do: "{c}.switch_over"}}
+  - in: timeline
+    match: {failover|fail_over|kill_primary: "{c:sql}"}
+    write: {kill: "{c}.shard[0].primary"}
+    say: "a planned one is do: {c}.switch_over"
+  - {in: timeline, match: {kill|crash|fail: "{c:sql}", role|replica|instance: primary|leader}, write: {kill: "{c}.shard[0].primary"}}
+  - {in: timeline, match: {kill|fail|stop: "{c:component}", count|replicas|instances: "1"}, write: {kill: "{c}[0]"}}
+  - {in: timeline, match: {kill|fail|stop: "{c:component}", replica|instance|index|node: "{n:count}"}, write: {kill: "{c}[{n}]"}}
+  - in: timeline
+    match: {kill|crash|fail|stop: "{c:component}", count|replicas|instances|fraction: "{n}"}
+    say: 'each server needs an event of its own, with "{c}[0]", "{c}[1]" and so on; {c} alone means all'
+  - {in: timeline, match: {kill: "{c:component}.{n:count}"}, write: {kill: "{c}[{n}]"}}
+  - {in: timeline, match: {kill: "1 of {c:component}"}, write: {kill: "{c}[0]"}}
+  - {in: timeline, match: {kill: "any 1 of {c:component}"}, write: {kill: "{c}[0]"}}
+  - {in: timeline, match: {kill: "{c:sql}.replica"}, write: {kill: "{c}.shard[0].node[1]"}}
+  - {in: timeline, match: {from|start|at: "{a:duration}", to|until|end: "{b:duration}"}, write: {at: "{a}", for: "{b - a}"}}
+  - in: timeline
+    match: {error_rate|errors: "{s:ratio}", "fail|target|degrade?": "{c}"}
+    say: "an event can lose messages, which then time out, as in {{at: 10s, for: 10s, degrade: [web], loss: {s}}}"
+  - in: timeline
+    match: {set: "{m:map}"}
+    say: "a setting changes by set: users.rate, to: 500/s, and a size by add: {{to: web, replicas: 2}}"
+  - {in: timeline, match: {kill|fail|outage: {region: "{r}"}}, write: {kill: "{r}"}}
+  - {in: timeline, match: {kill_region|fail_region|region_down: "{r}"}, write: {kill: "{r}"}}
+  - {in: timeline, match: {recover|restore|revive|heal: "{c:text}"}, write: {restart: "{c}"}}
+  - {in: timeline, match: {type|action|fault: "{verb:text}", target|component: "{c}"}, write: {"{verb}": "{c}"}}
+  - {in: timeline, match: {slow|slowdown|degrade: "{c}", factor|by|times: "{x:number}"}, write: &slow {slow: "{c}", speed: "{100 / x}%"}}
+  - {in: timeline, match: {slow|slowdown|degrade: "{c}", factor|by|times: "{x:number}x"}, write: *slow}
+  - in: timeline
+    match: {slow|degrade|target: "{c:text}", latency|delay|by|add|add_latency|extra_latency: "{t:duration}"}
+    write: &delayed {slow_link: "{c}", by: "{t}"}
+  - {in: timeline, match: {latency|delay: "{c:component}", by|add|extra: "{t:duration}"}, write: *delayed}
+  - {in: timeline, match: {partition: "{c:text}"}, write: {isolate: "{c}"}}
+  - {in: timeline, match: {spike|load|surge: "{c:clients}", factor|times|multiplier: "{x}"}, write: {set: "{c}.rate_factor", to: "{x}"}}
+  - {in: timeline, match: {spike|load|surge: "{c:clients}", rate|to: "{r:rate}"}, write: {set: "{c}.rate", to: "{r}"}}
+  - in: timeline
+    match: {spike|load|surge|traffic: "{v}"}
+    say: "an event sets the rate of clients, as in {{at: 20s, set: users.rate, to: 500/s, for: 10s}}, or their rate_factor"
+  - in: timeline
+    match: {scale|scale_up|scale_out|scale_down: "{v}"}
+    say: "an event gives the difference, as in add: {{to: web, replicas: 2}} or remove: {{from: web, replicas: 1}}"
+
+  # Objectives
+  - {in: expect, item: "cost{v}", say: &bill "the bill is no objective: remove this one, and run napkin estimate FILE"}
+  - {in: expect, item: "monthly_cost{v}", say: *bill}
+  - {in: expect, item: "p({n:number}){tail}", write: "p{n}({operation}) {tail}"}
+  - {in: expect, item: "p999({c}){tail}", write: "p99.9({c}) {tail}"}
+  - {in: expect, item: "errors({c}){tail}", write: "error_rate({c}) {tail}"}
+  - {in: expect, item: "errors({c}){tail}", write: "failed({c}) {tail}"}
+  - {in: expect, item: "errors {tail}", write: "error_rate({operation}) {tail}"}
+  - {in: expect, item: "cpu({c}){tail}", write: "utilisation({c}) {tail}"}
+  - {in: expect, item: "{m}_lag({c}){tail}", write: "lag({c}) {tail}"}
+  - {in: expect, item: "backlog({c:queue}){tail}", write: "length({c}) {tail}"}
+  - {in: expect, item: "queue_depth({c:queue}){tail}", write: "length({c}) {tail}"}
+  - {in: expect, item: "queue_{m}({c:service}) < {n:count}", write: "queue_max({c}) < {n}"}
+  - {in: expect, item: "latency({c}){tail}", say: "name a percentile or the mean, as in p99({c}) {tail}"}
+  - {in: expect, item: "{c}.{m} < {limit}", write: "{m}({c}) < {limit}"}
+  - {in: expect, item: "lag({c:queue}){tail}", write: "length({c}) {tail}"}
+  - {in: expect, item: "{m}({c}) < {s:number}", write: "{m}({c}) < {s * 100}%"}
+  - {in: expect, item: "{m}({c}) > {s:number}", write: "{m}({c}) > {s * 100}%"}
+  - {in: expect, item: "{m}({c}) {test} after {t:duration}", write: "{m}({c}, after {t}) {test}"}
+  - {in: expect, item: "{m}<{limit}", write: "{m}({operation}) < {limit}"}
+  - {in: expect, item: "{m}>{limit}", write: "{m}({operation}) > {limit}"}
+  - in: scenario
+    match: {expect: "{m:map}"}
+    say: "objectives are a list, as in expect: [p99(view) < 200ms, error_rate(view) < 1%]"
+
+# Unknown commands and options, with what to type instead. "COMMAND --option" wins over "--option". Keys may be a|b.
+commands:
+  simulate|sim|start|exec|bench|benchmark|loadtest: write napkin run FILE
+  lint|parse|fmt: write napkin validate FILE
+  test|verify|assert: write napkin check FILE
+  capacity|max|stress|--max-load|--capacity|--max-rps|--find-max: write napkin plan FILE --max load
+  fix|suggest|tune|recommend: write napkin plan FILE --fix
+  optimize|optimise|size|--cheapest|--minimize|--optimize|--budget: write napkin plan FILE --min cost
+  diff|--diff|--against|--baseline: write napkin compare A.yaml B.yaml, or napkin compare FILE --base main
+  cost|price|bill|--cost|--monthly: write napkin estimate FILE
+  new|create|generate|scaffold: write napkin init NAME
+  import: write napkin init NAME --from-traces FILE
+  examples|templates|ls|scenarios: write napkin list scenarios
+  kinds|components: write napkin list kinds
+  products: write napkin list products
+  draw|diagram|visualize|visualise|viz|render: write napkin graph FILE
+  report|open|view|serve|replay|--html|--report|--open: napkin run FILE writes results/NAME/report.html; --out FOLDER moves it
+  bottleneck|analyze|analyse|diagnose|profile|--bottleneck: write napkin why FILE
+  chaos|fuzz|--chaos: write napkin swarm FILE --recovery
+  survive: write napkin plan FILE --survive "any 1 of web, db"
+  show|describe|inspect|config: write napkin explain FILE
+  docs|doc|man: write napkin help --brief
+  tutorial: write napkin learn
+  version: write napkin --version
+  --rps|--qps|--rate|--arrivals|--traffic|--throughput|--target: write --load 2k/s
+  sweep --rps|sweep --rate|sweep --from|sweep --to|sweep --step: write --vary load=100/s,200/s,400/s
+  sweep --replicas|sweep --param|sweep --range|sweep --values: write --vary web.replicas=2..6
+  plan --replicas|plan --min-replicas: write --min cost --vary web.replicas=2..6
+  --vus|--users|--concurrency: write --set users.population=100 for a closed loop, or else --load 2k/s
+  --time|--length|-d|-t|run --for: write --duration 5min
+  --warmup|--warm-up: write --set run.warm_up=5s
+  --runs|--repeat|--replications|--iterations|run --seeds|check --seeds: write --set run.replications=10
+  --replicas|--instances|--scale: write --set web.replicas=4, with the name of your component
+  --cores|--cpu|--cpus: write --set web.cores=4, with the name of your component
+  --shards: write --set db.shards=4, with the name of your component
+  --param|--var|--override|--define|-D|-e|-p: write --set NAME=VALUE
+  --fault|--fail|--crash|--inject|--outage|--at: write --kill db@30s, or --kill db@30s..50s if the server returns
+  --slow: "write --set 'timeline[+]={at: 30s, slow: db, speed: 25%}'"
+  --spike: "write --set 'timeline[+]={at: 30s, for: 10s, set: users.rate_factor, to: 3}'"
+  --expect|--slo|--threshold|--assert|--objective|--p99: write --set 'expect[+]=p99(view) < 200ms'
+  --output|--output-dir|--out-dir|--outdir|-o: write --out FOLDER for the files, or --json > FILE
+  plan --output|plan -o|plan --html: write --page FILE or --markdown FILE
+  graph --output|graph -o: write --format svg > FILE
+  estimate --output|estimate -o|why --output|why -o|compare --output|compare -o: write --json > FILE
+  init --output|init -o: napkin init NAME writes NAME.yaml
+  --format: write --json
+  check --format: write --json, --junit FILE or --markdown FILE
+  run --csv|sweep --csv: the folder of --out FOLDER has the CSV files
+  --mermaid|--dot|--svg: write napkin graph FILE --format mermaid, dot or svg
+  --template|--example: write napkin init NAME --from first/three_tier; napkin list scenarios names the others
+  --dry-run: write napkin validate FILE
+  --file|--scenario|--config|-f: the file needs no option, as in napkin run FILE
+  --recursive|-r|check --all|validate --all: name the folder, as in napkin check designs/
+  --jobs|--parallel|--workers: write --threads 4
+  --timeout: write --max-wall 1min for real time, or --duration 5min for simulated time
+  --no-color: write --color never
+  --provider|--cloud|--currency: write napkin estimate FILE --prices prices.csv

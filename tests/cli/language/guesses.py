@@ -1,0 +1,235 @@
+"""guesses.py NAPKIN SOURCE: a usual guess works, or its one error prints the edit that keeps its meaning."""
+
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+
+import yaml
+
+NAPKIN, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
+SMALL = """
+napkin: 1
+name: Guess
+components:
+  users: {kind: clients, arrivals: {poisson: 100/s}, calls: web.view}
+  web: {kind: service, replicas: 3, on: {view: [{call: rows.read}]}}
+  rows: {kind: sql, replicas: 2, rows: 1M}
+"""
+SYSTEM = SMALL + """\
+  api: {kind: service, on: {get: [{work: 1ms}], put: [{work: 2ms}]}}
+  worker: {kind: service, on: {handle: [{work: 1ms}]}}
+  front: {kind: balancer, to: [web.view]}
+  memo: {kind: cache}
+  db: {kind: sql}
+  jobs: {kind: queue}
+  failed: {kind: queue}
+  files: {kind: object_store, objects: 1M}
+  edge: {kind: cdn, origin: files.get}
+  ws: {kind: push_service, connected: 10, deliver: users.deliver}
+timeline: [{at: 5s, kill: web}]
+"""
+# What a guess is added to, if that is not the map of the system.
+STARTS = {"components.users": "kind: clients, calls: web.view", "components.users.arrivals": "", "components.new": "",
+          "components.visitors": "kind: clients, arrivals: {poisson: 5/s}", "components.web.on.view.0": "",
+          "timeline.0": "at: 5s"}
+EDIT = re.compile(r"(?:did you mean \S+ )?"
+                  r"(?:write (?P<new>.+?)(?: in place of (?P<old>[\w ]+))?|remove (?P<gone>[\w ]+))"
+                  r"(?:, and add (?P<added>.+?))?(?:; .*)?")
+RULES = yaml.load((SOURCE / "models/corrections.yaml").read_text(), yaml.CSafeLoader)
+
+
+def napkin(*arguments):
+    return subprocess.run([NAPKIN, *arguments], cwd=folder, capture_output=True, text=True, timeout=60, check=False)
+
+
+def printed(*arguments):
+    ended = napkin(*arguments)
+    assert ended.returncode in (0, 1, 3), (arguments, ended.stderr)
+    return ended.stdout
+
+
+def parsed(text):
+    return yaml.load(text, yaml.CBaseLoader)
+
+
+def merge(target, more):
+    for key, value in more.items():
+        if isinstance(value, dict) and isinstance(target.get(key), dict):
+            merge(target[key], value)
+        else:
+            target[key] = value
+
+
+def system_with(place, text):
+    here = system = parsed(SYSTEM)
+    for key in filter(None, place.split(".")):
+        here = here[int(key)] if key.isdigit() else here.setdefault(key, {})
+    if place in STARTS:
+        here.clear()
+    own, _, added = text.partition("++")
+    here.update(parsed(f"{{{STARTS.get(place, '')}}}") | parsed(f"{{{own}}}"))
+    merge(system, parsed(f"{{{added}}}"))
+    return system
+
+
+def as_text(system):
+    """Each key and each item has a line of its own."""
+    return json.dumps(system, indent=1)
+
+
+def errors_of(systems):
+    names = [f"{number}.yaml" for number in range(len(systems))]
+    for name, system in zip(names, systems, strict=True):
+        (folder / name).write_text(as_text(system))
+    errors = json.loads(napkin("validate", "--json", *names).stdout)
+    assert all(one["file"] in names for one in errors), [one for one in errors if one["file"] not in names]
+    return [[one for one in errors if one["file"] == name] for name in names]
+
+
+def way_to(line, node, value):
+    """The containers around a line, each with its key or index, the innermost first."""
+    if not isinstance(value, str):
+        for key, child in enumerate(node.value) if isinstance(value, list) else ((k.value, v) for k, v in node.value):
+            if child.start_mark.line < line <= child.end_mark.line + 1:
+                return [*way_to(line, child, value[key]), (value, key)]
+    return []
+
+
+def apply_hint(system, error):
+    """Does what the hint says; false if that is impossible."""
+    edit = EDIT.fullmatch(error["hint"])
+    if not edit:
+        return False
+    way = way_to(error["line"], yaml.compose(as_text(system), yaml.CBaseLoader), system)
+    named = edit["old"] or edit["gone"]
+    if not named and isinstance(way[0][0], list):
+        way[0][0][way[0][1]] = parsed(edit["new"])
+        return True
+    old = named.split(" and ") if named else [way[0][1]]
+    maps = [*(one for one, key in way if key in old), way[0][0][way[0][1]]]  # the error may be at the map itself
+    holder = next((one for one in maps if isinstance(one, dict) and one.keys() >= set(old)), None)
+    if holder is None:
+        return False
+    for key in old:
+        del holder[key]
+    merge(holder, parsed(f"{{{edit['new'] or ''}}}"))
+    merge(system, parsed(f"{{{edit['added'] or ''}}}"))
+    return True
+
+
+def explained(system, *options):
+    (folder / "s.yaml").write_text(as_text(system))
+    return parsed(printed("explain", "s.yaml", *options))
+
+
+def read_guesses():
+    place = ""
+    for line in (SOURCE / "tests/data/guesses.txt").read_text().splitlines():
+        if line.startswith("["):
+            place = line[1:-1]
+        elif not line.startswith("#"):
+            yield place, *re.split(r" ([=~]>) ?", line)
+
+
+def each_hint_keeps_the_meaning():
+    rows = list(read_guesses())[::8 if "NAPKIN_SAMPLE" in os.environ else 1]
+    systems = [system_with(place, guess) for place, guess, _, _ in rows]
+    wrong, edited = [], []
+    for (place, guess, arrow, wanted), system, errors in zip(rows, systems, errors_of(systems), strict=True):
+        told = f"{guess}: {[(one['message'], one['hint']) for one in errors]}"
+        if len(errors) != 1 or not (apply_hint(system, errors[0]) if arrow == "=>" else wanted in errors[0]["hint"]):
+            wrong.append(told)
+        elif arrow == "=>":
+            edited.append((system, system_with(place, wanted), told))
+    for (system, intended, told), errors in zip(edited, errors_of([one[0] for one in edited]), strict=True):
+        if errors or (system != intended and explained(system) != explained(intended)):
+            wrong.append(f"{told}, then {errors or 'another meaning'}")
+    assert not wrong, "\n".join(wrong)
+
+
+def each_rule_has_a_guess_with_its_keys():
+    guesses = [row[1] for row in read_guesses()]
+    for rule in RULES["scenarios"]:
+        patterns = [rf"\b({key}):" for key in rule.get("match", {}) if not key.endswith("?")]
+        patterns = patterns or [r"expect: \[" + ".+".join(map(re.escape, re.split(r"\{.*?\}", rule["item"])))]
+        assert any(all(re.search(pattern, guess) for pattern in patterns) for guess in guesses), rule
+
+
+def no_mistake_hides_another():
+    system = system_with("components.new", "kind: postgres, read_replicas: 2 ++ regions: [a, b], "
+                         "network: {latency: [{between: [a, b], rtt: 80ms}]}, thresholds: [p99 < 1s], "
+                         "faults: [{at: 1s, flush: memo}]")
+    del system["timeline"]
+    hints = [one["hint"] for one in errors_of([system])[0]]
+    wanted = ["kind: sql", "replicas: 3", "regions:", "links:", "latency: 40ms", "p99(view)", "memo.clear"]
+    assert len(hints) == len(wanted), hints
+    assert all(text in hint for text, hint in zip(wanted, hints, strict=True)), hints
+
+
+def everyday_options_are_short_for_settings():
+    small = parsed(SMALL + "expect: [p99(view) < 100ms]")
+    short = ["--load", "200/s", "--duration", "4s", "--kill", "rows@2s..3s"]
+    long = ["--set=users.arrivals.times=2", "--set=run.duration=4s",
+            '--set=timeline[+]={at: 2s, for: 1s, kill: "rows.shard[0].primary"}']
+    events = explained(small | {"timeline": [{"at": "1s", "kill": "rows"}]}, "--kill", "web@2s")["timeline"]
+    assert [one["kill"] for one in events] == ["rows", "web[0]"], events
+    (folder / "s.yaml").write_text(as_text(small))
+    runs = [napkin("run", "s.yaml", *options) for options in (short, long)]
+    assert len({re.search(r"fingerprint\s+(\w+)", one.stdout)[1] for one in runs}) == 1
+    assert "rows.shard[0].primary" in runs[0].stderr + runs[0].stdout
+    assert re.search(r"one\s+server", runs[0].stderr + runs[0].stdout)
+    assert "rows" in printed("why", "s.yaml", *short)
+    for options, status in (short, 0), (long[1:], 1):  # only the short ones apply to both sides
+        assert napkin("compare", "s.yaml", "--set=web.queue=9k", *options).returncode == status, options
+    swept = printed("sweep", "s.yaml", "--duration=2s", "--vary=load=50/s,4k/s", "--out=swept")
+    assert "50/s" in swept and "4k/s" in swept, swept
+    plans = [printed("plan", "s.yaml", "--fix", "--duration=2s", *load)
+             for load in (["--load=300/s"], ["--set=users.arrivals.times=3"], [])]
+    assert plans[0] == plans[1] != plans[2], plans
+    for option, text in ("--kill=row@1s", '"rows"'), ("--kill=web@3s..2s", "db@30s"), ("--load=fast", "fast"):
+        ended = napkin("run", "s.yaml", option)
+        assert ended.returncode == 2 and text in ended.stderr, ended.stderr
+
+
+def folders_stand_for_their_scenarios():
+    (folder / "designs").mkdir()
+    for name, limit, statuses in ("a", "1s", [0, 0]), ("b", "1us", [0, 1]), ("c", "soon", [2, 2]):
+        (folder / f"designs/{name}.yaml").write_text(SMALL + f"run: {{duration: 5s}}\nexpect: [p50(view) < {limit}]")
+        assert [napkin(command, "designs").returncode for command in ("validate", "check")] == statuses, name
+
+
+def guessed_commands_get_the_right_form():
+    everything = printed("--help-all")
+    commands = re.findall(r"^  ([a-z]+)  ", printed("--help"), re.M)
+    for names, hint in RULES["commands"].items():
+        words = names.split("|")[0].split()
+        words = ["run", *words] if words[0].startswith("-") else words
+        ended = napkin(words[0], "s.yaml", *words[1:])
+        assert ended.returncode == 2 and hint in " ".join(ended.stderr.split()), (words, ended.stderr)
+        assert all(re.search(rf"{option}\s", everything) for option in re.findall(r"--[\w-]+", hint)), hint
+        assert set(re.findall(r"napkin (\w+)", hint)) <= set(commands), hint
+
+
+def help_begins_with_the_usual():
+    whole = printed("--help")
+    commands = re.findall(r"^  ([a-z]+)  ", whole, re.M)
+    assert commands[:5] == ["init", "run", "why", "plan", "compare"], commands
+    assert "help --brief" in whole
+    for command in commands:
+        assert f"Example: napkin {command} " in printed(command, "--help").partition("Usage:")[0], command
+    assert re.search(r"\n +--load .*Less common options.*--twice.*--max-events", printed("run", "--help"), re.S)
+
+
+with tempfile.TemporaryDirectory() as temporary:
+    folder = pathlib.Path(temporary)
+    each_hint_keeps_the_meaning()
+    each_rule_has_a_guess_with_its_keys()
+    no_mistake_hides_another()
+    everyday_options_are_short_for_settings()
+    folders_stand_for_their_scenarios()
+    guessed_commands_get_the_right_form()
+    help_begins_with_the_usual()
