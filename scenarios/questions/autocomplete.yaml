@@ -172,7 +172,7 @@ rounds:
       - A cache then still has the old list. Its ttl and rebuild_every must together stay below 6 s.
 
 budget: $5400
-par: $3600
+par: $3900
 
 wrap_up:
   - Moderators forbid a query, and it must vanish at once. Where do you filter it, without a new trie?
@@ -182,4 +182,37 @@ wrap_up:
 start: autocomplete/start.yaml
 reference: autocomplete/real.yaml
 
-edition_2: {}
+edition_2:
+  rounds:
+    hot_key: {teaches: [cache]}
+  checks:
+    no_reply:
+      of: [error_rate(type)]
+      rounds: [answers]
+      says: Users got errors instead of suggestions.
+      hints:
+        - Each request for suggestions must end with ok and a list. Find the step that fails.
+        - &pass_on "Pass the list on: {{call: tries.suggest, as: found}}, and then {{return: ok, value: found}}."
+    other_list:
+      of: [failed(right_list)]
+      rounds: [answers]
+      says: &wrong_list A reply was not the list of the most frequent queries for its letters.
+      hints:
+        - Each beginning has its own list, and the reply must contain the list for the key of its request.
+        - The kind suggestions has the operation suggest, which returns the list for the letters of its key.
+        - *pass_on
+    wrong_list: {of: [failed(right_list)], says: *wrong_list}
+    old_lists:
+      of: [failed(new_query_shown)]
+      rounds: [news]
+      says: &not_shown A query that many users had searched for was not suggested in time.
+      hints:
+        - A new query waits until the trie is rebuilt, by default once a week, and then until each cache drops its old list.
+        - A search must reach the operation add of the tries. A sample of one in ten is enough.
+        - The rebuild_every of the tries and the ttl of the caches must together stay below 6 s.
+    forgotten_searches:
+      of: [failed(new_query_shown)]
+      rounds: [power]
+      says: *not_shown
+      hints: [The structures that a service holds forget their searches in a power cut. A component keeps them on its disk.]
+    new_query: {of: [failed(new_query_shown)], says: *not_shown}

@@ -182,3 +182,31 @@ edition_2:
   budget: $15000
   par: $10400
   reference: chat/real.yaml
+  checks:
+    lost_write:
+      of: [missing_answers(all_shown), missing_answers(history_kept)]
+      rounds: [parts, zone]
+      says: A confirmed message was lost or late.
+      hints: "{copy_first}"
+    repeats:
+      of: [rate(phones.deliver)]
+      says: Phones got the same messages too often.
+      hints: [Send a message again only if the phone has not confirmed it.]
+    waiting_sender:
+      {of: [error_rate(send), p99(send)], rounds: [no_signal], says: Senders had no timely confirmation while the receivers were away.}
+    not_delivered:
+      of: [missing_answers(all_shown)]
+      rounds: [answers]
+      says: &not_shown A confirmed message did not reach a phone in time.
+      hints:
+        - Each member of the group needs a delivery of its own.
+        - "Call phones.deliver or a push_service with user: item for each item of groups.followers."
+    late_message: {of: [missing_answers(all_shown)], says: *not_shown}
+    overtaken:
+      of: [unordered_answers(all_shown)]
+      says: A phone showed messages in the wrong order.
+      hints:
+        - A message can overtake an earlier one if both are on their way at once.
+        - A queue keeps the messages of one key in order, if its consumer waits until the phones have each one.
+    wrong_message: {of: [wrong_answers(all_shown)], says: A phone did not show the messages of its group.}
+    wrong_history: {of: [wrong_answers(history_kept)], says: A history was not the list of the newest messages of its group.}

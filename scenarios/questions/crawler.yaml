@@ -145,7 +145,7 @@ rounds:
   growth: null
 
 budget: $700
-par: $320
+par: $350
 
 wrap_up:
   - A site invents new links without end. How do you notice it, and what does it cost you until then?
@@ -155,4 +155,41 @@ wrap_up:
 start: crawler/start.yaml
 reference: crawler/real.yaml
 
-edition_2: {}
+edition_2:
+  checks:
+    no_pause:
+      of: [too_early(sites)]
+      says: Sites got too short a pause between two requests.
+      hints:
+        - A site needs a pause after each request, whichever crawler makes the next one.
+        - "A frontier lets each site rest, with delay: 500ms. A queue needs the kind limits, with the site as its key."
+    repeated_fetches:
+      of: [arrival_rate(internet.fetch)]
+      says: Pages were fetched too often.
+      hints:
+        - The pages of a site link to each other, so the crawlers must remember and share the URLs that they have seen.
+        - A frontier ignores known URLs. A queue needs the kind members for them.
+    no_fetch:
+      of: &archived [wrong_answers(all_archived)]
+      teaches: [internet.fetch, archive.put]
+      says: No page reached the archive.
+      hints:
+        - The archive takes only pages that were fetched. Each page needs internet.fetch, and then archive.put.
+        - &steps The kind frontier keeps the pages that wait. Let tick call next, the internet, the archive, add with the links, and done.
+    dropped_pages:
+      of: *archived
+      rounds: [answers]
+      says: &incomplete A page of an accepted site did not reach the archive in time.
+      hints:
+        - A page is done only when it is fetched and its links are stored. After a failed fetch, it must come again.
+        - *steps
+        - A frontier gives an unfinished page out again after its timeout, which by default is 30 s.
+    lost_pages:
+      of: *archived
+      rounds: [parts, zone]
+      says: *incomplete
+      hints:
+        - The pages that only one server knows die with it, whether they wait there or are being fetched.
+        - Keep them in a component with copies, and call a page done only after its links are stored.
+        - "A store needs two replicas and replication: semi_sync. A queue needs brokers and replicas."
+    late_pages: {of: *archived, says: *incomplete}

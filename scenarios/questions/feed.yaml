@@ -154,5 +154,19 @@ edition_2:
         - A part of a feed is better than an error.
         - Give the call to the graph a short timeout. If it fails, return the posts that were pushed.
   budget: $14000
-  par: $10000
+  par: $10600
   reference: feed/real.yaml
+  checks:
+    lost_write:
+      of: [missing_answers(feeds_complete)]
+      rounds: [parts, zone]
+      says: A confirmed post was lost or late.
+      hints: "{copy_first}"
+    wrong_order:
+      of: [unordered_answers(feeds_complete)]
+      says: A feed had its posts in the wrong order.
+      hints:
+        - A later post has a larger value, so a feed must begin with its largest one.
+        - "This step merges two lists in that order: {{return: ok, keys: [pushed, pulled], first: 10}}."
+    missing_post: {of: [missing_answers(feeds_complete)], says: A confirmed post did not reach a feed in time.}
+    wrong_feed: {of: [wrong_answers(feeds_complete)], says: A feed was not the list of the newest posts of its authors.}

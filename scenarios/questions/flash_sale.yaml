@@ -147,3 +147,33 @@ edition_2:
   budget: $6000
   par: $4600
   reference: flash_sale/real.yaml
+  checks:
+    lost_write:
+      of: [false_answers(stock_kept), missing_answers(orders_kept)]
+      rounds: [parts, zone]
+      says: A confirmed sale was forgotten.
+      hints: "{copy_first}"
+    no_buffer:
+      of: &in_time [max(buy), max(look_up), failed(buy), failed(look_up)]
+      rounds: [peak]
+      teaches: [queue]
+      says: &too_slow The design did not keep up with the rush.
+      hints:
+        - Each buyer needs a service and the stock. Without a queue, the store must also take all orders within 0.4 s.
+        - Decide with a counter, and put the order into a queue. The store then has 3 s for the orders.
+    full_part:
+      of: *in_time
+      rounds: [peak]
+      says: *too_slow
+      hints:
+        - Each buyer needs a service and the stock, so both need cores for the whole rush. Shards share the articles.
+        - &workers Too few workers of the queue are late. Too many leave the store no time for the look-ups.
+    oversold: {of: [false_answers(stock_kept)], says: More pieces were sold than the shop had.}
+    undersold: {of: [wrong_answers(stock_kept)], says: A buyer heard "sold out" while pieces were left.}
+    order_not_stored:
+      of: &orders [wrong_answers(orders_kept)]
+      rounds: [answers]
+      says: &no_order A look-up did not show a confirmed order in time.
+      hints: ["Store the value of a sold piece under its key, where each server finds it."]
+    late_order: {of: *orders, rounds: [peak, growth], says: *no_order, hints: [*workers]}
+    wrong_order: {of: *orders, says: *no_order}

@@ -16,7 +16,7 @@ estimates:
      value: "{4096 * 1000/s}", because: "2^12 are 4,096. So the requests set the limit, and not the bits."}
 
 operations:
-  new_id: {about: The reply is a new id., work: {exponential: 500us}}
+  new_id: {about: The reply is a new id., work: "{work}"}
 
 real: {bytes: 8B, keys: 1M, zipf: 0}
 
@@ -28,6 +28,7 @@ kinds:                                              # an assumption: a counter i
 
 params:
   times: 50
+  work: {exponential: 500us}
   retry: {retries: 3, base: 50ms}
   fast: [p99(new_id) < 30ms]
   right: [wrong_answers(never_twice) == 0, failed(ids_grow) == 0]
@@ -95,4 +96,59 @@ wrap_up:
 start: ids/start.yaml
 reference: ids/real.yaml
 
-edition_2: {}
+edition_2:
+  # Among the ids of ten years, many are made in the same nanosecond. A run has such ids only if requests start together,
+  # and need equal CPU times.
+  params: {work: 500us, together: 0}
+  components:
+    twins:
+      kind: clients
+      arrivals: {every: {mixture: {laws: [0s, 100ms], weights: [4, 1]}}, times: "{together}"}
+      calls: design.new_id
+    never_twice: {writes: [services.new_id, twins.new_id]}
+  rounds:
+    years:
+      title: After ten years
+      about: Requests arrive at the same moment, and random numbers repeat as often as in ten years. No id comes twice.
+      years: true
+      params: {together: 1}
+      ids: "{10k * 86400 * 3650}"
+      expect: [wrong_answers(never_twice) == 0]
+      hints:
+        - Random bits or a fine clock make a repeat rare, but among trillions of ids, rare things happen often.
+        - Put the number of the server and a count behind the time, as the kind snowflake does.
+  checks:
+    lagging_counter:
+      of: [wrong_answers(never_twice), failed(ids_grow)]
+      rounds: [parts, zone]
+      says: The ids went back after the fault.
+      hints:
+        - A counter that replies before its replica has the number gives it out again after a failover.
+        - "A counter needs replicas: 2 and replication: semi_sync. Snowflake ids need no copy."
+    random_ids:
+      of: [failed(ids_grow)]
+      rounds: [answers]
+      with: [uuids]
+      says: A later id was smaller than an earlier one.
+      hints:
+        - Random ids differ, but they do not grow.
+        - &growing One shared counter gives ids that grow. So does an id that begins with the time, and ends with the number of its server.
+        - &kinds See the kinds tickets and snowflake. A service can hold either in each of its servers, or call it as a component.
+    own_counters:
+      of: [failed(ids_grow), wrong_answers(never_twice)]
+      rounds: [answers]
+      with: [tickets]
+      says: &not_larger A later id was not larger than an earlier one.
+      hints: ["Servers that count for themselves give out the same numbers, each at its own pace.", *growing, *kinds]
+    no_order:
+      of: [failed(ids_grow)]
+      rounds: [answers]
+      says: *not_larger
+      hints: ["Each id must be new, and begin with something that grows on all servers alike.", *growing, *kinds]
+    order: {of: [failed(ids_grow)], says: *not_larger}
+    same_id:
+      of: [repeated_answers(never_twice)]
+      rounds: [answers]
+      says: &twice An id was given out twice.
+      hints: ["Two requests can arrive at the same time, at one server or at two. Their ids must still differ.", *growing, *kinds]
+    repeat: {of: [repeated_answers(never_twice)], says: *twice}

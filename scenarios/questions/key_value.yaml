@@ -105,3 +105,16 @@ edition_2:
   budget: $8400
   par: $5600
   reference: key_value/real.yaml
+  checks:
+    lost_write:
+      of: [wrong_answers(latest_value)]
+      rounds: [parts, zone]
+      says: A read missed a write that was confirmed before.
+      hints: "{copy_first}"
+    foreign_value:
+      of: [false_answers(latest_value)]
+      says: A read returned a value that nobody had written to its key.
+      hints:
+        - A get must reply with the value that it has read for its key.
+        - "Name the reply of the store with as: found, and end with {{return: ok, value: found}}."
+    old_value: {of: [wrong_answers(latest_value)], says: A read did not return the last confirmed write.}

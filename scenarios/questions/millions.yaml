@@ -96,6 +96,7 @@ rounds:
     hints:
       - More shards do not help, because one shard has the page.
       - A cache can answer these views. So can several copies of the shard, if the reads go to all of them.
+      - "Let the views call get of this part: {{kind: cache, ttl: 3s, behind: {{call: pages.read}}}}."
   parts:
     title: The loss of each part
     about: In each of several runs, one server falls behind, and then dies with its disk. Service returns within 8 s.
@@ -134,7 +135,7 @@ rounds:
     hints: ["In this round, each ttl ends within a second. A database must keep each page."]
 
 budget: $6500
-par: $4200
+par: $4800
 
 wrap_up:
   - The pages get pictures of 2 MB. Which of your servers should they pass through, and what would a CDN change?
@@ -144,4 +145,34 @@ wrap_up:
 start: millions/start.yaml
 reference: millions/real.yaml
 
-edition_2: {}
+edition_2:
+  rounds:
+    three_million: {teaches: [balancer, store]}
+    hot_key: {teaches: [cache]}
+  checks:
+    lost_write:
+      of: [missing_answers(pages_kept)]
+      rounds: [parts, zone]
+      says: A saved page was lost.
+      hints: "{copy_first}"
+    foreign_text:
+      of: [false_answers(pages_kept)]
+      says: A view showed a text that nobody had saved on its page.
+      hints:
+        - A view must reply with the text that it has read for its key.
+        - "Name the reply of the read with as: text, and end with {{return: ok, value: text}}."
+    page_not_found:
+      of: [missing_answers(pages_kept)]
+      rounds: [answers]
+      says: A view did not find a saved page.
+      hints:
+        - Each server must find each page, also if another server has saved it.
+        - Keep the pages in a database that all servers share, such as sql.
+    old_text:
+      of: [stale_answers(pages_kept)]
+      rounds: [answers]
+      says: A view showed a text that was replaced too long ago.
+      hints:
+        - A cache keeps the old text of a page until something removes it.
+        - Give it a ttl below 4 s, or delete the page from it after each save.
+    wrong_page: {of: [wrong_answers(pages_kept)], says: A view did not show the saved page.}

@@ -153,3 +153,27 @@ edition_2:
   budget: $2700
   par: $1900
   reference: notifications/real.yaml
+  checks:
+    only_in_memory:
+      of: &shown [wrong_answers(all_shown)]
+      rounds: [parts, zone, power]
+      teaches: [queue]
+      says: An accepted notification was lost.
+      hints:
+        - A notification that waits in the memory of a server dies with that server.
+        - Put it into a queue with brokers and replicas before the reply.
+    lost_write:
+      of: [wrong_answers(all_shown)]
+      rounds: [parts, zone]
+      says: An accepted notification was lost or late.
+      hints: "{copy_first}"
+    not_shown: {of: *shown, says: An accepted notification did not reach its phone in time.}
+    too_many_calls: {of: [arrival_rate(provider.send)], says: The provider was called too often.}
+    no_limit:
+      of: [false_answers(limit_kept)]
+      teaches: [limits]
+      says: A user got more notifications than the limit allows.
+      hints:
+        - The design must count the notifications of each user in one place, and refuse those over the limit.
+        - The kind limits has the operation take. Call it before you accept the notification.
+    wrong_limit: {of: [wrong_answers(limit_kept)], says: A user got another limit than the required one.}

@@ -157,3 +157,37 @@ edition_2:
   budget: $2400
   par: $1700
   reference: payments/real.yaml
+  checks:
+    lost_write:
+      of: [missing_answers(balances_right)]
+      rounds: [parts, zone]
+      says: A confirmed payment was missing from a balance.
+      hints: "{copy_first}"
+    new_key:
+      of: [repeated_answers(charged_once)]
+      rounds: &with_retries [parts, zone, split, power, bad_network]
+      says: &twice A buyer was charged twice for one payment.
+      hints:
+        - A buyer whose reply is lost pays again. The bank recognises the repeat only if it has the same key.
+        - "The number of the payment is the same in each attempt. Call the bank with key: value."
+    charged_twice: {of: [repeated_answers(charged_once)], says: *twice}
+    not_charged: {of: [wrong_answers(charged_once)], says: A payment was not charged to its buyer.}
+    credited_twice:
+      of: [false_answers(balances_right)]
+      rounds: *with_retries
+      says: A seller was credited twice for one payment.
+      hints:
+        - A buyer whose reply is lost pays again. The books must recognise the repeat, and a counter does not.
+        - The kind ledger ignores a transaction with a known key. Use the number of the payment as that key.
+    not_booked:
+      of: [wrong_answers(balances_right)]
+      rounds: [answers]
+      says: &wrong_balance A balance was not the number of the seller's payments.
+      hints:
+        - Credit the seller once for each payment, and only after the ok of the bank. All servers must share these books.
+        - The kind ledger keeps each transaction, and the balance of each account.
+    wrong_balance: {of: [wrong_answers(balances_right)], says: *wrong_balance}
+    declined:
+      of: [wrong_answers(none_declined)]
+      says: A payment was confirmed although the bank declines its card.
+      hints: ["Wait for the bank, and pass its conflict on to the buyer."]

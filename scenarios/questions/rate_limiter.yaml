@@ -116,5 +116,27 @@ edition_2:
         - A user who is over the limit at one server is also over the limit of all servers together.
         - Let each server of the service hold limits of its own, and ask them before the shared ones.
   budget: $4000
-  par: $2700
+  par: $3100
   reference: rate_limiter/real.yaml
+  checks:
+    inexact_count:
+      of: [false_answers(limit_kept)]
+      rounds: [answers]
+      says: &too_many A user made more requests than the limit allows.
+      hints:
+        - A user gets the limit once for each count, whether of a server that counts for itself or of a fixed window.
+        - A fixed window lets twice the limit pass around its end. A read and a later write of a counter are a race.
+        - "Use the kind limits in one place for each user: in a store, or in a service with balance: consistent_hash."
+    no_count:
+      of: [false_answers(limit_kept)]
+      rounds: [parts, zone]
+      says: *too_many
+      hints:
+        - A limiter that lets everything pass without its store protects nothing until the store is back.
+        - The counts need a second server that takes over.
+    too_lax: {of: [false_answers(limit_kept)], says: *too_many}
+    too_strict:
+      of: [missing_answers(limit_kept)]
+      says: A user below the limit was refused.
+      hints: ["Each user needs a count of its own, with the whole limit. A refused request must not count."]
+    too_few: {of: [rate(flood), rate(attack)], says: A busy user got fewer requests through than the limit allows.}

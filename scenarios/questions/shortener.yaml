@@ -128,3 +128,29 @@ edition_2:
   budget: $16000
   par: $11400
   reference: shortener/real.yaml
+  checks:
+    lost_write:
+      of: [wrong_answers(links_open)]
+      rounds: [parts, zone]
+      says: A confirmed link or its code was forgotten.
+      hints: "{copy_first}"
+    same_code:
+      of: [repeated_answers(links_open)]
+      rounds: [answers]
+      says: &shared Two URLs got the same code.
+      hints:
+        - Two URLs must never get one code. A part of the URL, a hash or a random number needs a check.
+        - &unique One shared counter gives codes that never repeat, and so does the kind snowflake.
+    taken_code:
+      of: [repeated_answers(links_open)]
+      rounds: [years]
+      says: *shared
+      hints: ["After all years, many random codes are taken, so a new one needs a check.", *unique]
+    no_code:
+      of: [false_answers(links_open)]
+      rounds: [answers]
+      says: A code was too long, or opened another URL.
+      hints:
+        - A code is shorter than its URL, so a store must remember which URL it stands for.
+        - "Store the URL under its code: {{call: links.put, key: code, value: key}}."
+    dead_link: {of: [wrong_answers(links_open)], says: A confirmed link did not open its URL.}

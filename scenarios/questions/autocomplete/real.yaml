@@ -9,7 +9,7 @@ components:
   front: {kind: balancer, replicas: 3, cores: 2, to: [api.suggest, api.search]}
   api:                                              # the peak keeps 24 cores busy
     kind: service
-    replicas: 9
+    replicas: 12                                    # two zones have 32 cores
     on:
       suggest: [{call: popular.get, as: found}, {return: ok, value: found}]
       search:                                       # a sample finds the frequent queries

@@ -1,4 +1,4 @@
-# The base of a question that is judged at the real size in both editions. Such a question has an empty `edition_2`.
+# The base of a question that is judged at the real size in both editions. Its `edition_2` has its checks.
 # It also gives `real`, and the parameter `times`: the story's load divided by that of a round.
 napkin: 1
 extends: rounds.yaml
@@ -6,6 +6,7 @@ extends: rounds.yaml
 scale: >-
   State the real fleet for this story. Small runs judge its data and its faults, and measure the work of each request.
   The judge calculates the real size from them. There, no part may be more than 80% busy.
+  In edition 2, the servers that remain after the loss of a server or a zone must carry the peak, and may be 100% busy.
 
 rounds:
   peak: {times: "{times}"}

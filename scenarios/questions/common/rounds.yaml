@@ -11,6 +11,9 @@ params:
   hot: 0                # 1: the users with one popular key are active
   audit: 0              # 1: auditors read old writes again
   back: 11s             # 8 s after a loss; the default failover of a store needs 5 s
+  copy_first:           # the hints for a write that was lost with a server
+    - A server that acknowledges a write before a second server has it can lose that write.
+    - "A store needs replicas: 2 and replication: semi_sync, or a quorum. A queue needs brokers and replicas."
 
 run: {duration: 7s, warm_up: 1s}
 
@@ -95,6 +98,7 @@ edition_2:
   scale: >-
     State the real fleet for this story. Small runs judge its data and its faults, and measure the work of each request.
     The judge calculates the real size from them. There, no part may be more than 80% busy.
+    After the loss of a server or a zone, the remaining servers must carry the peak, and may be 100% busy.
   rounds:
     peak: {times: "{times}"}
     hot_key: {times: "{times}", hot: true}

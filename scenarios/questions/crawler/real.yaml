@@ -10,7 +10,7 @@ components:
   api: {kind: service, replicas: 2, cores: 1, on: {submit: [{call: frontier.add}]}}
   crawlers:
     kind: service
-    replicas: 4
+    replicas: 5                                     # the peak keeps 2.3 cores busy, and two zones have at least 3
     cores: 1
     on:
       tick:                                         # a page is done only when its links are safe

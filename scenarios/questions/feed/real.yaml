@@ -9,7 +9,7 @@ components:
   front: {kind: balancer, replicas: 3, cores: 2, to: [web.post, web.read]}
   web:
     kind: service
-    replicas: 13
+    replicas: 18                                    # the peak keeps 38 cores busy, and two zones have 48
     on:
       post: [{call: posts.add}, {call: new_posts.publish}]
       read:                                         # the prepared feed, merged with the posts of celebrities

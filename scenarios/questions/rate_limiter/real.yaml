@@ -8,7 +8,7 @@ entry: gate
 components:
   gate:                                             # the peak keeps 50 cores busy
     kind: service
-    replicas: 18
+    replicas: 21                                    # two zones have 56 cores
     on:
       allow: [{call: buckets.take, on: {rate_limited: [{return: rate_limited}]}}]
   # One token bucket for each user. The shards are for the work, not for the memory.

@@ -2,6 +2,7 @@
 
 In edition 2, the reference passes, and needs each of its main ideas.
 real_size/QUESTION.yaml lists changes of the reference, each with a round, its verdict and a pattern of its text.
+A wrong design also has `hint`, a pattern of its first hint, which must be about its own flaw.
 A change with `round: all` is another right design, which must pass each round.
 A change with `corrected: true` guards the correction of a wrong result, so CI must judge it.
 
@@ -96,11 +97,14 @@ def mistakes(seed):
             yield from mistakes_of_hints(case, seed) if case["verdict"].value == "missed" else []
             continue
         only = [] if is_whole else ["--round", case["round"].value]
-        rounds = judge("design.yaml", "--seed", seed, *only)["rounds"]
+        hint = case["hint"].value if case["verdict"].value == "missed" and seed == "1" else ""
+        rounds = judge("design.yaml", "--seed", seed, *only, *(["--hint"] if hint else []))["rounds"]
         found = next((one for one in rounds if one["verdict"] != "met"), rounds[0])
         pattern = case["says"].value if "says" in case and seed == "1" else ""
         if found["verdict"] != case["verdict"].value or not re.search(pattern, found["text"]):
             yield f"{case['about'].value}: {found['verdict']}: {found['text']}"
+        elif hint and not re.search(hint, found["hints"][0]):
+            yield f"{case['about'].value}: the first hint is: {found['hints'][0]}"
 
 
 with tempfile.TemporaryDirectory() as folder:

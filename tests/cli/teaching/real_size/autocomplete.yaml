@@ -6,7 +6,7 @@
     components:
       popular: null
       api:
-        replicas: 5
+        replicas: 6
         cores: 8
         holds: {near: {kind: cache, ttl: 2s, behind: {call: tries.suggest}}}
         on:
@@ -20,16 +20,19 @@
   round: news
   verdict: missed
   says: new_query_shown
+  hint: once a week
   change: {components: {tries: {rebuild_every: null}}}
 - about: The cache keeps a list for an hour
   round: news
   verdict: missed
   says: new_query_shown
+  hint: cache drops its old list
   change: {components: {popular: {ttl: 1h}}}
 - about: Many shards, and no cache
   round: hot_key
   verdict: missed
   says: tries.cores would be
+  hint: few servers of tries
   change:
     components:
       popular: null
@@ -39,6 +42,7 @@
   round: power
   verdict: missed
   says: new_query_shown
+  hint: forget their searches
   change:
     components:
       popular: null
@@ -52,14 +56,17 @@
   round: answers
   verdict: missed
   says: right_list
+  hint: its own list
   change: {components: {api: {on: {suggest: [{call: popular.get, key: 1, as: found}, {return: ok, value: found}]}}}}
 - about: No request gets a list
   round: answers
   verdict: missed
   says: right_list
+  hint: must contain the list
   change: {components: {api: {on: {suggest: [{return: ok}]}}}}
 - about: Each request fails, so no list is wrong
   round: answers
   verdict: missed
   says: requests fail
+  hint: step that fails
   change: {components: {api: {on: {suggest: [{fail: unavailable}]}}}}

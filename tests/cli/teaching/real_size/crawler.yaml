@@ -13,7 +13,7 @@
         cores: 1
         consumers: [{call: crawlers.visit, workers: 400, in_order: false, attempts: 200, retry_delay: 600ms}]
       crawlers:
-        replicas: 4
+        replicas: 5
         cores: 2
         on:
           tick: [{return: ok}]
@@ -37,11 +37,13 @@
   round: manners
   verdict: missed
   says: too_early
+  hint: needs a pause
   change: {components: {frontier: {delay: 0s}}}
 - about: A queue that forgets which pages it has seen
   round: manners
   verdict: missed
   says: arrival_rate.internet.fetch
+  hint: URLs that they have seen
   change:
     components:
       frontier: null
@@ -75,11 +77,12 @@
             - {for_each_of: links, steps: [{call: urls.publish, value: item}]}
             - {call: seen.add, key: value}
             - {wait: 500ms}
-- {about: So a large site holds up others, round: hot_key, verdict: missed, says: but not shown, change: *shared_lines}
+- {about: So a large site holds up others, round: hot_key, verdict: missed, hint: large site, says: but not shown, change: *shared_lines}
 - about: A page is done before it is fetched, so a failure loses it
   round: answers
   verdict: missed
   says: but not shown
+  hint: done only when it is fetched
   change:
     components:
       crawlers:
@@ -94,6 +97,7 @@
   round: parts
   verdict: missed
   says: but not shown
+  hint: only one server knows
   change:
     components:
       frontier: null
@@ -104,11 +108,13 @@
   round: answers
   verdict: missed
   says: but not shown
+  hint: needs internet.fetch
   change: {components: {crawlers: {on: {tick: [{return: ok}]}}}}
 - about: The URLs are guessed and archived without a fetch
   round: answers
   verdict: missed
   says: but not shown
+  hint: only pages that were fetched
   change:
     components:
       crawlers: {on: {tick: [{return: ok}]}}

@@ -3,6 +3,7 @@
   round: peak
   verdict: missed
   says: posts.cores would be
+  hint: lists of one read
   change:
     components:
       web:
@@ -20,6 +21,7 @@
   round: hot_key
   verdict: missed
   says: p99.read. is .* waited for feeds            # the copies of one post arrive at once
+  hint: copy for each follower
   change:
     components:
       web: {on: {read: [{call: feeds.newest, first: 10, as: page}, {return: ok, value: page}]}}
@@ -30,11 +32,13 @@
   round: graph_down
   verdict: missed
   says: 'p99\(post\) is'
+  hint: need not wait
   change: {components: {web: {on: {post: [{call: posts.add}, {call: fan_out.spread}]}}, new_posts: null}}
 - about: With retries in memory instead of its queue
   round: power
   verdict: missed
   says: feeds_complete
+  hint: waits in memory
   change:
     components:
       web: {on: {post: [{call: posts.add}, {respond: ok}, {call: fan_out.spread, retry: {retries: 30, cap: 500ms}}]}}
@@ -43,13 +47,15 @@
   round: growth
   verdict: missed
   says: feeds.(cores|log) would be
+  hint: feeds.cores needs.*Only shards
   change: {components: {feeds: {like: null, shards: 1, cores: 16}}}
 - about: Without shards for the posts
   round: years
   verdict: missed
   says: 13.[67]TB
+  hint: Only shards
   change: {components: {posts: {shards: 1, cores: 16}}}
-- {about: The follow-up, round: always_open, verdict: missed, says: 'p99\(read\) is', change: {}}
+- {about: The follow-up, round: always_open, verdict: missed, hint: part of a feed, says: 'p99\(read\) is', change: {}}
 - about: The follow-up, with the pushed posts as a fallback
   round: always_open
   verdict: met

@@ -2,6 +2,7 @@
   round: peak
   verdict: missed
   says: orders
+  hint: Without a queue
   change:
     components:
       shop:
@@ -16,23 +17,27 @@
   round: peak
   verdict: missed
   says: orders
+  hint: orders.log needs.*Only shards
   change: {components: {orders: {shards: 1, cores: 16}}}
 - about: With the whole stock on one core
   round: peak
   verdict: missed
   says: stock
+  hint: Shards share the articles
   change: {components: {stock: {shards: 1}}}
 - about: With a stock in each server
   round: answers
   verdict: missed
   says: stock
+  hint: must share the stock
   change: {components: {stock: null, shop: {holds: {stock: {kind: counters, start: 1000}}}}}
 - about: With an asynchronous copy of the stock
   round: parts
   verdict: missed
   says: stock
+  hint: before a second server has it
   change: {components: {stock: {replication: async}}}
-- {about: The order waits in the queue, round: at_once, verdict: missed, says: found nothing}
+- {about: The order waits in the queue, round: at_once, verdict: missed, hint: waits in a queue, says: found nothing}
 - about: With a cache of the new orders
   round: at_once
   verdict: met

@@ -17,21 +17,25 @@
   round: clock
   verdict: missed
   says: new_id requests fail
+  hint: snowflake refuses
   change: {components: {api: {holds: {numbers: {clock_back: refuse}}}}}
 - about: Each server counts for itself
   round: answers
   verdict: missed
   says: ids_grow|both got the name
+  hint: count for themselves
   change: {components: {api: {holds: {numbers: {kind: tickets}}}}}
 - about: Random ids
   round: answers
   verdict: missed
   says: ids_grow
+  hint: Random ids
   change: {components: {api: {holds: {numbers: {kind: uuids}}}}}
 - about: One counter, whose replica lags
   round: parts
   verdict: missed
   says: both got the name|ids_grow
+  hint: before its replica has the number
   change:
     components:
       api: {holds: null}
@@ -40,4 +44,5 @@
   round: answers
   verdict: missed
   says: ids_grow|both got the name
+  hint: must be new
   change: {components: {api: {holds: null, on: {new_id: [{return: ok, value: 1}]}}}}

@@ -2,17 +2,20 @@
   round: peak
   verdict: missed
   says: values.cores would be
+  hint: values.cores needs
   change: {components: {values: {like: null, nodes: null, cores: null, n: null, r: null, w: null}}}
-- {about: Without quorums, round: answers, verdict: missed, says: newer write, change: {components: {values: {r: null, w: null}}}}
+- {about: Without quorums, round: answers, verdict: missed, hint: must reach a server that has, says: newer write, change: {components: {values: {r: null, w: null}}}}
 - about: Each node has all keys, on the largest machines
   round: growth
   verdict: missed
   says: values.cores would be
+  hint: values.cores needs
   change: {components: {values: {nodes: 3, cores: 16}}}
 - about: One SQL primary on the largest machine
   round: peak
   verdict: missed
   says: db.log would be
+  hint: db.log needs.*Only shards
   change:
     components:
       values: null
@@ -21,11 +24,12 @@
         on:
           put: [{call: db.write}]
           get: [{call: db.read, as: found, not_found: [{return: not_found}]}, {return: ok, value: found}]
-- {about: One copy, round: parts, verdict: missed, says: values, change: {components: {values: {like: null, n: 1, r: 1, w: 1}}}}
+- {about: One copy, round: parts, verdict: missed, hint: needs a second server, says: values, change: {components: {values: {like: null, n: 1, r: 1, w: 1}}}}
 - about: The follow-up with a strict quorum
   round: always_writable
   verdict: missed
   says: of put requests fail
+  hint: one of three copies
   change: {components: {values: {client: {check: {every: 500ms, timeout: 200ms}}}}}
 - about: The follow-up with a sloppy quorum
   round: always_writable

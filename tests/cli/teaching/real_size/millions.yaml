@@ -43,11 +43,12 @@
         on:
           save: [{call: own.put}]
           view: [{call: own.get, as: text, not_found: [{return: not_found}]}, {return: ok, value: text}]
-- {about: But not three million, round: three_million, verdict: missed, says: web.cores would be, change: *one_machine}
+- {about: But not three million, round: three_million, verdict: missed, hint: with a balancer, says: web.cores would be, change: *one_machine}
 - about: Each web server keeps its own pages
   round: answers
   verdict: missed
   says: pages_kept found wrong answers
+  hint: another server has saved it
   change:
     components:
       popular: null
@@ -61,19 +62,23 @@
   round: answers
   verdict: missed
   says: a newer write was acknowledged
+  hint: cache keeps the old text
   change: {components: {popular: {ttl: null}}}
 - about: One large database
   round: peak
   verdict: missed
   says: pages.log would be
+  hint: pages.cores needs.*Only shards
   change: {components: {pages: {shards: 1, cores: 16}}}
 - about: The replica gets a page after the reply
   round: parts
   verdict: missed
   says: pages_kept found wrong answers
+  hint: before a second server has it
   change: {components: {pages: {replication: async}}}
 - about: Each view gets the same text
   round: answers
   verdict: missed
   says: which no user has written
+  hint: text that it has read
   change: {components: {web: {on: {view: [{return: ok, value: 1}]}}}}

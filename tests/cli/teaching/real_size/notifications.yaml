@@ -2,6 +2,7 @@
   round: day
   verdict: missed
   says: 'p99\(notify\)'
+  hint: provider alone takes longer
   change:
     components:
       api: {replicas: 22, on: {notify: [{call: provider.send, retry: {retries: 5}}]}}
@@ -11,6 +12,7 @@
   round: parts
   verdict: missed
   says: all_shown
+  hint: dies with that server
   change:
     components:
       api: {replicas: 22, on: {notify: [{respond: ok}, {call: provider.send, retry: {retries: 30}}]}}
@@ -20,18 +22,21 @@
   round: calls
   verdict: missed
   says: 'arrival_rate\(provider.send\)'
+  hint: again only after a failure
   change: {components: {senders: {on: {send: [{for_each: 9, steps: [{publish: provider.send}]}, {call: provider.send}]}}}}
 - about: With workers for the small run only
   round: peak
   verdict: missed
   says: outbox.workers
+  hint: outbox.workers needs
   change: {components: {outbox: {consumers: [{call: senders.send, workers: 300, in_order: false, attempts: 30}]}}}
 - about: In order, the alarms of one user wait for each other
   round: hot_key
   verdict: missed
   says: all_shown
+  hint: stay in order
   change: {components: {outbox: {partitions: 200, consumers: [{call: senders.send, workers: 2400, attempts: 30}]}}}
-- {about: Without a limit, round: flood, verdict: missed, says: limit_kept, change: {}}
+- {about: Without a limit, round: flood, verdict: missed, hint: count the notifications, says: limit_kept, change: {}}
 - about: With a shared limit for each user
   round: flood
   verdict: met
@@ -45,6 +50,7 @@
   round: zone
   verdict: missed
   says: still waited in their queue
+  hint: wait too long
   change: {components: {outbox: {partitions: 256, consumers: [{call: senders.send, workers: 60, group: {}, attempts: 20}]}}}
 - about: With a group whose last messages are handled, but not yet committed
   corrected: true
@@ -59,4 +65,5 @@
   round: outage
   verdict: missed
   says: outbox.length would be
+  hint: queue must keep all
   change: {components: {outbox: {length: 400, when_full: drop_oldest}}}

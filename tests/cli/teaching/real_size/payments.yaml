@@ -2,6 +2,7 @@
   round: years
   verdict: missed
   says: No store keeps a record
+  hint: short lists forget
   change:
     components:
       shop:
@@ -14,6 +15,7 @@
   round: bad_network
   verdict: missed
   says: balance
+  hint: a counter does not
   change:
     components:
       shop:
@@ -25,6 +27,7 @@
   round: bad_network
   verdict: missed
   says: charged_once
+  hint: same key
   change:
     components:
       shop:
@@ -36,13 +39,14 @@
   round: parts
   verdict: missed
   says: books
+  hint: before a second server has it
   change: {components: {books: {replication: async, cores: 8}}}
 - about: A standby instead of Raft also carries the load
   round: growth
   verdict: met
   says: p99
   change: {components: {books: {replicas: 2, replication: semi_sync}}}
-- {about: Relies on the keys of the bank, round: new_bank, verdict: missed, says: charged_once, change: {}}
+- {about: Relies on the keys of the bank, round: new_bank, verdict: missed, hint: before it calls the bank, says: charged_once, change: {}}
 - about: With idempotency keys, under a name that the question also uses
   round: new_bank
   verdict: met

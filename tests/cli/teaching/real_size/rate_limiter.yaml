@@ -2,19 +2,22 @@
   round: peak
   verdict: missed
   says: buckets.log would be
+  hint: buckets.log needs.*Only shards
   change: {components: {buckets: {like: null, shards: 1, cores: 16}}}
 - about: Each server counts for itself
   round: answers
   verdict: missed
   says: beyond its limit
+  hint: counts for itself
   change: {components: {buckets: null, gate: {holds: {buckets: {kind: limits, limit: 10}}}}}
-- {about: A fixed window, round: answers, verdict: missed, says: beyond its limit, change: {components: {buckets: {algorithm: fixed_window}}}}
+- {about: A fixed window, round: answers, verdict: missed, hint: fixed window, says: beyond its limit, change: {components: {buckets: {algorithm: fixed_window}}}}
 - {about: A leaking bucket, round: answers, verdict: met, says: none of, change: {components: {buckets: {algorithm: leaking_bucket}}}}
-- {about: Without replicas, round: parts, verdict: missed, says: buckets, change: {components: {buckets: {replicas: 1}}}}
+- {about: Without replicas, round: parts, verdict: missed, hint: needs a second server, says: buckets, change: {components: {buckets: {replicas: 1}}}}
 - about: The follow-up with more shards
   round: botnet
   verdict: missed
   says: buckets.cores would be
+  hint: few servers of buckets
   change: {components: {buckets: {shards: 30}}}
 - about: The follow-up with a first limit in each server
   round: botnet
@@ -32,4 +35,5 @@
   round: peak
   verdict: missed
   says: buckets.log would be
+  hint: buckets.log needs.*Only shards
   change: {components: {buckets: {like: null, shards: 1, replicas: 3, replication: raft, cores: 16}}}

@@ -2,21 +2,24 @@
   round: hot_key
   verdict: missed
   says: links.cores would be
+  hint: few servers of links
   change:
     components:
       popular: null
       links: {cores: 8, replicas: 3, replication: sync, read_from: replicas}
       web: {replicas: 22, on: {open: [{call: links.read, as: url}, {return: ok, value: url}]}}
-- {about: Without shards, round: years, verdict: missed, says: 36.5TB, change: {components: {links: {shards: 1, cores: 16}}}}
+- {about: Without shards, round: years, verdict: missed, hint: Only shards, says: 36.5TB, change: {components: {links: {shards: 1, cores: 16}}}}
 - about: One ticket server
   round: peak
   verdict: missed
   says: ids.log would be
+  hint: ids.log needs.*Only shards
   change: {components: {ids: {kind: tickets, shards: 1, replicas: 2, replication: semi_sync, cores: 16}}}
 - about: The URL is its own code, so nothing is stored
   round: answers
   verdict: missed
   says: not below
+  hint: shorter than its URL
   change:
     components:
       ids: null
@@ -27,6 +30,7 @@
   round: answers
   verdict: missed
   says: both got the name
+  hint: part of the URL
   change:
     components:
       ids: null
@@ -40,6 +44,7 @@
   round: viral
   verdict: missed
   says: popular.cores would be
+  hint: popular.cores needs
   change: {components: {front: {cores: 4}, web: {replicas: 60}, popular: {copies: 8}}}
 - about: The follow-up with a cache in each web server
   round: viral
@@ -57,6 +62,7 @@
   round: hot_key
   verdict: missed
   says: popular.cores would be 2[56].% busy
+  hint: few servers of popular
   change: {components: {popular: {replicas: 12, copies: 1}}}
 - {about: Without its balancer, round: all, verdict: met, change: {entry: web, components: {front: null}}}
 - about: Unchecked random codes from a range that the story exhausts
@@ -64,6 +70,7 @@
   round: years
   verdict: missed
   says: links_open found wrong answers
+  hint: random codes are taken
   change:
     components:
       ids: null
@@ -78,4 +85,5 @@
   round: years
   verdict: missed
   says: keeps all data in memory
+  hint: store with disks
   change: {components: {links: {like: redis_cluster, cores: 1}}}

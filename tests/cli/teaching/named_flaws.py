@@ -1,0 +1,166 @@
+"""named_flaws.py NAPKIN: the judge finds the flaws of the designs in flawed/, names them, and leads to a pass."""
+import json
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import yaml
+
+NAPKIN = Path(sys.argv.pop(1)).resolve()
+HERE = Path(__file__).resolve().parent
+VIEWS, SAVES = 23_000, 2_300  # in a second of the peak of millions
+WEB_CORES = VIEWS * 0.002 + SAVES * 0.004
+
+
+class WithDesigns(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = shutil.copytree(HERE / "flawed", Path(scratch.name, "designs"))
+
+    def napkin(self, *words):
+        done = subprocess.run([NAPKIN, *words], cwd=self.folder, capture_output=True, encoding="utf-8", timeout=300,
+                              check=False)
+        self.assertIn(done.returncode, (0, 1), done.stdout + done.stderr)
+        return done.stdout
+
+    def rounds(self, design, *options):
+        """With a table, the judge writes no replays."""
+        [verdict] = json.loads(self.napkin("judge", f"{design}.yaml", "--csv", "table.csv", "--json", "-j1", *options))
+        return verdict["rounds"]
+
+    def lost(self, design, name, *options, hints=1):
+        [judged] = self.rounds(design, "--round", name, f"--hint={hints}", *options)
+        self.assertEqual(judged["verdict"], "missed", judged["text"])
+        return judged
+
+    def wins(self, design, name, *options):
+        [judged] = self.rounds(design, "--round", name, *options)
+        self.assertEqual(judged["verdict"], "met", judged["text"])
+
+
+class RealSize(WithDesigns):
+    def assert_busiest(self, judged, component, busy):
+        load = judged["real_loads"][0]
+        self.assertEqual((load["component"], load["resource"]), (component, "cores"))
+        self.assertAlmostEqual(load["busy"], busy, delta=0.05 * busy)
+
+    def test_the_store_gets_the_misses_of_a_lost_cache(self):
+        judged = self.lost("one_cache", "parts")
+        self.assert_busiest(judged, "db", (VIEWS * 0.001 + SAVES * 0.002) / 16)
+        self.assertIn("Without cache", judged["text"])
+        self.assertIn("lost cache server", judged["hints"][0])
+        self.wins("one_cache", "parts", "--edition=1")
+
+    def test_two_zones_carry_the_peak(self):
+        judged = self.lost("five_servers", "zone")
+        self.assert_busiest(judged, "web", WEB_CORES / 48)
+        self.assertIn("servers that remain", judged["hints"][0])
+        self.wins("five_servers", "zone", "--set=web.replicas=6")
+        self.wins("five_servers", "zone", "--edition=1")
+
+    def test_random_bits_repeat_within_ten_years(self):
+        judged = self.lost("time_and_random", "years")
+        self.assertIn("An id was given out twice", judged["text"])
+        self.assertIn("Random bits", judged["hints"][0])
+        self.assertEqual({one["verdict"] for one in self.rounds("time_and_random", "--edition=1")}, {"met"})
+
+    def test_a_bloom_filter_needs_room_for_the_story(self):
+        judged = self.lost("small_bloom", "peak")
+        self.assertRegex(judged["text"], "seen would be full after .* expected")
+        self.assertIn("seen has room", judged["hints"][0])
+        self.wins("small_bloom", "peak", "--edition=1")
+
+    def test_a_saturated_run_is_not_multiplied(self):
+        self.napkin("init", "start", "--question", "millions")
+        self.assert_busiest(self.lost("start", "peak"), "web", WEB_CORES)
+        lines = json.loads(self.napkin("estimate", "start.yaml", "--json"))["lines"]
+        self.assertEqual([round(one["value"]) for one in lines if one["name"] == "busy"], [55])
+
+
+class Words(WithDesigns):
+    def test_a_check_has_its_sentence_and_its_hint_in_each_round(self):
+        for design, name, says, hint in (("uuids", "answers", "A later id was smaller", "Random ids"),
+                                         ("uuids", "power", "A later id was smaller", "Random ids"),
+                                         ("weekly_trie", "parts", "was not suggested in time", "once a week"),
+                                         ("rude", "peak", "Sites got too short a pause", "needs a pause")):
+            with self.subTest(design=design, round=name):
+                judged = self.lost(design, name)
+                self.assertIn(says, judged["text"])
+                self.assertNotIn("unavailable", " ".join([judged["text"], *judged["story"]]))
+                self.assertIn(hint, judged["hints"][0])
+
+    def test_a_flaw_is_told_once(self):
+        text = " ".join(self.napkin("judge", "uuids.yaml", "-j1").split())
+        self.assertEqual(text.count("A later id was smaller"), 1, text)
+        self.assertEqual(text.count('The same flaw as in "Right answers"'), 5, text)
+
+    def test_the_hints_name_the_missing_parts(self):
+        hints = self.lost("second_step", "three_million", hints=20)["hints"]
+        self.assertIn("with a balancer", hints[0])
+        self.assertIn("to a database", hints[1])
+        self.assertRegex(hints[-1], "lacks .*balancer")
+
+    def test_a_teacher_can_keep_change_or_remove_the_checks(self):
+        shutil.copytree(HERE.parents[2] / "scenarios/questions", self.folder / "questions")
+        own = "napkin: 1\nextends: questions/ids.yaml\nrounds: {answers: {hints: [Of the round.]}}\n"
+        for edition, hint in (("", "Of the round."), ("edition_2: {}", "Random ids"),
+                              ("edition_2: {checks: {random_ids: {hints: [Of the check.]}}}", "Of the check."),
+                              ("edition_2: {checks: null}", "Of the round.")):
+            with self.subTest(edition):
+                (self.folder / "own.yaml").write_text(own + edition, encoding="utf-8")
+                self.assertIn(hint, self.lost("uuids", "answers", "--question=own.yaml")["hints"][0])
+
+
+def follow(hint, design):
+    """Edits the design as a hint says, and knows nothing else of the verdict."""
+    parts = design["components"]
+    web = parts["web"]
+    if found := re.match("With (.*), the design wins", hint):
+        for name, key, value in re.findall(r"(\w+)\.(\w+)=(\w+)", found[1]):
+            parts[name][key] = value
+    elif "several replicas, with a balancer" in hint:
+        web["replicas"] = 3
+        parts["front"] = {"kind": "balancer", "to": ["web.view", "web.save"]}
+        design["entry"] = "front"
+    elif re.search("a database.*such as sql", hint):
+        del web["holds"]
+        parts["pages"] = {"kind": "sql"}
+        web["on"]["save"][0]["call"], web["on"]["view"][0]["call"] = "pages.write", "pages.read"
+    elif found := re.match(r"Let the views call get of this part: (.*)\.", hint):
+        parts["popular"] = yaml.safe_load(found[1])
+        web["on"]["view"][0]["call"] = "popular.get"
+    elif "Each part needs a second server" in hint:
+        for part in parts.values():
+            part.setdefault("replicas", 2)
+    elif found := re.match(r"A store needs replicas: (\d) and replication: (\w+)", hint):
+        parts["pages"].update(replicas=found[1], replication=found[2])
+
+
+class Beginner(WithDesigns):
+    def test_the_hints_lead_from_one_server_to_a_pass(self):
+        self.napkin("init", "mine", "--question", "millions")
+        file = self.folder / "mine.yaml"
+        design = yaml.load(file.read_text(encoding="utf-8"), Loader=yaml.BaseLoader)  # `on` stays a word
+        for _ in range(15):
+            lost = next((one for one in self.rounds("mine") if one["verdict"] != "met"), None)
+            if lost is None:
+                return
+            before = yaml.dump(design)
+            for count in range(1, lost["hint_count"] + 1):
+                hint = self.lost("mine", lost["name"], hints=count)["hints"][-1]
+                print(f"{lost['name']}: {hint}", flush=True)
+                follow(hint, design)
+                if yaml.dump(design) != before:
+                    break
+            else:
+                self.fail(f"No hint helps with: {lost['text']}\n{before}")
+            file.write_text(yaml.dump(design).replace("'", ""), encoding="utf-8")
+        self.fail("The hints do not end")
+
+
+unittest.main()
