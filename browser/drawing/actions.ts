@@ -11,9 +11,6 @@ import type {Keys, Value} from './values.ts';
 const OUTLETS = ['calls', 'on', 'consumers', 'behind', 'origin', 'to', 'deliver', 'push'];
 /** The operation of a new service. */
 export const FIRST_OPERATION = 'handle';
-/** The usual names of the operations that read and write one key. The schema does not tell them apart. */
-export const READS = ['get', 'read', 'suggest', 'newest'];
-export const WRITES = ['put', 'write', 'add'];
 /**
  * What a new box of a scenario gets, if its kind has all these keys. With the defaults, a cache would hit nothing, a
  * queue could keep only four workers busy, and the many users of a dead push server would make each run slow.

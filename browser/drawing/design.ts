@@ -1,4 +1,5 @@
 // The boxes, arrows and operations of a scenario. They come from its text, so an unfinished design has them too.
+import {ownOperation, withOwnNames} from '../workplace/common_names.ts';
 import {questionIn} from '../workplace/editions.ts';
 import type {Files} from '../workplace/program.ts';
 import {valueAt} from '../workplace/schema.ts';
@@ -25,6 +26,7 @@ export interface Link {
   /** Missing if the address names no part. */
   to?: Part;
   address: string;
+  /** By napkin's own name, also if the address has a common one. */
   operation: string;
   /** Of the address. */
   path: Path;
@@ -52,6 +54,10 @@ export function textsIn(value: Value | undefined, path: Path): [string, Path][] 
     .flatMap(([key, one]) => textsIn(one, [...path, Array.isArray(value) ? Number(key) : key]));
 }
 
+function hasKey(value: Value, wanted: string): boolean {
+  return Object.entries(keysIn(value)).some(([key, one]) => key === wanted || hasKey(one, wanted));
+}
+
 export class Design {
   readonly data: Keys;
   /** Empty unless the scenario is an answer. */
@@ -64,7 +70,7 @@ export class Design {
   private readonly own: Keys;
 
   constructor(file: string, files: Files) {
-    this.own = keysIn(valueOf(files[file]));
+    this.own = withOwnNames(keysIn(valueOf(files[file])));
     this.data = expanded(file, files);
     this.question = questionIn(file, files);
     if (this.data.answers) this.parts.push({id: USERS, name: 'users', kind: 'clients', keys: {}, path: []});
@@ -170,7 +176,9 @@ export class Design {
     if (hasRegion) words.splice(1, 1);
     for (let count = words.length; count > 0; --count) {
       const to = this.part(words.slice(0, count).join('.'));
-      if (to) return {to, operation: words.slice(count).at(-1) ?? ''};
+      const name = words.slice(count).at(-1) ?? '';
+      // A part may define an operation with a common name itself.
+      if (to) return {to, operation: hasKey(to.keys, name) ? name : ownOperation(to.kind, name)};
     }
     return undefined;
   }

@@ -1,6 +1,7 @@
 // Changes single values in the text of a scenario. All other letters stay, and with them comments, order and layout.
 import {Lexer, isCollection, isMap, isPair, isScalar, isSeq, parseDocument} from 'yaml';
 import type {Node, Pair, YAMLMap, YAMLSeq} from 'yaml';
+import {giveOwnNames, withOwnNames} from '../workplace/common_names.ts';
 import {appended, endOf, endOfLine, endOfPair, pairOf} from '../workplace/edits.ts';
 import type {Edit} from '../workplace/edits.ts';
 import type {Files} from '../workplace/program.ts';
@@ -41,6 +42,8 @@ function block(path: Path, value: Value, indent: string): string {
 }
 
 export class Draft {
+  private parsed?: {text: string, root: unknown};
+
   /** `file` is the path of the scenario among `files`. */
   constructor(public text: string, private readonly file: string, private readonly files: Files) {}
 
@@ -114,7 +117,7 @@ export class Draft {
     const whole = valueAt(resolved(this.file, {...this.files, [this.file]: this.text}), path) as Value | undefined;
     this.apply({from: above, to: from, insert: ''});
     const {node, depth} = this.nearest(target);
-    if (isMap(node) && !node.flow && own && whole && written(own) === written(whole)) {
+    if (isMap(node) && !node.flow && own && whole && written(withOwnNames(own)) === written(whole)) {
       const bare = lines.replace(new RegExp(`^ {0,${lines.search(/\S/)}}`, 'gm'), '');
       const nested = target.slice(depth, -1)
         .reduceRight<string>((inner, key) => `${written(String(key))}:\n${indented(inner, '  ')}`, bare);
@@ -165,7 +168,11 @@ export class Draft {
   }
 
   private nearest(path: Path): {node: unknown, depth: number} {
-    let node: unknown = parseDocument(this.text, {schema: 'failsafe'}).contents;
+    if (this.parsed?.text !== this.text) {
+      this.parsed = {text: this.text, root: parseDocument(this.text, {schema: 'failsafe'}).contents};
+      giveOwnNames(this.parsed.root, resolved(this.file, {...this.files, [this.file]: this.text}));
+    }
+    let node = this.parsed.root;
     let depth = 0;
     for (; depth < path.length && isCollection(node) && node.has(path[depth]); ++depth) {
       node = node.get(path[depth], true);

@@ -2,7 +2,9 @@
 import {shapeOf} from '../report/shapes.ts';
 import {valueAt} from '../workplace/schema.ts';
 import type {Language, Path} from '../workplace/schema.ts';
-import {FIRST_OPERATION, READS, WRITES, connect, operationsOf, outletOf, removePart, takesAll} from './actions.ts';
+import {accessOf, operationsThat} from './accesses.ts';
+import type {Access} from './accesses.ts';
+import {FIRST_OPERATION, connect, operationsOf, outletOf, removePart, takesAll} from './actions.ts';
 import {USERS, isWithin} from './design.ts';
 import type {Design, Flow, Link, Part} from './design.ts';
 import type {Draft} from './draft.ts';
@@ -46,9 +48,10 @@ function callsOf({design, from}: Wish): Call[] {
       ({link, flow, path: link.path.slice(0, -1), step: keysIn(valueAt(design.data, link.path.slice(0, -1)))})));
 }
 
-/** The address of the first of these operations that the target has. */
-function addressFor({design, language, from, to}: Wish, wanted: string[]): string | undefined {
-  const operation = operationsOf(design, language, to).find(name => wanted.includes(name));
+/** The address of the operation `same` if the target has it, or else of its usual one for this access. */
+function addressFor({design, language, from, to}: Wish, access?: Access, same = ''): string | undefined {
+  const known = operationsOf(design, language, to);
+  const operation = [same, ...access ? operationsThat(access, to.kind) : []].find(name => known.includes(name));
   return operation && `${design.addressOf(to, from)}.${operation}`;
 }
 
@@ -60,20 +63,20 @@ function refill(read: Keys, put: string): Keys[] {
 /** The target is a store, and the source uses a cache that has nothing behind it. */
 function behindCache(wish: Wish): Meaning[] {
   const {design, from, to} = wish;
-  const [read, write] = [addressFor(wish, READS), addressFor(wish, WRITES)];
+  const [read, write] = [addressFor(wish, 'read'), addressFor(wish, 'write')];
   const calls = callsOf(wish);
-  const cached = (operations: string[]) => calls.filter(({link, flow, step}) => isCache(link.to) && !isCache(to)
-    && !link.to!.keys.behind && operations.includes(link.operation) && !step.keys && !link.path.includes('not_found')
+  const cached = (access: Access) => calls.filter(({link, flow, step}) => isCache(link.to) && !isCache(to)
+    && !link.to!.keys.behind && accessOf(link) === access && !step.keys && !link.path.includes('not_found')
     && !calls.some(other => other.flow === flow && other.link.to === to));
-  const stores = (write ? cached(WRITES) : []).map(({flow, path, step}): Meaning => ({flow,
+  const stores = (write ? cached('write') : []).map(({flow, path, step}): Meaning => ({flow,
     label: `Store ${design.termsOf(flow).get(textIn(step.value)) ?? 'the value'} here in ${flow.name}`,
     apply: draft => draft.insert(path.slice(0, -1), stepOf({call: write, key: step.key, value: step.value}),
       Number(path.at(-1)))}));
-  const misses = (read ? cached(READS) : []).map(({link, flow, path, step}): Meaning => ({flow,
+  const misses = (read ? cached('read') : []).map(({link, flow, path, step}): Meaning => ({flow,
     label: `Read here on a miss of ${link.to!.name} in ${flow.name}`,
     apply: draft => draft.set([...path, 'not_found'], refill(
       stepOf({call: read, key: step.key, as: step.as, not_found: step.not_found}),
-      addressFor({...wish, to: link.to!}, WRITES) ?? `${design.addressOf(link.to!, from)}.${WRITES[0]}`))}));
+      addressFor({...wish, to: link.to!}, 'write') ?? `${design.addressOf(link.to!, from)}.put`))}));
   if (stores.length === 0 || misses.length === 0) return [...misses, ...stores];
   // A new step moves those behind it, so the last change comes first.
   return [{label: 'Store here, and read here on a miss', flow: misses[0].flow,
@@ -82,9 +85,9 @@ function behindCache(wish: Wish): Meaning[] {
 
 /** The target is a cache, and the source reads a store. */
 function beforeStore(wish: Wish): Meaning[] {
-  const [get, put] = [addressFor(wish, READS), addressFor(wish, WRITES)];
+  const [get, put] = [addressFor(wish, 'read'), addressFor(wish, 'write')];
   if (!isCache(wish.to) || !get || !put) return [];
-  return callsOf(wish).filter(({link, step}) => !isCache(link.to) && READS.includes(link.operation) && !step.keys
+  return callsOf(wish).filter(({link, step}) => !isCache(link.to) && accessOf(link) === 'read' && !step.keys
     && !link.path.includes('not_found')).map(({link, flow, path, step}) => ({flow,
     label: `Look here first in ${flow.name}, and read ${link.to!.name} on a miss`,
     apply: draft => draft.set(path, stepOf({call: get, key: step.key, as: step.as, not_found: refill(step, put)}))}));
@@ -94,8 +97,7 @@ function beforeStore(wish: Wish): Meaning[] {
 function replacements(wish: Wish): (Meaning & {isLikely: boolean})[] {
   const {design, to} = wish;
   const calls = callsOf(wish);
-  const counterpart = ({operation}: Link) =>
-    addressFor(wish, [READS, WRITES].find(names => names.includes(operation)) ?? [operation]);
+  const counterpart = (link: Link) => addressFor(wish, accessOf(link), link.operation);
   return [...new Set(calls.map(({link}) => link.to!))].filter(old => old !== to).flatMap(old => {
     const own = calls.filter(({link}) => link.to === old);
     if (!own.every(({link}) => counterpart(link))) return [];
@@ -113,7 +115,7 @@ function ofService(wish: Wish, addresses: string[]): Meaning[] {
   const {design, language, from} = wish;
   // A queue takes writes; the reply to a read cannot wait in it.
   const isQueued = (flow: Flow) => outletOf(language, wish.to) === 'consumers'
-    && design.callsOf(flow).some(link => WRITES.includes(link.operation) && !link.path.includes('not_found'));
+    && design.callsOf(flow).some(link => accessOf(link) === 'write' && !link.path.includes('not_found'));
   const fitOf = (flow: Flow) => 2 * Number(isQueued(flow)) + Number(flow.id === wish.flow?.id);
   const own = design.flows.filter(({part}) => part === from).sort((one, other) => fitOf(other) - fitOf(one));
   const flows = own.length === 0 ? [undefined] : own.length * addresses.length > CALLS_MAX ? [own[0]] : own;
@@ -133,8 +135,9 @@ export function meaningsOf(wish: Wish): Meaning[] {
   const known = operationsOf(design, language, to);
   // A part that passes requests on has no operation before it has an arrow; see `mendCalls`.
   const isOpen = known.length === 0 && outletOf(language, to) === 'to';
-  const isFitting = (name: string) => Number((outlet === 'consumers' ? WRITES : READS).includes(name));
-  const addresses = (isOpen ? [FIRST_OPERATION] : known).toSorted((one, other) => isFitting(other) - isFitting(one))
+  const fitting = operationsThat(outlet === 'consumers' ? 'write' : 'read', to.kind).toReversed();
+  const addresses = (isOpen ? [FIRST_OPERATION] : known)
+    .toSorted((one, other) => fitting.indexOf(other) - fitting.indexOf(one))
     .map(name => `${design.addressOf(to, from)}.${name}`);
   if (outlet === 'on') return ofService(wish, addresses);
   const meaning = (label: string, chosen: string[]): Meaning =>

@@ -2,7 +2,8 @@
 import {shapeOf} from '../report/shapes.ts';
 import {valueAt} from '../workplace/schema.ts';
 import type {Language} from '../workplace/schema.ts';
-import {READS, outletOf} from './actions.ts';
+import {accessOf} from './accesses.ts';
+import {outletOf} from './actions.ts';
 import {USERS, isWithin, textsIn} from './design.ts';
 import type {Design, Link, Part} from './design.ts';
 import {keysIn, textIn, wordsOf} from './values.ts';
@@ -11,8 +12,7 @@ import {keysIn, textIn, wordsOf} from './values.ts';
 function lackOf(design: Design, language: Language, part: Part): string {
   const outlet = outletOf(language, part);
   const keys = part.path.length > 0 ? language.keys(design.data, part.path) : [];
-  const isGiven = (name: string) =>
-    keys.some(key => (key.name === name || key.aliasOf === name) && part.keys[key.name] != null);
+  const isGiven = (name: string) => part.keys[name] != null;
   const isEmptyList = (name: string) => name === outlet && String(part.keys[name]) === '';
   const missing = keys.find(({name, isRequired}) => isRequired && (!isGiven(name) || isEmptyList(name)))?.name;
   const isSilent = part.id === USERS ? !design.data.entry
@@ -57,11 +57,12 @@ export class Needs {
 }
 
 /** True for a call whose reply no later step uses. A bare read counts only in an answer, whose replies are judged. */
-export function isUnused(design: Design, {path, operation}: Link): boolean {
+export function isUnused(design: Design, link: Link): boolean {
+  const {path} = link;
   const flow = design.flows.find(one => isWithin(path, one.path));
   const step = keysIn(valueAt(design.data, path.slice(0, -1)));
   if (!flow || path.at(-1) !== 'call') return false;
-  if (!step.as) return Boolean(design.data.answers) && READS.includes(operation) && !step.not_found && !step.on;
+  if (!step.as) return Boolean(design.data.answers) && accessOf(link) === 'read' && !step.not_found && !step.on;
   return !textsIn(keysIn(flow.part.keys.on)[flow.name], [])
     .some(([text, place]) => !['as', 'call'].includes(String(place.at(-1)))
       && text.split(/\W+/).includes(textIn(step.as)));

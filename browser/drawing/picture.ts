@@ -12,7 +12,8 @@ import type {State} from '../report/state.ts';
 import {counted, loadText, shortened} from '../report/units.ts';
 import {missedCauses} from '../workplace/result.ts';
 import {valueAt} from '../workplace/schema.ts';
-import {READS, outletOf} from './actions.ts';
+import {accessOf} from './accesses.ts';
+import {outletOf} from './actions.ts';
 import type {Board} from './board.ts';
 import {USERS} from './design.ts';
 import type {Design, Link, Part} from './design.ts';
@@ -147,7 +148,7 @@ function strokeOf(board: Board, arrow: Arrow, calls: Link[], route?: Set<Link>):
   const operations = [...new Set(told.map(link => wordsOf(link.operation)))];
   const isWasted = links.some(link => isUnused(design, link));
   const detail = told.length === 1 ? detailOf(board, told[0])
-    : told.filter(link => READS.includes(link.operation)).map(link => roleOf(design, link)).find(Boolean) ?? '';
+    : told.filter(link => accessOf(link) === 'read').map(link => roleOf(design, link)).find(Boolean) ?? '';
   const about = `${from.id} calls ${[...new Set(links.map(link => link.address))].join(', ')}`;
   const ends = `${from.id} ${to.id}`;
   return {...arrow, sent: traffic?.sent, about: isWasted ? `${about}; no step uses the reply` : about,

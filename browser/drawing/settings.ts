@@ -53,10 +53,9 @@ export function Settings({board, part, path}: {board: Board, part: Part, path: P
   const written = pinned ?? Object.keys(present);
   const fixed = [...listIn(question.reserved), ...Object.keys(keysIn(valueAt(question, ['kinds', part.kind, 'sets'])))];
   const all = board.language?.keys(data, path) ?? [];
-  const replaced = all.filter(({name}) => name in present).map(key => key.aliasOf);
   const keys = all.filter(key => !DRAWN_KEYS.includes(key.name)
     && !links.some(link => isWithin(link.path, [...path, key.name]))
-    && (key.name in present || !(key.aliasOf || fixed.includes(key.name) || replaced.includes(key.name))));
+    && (key.name in present || !(key.aliasOf || fixed.includes(key.name))));
   const hasProducts = board.desk.contents.products.some(({kind}) => kind === part.kind);
   const isBox = path.length === part.path.length;
   const decisions = isBox ? board.language?.kind(part.kind).decisions ?? {} : {};

@@ -1,5 +1,6 @@
 // A scenario as plain values, merged with the files that it extends or includes. All scalars are texts.
 import {parseDocument, visit} from 'yaml';
+import {withOwnNames} from '../workplace/common_names.ts';
 import type {Files} from '../workplace/program.ts';
 
 export type Value = string | null | Value[] | Keys;
@@ -89,7 +90,7 @@ export function expanded(path: string, files: Files): Keys {
   const data = resolved(path, files);
   const {components = null, groups = null, params} = data;
   const compound = Object.entries(keysIn(params)).filter(([, value]) => value && typeof value === 'object');
-  return {...data, ...keysIn(substituted({components, groups}, Object.fromEntries(compound)))};
+  return {...data, ...keysIn(withOwnNames(substituted({components, groups}, Object.fromEntries(compound))))};
 }
 
 /** The file at `path` over its bases. A group with `from` also gets the components of that file. */
@@ -101,5 +102,6 @@ export function resolved(path: string, files: Files, above: string[] = []): Keys
     const {components = {}, params} = other(keysIn(group).from);
     return [name, {components: substituted(components, {...keysIn(params), ...keysIn(keysIn(group).with)})}];
   });
-  return keysIn(merged(merged(other(own.extends), groups.length > 0 ? {groups: Object.fromEntries(groups)} : {}), own));
+  const base = merged(other(own.extends), groups.length > 0 ? {groups: Object.fromEntries(groups)} : {});
+  return keysIn(merged(base, withOwnNames(own, base)));
 }

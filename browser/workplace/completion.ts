@@ -28,7 +28,7 @@ function option({name, about, default: usual}: Explained, more: Partial<Completi
 
 function keyOptions({language}: Vocabulary, {data, path}: Place, typed: string, hasColon: boolean): Completion[] {
   const present = keysOf(valueAt(data, path)).filter(key => key !== typed);
-  return language.keys(data, path).filter(key => !present.includes(key.name)).map(key => option(key, {
+  return language.keys(data, path).filter(key => !present.includes(key.aliasOf ?? key.name)).map(key => option(key, {
     boost: key.isRequired ? 1 : 0,
     apply(view, _, from, to) {
       const insert = hasColon ? key.name : `${key.name}: `;

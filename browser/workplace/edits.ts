@@ -2,6 +2,7 @@
 // layout stay.
 import {isMap, isNode, isScalar, isSeq, parseDocument} from 'yaml';
 import type {Node, Pair, YAMLMap, YAMLSeq} from 'yaml';
+import {giveOwnNames} from './common_names.ts';
 import type {Files} from './program.ts';
 
 export interface Edit {
@@ -19,6 +20,7 @@ export interface Parameter {
 
 function rootOf(text: string): YAMLMap | undefined {
   const {contents, errors} = parseDocument(text, {schema: 'failsafe'});
+  giveOwnNames(contents);
   return errors.length === 0 && isMap(contents) ? contents : undefined;
 }
 

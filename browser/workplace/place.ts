@@ -1,5 +1,6 @@
 // Tells which key or value of a scenario is at the cursor, also while the text is incomplete.
 import {isMap, isScalar, isSeq, parseDocument} from 'yaml';
+import {giveOwnNames} from './common_names.ts';
 import type {Path} from './schema.ts';
 
 export interface Place {
@@ -37,6 +38,7 @@ export function placeAt(text: string, position: number): Place | undefined {
   const after = text.slice(position);
   const isLoneWord = /^ *(- +)*[\w.]*$/.test(before.slice(before.lastIndexOf('\n') + 1)) && /^ *(\n|$)/.test(after);
   const root = parseDocument(before + CURSOR + (isLoneWord ? ':' : '') + after, {schema: 'failsafe'}).contents;
+  giveOwnNames(root);
   const found = search(root, []);
   return found && {...found, data: plain(root)};
 }

@@ -8,10 +8,13 @@ import {fileURLToPath} from 'node:url';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const {outputFiles: [bundle]} = createRequire(`${root}build/node/package.json`)('esbuild').buildSync({
   stdin: {
-    contents: ['actions', 'design', 'draft'].map(name => `export * from './${name}.ts';`).join(''),
+    contents: ['actions', 'design', 'draft', 'meanings',
+      ...['common_names', 'edits', 'rows', 'schema'].map(name => `../workplace/${name}`)]
+      .map(name => `export * from './${name}.ts';`).join(''),
     resolveDir: `${root}browser/drawing`,
   },
   nodePaths: [`${root}build/node/node_modules`], bundle: true, format: 'esm', write: false,
+  define: {KIND_SHAPES: '{"cache": "pill"}'},
   footer: {js: '//# sourceURL=drawing.js'},
 });
 const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
@@ -143,4 +146,70 @@ test('in each part and operation of each shipped file, a new key or step changes
     }
   }
   assert.ok(count > 2000, String(count));
+});
+
+const COMMON = `napkin: 1
+name: Common names
+parameters: {load: 100/s}
+components:
+  users: {kind: clients, arrivals: {poisson: "{load}"}, calls: web.cpu}
+  web:
+    kind: service
+    pods: 2
+    handlers:
+      cpu: [{cpu: 1ms}, {call: events.read, on_miss: [{call: db.select}, {call: events.set}]}]
+  events: {kind: cache, shards: 2}
+  db: {kind: sql, shards: 2}
+run: {duration: 10s, warmup: 1s}
+faults: [{time: 5s, kill: "web[0]"}]
+slo: [p99(cpu) < 1s]
+`;
+
+test('common names are drawn as their keys, and the names of the user stay', () => {
+  const design = new page.Design('a.yaml', {'a.yaml': COMMON});
+  assert.deepEqual(design.callsOf(design.flows[0]).map(({to, operation}) => `${to.id}.${operation}`),
+    ['events.get', 'db.read', 'events.put']);
+  assert.deepEqual(design.parts.map(({keys}) => keys.replicas), [undefined, '2', '2', undefined]);
+  assert.deepEqual([design.flows[0].id, design.data.timeline[0].at, design.undrawn],
+    ['web.cpu', '5s', ['params', 'run']]);
+});
+
+test('an edit finds a key under its common name, also in a base', () => {
+  for (const [path, old, next] of [['components.web.replicas', 'pods: 2', '3'], ['run.warm_up', 'warmup: 1s', '2s'],
+    ['timeline[0].at', 'time: 5s', '6s'], ['web.on.cpu[0].work', 'cpu: 1ms', '2ms'], ['load', 'load: 100/s', '5/s'],
+    ['web.on.cpu[1].not_found[0].call', 'call: db.select', 'db.write']]) {
+    assert.equal(edited(COMMON, (draft, design) => draft.set(design.pathOf(path), next)),
+      COMMON.replace(old, old.replace(/\S+$/, next)));
+  }
+  const files = {'b.yaml': COMMON};
+  const heir = 'extends: b.yaml\ncomponents: {web: {instances: 3}}\n';
+  assert.equal(edited(heir, draft => draft.set(['components', 'web', 'replicas'], '4'), files), heir.replace(3, 4));
+  assert.deepEqual(page.eventEdit(COMMON, '{}', 'a.yaml', {}), {from: COMMON.indexOf(']\nslo'), insert: ', {}'});
+  assert.match(page.eventEdit(heir, '{}', 'a.yaml', files).insert, /timeline:\n {2}- \{time: 5s/);
+});
+
+const SCHEMA = JSON.parse(readFileSync(`${root}scenarios/napkin.schema.json`, 'utf8'));
+
+test('the page knows each common name that the schema lists for a kind', () => {
+  const language = new page.Language(SCHEMA);
+  for (const kind of Object.keys(SCHEMA['x-kinds'])) {
+    for (const {name, aliasOf} of language.keys({components: {one: {kind}}}, ['components', 'one'])) {
+      assert.ok((aliasOf ?? name) in page.withOwnNames({[name]: '1', kind}), `${kind}.${name}`);
+    }
+  }
+});
+
+test('each declared read and write exists, and new arrows follow them', () => {
+  for (const [kinds, ...columns] of page.rowsOf(readFileSync(`${root}models/accesses.txt`, 'utf8'))) {
+    for (const kind of kinds.filter(name => name !== '*')) {
+      assert.deepEqual(columns.flat().filter(name => !SCHEMA['x-kinds'][kind].operations.includes(name)), [], kind);
+    }
+  }
+  const design = new page.Design('a.yaml', {'a.yaml': `components: {books: {kind: ledger}, hot: {kind: cache},
+    jobs: {kind: queue}, api: {kind: service, on: {see: [{call: books.balance}], pay: [{call: books.post}]}}}`});
+  const guess = (from, to) => page.meaningsOf(
+    {design, language: new page.Language(SCHEMA), from: design.part(from), to: design.part(to)})[0].label;
+  assert.deepEqual([guess('api', 'hot'), guess('api', 'jobs'), guess('jobs', 'books')],
+    ['Look here first in see, and read books on a miss', 'Call jobs.publish in pay',
+      'Call books.post for each message']);
 });
