@@ -89,7 +89,7 @@ export function cellsView({cells, labels}: Cells, moment: Moment): ComponentChil
   const views = cells.map(cell => {
     const {instance, x, y, width, height} = cell;
     const condition = moment.condition(instance);
-    const busy = Math.max(0, ...moment.loads(instance).map(load => load.busy));
+    const busy = Math.min(1, Math.max(0, ...moment.loads(instance).map(load => load.busy)));
     const [left, length, arm] = [x.toFixed(1), Math.max(1.5, busy * width).toFixed(1), Math.round(height * 0.6)];
     if (busy > 0) paths[heatOf(busy, moment.data)] += `M${left} ${y}h${length}v${height}h-${length}z`;
     if (condition === 'down') {

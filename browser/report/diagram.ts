@@ -52,7 +52,7 @@ export function boxView(face: Face, attributes: object, ...children: ComponentCh
   const [outline, trim] = pathsOf(shape, width, height);
   const text = (name: string, top: number, words: string, letters: number) =>
     words && h('text', {class: name, x: INSET, y: top}, shortened(words, Math.floor(letters)));
-  return h('g', {...attributes, tabindex: 0, role: 'button', 'data-shape': shape,
+  return h('g', {tabindex: 0, role: 'button', ...attributes, 'data-shape': shape,
     class: ['box', shape, heat, health, face.classes].filter(Boolean).join(' '),
     transform: `translate(${x - width / 2} ${y - height / 2})`},
   h('title', {}, face.about), face.isMarked && h('path', {class: 'halo', d: outline}),

@@ -23,9 +23,13 @@ export const foldedAtFirst = (data: ReplayData) =>
 /** As in the drawing, a group is one box, and so are the copies of a component in all regions. */
 export const tierOf = ({name}: Component) => name.split(/[.[]/)[0];
 
+/** A run without frames does not tell its regions. */
+const hasManyWithoutRegions = ({times, components}: ReplayData) => times.length === 0
+  && components.length > Math.max(UNFOLDED_MAX, new Set(components.map(tierOf)).size);
+
 /** A system that is one group says more as regions. */
 export const hasTiers = (data: ReplayData) =>
-  foldedAtFirst(data).size > 0 && new Set(data.components.map(tierOf)).size > 3;
+  (foldedAtFirst(data).size > 0 || hasManyWithoutRegions(data)) && new Set(data.components.map(tierOf)).size > 3;
 
 const sumOf = (one: number[], other: number[]) =>
   (one.length < other.length ? other : one).map((_, frame) => (one[frame] ?? 0) + (other[frame] ?? 0));
@@ -37,7 +41,7 @@ const totalOf = (call?: Call) => call?.sent.reduce((sum, step) => sum + step, 0)
  * name server have none, and neither have the messages between the copies of one component.
  * `boxOf` names the folded box of a component, if it is in one.
  */
-export function folded({components, calls}: ReplayData,
+export function folded({components, calls, times}: ReplayData,
   boxOf: (component: Component) => string | undefined): {nodes: Node[]; calls: Call[]} {
   const nodes: Node[] = [];
   const numbers = components.map(component => {
@@ -54,7 +58,7 @@ export function folded({components, calls}: ReplayData,
   for (const call of calls) {
     const own = {...call, from: numbers[call.from], to: numbers[call.to]};
     const [caller, called] = [components[call.from], components[call.to]];
-    const isHidden = own.from === own.to || own.sent.length === 0 || caller.kind === 'dns' ||
+    const isHidden = own.from === own.to || (own.sent.length === 0 && times.length > 0) || caller.kind === 'dns' ||
       stemOf(caller) === stemOf(called);
     if (touchesFolded(own) && isHidden) continue;
     const {sent, failed} = joined.get(`${own.from} ${own.to}`) ?? {sent: [], failed: []};
@@ -76,12 +80,20 @@ export function callsBack(nodes: Node[], calls: Call[]): Set<Call> {
   return new Set(calls.filter(({from, to}) => (nodes[to].isFolded || depths[to] === 0) && depths[from] > depths[to]));
 }
 
+/** True if a server of `reader` fetches messages from `queue` as a member of a group. */
+function fetches(reader: Node, queue: Node): boolean {
+  const addresses = new Set(reader.components.flatMap(one => one.instances).map(one => one.address));
+  return queue.components.some(({insides, names}) => insides.some(([, {partitions}]) =>
+    partitions?.some(([, , , readers]) => readers.some(name => addresses.has(names[name])))));
+}
+
 /**
- * A consumer that fetches its messages gets no requests, so only the arrow of its fetches stays. That arrow shows no
- * failures: it includes the heartbeats that all hosts of a control group except the leader reject.
+ * Of two opposite arrows, one without requests goes. The fetches of a consumer show no failures: they include the
+ * heartbeats that all hosts of a control group except the leader reject.
  */
-export function callsToDraw(calls: Call[]): Call[] {
+export function callsToDraw(nodes: Node[], calls: Call[]): Call[] {
   const reverseOf = ({from, to}: Call) => calls.find(back => back.from === to && back.to === from);
+  const isFetch = (call: Call) => reverseOf(call)?.sent.length === 0 || fetches(nodes[call.from], nodes[call.to]);
   return calls.filter(call => call.sent.length > 0 || !reverseOf(call)?.sent.length)
-    .map(call => (reverseOf(call)?.sent.length === 0 ? {...call, failed: []} : call));
+    .map(call => (isFetch(call) ? {...call, failed: []} : call));
 }

@@ -8,6 +8,7 @@ import type {ReplayData} from './data';
 import {html} from './dom';
 import {Replay} from './replay';
 import {foldSections} from './sections';
+import {showStill, type StillData} from './still';
 import {inWords} from './words';
 
 const LONG_STORY_LETTERS = 400;
@@ -23,19 +24,24 @@ const times = overTime.flatMap(({data}) => data.series.flatMap(series => series.
 const clock = run ? new Clock(run.duration, run.warmUp, run.bands)
   : new Clock(times.reduce((last, time) => Math.max(last, time), 0));
 
-const replay = root && run && run.duration > 0 ? new Replay(root, run, clock) : null;
+const hasReplay = root && run && run.duration > 0;
 const details = [...document.querySelectorAll('section:has(#replay) ~ section')];
 // The picture follows the verdict and its story. The tables of objectives then follow the picture.
-const objectives = replay ? document.querySelectorAll('.first > .lead ~ *') : [];
+const objectives = hasReplay ? document.querySelectorAll('.first > .lead ~ *') : [];
 if (objectives.length > 0) root?.closest('section')?.after(html('section', {}, ...objectives));
-const story = replay && document.querySelector('.first > .lead');
+const story = !hasReplay ? null : document.querySelector('.first > .lead');
 story?.parentElement?.classList.toggle('long', story.textContent.length > LONG_STORY_LETTERS);
+// The diagram measures the space below the story.
+const replay = hasReplay ? new Replay(root, run, clock) : null;
 // All figures need their place in a grid before the first one is measured.
 figures.forEach(({figure}) => figure.removeAttribute('hidden'));
 const widths = figures.map(({figure}) => figure.clientWidth);
 figures.forEach(({figure, data}, index) => new Chart(figure, widths[index], data, data.overTime ? clock : null));
 overTime[0]?.figure.before(html('p', {class: 'hint'},
   'Drag across a chart to zoom all charts; double-click for the whole run. A click chooses the moment.'));
+for (const boxes of document.querySelectorAll('.still > .boxes')) {
+  showStill(boxes.parentElement!, JSON.parse(boxes.textContent) as StillData);
+}
 // The charts need their widths first.
 if (replay) foldSections(details);
 replay?.start();

@@ -67,7 +67,7 @@ export class Overview {
     const {nodes, calls} = folded(this.data,
       this.showsTiers ? tierOf : ({region}) => (this.foldedRegions.has(region) ? region : undefined));
     this.boxes = nodes.map(this.showsTiers ? tierBoxOf : boxOf);
-    this.calls = callsToDraw(calls);
+    this.calls = callsToDraw(nodes, calls);
     this.layouts.clear();
   }
 
@@ -101,21 +101,25 @@ export class Overview {
     const across = this.layoutOf(true);
     const isAcross = width > SCALE_MIN * across.width || this.layoutOf(false).width > 0.9 * across.width;
     const layout = this.layout = this.layoutOf(isAcross);
-    const scale = Math.max(SCALE_MIN, Math.min(isAcross ? 1.15 : 1, width / layout.width));
+    // A diagram that nearly fits the first screen shrinks into it.
+    const visible = (innerHeight - this.element.getBoundingClientRect().top - scrollY) / layout.height;
+    const scale = Math.max(SCALE_MIN,
+      Math.min(isAcross ? 1.15 : 1, width / layout.width, visible >= SCALE_MIN ? visible : Infinity));
     this.picture.setAttribute('width', String(Math.floor(layout.width * scale)));
     this.picture.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
     this.element.classList.toggle('tall', layout.height * scale > TALL_PIXELS);
     this.boxes.forEach((box, index) => ({x: box.x, y: box.y} = layout.places[index]));
   }
 
-  private boxView(box: Box, moment: Moment, view: string): ComponentChild {
-    if (!box.cells) return regionView(box.name, box.components, box, moment, view);
+  private boxView(box: Box, moment: Moment, view?: string): ComponentChild {
+    if (!box.cells) return regionView(box.name, box.components, box, moment, view ?? '');
     const {name, kind, tag, note, isBad} = mainOf(box);
     const count = box.components.filter(one => one.kind === kind).reduce((sum, one) => sum + one.count, 0);
     return boxView({...box, ...stateOf(box.components, moment), title: box.name,
       caption: shortened(kind.replaceAll('_', ' '), 16) + (count > 1 ? ` × ${count}` : ''),
       about: [box.name, tag, note].filter(Boolean).join(', '), tag: tag ? {text: tag, isBad} : undefined},
-    {key: name, 'data-view': name, 'aria-pressed': box.components.some(one => one.name === view)},
+    view === undefined ? {key: name, role: 'img'}
+      : {key: name, 'data-view': name, 'aria-pressed': box.components.some(one => one.name === view)},
     cellsView(box.cells, moment));
   }
 
@@ -129,7 +133,8 @@ export class Overview {
     });
   }
 
-  show(moment: Moment, view: string): void {
+  /** Without the chosen component `view`, the boxes are no buttons. */
+  show(moment: Moment, view?: string): void {
     if (!this.layout) return;
     const foldable = foldableRegions(this.data);
     const frames = this.layout.frames.map(([name, {x, y, width, height}]) =>
