@@ -56,7 +56,9 @@ export class Playback {
 
   /** `design` is that of the present text. */
   load(showing: Showing, design: Design): void {
-    if (this.run?.isEarly && showing.result && showing.version === this.run.version) {
+    if (showing.isPreview && this.run) return;
+    const preview = this.run?.isPreview ? this.run : undefined;
+    if (this.run?.isEarly && !preview && showing.result && showing.version === this.run.version) {
       // The player goes on.
       this.last = {...this.run, ...showing, isEarly: false};
       return this.show(this.last);
@@ -66,10 +68,11 @@ export class Playback {
     if (!isCurrent && !this.run) return;
     // The first run of a scenario plays by itself, unless a link, a lesson or a round shows one moment.
     const begins = !this.last && showing.moment?.t === undefined && !isCalm.matches && currentView() !== 'text';
-    const goesOn = this.isInterrupted && !showing.round;
+    const goesOn = (this.isInterrupted && !showing.round)
+      || (preview && (preview.player.isPlaying || (preview.clock.now === preview.data.duration && !isCalm.matches)));
     this.clear();
     const data = isCurrent ? dataIn(showing.report) : undefined;
-    if (!data || data.duration === 0) return;
+    if (!data || data.duration <= (showing.isPreview ? data.warmUp : 0)) return;
     const clock = new Clock(data.duration, data.warmUp, data.bands);
     const player = new Player(data, clock, mark => clock.move(mark.time));
     const opening = openingOf(data);
@@ -79,7 +82,9 @@ export class Playback {
     this.markAge();
     player.draw(opening.view);
     clock.whenMoved(() => this.show(this.last!));
-    clock.move(showing.moment?.t ?? (begins ? data.warmUp : opening.time));
+    const reached = preview && (goesOn || preview.clock.now !== openingOf(preview.data).time)
+      ? preview.clock.now : null;
+    clock.move(showing.moment?.t ?? reached ?? (begins ? data.warmUp : opening.time));
     if (showing.moment?.play || begins || goesOn) player.play(true);
   }
 

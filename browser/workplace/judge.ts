@@ -30,6 +30,8 @@ interface Wish {
 const PAUSE_MILLISECONDS = 500;
 /** After a longer run, the next one waits for the user. */
 const LIVE_SECONDS_MAX = 10;
+/** A few seconds of work. The beginning of a longer run plays while the whole is simulated. */
+const PREVIEW_EVENTS = '600k';
 const BAD_INPUT = 2;
 const INCONCLUSIVE = 3;
 /** A run goes on for this time after a clicked event, or for 40% of its length if that is less. */
@@ -185,16 +187,21 @@ export class Judge {
   /** Returns false if the run is stopped or replaced. The check that follows reports any failure. */
   private async playFirstRun(moment?: Moment): Promise<boolean> {
     const {desk, desk: {version}, jobs} = this.parts;
-    const outcome = await jobs.run('Running',
-      desk.command(['run', desk.fileName, '--out=/out/run', '--set=run.replications=1']));
-    const report = Object.entries(outcome?.files ?? {}).find(([path]) => path.endsWith('report.html'))?.[1];
-    const result = outcome && resultIn(outcome);
-    if (report && result) {
-      this.seconds = result.duration_ns / 1e9;
-      this.isLive = parseFloat(outcome.seconds) < LIVE_SECONDS_MAX;
-      this.replay.showEarly(report, version, moment);
+    const commands = [...moment?.t === undefined ? [[`--max-events=${PREVIEW_EVENTS}`]] : [], []].map(budget =>
+      desk.command(['run', desk.fileName, '--out=/out/run', '--set=run.replications=1', ...budget]));
+    for (const command of commands) {
+      const outcome = await jobs.run('Running', command);
+      if (!outcome) return false;
+      const report = Object.entries(outcome.files).find(([path]) => path.endsWith('report.html'))?.[1];
+      const result = resultIn(outcome);
+      if (!report || !result) break;
+      const isPreview = !result.complete && command !== commands.at(-1);
+      this.seconds = isPreview ? Infinity : result.duration_ns / 1e9;
+      this.isLive = !isPreview && parseFloat(outcome.seconds) < LIVE_SECONDS_MAX;
+      this.replay.showEarly({report, version, moment, isPreview});
+      if (!isPreview) break;
     }
-    return outcome !== null;
+    return true;
   }
 
   /** `napkin check` refuses a change that the task of a lesson does not allow. `napkin run` then tries it. */

@@ -33,6 +33,8 @@ export interface Showing {
   result?: Result;
   /** Only the first run. The whole report follows, and has the same replay. */
   isEarly?: boolean;
+  /** Only the beginning of that run. */
+  isPreview?: boolean;
   /** Tells the report where the drawing is. */
   seek(t: number, isPlaying: boolean): void;
 }
@@ -64,10 +66,10 @@ export class Replay extends Answer {
   }
 
   /** Gives the drawing a run that has no verdict yet. */
-  showEarly(report: string, version: string, moment?: Moment): void {
-    this.wanted = moment;
+  showEarly(showing: Omit<Showing, 'seek'>): void {
+    this.wanted = showing.moment;
     this.clear(html('p', {}, 'The report appears here with the verdict.'));
-    this.announce({report, version, moment, isEarly: true});
+    this.announce({...showing, isEarly: true});
   }
 
   seek(moment?: Moment): void {

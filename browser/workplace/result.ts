@@ -25,6 +25,7 @@ export interface Episode {
 
 export interface Result {
   fingerprint: string;
+  complete: boolean;
   duration_ns: number;
   expectations: {text: string, verdict: string, value: number | null, unit: string}[];
   claims: unknown[];
@@ -47,8 +48,20 @@ export interface Remedy {
   risks: string[];
 }
 
+export interface Explanation {
+  cause: Cause;
+  story: string[];
+  trials: {confirms: boolean, without: string}[];
+  /** An event that the run has blamed wrongly. */
+  withdrawn: string;
+  lost_part?: string;
+  no_remedy?: string;
+  remedies: Remedy[];
+  givens: Remedy[];
+}
+
 export interface Why {
-  explained: {remedies: Remedy[]}[];
+  explained: Explanation[];
 }
 
 /** By verdict. */

@@ -56,6 +56,8 @@ task('on a phone, the first system loses its database late, and gets a replica d
   assert.match(await user.text(), /duration: 38s/);
   await user.click('Why?');
   await user.see('.remedy', 'rows.replicas');
+  await user.page.locator('#remedies summary').click();
+  await user.see('#remedies details', /request started.*A run without "kill rows/);
   await user.lookTwice('remedies');
   await user.page.locator('.remedy', {hasText: 'rows.replicas'}).click();
   await user.see('#contrast .after [data-of=outage]', /\ds$/);
@@ -83,6 +85,17 @@ task('the arrows of the autocomplete cache its reads and queue its writes', asyn
   for (const [from, to] of [['api', 'cache'], ['api', 'queue'], ['queue', 'tries']]) await user.connect(from, to);
   assert.match(await user.text(),
     /suggest: .*cache.get.*not_found.*tries.suggest.*cache.put.*\n.*search: .*queue.publish[^]*consumers: .*tries.add/);
+});
+
+task('the mouse changes a scenario with common names, and they stay', async user => {
+  await user.beginWith(SMALL.replace('replicas: 2', 'pods: 1').replace(' on:', ' handlers:').replace('expect:', 'slo:')
+    .replace('params:', 'parameters:').replace('run:', 'faults: []\nrun:'));
+  await user.see('#sliders', '100/s');
+  await user.see('#goals', '1 of 1 met');
+  await user.open('web');
+  assert.ok((await user.after(() => user.click('Kill it'))).fingerprint);
+  assert.ok((await user.after(() => user.fill({replicas: 3}))).fingerprint);
+  assert.match(await user.text(), /pods: 3[^]*faults: \[\{at: .*kill: .*web/);
 });
 
 task('the questions have buttons, and zones and the duration have fields', async user => {
