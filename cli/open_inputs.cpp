@@ -46,8 +46,7 @@ reports::Findings with_low_load_bound(reports::Findings findings,
                             : report.answer.capacity.lowest.value_or(*report.answer.capacity.load);
   findings.say_first(fmt::format(
       "The capacity is {}. The CPU time of {} was measured at {} utilisation, and a service needs "
-      "less "
-      "near its limit. The next figure is for the CPU times as written.",
+      "less near its limit. The next figure is for the CPU times as written.",
       has_range ? fmt::format("between {} and {}", text(lowest), text(report.uncertain->highest))
                 : "at least " + text(lowest),
       cpus.front().component,

@@ -7,12 +7,15 @@
 #include <vector>
 
 #include <CLI/CLI.hpp>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/process/exit_status.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/hints/correction_rules.h"
 
 namespace napkin::cli {
 
@@ -44,18 +47,52 @@ std::string unknown(const std::string& thing,
          (meant.empty() ? std::string() : "; did you mean " + std::string(meant) + "?");
 }
 
+std::string example_line(const Command& command) {
+  return "Example: napkin " + command.name + " " + command.example;
+}
+
+/// Shows the example of a command before its usage.
+class ExampleFirst final : public CLI::Formatter {
+ public:
+  explicit ExampleFirst(const Command& command) : example_(example_line(command)) {}
+
+  std::string make_description(const CLI::App* app) const override {
+    return CLI::Formatter::make_description(app) + example_ + "\n";
+  }
+
+ private:
+  std::string example_;
+};
+
 /// The message for an unexpected argument.
 std::string unexpected(const Program& program,
                        const Command* command,
                        const std::string& argument) {
-  if (argument.starts_with("-")) {
+  const bool is_option = argument.starts_with("-");
+  const std::string name = name_of(argument);
+  if (const std::string hint = hint_for_argument(command == nullptr ? "" : command->name, name);
+      !hint.empty() && (is_option || command == nullptr)) {
+    return fmt::format("unknown {} {}; {}", is_option ? "option" : "command", quote(name), hint);
+  }
+  std::vector<std::string> owners;
+  for (const Command& other : program.commands) {
+    if (std::ranges::count(other.long_options(), name) > 0) {
+      owners.push_back(other.name);
+    }
+  }
+  if (!owners.empty()) {
+    return fmt::format(
+        "unknown option {}; it belongs to napkin {}", quote(name), fmt::join(owners, ", "));
+  }
+  if (is_option) {
     const std::vector<std::string> options =
         command != nullptr ? command->long_options()
                            : std::vector<std::string>{"--help", "--version", "--help-all"};
     return unknown("option", name_of(argument), options);
   }
   if (command != nullptr) {
-    return "one argument too many: " + quote(argument);
+    return "one argument too many: " + quote(argument) +
+           (name == argument ? "" : "; to change a value, write --set " + printable(argument));
   }
   if (argument.ends_with(".yaml") || argument.ends_with(".yml")) {
     return quote(argument) + " is a scenario, not a command; to simulate it: napkin run " +
@@ -72,12 +109,20 @@ std::string usage_message(const Program& program, const UsageMistake& mistake) {
   // The value of an unknown option may have been taken for the file.
   const auto option =
       std::ranges::find_if(rest, [](const std::string& one) { return one.starts_with("-"); });
-  if (option != rest.end()) {
+  if (option != rest.end() && (mistake.command != nullptr || option == rest.begin())) {
     message = unexpected(program, mistake.command, *option);
   } else if (mistake.is_unexpected && !rest.empty()) {
     message = unexpected(program, mistake.command, rest.front());
   }
+  if (mistake.command != nullptr && rest.empty()) {  // the parser begins with the option
+    const std::string hint =
+        hint_for_argument("", mistake.command->name + " " + message.substr(0, message.find(':')));
+    message += hint.empty() ? "" : "; " + hint;
+  }
   const std::string command = mistake.command == nullptr ? "" : mistake.command->name + " ";
+  if (mistake.command != nullptr && !mistake.command->example.empty()) {
+    message += "\n  " + example_line(*mistake.command);
+  }
   return program.name + ": " + message + "\n  See: " + program.name + " " + command + "--help\n";
 }
 
@@ -86,6 +131,16 @@ CLI::Option* add_value(CLI::App& app, const Option& option, bool* value) {
 }
 
 CLI::Option* add_value(CLI::App& app, const Option& option, std::vector<std::string>* values) {
+  if (!option.rules.prefix.empty()) {
+    const auto add = [values, prefix = option.rules.prefix](const std::vector<std::string>& texts) {
+      for (const std::string& text : texts) {
+        add_once(*values, prefix + text);
+      }
+    };
+    return app.add_option_function<std::vector<std::string>>(option.names, add, option.help)
+        ->allow_extra_args(false);
+  }
+
   CLI::Option* const added = app.add_option(option.names, *values, option.help);
   // `--set a=1 FILE`: only positional arguments may take several values at once.
   return option.is_argument() ? added : added->type_name(option.type())->allow_extra_args(false);
@@ -143,6 +198,9 @@ class Parser {
       CLI::App* const added = app_.add_subcommand(command.name, command.about);
       if (!command.task.empty()) {
         added->group(command.task);
+      }
+      if (!command.example.empty()) {
+        added->formatter(std::make_shared<ExampleFirst>(command));
       }
       added->footer(command.footer.empty() ? program.footer : command.footer);
       for (const Option& option : command.options) {

@@ -18,6 +18,7 @@ struct ValueRules {
   std::function<std::string(const std::string&)> check{};  ///< returns the error, or an empty text
   std::string group{};                                     ///< heading in the help
   std::string implied{};  ///< the value of the option without a value; empty: a value is required
+  std::string prefix{};   ///< of each text that it adds to the list of an earlier option
 };
 
 /// An option such as `--seed NUMBER`. A name without dashes means a positional argument such as
@@ -45,7 +46,8 @@ struct Command {
   std::function<int()> run{};  ///< returns the exit status
   std::string footer{};        ///< last part of the help; by default the program's
   std::vector<Option> options{};
-  std::string task{};  ///< its heading in the help
+  std::string task{};     ///< its heading in the help
+  std::string example{};  ///< its arguments in a usual command line
 
   void add(std::string names, Option::Value value, std::string help, ValueRules rules = {});
 

@@ -35,17 +35,41 @@ std::string check_seed(const std::string& text) {
              : "expected a whole number from 0 to 18446744073709551615, found " + quote(text);
 }
 
+std::string check_single_load(const std::string& text) {
+  return text.find(',') == text.npos && text.find("..") == text.npos
+             ? ""
+             : "expected one load; for several, write napkin sweep FILE --vary load=100/s,200/s";
+}
+
 std::string check_slice(const std::string& text) {
   return read_slice(text) ? std::string() : "expected a part such as 1/4, found " + quote(text);
 }
 
 }  // namespace
 
+void add_everyday_options(Command& command, std::vector<std::string>& settings) {
+  command.add("--load",
+              &settings,
+              "Requests of all users, such as 2k/s or 1.5x",
+              {.type = "RATE", .check = check_single_load, .prefix = "load="});
+  command.add("--duration",
+              &settings,
+              "Simulated time, such as 5min",
+              {.type = "TIME", .prefix = "run.duration="});
+  command.add("--kill",
+              &settings,
+              "Kill one server or primary: db@30s, db@30s..50s",
+              {.type = "PART@TIME", .prefix = "kill="});
+}
+
 void add_setting_options(Command& command, ScenarioArguments& arguments) {
   command.add("--set",
               &arguments.settings,
               "Override a value of the scenario: path=value",
               {.type = "PATH=VALUE"});
+  if (command.name != "judge") {  // a question owns its load and its faults
+    add_everyday_options(command, arguments.settings);
+  }
   command.add("--seed",
               &arguments.seed,
               "Seed of all random numbers (run.seed)",

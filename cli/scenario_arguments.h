@@ -28,6 +28,9 @@ struct LoadedScenario : CompiledScenario {
   Machine machine;  ///< created before reading, because budgets include that time
 };
 
+/// Adds the options that are short for `--set`. Call it after adding that one.
+void add_everyday_options(Command& command, std::vector<std::string>& settings);
+
 /// Adds `--set`, `--seed`, `--slice` and the budgets. `arguments` must outlive the command line.
 void add_setting_options(Command& command, ScenarioArguments& arguments);
 

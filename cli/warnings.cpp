@@ -73,6 +73,9 @@ void warn_of_size(const ScenarioPlan& plan) {
 
 void print_warnings(const ScenarioPlan& plan) {
   for (const Diagnostic& warning : plan.warnings) {
+    if (warning.code == NoticeCode::kAdvice) {
+      continue;  // the answer has it
+    }
     print_warning(warning.mark,
                   warning.hint.empty() ? warning.message : warning.message + "; " + warning.hint);
   }

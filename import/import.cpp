@@ -12,6 +12,7 @@
 #include "import/traces/caches.h"
 #include "import/traces/facts_file.h"
 #include "import/traces/open_waits.h"
+#include "import/writing/cpu_text.h"
 #include "import/writing/scenario_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -77,7 +78,8 @@ EvidenceKeys evidence_of(const Requests& requests,
                          const Facts& facts,
                          const Model& model,
                          const SelfCheck& check) {
-  EvidenceKeys evidence = check.evidence(rate_of(requests, facts));
+  EvidenceKeys evidence = check.evidence(
+      rate_of(requests, facts), facts.latency_limit.limits() ? *facts.latency_limit.value : 0);
   if (std::ranges::any_of(model.rows, [](const EntryRow& row) {
         return row.latencies.empty() && row.failed == 0;
       })) {
@@ -94,7 +96,15 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
   const auto [requests, facts, model, check] = traced_system(options);
   const std::vector<std::string> read =
       joined(joined({read_sentence(requests)}, requests.notes), facts.notes);
-  std::vector<std::string> verdict = check.verdict();
+  const bool has_times = !requests.log || requests.log->has_durations;
+  std::vector<std::string> verdict =
+      has_times
+          ? check.verdict()
+          : std::vector<std::string>{"The times are placeholders, so there is nothing to compare."};
+  if (std::string saving = cpu_saving_sentence({requests, facts, model}, rate_of(requests, facts));
+      !saving.empty()) {
+    verdict.push_back(std::move(saving));
+  }
   if (!check.rows.empty() &&
       check.before_span > 0.03 * check.rows.front().simulated.percentiles[0]) {
     verdict.push_back(fmt::format(
@@ -128,7 +138,7 @@ Imported import_traces(const ImportOptions& options, const std::string& name) {
                         {.name = name, .remarks = joined(read, verdict), .evidence = evidence})),
       .report = fmt::format("{}\n{}\n{}",
                             paragraphs_of(read) + facts_table_text(facts, requests),
-                            check.table(),
+                            has_times ? check.table() : "",
                             paragraphs_of(verdict))};
   if (const std::vector<std::string> open = open_questions(facts, requests); !open.empty()) {
     imported.questions = facts_file_text(facts, requests);

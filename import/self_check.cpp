@@ -200,27 +200,41 @@ std::vector<std::string> SelfCheck::verdict() const {
   return sentences;
 }
 
-EvidenceKeys SelfCheck::evidence(double load) const {
+EvidenceKeys SelfCheck::evidence(double load, double latency_limit) const {
   constexpr std::array kMembers{&MeasuredLoad::p50, &MeasuredLoad::p90, &MeasuredLoad::p99};
-  if (rows.empty()) {
-    return {};
-  }
-  const Latencies& all = rows.front().traced;
-  MeasuredLoad traced{.load = load,
-                      .errors = all.failed,
-                      .unseen = std::min(std::round(100 * unseen) / 100, 100.0)};
-  Samples errors;
-  for (std::size_t index = 0; index < kMembers.size(); ++index) {
-    if (all.percentiles[index] >= 1 && !all.gaps[index] &&
-        static_cast<double>(all.requests) * (1 - kCheckedShares[index]) >= kBeyondMin) {
-      traced.*kMembers[index] = Law::to_duration(all.percentiles[index]);
-      errors.push_back(std::abs(difference_of(rows.front(), index)));
+  EvidenceKeys evidence;
+  for (const CheckedRow& row : rows) {
+    const bool is_whole = &row == &rows.front();
+    MeasuredLoad traced{.load = load,
+                        .errors = is_whole ? std::optional(row.traced.failed) : std::nullopt,
+                        .unseen = std::min(std::round(100 * row.unseen) / 100, 100.0)};
+    Samples errors;
+    for (std::size_t index = 0; index < kMembers.size(); ++index) {
+      const double real = row.traced.percentiles[index];
+      const std::size_t requests =
+          is_whole ? row.traced.requests : std::min(row.traced.requests, row.simulated.requests);
+      if (real < 1 || row.traced.gaps[index] ||
+          static_cast<double>(requests) * (1 - kCheckedShares[index]) < kBeyondMin) {
+        continue;
+      }
+      const double simulated = real * (1 + difference_of(row, index));
+      traced.*kMembers[index] = Law::to_duration(real);
+      errors.push_back(error_that_matters(real, simulated, latency_limit));
+      if (!is_whole && !evidence.differs && are_far_apart(real, simulated)) {
+        evidence.differs = fmt::format("its p{:.0f} of {} is {:.2g} times the traced one",
+                                       100 * kCheckedShares[index],
+                                       row.name,
+                                       simulated / real);
+      }
     }
-  }
-  EvidenceKeys evidence{.traced = errors.empty() ? std::nullopt : std::optional(traced)};
-  if (mean_of(errors) > kEvidenceErrorMax) {
-    evidence.differs =
-        fmt::format("its latencies differ from the traces by {:.0f}%", 100 * mean_of(errors));
+    if (is_whole && mean_of(errors) > kEvidenceErrorMax) {
+      evidence.differs =
+          fmt::format("its latencies differ from the traces by {:.0f}%", 100 * mean_of(errors));
+    }
+    if (!errors.empty()) {
+      (is_whole ? evidence.traced.emplace()
+                : evidence.routes.emplace_back(row.name, MeasuredLoad()).second) = traced;
+    }
   }
   return evidence;
 }
@@ -304,7 +318,7 @@ SelfCheck check_model(const Requests& requests,
   }
   SelfCheck check;
   std::map<std::string, EntryRow> simulated;
-  Samples whole;
+  std::map<std::string, Samples> whole;  // all operations have the empty name
   for (const Trace& trace : result.traces) {
     const double before = time_before_span(trace, entries);
     check.before_span += before / static_cast<double>(result.traces.size());
@@ -313,15 +327,20 @@ SelfCheck check_model(const Requests& requests,
     } else {
       simulated[trace.operation].latencies.push_back(static_cast<double>(trace.latency.count()) -
                                                      before);
-      whole.push_back(static_cast<double>(trace.latency.count()));
+      for (const std::string& name : {std::string(), trace.operation}) {
+        whole[name].push_back(static_cast<double>(trace.latency.count()));
+      }
     }
   }
   check.rows = compared(model.rows, simulated);
-  for (std::size_t index = 0; index < kCheckedShares.size() && !check.rows.empty(); ++index) {
-    check.unseen = std::max(check.unseen,
-                            quantile_of(whole, kCheckedShares[index]) /
-                                    std::max(check.rows.front().simulated.percentiles[index], 1.0) -
-                                1);
+  for (CheckedRow& row : check.rows) {
+    for (std::size_t index = 0; index < kCheckedShares.size(); ++index) {
+      row.unseen = std::max(
+          row.unseen,
+          quantile_of(whole[&row == check.rows.data() ? "" : row.name], kCheckedShares[index]) /
+                  std::max(row.simulated.percentiles[index], 1.0) -
+              1);
+    }
   }
   if (!result.overloads.empty()) {
     check.trouble =

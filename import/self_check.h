@@ -30,12 +30,12 @@ struct CheckedRow {
   std::string name{};
   Latencies traced{};
   Latencies simulated{};
+  double unseen = 0;  ///< the largest share by which the time before a span raises a percentile
 };
 
 struct SelfCheck {
   std::vector<CheckedRow> rows;  ///< the most frequent operation first; "all" if there are several
   double before_span = 0;        ///< mean simulated time before the first span starts
-  double unseen = 0;             ///< the largest share by which that time raises a percentile
   std::string trouble;           ///< why the run does not show the traced load; may be empty
 
   /// The largest relative difference of a percentile that enough traces support.
@@ -45,7 +45,7 @@ struct SelfCheck {
   [[nodiscard]] std::vector<std::string> verdict() const;
 
   /// The percentiles that enough traces support, as the evidence of a scenario with this load.
-  [[nodiscard]] EvidenceKeys evidence(double load) const;
+  [[nodiscard]] EvidenceKeys evidence(double load, double latency_limit) const;
 
   /// For a terminal.
   [[nodiscard]] std::string table() const;

@@ -360,7 +360,8 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   RunResult result = options_.runner.run(scenario, effort, steering);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
-    return one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
+    return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||
+           one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
            one.code == NoticeCode::kFixedValue || one.code == NoticeCode::kUnsettledCache ||
            one.code == NoticeCode::kConstantKey || one.code == NoticeCode::kMissingRecipients ||
            one.code == NoticeCode::kMissingChannels || one.code == NoticeCode::kEventNotReached;

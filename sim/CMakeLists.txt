@@ -16,6 +16,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 if(sources)
   napkin_embed_text(scenarios/prices.csv sim/component/price_list.h napkin::kPriceTable)
   napkin_embed_text(models/vocabulary.txt sim/schema/vocabulary.h napkin::kVocabulary)
+  napkin_embed_text(models/corrections.yaml sim/compile/hints/correction_rules.h napkin::kCorrectionRules)
   napkin_embed_text(models/decisions.txt sim/schema/design_decisions.h napkin::kDesignDecisions)
 
   add_library(napkin_sim OBJECT ${sources})

@@ -89,6 +89,13 @@ std::string fitted_text(const traced::Calibration& calibration) {
             : fitted.is_at_end ? "    This is an end of its range. The range may be too narrow.\n"
                                : "";
   }
+  for (const traced::Prediction& one : calibration.fit.predictions) {
+    text += one.is_saturated && one.error() <= kEvidenceErrorMax
+                ? fmt::format(
+                      "At {}, the system was full, so its throughput counts and not its latency.\n",
+                      reports::with_unit(one.step.load, "1/s"))
+                : "";
+  }
   return text + (calibration.has_even_arrivals
                      ? "The test sent its requests evenly, and so did the runs of this fit.\n"
                      : "");
@@ -108,16 +115,25 @@ int write_calibration(const traced::Calibration& calibration,
   const std::optional<std::string>& differs = calibration.evidence.differs;
   const std::vector<traced::Prediction>& predictions = calibration.fit.predictions;
   double error = 0;
+  double relevant = 0;
   for (const traced::Prediction& prediction : predictions) {
+    relevant += prediction.relevant_error() / static_cast<double>(predictions.size());
     error += prediction.error() / static_cast<double>(predictions.size());
   }
   const bool is_tested = std::ranges::all_of(predictions, &traced::Prediction::is_held_out);
+  const bool is_derived = std::ranges::all_of(predictions, [](const traced::Prediction& one) {
+    return one.latencies.empty() && !one.cpu_error && !one.step.errors;
+  });
   const std::string verdict =
-      differs ? "The model does not explain this test: " + *differs + "."
+      differs      ? "The model does not explain this test: " + *differs + "."
+      : is_derived ? "The CPU times give the saving. The test has no latencies to compare."
       : is_tested
           ? fmt::format("At loads that were not fitted, the mean error is {:.0f}%.{}",
                         100 * error,
-                        error > kEvidenceErrorMax ? " The model does not explain this test." : "")
+                        relevant > kEvidenceErrorMax ? " The model does not explain this test."
+                        : error > kEvidenceErrorMax
+                            ? " These differences are too small to matter for the objectives."
+                            : "")
           : "The fit is unconfirmed, because the test has only one load. Measure further loads.";
   const std::string fitted = fitted_text(calibration) + notes;
   write_output(
@@ -132,17 +148,19 @@ int write_calibration(const traced::Calibration& calibration,
       "{}\n\n{}\n{}\n{}\nCreated {}.{}\n",
       wrap(verdict, 80),
       fitted,
-      is_tested ? "Measured/predicted by a fit without that load:" : "Measured/fitted:",
-      predictions_text(predictions),
+      is_derived  ? ""
+      : is_tested ? "Measured/predicted by a fit without that load:"
+                  : "Measured/fitted:",
+      is_derived ? "" : predictions_text(predictions),
       printable(out),
       differs
           ? "\nplan names no capacity until the model agrees. Add the limit that it lacks."
           : " Next:\n  " + printable(command_line("napkin plan", out, options.scenario.settings) +
                                      " --max load"));
-  return differs                     ? kMissed
-         : !is_tested                ? kInconclusive
-         : error > kEvidenceErrorMax ? kMissed
-                                     : kMet;
+  return differs                        ? kMissed
+         : !is_tested                   ? kInconclusive
+         : relevant > kEvidenceErrorMax ? kMissed
+                                        : kMet;
 }
 
 int run_calibration(CalibrateArguments arguments) {

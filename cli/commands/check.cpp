@@ -12,6 +12,7 @@
 #include "cli/command.h"
 #include "cli/commands/file_check.h"
 #include "cli/commands/mutation_check.h"
+#include "cli/compare/design_files.h"
 #include "cli/output_paths.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
@@ -62,7 +63,8 @@ CheckedFiles all_together(const std::vector<std::vector<Checked>>& by_file) {
   return result;
 }
 
-int check(const CheckArguments& arguments) {
+int check(CheckArguments arguments) {
+  arguments.files = scenario_files(arguments.files);
   if (arguments.json && (arguments.markdown == "-" || arguments.junit == "-")) {
     return refuse("--json takes the standard output", "name files for the other formats");
   }
@@ -90,7 +92,10 @@ Command check_command() {
                   .about = "Run scenarios and check objectives and claims",
                   .run = [arguments] { return check(*arguments); },
                   .footer = kCheckFooter};
-  command.add("files", &arguments->files, "Scenarios", {.type = "FILE...", .required = true});
+  command.add("files",
+              &arguments->files,
+              "Scenarios, or folders with them",
+              {.type = "FILE...", .required = true});
   add_setting_options(command, arguments->scenario);
   command.add("--without",
               &arguments->without,

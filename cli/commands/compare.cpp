@@ -186,7 +186,12 @@ int compare(const CompareArguments& arguments) {
   return worse_of(worse_of(saved, sides.status()), status_of(text.gate.verdict));
 }
 
-int compare_any(const CompareArguments& arguments) {
+int compare_any(CompareArguments arguments) {
+  // Beside --set for a copy of A, the everyday options are the conditions of both sides.
+  if (arguments.settings.empty() || !arguments.second.empty() || !arguments.base.empty()) {
+    arguments.settings =
+        joined(std::move(arguments.settings), std::exchange(arguments.of_both, {}));
+  }
   if (arguments.base.empty() && (is_recording(arguments.first) || is_recording(arguments.second))) {
     return compare_recordings(arguments);
   }
@@ -277,6 +282,7 @@ Command compare_command() {
               &arguments->settings,
               "Override a value (without B: in a copy of A)",
               {.type = "PATH=VALUE"});
+  add_everyday_options(command, arguments->of_both);
   command.add(
       "--seed", &arguments->seed, "Seed of all random numbers (run.seed)", {.type = "NUMBER"});
   command.add("--fail-if",

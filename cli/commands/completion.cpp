@@ -175,7 +175,7 @@ Command completion_command() {
   Command command{.name = "completion",
                   .about = "Print a shell completion script",
                   .run = [shell] { return completion(*shell); },
-                  .footer = "Example: eval \"$(napkin completion bash)\"   in ~/.bashrc"};
+                  .footer = "Put eval \"$(napkin completion bash)\"   in ~/.bashrc"};
   command.add("shell",
               shell.get(),
               "bash, zsh or fish",

@@ -18,6 +18,7 @@
 #include "sim/base/text.h"
 #include "sim/model/traffic.h"
 #include "sim/scenario/bases.h"
+#include "sim/scenario/common_names.h"
 #include "sim/scenario/library.h"
 #include "sim/scenario/with_products.h"
 #include "sim/schema/vocabulary.h"
@@ -60,16 +61,18 @@ std::vector<Node> nodes_built_from(const ScenarioPlan& plan,
 /// "web.replicas" for "web.instances".
 std::string with_own_keys(const ScenarioPlan& plan, std::string_view path) {
   std::string own;
-  std::string place = "scenario";
+  KeySite site{"scenario"};
   while (!path.empty()) {
     const std::string step(take_until(path, "."));
-    const std::string_view key = key_for_common_name(place, step);
+    const std::string_view key = key_for_common_name(site, step);
     const auto part = std::ranges::find_if(plan.parts, [&step](const ScenarioPlan::Part& one) {
       return one.path.ends_with("." + step);
     });
     own += (own.empty() ? "" : ".") +
            (key.empty() || part != plan.parts.end() ? step : std::string(key));
-    place = part != plan.parts.end() ? part->kind : step.ends_with(']') ? "steps" : "";
+    site = part != plan.parts.end()
+               ? KeySite{part->kind}
+               : site_below(site, key.empty() ? step.substr(0, step.find('[')) : std::string(key));
   }
   return own;
 }

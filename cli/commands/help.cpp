@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/command.h"
 #include "cli/help/help_topics.h"
@@ -23,7 +24,7 @@ namespace {
 
 /// Arguments of `napkin help`.
 struct HelpArguments {
-  std::string word;
+  std::vector<std::string> words;
   bool all = false;
   bool brief = false;
 };
@@ -65,7 +66,7 @@ int unknown(const std::string& word, const std::vector<HelpTopic>& topics) {
 }
 
 int help(const HelpArguments& arguments) {
-  const std::string& word = arguments.word;
+  const std::string word = fmt::format("{}", fmt::join(arguments.words, " "));
   if (arguments.brief) {
     if (!word.empty() || arguments.all) {
       throw UsageError(
@@ -105,7 +106,8 @@ Command help_command() {
   Command command{.name = "help",
                   .about = "Explain a kind, a part of a scenario, a command",
                   .run = [arguments] { return help(*arguments); }};
-  command.add("topic", &arguments->word, "Such as cache, timeline, laws, check", {.type = "TOPIC"});
+  command.add(
+      "topic", &arguments->words, "Such as cache, timeline, laws, check", {.type = "TOPIC"});
   command.add("--all", &arguments->all, "Show all topics, or all keys of a kind");
   command.add("--brief", &arguments->brief, "Print the core language on one page");
   return command;

@@ -50,7 +50,10 @@ std::string command_section(const Command& command) {
       ".SS \\fBnapkin {}\\fR{}\n{}.\n{}{}",
       troff(command.name),
       arguments,
-      troff(command.about),
+      troff(command.about) +
+          (command.example.empty()
+               ? ""
+               : "\n.PP\n" + troff("Example: napkin " + command.name + " " + command.example)),
       command.footer.empty() ? std::string() : ".PP\n" + troff(command.footer) + "\n",
       entries);
 }
@@ -80,10 +83,7 @@ int manual() {
 }
 
 Command manual_command() {
-  return {.name = "manual",
-          .about = "Print the manual page, as troff",
-          .run = manual,
-          .footer = "Example: napkin manual | man -l -"};
+  return {.name = "manual", .about = "Print the manual page, as troff", .run = manual};
 }
 
 const CommandRegistration registration{manual_command};

@@ -107,7 +107,7 @@ Command merge_command() {
                   .run = [arguments] { return merge(*arguments); },
                   .footer =
                       "Status: 0 all points have results; 2 the parts do not fit together; 4\n"
-                      "points are missing. Example: napkin merge part1 part2 --out all"};
+                      "points are missing."};
   command.add("parts",
               &arguments->parts,
               "Folders of napkin sweep --shard, or journals",

@@ -41,8 +41,7 @@ namespace {
 constexpr const char* kPlanFooter =
     "Without a question, the section planning of the scenario gives the whole plan.\n"
     "Status: 0 the system handles the load, survives, or has a fix; 1 it does not;\n"
-    "3 napkin cannot tell; 4 a budget stopped the search.\n"
-    "Example: napkin plan scenarios/first/shop.yaml --max load";
+    "3 napkin cannot tell; 4 a budget stopped the search.";
 
 /// Arguments of `napkin plan`.
 struct PlanArguments {

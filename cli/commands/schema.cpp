@@ -11,8 +11,7 @@ namespace {
 
 constexpr const char* kSchemaFooter =
     "An editor that knows YAML schemas (yaml-language-server) completes and checks\n"
-    "a scenario whose first line is  # yaml-language-server: $schema=PATH\n"
-    "Example: napkin schema > napkin.schema.json";
+    "a scenario whose first line is  # yaml-language-server: $schema=PATH";
 
 int schema() {
   std::fputs(scenario_schema().c_str(), stdout);

@@ -43,8 +43,7 @@ constexpr const char* kSweepFooter =
     "Status: 0 all points have results; 2 bad input; 4 a budget stopped a point.\n"
     "Several machines: run each part with --shard 1/8 to 8/8 and another --out, then\n"
     "napkin merge FOLDER... A Slurm array uses --shard\n"
-    "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT, from --array=1-8.\n"
-    "Example: napkin sweep shop.yaml --vary web.replicas=2..4 --vary rows.cores=2,4";
+    "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT, from --array=1-8.";
 
 /// Arguments of `napkin sweep`.
 struct SweepArguments {

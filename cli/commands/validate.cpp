@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "cli/command.h"
+#include "cli/compare/design_files.h"
 #include "cli/process/exit_status.h"
 #include "cli/process/interrupt.h"
 #include "cli/scenario_arguments.h"
@@ -54,7 +55,7 @@ int validate(const ValidateArguments& arguments) {
   const Interrupt::AtOnce nothing_to_save;
   int status = kMet;
   Json::Array mistakes;
-  for (const std::string& file : arguments.files) {
+  for (const std::string& file : scenario_files(arguments.files)) {
     Diagnostics diagnostics;
     ScenarioArguments scenario = arguments.scenario;
     scenario.file = file;
@@ -86,7 +87,10 @@ Command validate_command() {
   Command command{.name = "validate",
                   .about = "Check scenarios for mistakes without running them",
                   .run = [arguments] { return validate(*arguments); }};
-  command.add("files", &arguments->files, "Scenarios", {.type = "FILE...", .required = true});
+  command.add("files",
+              &arguments->files,
+              "Scenarios, or folders with them",
+              {.type = "FILE...", .required = true});
   add_setting_options(command, arguments->scenario);
   command.add("--json", &arguments->json, "Print the mistakes as a JSON array");
   command.add("-q,--quiet", &arguments->quiet, "Print nothing for valid scenarios");

@@ -5,6 +5,7 @@
 
 #include "cli/warnings.h"
 #include "planning/judgement.h"
+#include "sim/base/ranges.h"
 #include "sim/stats/analysis/clusters.h"
 
 namespace napkin::cli {
@@ -28,7 +29,7 @@ ComparedSide simulate_side(const std::string& file,
                            bool warns) {
   ScenarioArguments scenario;
   scenario.file = file;
-  scenario.settings = settings;
+  scenario.settings = joined(arguments.of_both, settings);
   scenario.seed = arguments.seed;
   scenario.budget = arguments.budget;
   LoadedScenario loaded = load(scenario);

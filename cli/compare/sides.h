@@ -18,6 +18,7 @@ struct CompareArguments {
   std::string first;
   std::string second;  ///< empty: the first scenario with the settings applied
   std::vector<std::string> settings;
+  std::vector<std::string> of_both;  ///< the settings of `--load`, `--duration` and `--kill`
   std::string seed;
   ResultFolderArguments folder;
   std::vector<std::string> limits;  ///< `--fail-if`

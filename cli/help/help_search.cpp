@@ -8,7 +8,10 @@
 #include <fmt/ranges.h>
 
 #include "cli/help/help_topics.h"
+#include "cli/help/main_things.h"
+#include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
+#include "sim/compile/hints/word_meanings.h"
 #include "sim/component/component_kind.h"
 #include "sim/scenario/product.h"
 #include "sim/schema/help.h"
@@ -47,7 +50,15 @@ std::string_view topic_for(std::string_view word) {
 std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& topics) {
   // Topics that describe the key with the same words are listed together.
   std::vector<std::pair<std::string, std::vector<std::string>>> found;
-  for (const HelpTopic& topic : topics) {
+  const std::vector<std::string> main = main_kinds();
+  std::vector<const HelpTopic*> ordered =
+      collected(topics, [](const HelpTopic& one) { return &one; });
+  std::ranges::sort(ordered, {}, [&main](const HelpTopic* one) {
+    return std::tuple(
+        ComponentKinds::find(one->name) != nullptr, std::ranges::find(main, one->name), one);
+  });
+  for (const HelpTopic* const next : ordered) {
+    const HelpTopic& topic = *next;
     const KeyInfo* const key = topic.keys == nullptr ? nullptr : find_key(*topic.keys, name);
     if (key == nullptr) {
       continue;
@@ -74,25 +85,9 @@ std::string help_on_key(std::string_view name, const std::vector<HelpTopic>& top
 
 std::string help_on_word(std::string_view word) {
   std::string text;
-  for (const Term& term : vocabulary()) {
-    if (term.has_word(word)) {
-      constexpr std::size_t kPlacesMax = 8;
-      const auto named =
-          std::span(term.places).first(term.places.size() > kPlacesMax ? 2 : term.places.size());
-      const std::string places = fmt::format(
-          "{}{}",
-          fmt::join(named, ", "),
-          term.is_of_all_kinds || named.size() < term.places.size() ? " and other kinds" : "");
-      const std::string accepted =
-          term.common_name.empty() ? "" : fmt::format(" You may also write {}.", term.common_name);
-      text +=
-          wrap(term.key.empty()
-                   ? fmt::format("See {}: {}.", places, term.meaning)
-                   : fmt::format(
-                         "In {}, the key is {}: {}.{}", places, term.key, term.meaning, accepted),
-               80,
-               2) +
-          "\n";
+  for (const std::string& meaning : meanings_of(word)) {
+    if (!meaning.starts_with(fmt::format("{} is a key", word))) {  // `help_on_key` says more
+      text += wrap(meaning, 80, 2) + "\n";
     }
   }
   return text;

@@ -38,7 +38,9 @@ std::string parameters_of(const LawForm& form) {
   std::string text;
   for (const LawParameter& parameter : form.parameters) {
     text += (text.empty() ? "" : ", ") + std::string(parameter.name);
-    text += parameter.required ? "" : " (optional)";
+    text += parameter.kind == LawParameter::Kind::kPercentiles ? " and further percentiles"
+            : parameter.required                               ? ""
+                                                               : " (optional)";
   }
   return text;
 }

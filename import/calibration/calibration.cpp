@@ -8,10 +8,13 @@
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
-#include "planning/load_parameter.h"
+#include "import/traces/cpu_trend.h"
+#include "sim/base/nearest_name.h"
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/model/load_parameter.h"
 #include "sim/model/system_model.h"
 #include "sim/random/math.h"
 #include "sim/scenario/input_basis.h"
@@ -54,16 +57,20 @@ int start_of(const ValueRange& range) {
 struct Axis {
   ValueRange range;
   std::optional<double> places_max{};
+  std::optional<ValueRange> narrowed{};  ///< the part of the range that the grid covers
+  std::string derived{};  ///< the fitted text, if measurements give it without a search
 
   [[nodiscard]] Quantity at(int position) const {
-    ValueRange grid = range;
+    ValueRange grid = narrowed.value_or(range);
     if (places_max && position < kGridSteps) {
       grid.highest = make_quantity(grid.highest.kind, *places_max);
     }
     return value_at(grid, position);
   }
 
-  [[nodiscard]] int start() const { return places_max ? kGridSteps : start_of(range); }
+  [[nodiscard]] int start() const {
+    return places_max ? kGridSteps : narrowed ? kGridSteps / 2 : start_of(range);
+  }
 };
 
 /// Unknown places fill what the other ranges leave, the most urgent ones first.
@@ -151,6 +158,13 @@ std::vector<LoadStep> read_steps(const CalibrationOptions& options,
           100 * step.errors.value_or(0)));
       continue;
     }
+    for (const auto& [name, point] : step.cpus) {
+      if (model.plan().find_part(name) == nullptr) {
+        refuse_at({options.measured.front()},
+                  "the scenario has no component " + quote(name),
+                  suggestion(name, model.plan().part_names()));
+      }
+    }
     step.is_even = options.is_even ? options.is_even : step.is_even;
     match_mix(model, step, notes);
     steps.push_back(std::move(step));
@@ -173,22 +187,80 @@ std::vector<LoadStep> read_steps(const CalibrationOptions& options,
 
 FittedRange fitted_range(const Axis& axis, const Fit& fit, std::size_t index, bool keeps_highest) {
   const ValueRange& range = axis.range;
+  if (!axis.derived.empty()) {
+    return {.range = range, .text = axis.derived};
+  }
   if (fit.best.empty()) {
     return {.range = range, .text = range.node.text()};
   }
   const Quantity best = axis.at(fit.best[index]);
   const Quantity lowest = axis.at(fit.lowest[index]);
   const Quantity highest = keeps_highest ? range.highest : axis.at(fit.highest[index]);
-  return {
-      .range = range,
-      .text = lowest.value == highest.value ? fitted_value_text(best)
-                                            : fmt::format("{} ({} to {})",
-                                                          fitted_value_text(best),
-                                                          fitted_value_text(lowest),
-                                                          fitted_value_text(highest)),
-      .is_at_end = !axis.places_max &&
-                   (best.value == range.lowest.value || best.value == range.highest.value),
-      .is_open = (fit.lowest[index] == 0 || axis.places_max) && fit.highest[index] == kGridSteps};
+  return {.range = range,
+          .text = lowest.value == highest.value ? fitted_value_text(best)
+                                                : fmt::format("{} ({} to {})",
+                                                              fitted_value_text(best),
+                                                              fitted_value_text(lowest),
+                                                              fitted_value_text(highest)),
+          .is_at_end = !axis.places_max &&
+                       (best.value == range.lowest.value || best.value == range.highest.value),
+          .is_open = !axis.narrowed && (fit.lowest[index] == 0 || axis.places_max) &&
+                     fit.highest[index] == kGridSteps};
+}
+
+/// The CPU times of the busiest traced component give `cpu_saving` directly. They then need no fit.
+void derive_cpu_saving(const StepSimulator& simulator,
+                       std::vector<LoadStep>& steps,
+                       double highest,
+                       Axis& axis) {
+  const ScenarioPlan& plan = simulator.written().plan;
+  const LowLoadCpu busiest = measured_cpus(plan.root).front();
+  const double share = simulator.share_of_saving(busiest.component);
+  const ScenarioPlan::Part* const part = plan.find_part(busiest.component);
+  if (part == nullptr || part->plan.profile.servers.empty() || busiest.utilisation <= 0 ||
+      share < 0.01) {
+    return;
+  }
+  const double traced =
+      evidence_keys(plan).traced.value_or(MeasuredLoad{requests_of_users(plan)}).load;
+  std::vector<CpuPoint> points{{traced, busiest.utilisation, true}};
+  for (const LoadStep& step : steps) {
+    if (step.cpus.contains(part->name) && step.load <= highest && step.errors.value_or(0) < 0.01) {
+      points.push_back(step.cpus.at(part->name));
+    }
+  }
+  const Profile::Servers& servers = part->plan.profile.servers.front();
+  if (const auto trend =
+          CpuTrend::fit(points, static_cast<double>(servers.instances * servers.each))) {
+    const double cost = busiest.utilisation / traced;
+
+    const auto [likely, least, most] = trend->saving(cost, trend->full_at());
+    axis.derived = CpuSaving{likely / share, least / share, most / share}.text();
+    ValueRange& at_highest = axis.narrowed.emplace(axis.range);
+    at_highest.lowest = at_highest.highest =
+        make_quantity(QuantityKind::kRatio, trend->saving(cost, highest).likely / share);
+    for (LoadStep& step : steps) {
+      step.cpus.clear();
+    }
+  }
+}
+
+/// A throughput or a CPU time decides a value more finely than the grid of a wide range.
+bool narrow_axes(const Fit& fit, std::vector<Axis>& axes) {
+  const bool is_sharp = std::ranges::any_of(
+      fit.predictions, [](const Prediction& one) { return one.is_saturated || one.cpu_error; });
+  bool has_narrowed = false;
+  for (std::size_t index = 0; is_sharp && index < fit.best.size(); ++index) {
+    Axis& axis = axes[index];
+    if (!axis.places_max && !axis.narrowed && fit.highest[index] - fit.lowest[index] <= 1) {
+      ValueRange part = axis.range;
+      part.lowest = axis.at(std::max(fit.best[index] - 1, 0));
+      part.highest = axis.at(std::min(fit.best[index] + 1, kGridSteps));
+      axis.narrowed = part;
+      has_narrowed = true;
+    }
+  }
+  return has_narrowed;
 }
 
 /// The earlier tests stay, unless this one repeats their loads.
@@ -202,10 +274,8 @@ EvidenceKeys evidence_after(StepSimulator& simulator,
     return find_in(steps, old.load, &LoadStep::load) != nullptr;
   });
   evidence.tests = joined(std::move(evidence.tests), collected(steps, measured_from));
-  for (const MeasuredLoad& test :
-       evidence.traced ? joined({*evidence.traced}, evidence.tests) : evidence.tests) {
-    if (std::string text = simulator.difference_at(values, step_from(test), highest);
-        !text.empty()) {
+  for (const LoadStep& test : steps_of(evidence)) {
+    if (std::string text = simulator.difference_at(values, test, highest); !text.empty()) {
       evidence.differs = std::move(text);
       return evidence;
     }
@@ -229,12 +299,12 @@ EvidenceKeys evidence_after(StepSimulator& simulator,
 Calibration calibrate(const CalibrationOptions& options) {
   StepSimulator simulator(options.scenario, options.runner);
   Calibration calibration;
-  const std::vector<LoadStep> steps =
+  std::vector<LoadStep> steps =
       read_steps(options, SystemModel(simulator.written().plan), calibration.notes);
   if (steps.empty()) {
     return calibration;
   }
-  const std::vector<Axis> ranges = axes_of(simulator.written(), steps.back().load);
+  std::vector<Axis> ranges = axes_of(simulator.written(), steps.back().load);
   if (ranges.empty() || ranges.size() > kFittedRangesMax) {
     refuse_at({options.scenario.file},
               fmt::format("expected 1 to {} ranges to fit in this file, found {}",
@@ -245,6 +315,11 @@ Calibration calibrate(const CalibrationOptions& options) {
   double highest = 0;
   for (const LoadStep& step : steps) {
     highest = step.load <= options.fitted_max.value_or(step.load) ? step.load : highest;
+  }
+  for (Axis& axis : ranges) {
+    if (simulator.is_cpu_saving(axis.range)) {
+      derive_cpu_saving(simulator, steps, highest, axis);
+    }
   }
   const auto values_at = [&ranges](const GridPoint& point) {
     StepSimulator::Values values;
@@ -258,19 +333,30 @@ Calibration calibrate(const CalibrationOptions& options) {
   };
   Fit& fit = calibration.fit;
   fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict);
+  if (narrow_axes(fit, ranges)) {
+    fit = fit_ranges(steps, highest, collected(ranges, &Axis::start), predict);
+  }
+
   for (std::size_t index = 0; index < fit.best.size();
        ++index) {  // if no limit fits as well, it stays unknown
     fit.best[index] =
         ranges[index].places_max && fit.highest[index] == kGridSteps ? kGridSteps : fit.best[index];
   }
-  if (fit.best.empty()) {
+  if (fit.best.empty() && std::ranges::all_of(ranges, &std::string::empty, &Axis::derived)) {
     calibration.notes.emplace_back("No fit is better than the written values, so they stay.");
   }
+  const auto is_at_limit = [highest](const Prediction& one) {
+    return one.step.load <= highest && (one.is_saturated || one.are_both_overloaded());
+  };
   calibration.evidence = evidence_after(simulator, values_at(fit.best), steps, highest);
   for (std::size_t index = 0; index < ranges.size(); ++index) {
     // A test below the limit cannot show how much more CPU time a service saves at its limit.
-    calibration.ranges.push_back(fitted_range(
-        ranges[index], calibration.fit, index, simulator.is_cpu_saving(ranges[index].range)));
+    calibration.ranges.push_back(
+        fitted_range(ranges[index],
+                     calibration.fit,
+                     index,
+                     simulator.is_cpu_saving(ranges[index].range) &&
+                         std::ranges::none_of(fit.predictions, is_at_limit)));
   }
   calibration.has_even_arrivals =
       options.is_even.value_or(find_in(steps, true, &LoadStep::is_even) != nullptr);

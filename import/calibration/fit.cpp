@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/random/math.h"
+#include "sim/spec/evidence_keys.h"
 
 namespace napkin::traced {
 
@@ -34,12 +35,16 @@ class GridSearch {
       const LoadStep& step = steps_[number];
       const Prediction& simulated = predicted(point, number);
       double distance = simulated.do_failures_differ() ? 1 : 0;
-      for (std::size_t index = 0; index < step.latencies.size() && !simulated.are_both_overloaded();
+      for (std::size_t index = 0; index < step.latencies.size() &&
+                                  !simulated.are_both_overloaded() && !simulated.is_saturated;
            ++index) {
         distance +=
             std::abs(math::log(simulated.latencies[index] / step.latencies[index].nanoseconds)) /
             static_cast<double>(step.latencies.size());
       }
+      // Near a limit, a latency changes about ten times as much as the load does.
+      distance +=
+          10 * (math::log(1 + simulated.throughput_error()) + simulated.cpu_error.value_or(0));
       distance += std::abs(simulated.errors - step.errors.value_or(simulated.errors));
       sum += step.load * step.load * distance;
       weights += step.load * step.load;
@@ -116,18 +121,35 @@ bool Prediction::are_both_overloaded() const {
 }
 
 bool Prediction::do_failures_differ() const {
-  return step.errors && !are_both_overloaded() &&
+  return step.errors && !is_saturated && !are_both_overloaded() &&
          std::abs(errors - *step.errors) > 0.02 + std::max(errors, *step.errors) / 2;
 }
 
+double Prediction::throughput_error() const {
+  const double completed = busiest * (1 - step.errors.value_or(0));
+  return !step.is_throughput || completed <= 0
+             ? 0
+             : std::max({completed, is_saturated ? 1 / completed : 1, 1.0}) - 1;
+}
+
 double Prediction::error() const {
+  Prediction strict = *this;
+  strict.latency_limit = 0;
+  return strict.relevant_error();
+}
+
+double Prediction::relevant_error() const {
+  constexpr double kThroughputErrorMax = 0.05;
   double sum = 0;
-  for (std::size_t index = 0; index < latencies.size(); ++index) {
-    sum += std::abs(latencies[index] / step.latencies[index].nanoseconds - 1);
+  for (std::size_t index = 0; index < latencies.size() && !are_both_overloaded() && !is_saturated;
+       ++index) {
+    sum += error_that_matters(step.latencies[index].nanoseconds, latencies[index], latency_limit) /
+           static_cast<double>(latencies.size());
   }
   return std::max(
-      do_failures_differ() ? 1.0 : 0.0,
-      latencies.empty() || are_both_overloaded() ? 0 : sum / static_cast<double>(latencies.size()));
+      {do_failures_differ() || throughput_error() > kThroughputErrorMax ? 1.0 : throughput_error(),
+       sum,
+       cpu_error.value_or(0)});
 }
 
 Fit fit_ranges(const std::vector<LoadStep>& steps,

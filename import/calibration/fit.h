@@ -23,6 +23,12 @@ struct Prediction {
   double errors = 0;
   bool is_overloaded = false;
   bool is_held_out = true;  ///< false if the test has no other load to fit
+  double busiest = 0;       ///< the calculated load of the busiest resource; may exceed 1
+  /// The measured latency is mostly the queue of a full system. Its length follows from the users
+  /// of the test, so only the throughput counts.
+  bool is_saturated = false;
+  std::optional<double> cpu_error{};  ///< the mean distance of the logarithms, if it was measured
+  double latency_limit = 0;
 
   /// True if both fail under the load. Timeouts then decide the latencies.
   [[nodiscard]] bool are_both_overloaded() const;
@@ -30,6 +36,13 @@ struct Prediction {
   [[nodiscard]] bool do_failures_differ() const;
   /// The mean relative error of the latencies, without its sign; at least 1 if the failures differ.
   [[nodiscard]] double error() const;
+
+  /// The same without the differences that do not matter for the objectives.
+  [[nodiscard]] double relevant_error() const;
+
+  /// The share by which the model cannot complete what the real system did, or by which it is not
+  /// full where that was.
+  [[nodiscard]] double throughput_error() const;
 };
 
 /// Simulates a step. An empty point stands for the values as they are written.

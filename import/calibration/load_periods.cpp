@@ -50,6 +50,16 @@ std::optional<LoadStep> step_of(const std::vector<Second>& period) {
                 .is_even = quantile_of(changes, 0.5) < 0.3 * std::sqrt(load),
                 .errors = failures / requests,
                 .mix = mix};
+  // A queue that grows makes later requests wait longer.
+  const auto half = latencies.begin() + std::ssize(latencies) / 2;
+  const double growth = quantile_of(Samples(half, latencies.end()), 0.5) -
+                        quantile_of(Samples(latencies.begin(), half), 0.5);
+  const double slope = growth / (1e9 * static_cast<double>(counts.size()) / 2);
+  constexpr double kLevel = 0.02;
+  step.is_throughput = slope > -kLevel && (slope < kLevel || step.errors < 0.01);
+  if (step.is_throughput && slope >= kLevel) {
+    step.load = round_to_digits(load / (1 + slope), 3);
+  }
   for (const double share : {0.5, 0.9, 0.99}) {
     const double latency = quantile_of(latencies, share);
     if (static_cast<double>(latencies.size()) * (1 - share) >= 5 && latency > 0) {

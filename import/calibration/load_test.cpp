@@ -12,6 +12,7 @@
 #include "import/calibration/load_periods.h"
 #include "import/calibration/locust.h"
 #include "import/formats/input_file.h"
+#include "import/formats/load_table.h"
 #include "import/traces/samples.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
@@ -27,12 +28,6 @@ namespace napkin::traced {
 
 namespace {
 
-/// `load1` is the name in the heading `load (1/s)`.
-constexpr std::string_view kLoadNames =
-    "load load1 rate rate1 rps qps targetrate offeredload arrivalrate requestrate requests "
-    "requestspersecond "
-    "reqs throughput";
-
 /// The usual headings of a latency.
 constexpr std::pair<std::string_view, double> kLatencyNames[] = {
     {"p50 median med 50 p50latency latencyp50", 0.5},
@@ -40,27 +35,6 @@ constexpr std::pair<std::string_view, double> kLatencyNames[] = {
     {"p95 95 95line p95latency latencyp95", 0.95},
     {"p99 99 99line p99latency latencyp99", 0.99},
     {"mean average avg meanlatency avglatency latency", 0}};
-
-/// A number with its own unit, or with that of its heading.
-double quantity_at(const HeadedTable& table,
-                   const TableRow& row,
-                   std::size_t column,
-                   QuantityKind kind) {
-  const std::string text = table.plain_number(row, column);
-  std::string unit = read_heading(table.header().at(column), kind).unit;
-  unit = unit.empty() && kind == QuantityKind::kRate ? "/s" : unit;
-  const bool is_bare = parse_number<double>(text).has_value();
-  if (is_bare && unit.empty()) {
-    throw table.header().mistake(
-        column, "the latencies have no unit", "write a heading such as p99 (ms)");
-  }
-  const Parsed<Quantity> read = parse_quantity(is_bare ? text + " " + unit : text, kind);
-  if (!read || read->value <= 0) {
-    throw row.mistake(
-        column, read ? "expected more than 0" : read.mistake.message, read.mistake.hint);
-  }
-  return read->value;
-}
 
 /// A bare number may be a count, a share or a percentage, so it needs a unit unless it is 0.
 std::optional<double> errors_at(const HeadedTable& table, const TableRow& row, std::size_t column) {
@@ -108,11 +82,8 @@ std::optional<double> errors_in(const HeadedTable& table,
 }
 
 std::vector<LoadStep> read_ladder(HeadedTable& table, std::vector<std::string>& notes) {
-  std::optional<std::size_t> load = table.find(kLoadNames, QuantityKind::kRate);
-  if (load && read_heading(table.header().at(*load), QuantityKind::kRate).unit.empty() &&
-      read_heading(table.header().at(*load), QuantityKind::kRate).name == "requests") {
-    load = table.find("throughput", QuantityKind::kRate);  // a number of requests is no load
-  }
+  const std::optional<std::size_t> load = load_column(table);
+  const CpuColumns cpus(table);
   std::vector<std::pair<std::size_t, double>> columns;
   for (const auto& [names, share] : kLatencyNames) {
     const std::optional<std::size_t> column = table.find(names, QuantityKind::kDuration);
@@ -120,7 +91,7 @@ std::vector<LoadStep> read_ladder(HeadedTable& table, std::vector<std::string>& 
       columns.emplace_back(*column, share);
     }
   }
-  if (!load || columns.empty()) {
+  if (!load || (columns.empty() && cpus.empty())) {
     throw TableMistake{
         table.header().line,
         1,
@@ -129,7 +100,7 @@ std::vector<LoadStep> read_ladder(HeadedTable& table, std::vector<std::string>& 
   }
   std::vector<std::size_t> errors;
   for (std::size_t column = 0; column < table.header().cells.size(); ++column) {
-    if (column == load ||
+    if (column == load || cpus.has(column) ||
         std::ranges::count(columns, column, &std::pair<std::size_t, double>::first) > 0) {
       continue;
     }
@@ -156,8 +127,10 @@ std::vector<LoadStep> read_ladder(HeadedTable& table, std::vector<std::string>& 
       }
     }
     step.errors = errors_in(table, row, errors);
-    if (step.latencies.empty() && step.errors.value_or(0) == 0) {
-      throw row.mistake(columns.front().first, "the row has no latency");
+    step.cpus = cpus.read(row, step.load);
+    step.is_throughput = heading_has(table, *load, {"throughput"});
+    if (step.latencies.empty() && step.cpus.empty() && step.errors.value_or(0) == 0) {
+      throw row.mistake(columns.empty() ? *load : columns.front().first, "the row has no latency");
     }
     steps.push_back(std::move(step));
   }
@@ -205,7 +178,8 @@ std::vector<LoadStep> read_k6_summary(const std::string& file) {
       return metric.find("values") != nullptr ? metric["values"] : metric;
     };
     LoadStep step{.load = round_to_digits(values_of("http_reqs")["rate"].number().value_or(0), 3),
-                  .is_even = true};
+                  .is_even = true,
+                  .is_throughput = true};
     for (const auto& [name, share] :
          {std::pair("med", 0.5), {"p(90)", 0.9}, {"p(95)", 0.95}, {"p(99)", 0.99}}) {
       if (const std::optional<double> milliseconds = values_of("http_req_duration")[name].number();
@@ -285,7 +259,8 @@ LoadStep step_from(const MeasuredLoad& measured) {
                 .is_even = measured.is_even,
                 .errors = measured.errors,
                 .mix = {measured.mix.begin(), measured.mix.end()},
-                .unseen = measured.unseen};
+                .unseen = measured.unseen,
+                .is_throughput = measured.is_throughput};
   for (const MeasuredKey& key : kMeasuredKeys) {
     if (const std::optional<Duration>& time = measured.*key.member) {
       step.latencies.push_back({key.share, static_cast<double>(time->count())});
@@ -298,7 +273,8 @@ MeasuredLoad measured_from(const LoadStep& step) {
   MeasuredLoad measured{.load = step.load,
                         .errors = step.errors,
                         .is_even = step.is_even.value_or(false),
-                        .mix = {step.mix.begin(), step.mix.end()}};
+                        .mix = {step.mix.begin(), step.mix.end()},
+                        .is_throughput = step.is_throughput};
   for (const MeasuredLatency& latency : step.latencies) {
     measured.*find_in(kMeasuredKeys, latency.share, &MeasuredKey::share)->member =
         Law::to_duration(std::max(latency.nanoseconds, 1.0));

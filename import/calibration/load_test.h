@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "import/formats/cpu_point.h"
 #include "sim/spec/evidence_keys.h"
 
 namespace napkin::traced {
@@ -22,9 +23,12 @@ struct LoadStep {
   std::vector<MeasuredLatency> latencies{};
   std::optional<bool> is_even{};   ///< the requests were evenly spaced; nothing if that is unknown
   std::optional<double> errors{};  ///< the share of failed and dropped requests
-  std::map<std::string, double> mix{};  ///< the share of each operation; may be empty
-  double unseen = 0;                    ///< see MeasuredLoad
-  std::string doubt{};                  ///< why the load may not have been constant
+  std::map<std::string, double> mix{};     ///< the share of each operation; may be empty
+  double unseen = 0;                       ///< see MeasuredLoad
+  std::string doubt{};                     ///< why the load may not have been constant
+  bool is_throughput = false;              ///< see MeasuredLoad
+  std::map<std::string, CpuPoint> cpus{};  ///< by component
+  std::string operation{};                 ///< that has the latencies; empty: all
 };
 
 [[nodiscard]] LoadStep step_from(const MeasuredLoad& measured);

@@ -63,7 +63,8 @@ class LocustRows {
                                  std::span<const TableRow> settled) const {
     const double load = rate(rows);
     LoadStep step{.load = round_to_digits(load, 3),
-                  .errors = std::min(1.0, rate(rows, true) / std::max(load, 1e-9))};
+                  .errors = std::min(1.0, rate(rows, true) / std::max(load, 1e-9)),
+                  .is_throughput = true};
     for (const auto& [heading, share] : {std::pair("50%", 0.5), {"90%", 0.9}, {"99%", 0.99}}) {
       if (const double latency = quantile_of(column(settled, heading), 0.5); latency > 0) {
         step.latencies.push_back({share, 1e6 * latency});

@@ -9,7 +9,10 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/assumptions.h"
+#include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/random/math.h"
+#include "sim/scenario/input_basis.h"
 
 namespace napkin::traced {
 
@@ -56,9 +59,33 @@ double times_longer_for_tail(const RunResult& result, double load) {
                         kEventsMax / std::max(static_cast<double>(result.events), 1.0));
 }
 
+std::map<std::string, std::pair<double, double>> used_cores(const ScenarioPlan& plan,
+                                                            const RunResult& result) {
+  std::map<std::string, std::pair<double, double>> cores;
+  for (const ComponentResult& component : result.components) {
+    const ScenarioPlan::Part* const part = plan.find_part(component.name);
+    for (const InstanceResult& instance : component.instances) {
+      const ResourceResult* const own = find_in(instance.resources, "cores", &ResourceResult::name);
+      if (own != nullptr && part != nullptr && !part->plan.profile.servers.empty()) {
+        const auto each = static_cast<double>(part->plan.profile.servers.front().each);
+        cores[component.name].first += each * own->utilisation;
+        cores[component.name].second += each;
+      }
+    }
+  }
+  return cores;
+}
+
 std::string difference_text(const ScenarioPlan& plan, const Prediction& simulated) {
   const LoadStep& step = simulated.step;
   const std::string load = format_quantity(QuantityKind::kRate, step.load);
+  if (simulated.throughput_error() > 0 && simulated.busiest > 1) {
+    return fmt::format(
+        "the real system completed {}, and the model is full at {}",
+        format_quantity(QuantityKind::kRate,
+                        round_to_digits(step.load * (1 - step.errors.value_or(0)), 3)),
+        format_quantity(QuantityKind::kRate, round_to_digits(step.load / simulated.busiest, 3)));
+  }
   if (simulated.do_failures_differ() || hides_failures(plan, simulated)) {
     return fmt::format("at {}, {:.3g}% of the real requests failed, and {:.3g}% fail in the model",
                        load,
@@ -72,9 +99,10 @@ std::string difference_text(const ScenarioPlan& plan, const Prediction& simulate
   for (std::size_t index = 1; index < step.latencies.size(); ++index) {
     worst = error_of(index) > error_of(worst) ? index : worst;
   }
-  return fmt::format("at {}, the real {} was {}, and that of the model is {}",
+  return fmt::format("at {}, the real {}{} was {}, and that of the model is {}",
                      load,
                      find_in(kMeasuredKeys, step.latencies[worst].share, &MeasuredKey::share)->name,
+                     step.operation.empty() ? "" : " of " + step.operation,
                      time_text(step.latencies[worst].nanoseconds),
                      time_text(simulated.latencies[worst]));
 }
@@ -95,7 +123,20 @@ StepSimulator::StepSimulator(LoadRequest scenario, planning::Runner runner)
       parameter_(rate_parameter_of(written_.plan)) {}
 
 bool StepSimulator::is_cpu_saving(const ValueRange& range) const {
-  return range.path == "params.cpu_saving" && !doubts_of(written_.plan).low_load_cpus.empty();
+  return range.path == "params.cpu_saving" && !measured_cpus(written_.plan.root).empty();
+}
+
+double StepSimulator::share_of_saving(const std::string& component) const {
+  const auto work_with = [&](const std::string& saving) {
+    const CompiledScenario scenario = load({"params.cpu_saving=" + saving});
+    double work = 0;
+    for (const ForecastLoad& one : forecast_loads(Traffic(scenario.plan))) {
+      work += one.part->name == component ? one.work_seconds_per_second : 0;
+    }
+    return work;
+  };
+  const double whole = work_with("0%");
+  return whole > 0 ? 2 * (1 - work_with("50%") / whole) : 0;
 }
 
 CompiledScenario StepSimulator::load(const std::vector<std::string>& settings) const {
@@ -128,11 +169,15 @@ std::vector<std::string> StepSimulator::mix_settings(const LoadStep& step) const
   return settings;
 }
 
-Prediction StepSimulator::predict(Values values, const LoadStep& step, double highest) {
+const StepSimulator::Simulated& StepSimulator::simulated(Values values,
+                                                         const LoadStep& step,
+                                                         double highest) {
   const std::optional<MeasuredLoad> traced = evidence_keys(written_.plan).traced;
   const double measured = traced ? traced->load : parameter_.value();
-  const double grown =
-      highest > measured ? std::clamp((step.load - measured) / (highest - measured), 0.0, 1.0) : 1;
+  const double grown = highest > measured
+                           ? std::clamp((step.load - measured) / (highest - measured), 0.0, 1.0)
+                       : traced ? 0
+                                : 1;
   for (const ValueRange& range : written_.tree.ranges) {
     if (is_cpu_saving(range)) {
       Quantity& saving = values.try_emplace(range.path, range.middle()).first->second;
@@ -148,12 +193,42 @@ Prediction StepSimulator::predict(Values values, const LoadStep& step, double hi
   if (is_new) {
     result = simulate(settings, step);
   }
-  return {
-      step,
-      collected(step.latencies,
-                [&result](const MeasuredLatency& one) { return result.latencies.at(one.share); }),
-      result.errors,
-      result.is_overloaded};
+  return result;
+}
+
+Prediction StepSimulator::predict(const Values& values, const LoadStep& step, double highest) {
+  constexpr double kQueueFactor = 10;  // that of M/M/1 between 50% and 95% busy
+  const Simulated& result = simulated(values, step, highest);
+  const auto own = result.latencies.find(step.operation);
+  Prediction prediction{.step = step,
+                        .latencies = collected(step.latencies,
+                                               [&](const MeasuredLatency& one) {
+                                                 return own == result.latencies.end()
+                                                            ? one.nanoseconds
+                                                            : own->second.at(one.share);
+                                               }),
+                        .errors = result.errors,
+                        .is_overloaded = result.is_overloaded,
+                        .busiest = result.busiest,
+                        .latency_limit = tightest_latency_limit(written_.plan)};
+  if (step.is_throughput && step.errors.value_or(0) < 0.01 && !step.latencies.empty() &&
+      result.busiest > 0) {
+    LoadStep half = step;
+    half.load = round_to_digits(step.load / std::max(2 * result.busiest, 1.0), 3);
+    const MeasuredLatency& usual = step.latencies.front();
+    prediction.is_saturated =
+        usual.nanoseconds >
+        kQueueFactor * simulated(values, half, highest).latencies.at("").at(usual.share);
+  }
+  for (const auto& [name, point] : step.cpus) {
+    const auto [busy, all] =
+        result.cores.contains(name) ? result.cores.at(name) : std::pair(0.0, 1.0);
+    prediction.cpu_error =
+        prediction.cpu_error.value_or(0) +
+        std::abs(math::log(std::max(busy, 1e-9) / (point.is_share ? all : 1) / point.busy)) /
+            static_cast<double>(step.cpus.size());
+  }
+  return prediction;
 }
 
 /// A run has the length of the scenario, but at most 20,000 requests. If it has too few for a p99,
@@ -185,25 +260,36 @@ StepSimulator::Simulated StepSimulator::simulate(std::vector<std::string> settin
   if (!result.complete || !runner_.go_on()) {
     throw CalibrationStopped{result.incomplete_reason};
   }
-  Histogram all;
+  std::map<std::string, Histogram> latencies;
+  latencies.try_emplace("");
   double failed = 0;
   double finished = 0;
   for (const OperationResult& operation : result.operations) {
     if (is_of_users(scenario.plan, operation.name)) {
-      all.merge(operation.latency);
+      latencies[""].merge(operation.latency);
+      if (!operation.latency.empty()) {
+        latencies[operation.name].merge(operation.latency);
+      }
       failed += static_cast<double>(operation.tally.failed_total());
       finished += static_cast<double>(operation.tally.finished());
     }
   }
   Simulated simulated{.errors = failed / std::max(finished, 1.0),
                       .is_overloaded = !result.overloads.empty()};
-  for (const MeasuredKey& key : kMeasuredKeys) {
-    simulated.latencies[key.share] =
-        all.empty()
-            ? kFailedLatency
-            : std::max(1.0,
-                       key.share == 0 ? all.mean()
-                                      : static_cast<double>(all.value_at_quantile(key.share)));
+  for (const ResourceForecast& one : steady_loads(Traffic(scenario.plan)).known) {
+    simulated.busiest =
+        std::max(simulated.busiest, one.rejects || one.bound.may_be_less ? 0 : one.load);
+  }
+  simulated.cores = used_cores(scenario.plan, result);
+  for (const auto& [name, all] : latencies) {
+    for (const MeasuredKey& key : kMeasuredKeys) {
+      simulated.latencies[name][key.share] =
+          all.empty()
+              ? kFailedLatency
+              : std::max(1.0,
+                         key.share == 0 ? all.mean()
+                                        : static_cast<double>(all.value_at_quantile(key.share)));
+    }
   }
   return simulated;
 }
@@ -227,25 +313,38 @@ std::string StepSimulator::difference_at(const Values& values,
                                 std::min(nearest.errors, other.errors),
                                 std::max(nearest.errors, other.errors));
     nearest.is_overloaded = nearest.is_overloaded || other.is_overloaded;
-    if (nearest.error() <= kEvidenceErrorMax && !hides_failures(written_.plan, nearest)) {
+    const auto is_near = [](const MeasuredLatency& real, double model) {
+      return !are_far_apart(real.nanoseconds, model);
+    };
+    nearest.is_saturated = exact.is_saturated && exact.relevant_error() <= kEvidenceErrorMax;
+    if (step.operation.empty() ? nearest.relevant_error() <= kEvidenceErrorMax &&
+                                     !hides_failures(written_.plan, nearest)
+                               : std::ranges::equal(step.latencies, nearest.latencies, is_near)) {
       return "";
     }
   }
   return difference_text(written_.plan, exact);
 }
 
+std::vector<LoadStep> steps_of(const EvidenceKeys& evidence) {
+  std::vector<LoadStep> steps = collected(
+      evidence.traced ? joined({*evidence.traced}, evidence.tests) : evidence.tests, step_from);
+  for (const auto& [name, route] : evidence.routes) {
+    steps.emplace_back(step_from(route)).operation = name;
+  }
+  return steps;
+}
+
 std::string missed_evidence(const LoadRequest& scenario, const planning::Runner& runner) {
   const EvidenceKeys evidence = evidence_keys(runner.load(scenario).plan);
-  const std::vector<MeasuredLoad> all =
-      evidence.traced ? joined({*evidence.traced}, evidence.tests) : evidence.tests;
+  const std::vector<LoadStep> all = steps_of(evidence);
   if (all.empty()) {
     return evidence.differs.value_or("");
   }
   StepSimulator simulator(scenario, runner);
-  const double highest = std::ranges::max(all, {}, &MeasuredLoad::load).load;
-  for (const MeasuredLoad& measured : all) {
-    if (std::string text = simulator.difference_at({}, step_from(measured), highest);
-        !text.empty()) {
+  const double highest = std::ranges::max(all, {}, &LoadStep::load).load;
+  for (const LoadStep& step : all) {
+    if (std::string text = simulator.difference_at({}, step, highest); !text.empty()) {
       return text;
     }
   }

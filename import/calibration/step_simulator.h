@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "import/calibration/fit.h"
-#include "planning/load_parameter.h"
 #include "planning/runner.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::traced {
 
@@ -31,9 +31,12 @@ class StepSimulator {
   /// The parameter that `init` writes for CPU times from a low utilisation.
   [[nodiscard]] bool is_cpu_saving(const ValueRange& range) const;
 
+  /// The share of that parameter which applies to the work of a component.
+  [[nodiscard]] double share_of_saving(const std::string& component) const;
+
   /// The saving of CPU time is 0 at the traced load, where the time was measured. It grows evenly
   /// to its value at the load `highest`, and no further.
-  [[nodiscard]] Prediction predict(Values values, const LoadStep& step, double highest);
+  [[nodiscard]] Prediction predict(const Values& values, const LoadStep& step, double highest);
 
   /// Says how the model misses a step; empty if it does not. Near a limit, a small error of the
   /// capacity is a large one of the latency, so the results of 7% more or less load count too.
@@ -43,11 +46,15 @@ class StepSimulator {
 
  private:
   struct Simulated {
-    std::map<double, double> latencies{};  // by share, as in MeasuredLatency
+    // By operation as in LoadStep, and by share as in MeasuredLatency:
+    std::map<std::string, std::map<double, double>> latencies{};
+    double busiest = 0;
+    std::map<std::string, std::pair<double, double>> cores{};  // busy ones and all, by component
     double errors = 0;
     bool is_overloaded = false;
   };
 
+  [[nodiscard]] const Simulated& simulated(Values values, const LoadStep& step, double highest);
   [[nodiscard]] CompiledScenario load(const std::vector<std::string>& settings) const;
   [[nodiscard]] std::vector<std::string> mix_settings(const LoadStep& step) const;
   [[nodiscard]] Simulated simulate(std::vector<std::string> settings, const LoadStep& step) const;
@@ -58,6 +65,8 @@ class StepSimulator {
   LoadParameter parameter_;
   std::map<std::pair<std::vector<std::string>, bool>, Simulated> known_;
 };
+
+[[nodiscard]] std::vector<LoadStep> steps_of(const EvidenceKeys& evidence);
 
 /// Says how a scenario misses the first of its measurements that it misses; else empty.
 [[nodiscard]] std::string missed_evidence(const LoadRequest& scenario,

@@ -163,7 +163,12 @@ void add_obstacles(const TracedSystem& system,
   if (const std::vector<std::string> open = open_questions(system.facts, system.requests);
       !open.empty()) {
     result.obstacles.push_back(fmt::format("the facts of {} lack {}", file, fmt::join(open, "; ")));
-  } else if (const auto differs = system.check.evidence(1).differs) {
+  } else if (const auto differs = system.check
+                                      .evidence(1,
+                                                system.facts.latency_limit.limits()
+                                                    ? system.facts.latency_limit.value.value_or(0)
+                                                    : 0)
+                                      .differs) {
     result.obstacles.push_back(
         fmt::format("the model of {} misses its traces: {}", file, *differs));
   }

@@ -49,6 +49,9 @@ bool is_access_log(const fs::path& file) {
 class LogSpans {
  public:
   void add(const RequestRecord& record) {
+    if (record.is_dropped) {
+      return;
+    }
     const std::uint64_t hash = mix_bits(++origin_.requests);
     ++by_minute_[record.start / (60 * kLogSecond)];
     timed_ += record.duration ? 1U : 0U;

@@ -9,6 +9,7 @@
 #include "sim/base/parse_number.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/table/request_rules.h"
 
 namespace napkin::traced {
 
@@ -61,6 +62,11 @@ std::string name_of_query(std::string_view name, const Attributes& attributes) {
       attributes.first_of("db.collection.name db.sql.table db.mongodb.collection");
   if (!operation.empty() && !table.empty()) {
     return fmt::format("{} {}", operation, table);
+  }
+  if (const std::string_view stated =
+          attributes.first_of("db.query.summary db.stored_procedure.name");
+      !stated.empty()) {
+    return std::string(stated);
   }
   const std::string summary =
       summary_of_sql(attributes.first_of("db.query.text db.statement sql.query"));
@@ -212,9 +218,12 @@ bool is_cache_system(std::string_view system) {
 }
 
 void interpret(std::string_view name, const Attributes& attributes, Texts& texts, Span& span) {
-  const std::string_view status = attributes.first_of("http.response.status_code http.status_code");
+  const int status =
+      parse_number<int>(attributes.first_of("http.response.status_code http.status_code"))
+          .value_or(200);
   const std::string_view error = attributes.first_of("error");
-  span.failed = span.failed || parse_number<int>(status).value_or(0) >= 500 ||
+  span.failed = span.failed || is_failed_status(status) ||
+                is_failed_grpc_status(attributes.first_of("rpc.grpc.status_code")) ||
                 (!error.empty() && error != "false") ||
                 attributes.first_of("otel.status_code") == "ERROR";
   // The spans that napkin exports contain the network.
@@ -225,12 +234,12 @@ void interpret(std::string_view name, const Attributes& attributes, Texts& texts
   span.start += network / 2;
   span.duration -= network;
   interpret_message(name, attributes, span);
-  std::string_view agent =
+  const std::string_view agent =
       attributes.first_of("user_agent.original user.agent.original http.user_agent user_agent");
-  span.is_probe =
-      span.kind == SpanKind::kServer && !agent.empty() &&
-      (agent == "Envoy/HC" || agent == "Consul Health Check" ||
-       is_among(take_until(agent, "/"), "kube-probe ELB-HealthChecker GoogleHC Prometheus"));
+  span.is_probe = span.kind == SpanKind::kServer && is_agent_of_probe(agent);
+  span.is_connection =
+      span.kind == SpanKind::kServer &&
+      opens_connection(attributes.first_of("http.request.method http.method"), status);
   const bool may_call = span.kind == SpanKind::kClient || span.kind == SpanKind::kInternal;
   const std::string system =
       may_call ? lower_case(attributes.first_of("db.system.name db.system db.type")) : "";
@@ -250,6 +259,14 @@ void interpret(std::string_view name, const Attributes& attributes, Texts& texts
     span.peer = texts.number_of(peer_of(attributes));
   } else if (span.kind != SpanKind::kInternal && span.kind != SpanKind::kServer) {
     span.peer = texts.number_of(without_identifiers(queue_of(name, attributes)));
+    constexpr std::uint32_t kBatchMax = 10'000;
+    span.group = texts.number_of(std::string(
+        attributes.first_of("messaging.consumer.group.name messaging.destination.subscription.name "
+                            "messaging.kafka.consumer.group messaging.kafka.consumer_group")));
+    span.messages =
+        std::min(parse_number<std::uint32_t>(attributes.first_of("messaging.batch.message_count"))
+                     .value_or(0),
+                 kBatchMax);
   }
 }
 

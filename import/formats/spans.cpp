@@ -10,11 +10,13 @@
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
+#include "import/formats/span_links.h"
 #include "import/formats/span_meaning.h"
 #include "sim/base/mix.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/units.h"
 #include "sim/table/json_stream.h"
+#include "sim/table/request_rules.h"
 
 namespace napkin::traced {
 
@@ -127,6 +129,7 @@ class SpanReader {
         span.kind = SpanKind::kInternal;
       }
     }
+    find_producers(spans_);
     if (late_ > 0) {
       spans_.notes.push_back(
           fmt::format("Of {} later additions to spans, only the errors are read.", late_));
@@ -140,7 +143,8 @@ class SpanReader {
   };
 
   bool take(const JsonValue& object, std::string_view list) {
-    if (list == "attributes" || list == "tags" || list == "references" || list == "values") {
+    if (list == "attributes" || list == "tags" || list == "references" || list == "links" ||
+        list == "values") {
       return false;
     }
     if (object.find("span_id") != nullptr && object.find("service") != nullptr) {
@@ -174,6 +178,10 @@ class SpanReader {
         .failed = code == "2" || code.ends_with("ERROR")};
     span.duration =
         nanoseconds_of(field_of(written, "endTimeUnixNano", "end_time_unix_nano"), 1) - span.start;
+    if (const std::vector<JsonValue>& links = written["links"].members; !links.empty()) {
+      span.link = link_to(hash_of_identifier(field_of(links.front(), "traceId", "trace_id").text),
+                          hash_of_identifier(field_of(links.front(), "spanId", "span_id").text));
+    }
     add(span, written["name"].text, attributes_of(written["attributes"]), "");
   }
 
@@ -191,6 +199,9 @@ class SpanReader {
           (span.parent == 0 || reference["refType"].text == "CHILD_OF")) {
         span.parent = hash_of_identifier(reference["spanID"].text);
         span.is_detached = reference["refType"].text == "FOLLOWS_FROM";
+      } else if (span.link == 0) {
+        span.link =
+            link_to(trace == 0 ? span.trace : trace, hash_of_identifier(reference["spanID"].text));
       }
     }
     if (const JsonValue* const process = written.find("process")) {
@@ -213,7 +224,8 @@ class SpanReader {
               .failed = written["tags"].find("error") != nullptr};
     if (written.find("timestamp") == nullptr && written.find("duration") == nullptr) {
       ++late_;
-      if (span.failed || parse_number<int>(tags.first_of("http.status_code")) >= 500) {
+      if (span.failed ||
+          is_failed_status(parse_number<int>(tags.first_of("http.status_code")).value_or(200))) {
         late_failures_.emplace(span.trace, span.id);
       }
       return;

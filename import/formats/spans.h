@@ -54,15 +54,19 @@ struct Span {
   std::int64_t duration = 0;  ///< nanoseconds
   std::uint32_t service = 0;
   std::uint32_t instance = 0;
-  std::uint32_t name = 0;     ///< without identifiers: "GET /users/:id"
-  std::uint32_t peer = 0;     ///< the address of the called server, or the name of a queue
-  std::uint32_t system = 0;   ///< of a database or a cache: "postgresql"
-  std::uint32_t process = 0;  ///< within its instance
+  std::uint32_t name = 0;      ///< without identifiers: "GET /users/:id"
+  std::uint32_t peer = 0;      ///< the address of the called server, or the name of a queue
+  std::uint32_t system = 0;    ///< of a database or a cache: "postgresql"
+  std::uint32_t process = 0;   ///< within its instance
+  std::uint32_t group = 0;     ///< of consumers that share the messages of a queue
+  std::uint32_t messages = 0;  ///< of a batch; 0: not stated
+  std::uint64_t link = 0;      ///< the span that has sent its first message; 0: not traced
   SpanKind kind = SpanKind::kInternal;
   bool failed = false;
-  bool is_probe = false;     ///< a health check or a scrape
-  bool is_detached = false;  ///< its parent does not wait for it
-  bool creates = false;      ///< a message, which a further span sends
+  bool is_probe = false;       ///< a health check or a scrape
+  bool is_connection = false;  ///< a WebSocket or a tunnel
+  bool is_detached = false;    ///< its parent does not wait for it
+  bool creates = false;        ///< a message, which a further span sends
   CacheAccess access{};
 };
 

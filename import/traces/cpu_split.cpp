@@ -19,6 +19,18 @@ struct Moments {
   double variance = 0;
 };
 
+/// The approximation of Sakasegawa (1977) for the chance that all cores are busy.
+double chance_to_wait(double utilisation, double cores) {
+  return math::pow(utilisation, std::sqrt(2 * (cores + 1)) - 1);
+}
+
+/// On shared cores, work of any length takes so many times as long.
+double stretch_of(const Processor& processor) {
+  return processor.is_shared ? 1 + chance_to_wait(processor.utilisation, processor.cores) /
+                                       (processor.cores * (1 - processor.utilisation))
+                             : 1;
+}
+
 class CpuSplitter {
  public:
   CpuSplitter(const Requests& requests, const Facts& facts, Model& model)
@@ -33,7 +45,9 @@ class CpuSplitter {
       add_work(index);
     }
     for (std::size_t index = 0; index < requests_.components.size(); ++index) {
-      core_waits_[index] = model_.processors[index].is_known ? core_wait_of(index) : Moments();
+      core_waits_[index] = model_.processors[index].is_known && !model_.processors[index].is_shared
+                               ? core_wait_of(index)
+                               : Moments();
     }
     for (Operation& operation : model_.operations) {
       for (Shape& shape : operation.shapes) {
@@ -82,6 +96,7 @@ class CpuSplitter {
                       requests_.seconds));
       throw ScenarioError(diagnostics);
     }
+    processor.is_shared = known.threads.value.value_or(kNoLimit) > processor.cores;
     // A limit of half a core is one core at half the speed.
     const double cpu = 1e9 * busy_cores(index) * static_cast<double>(requests_.entries) / *rate *
                        processor.cores / *cores;
@@ -96,7 +111,8 @@ class CpuSplitter {
         replies += shape.fails ? 0 : visits;
       }
     }
-    const double share = cpu >= local ? 1 : cpu / local;
+    local /= stretch_of(processor);
+    const double share = (cpu >= local ? 1 : cpu / local) / stretch_of(processor);
     processor.after_reply = std::max(0.0, cpu - local) / std::max(replies, 1.0);
     for (Operation& operation : model_.operations) {
       for (Shape& shape : operation.shapes) {
@@ -107,7 +123,7 @@ class CpuSplitter {
     }
   }
 
-  /// The approximation of Sakasegawa (1977) for several servers. A wait is 0 or exponential.
+  /// A wait is 0 or exponential.
   [[nodiscard]] Moments core_wait_of(std::size_t index) const {
     const Processor& processor = model_.processors[index];
     const std::string& machine = facts_.components[index].machine;
@@ -132,7 +148,7 @@ class CpuSplitter {
         }
       }
     }
-    const double chance = math::pow(utilisation, std::sqrt(2 * (cores + 1)) - 1);
+    const double chance = chance_to_wait(utilisation, cores);
     const double wait = squares / (2 * std::max(sum, 1.0)) / (cores * (1 - utilisation));
     return {chance * wait, chance * (2 - chance) * wait * wait};
   }
@@ -165,7 +181,8 @@ class CpuSplitter {
     const Moments& core = core_waits_[operation.component];
     const bool is_entry = 2 * operation.entries > operation.visits;
     const double queueings = (is_entry ? 0 : 1) + (operation.has_calls() ? 1 : 0);
-    double taken = mean_of(shape.work) + queueings * core.mean;
+    const double stretch = stretch_of(model_.processors[operation.component]);
+    double taken = stretch * mean_of(shape.work) + queueings * core.mean;
     for (const Stage& stage : shape.stages) {
       double longest = 0;
       for (const Lane& lane : stage) {
@@ -187,8 +204,8 @@ class CpuSplitter {
       shape.wait = shape.own;
       return;
     }
-    const double left =
-        variance - variance_of(shape.work) - queueings * core.variance - loop.variance;
+    const double left = variance - stretch * stretch * variance_of(shape.work) -
+                        queueings * core.variance - loop.variance;
     const double least = std::min(variance / (own * own), 0.1) * mean * mean;
     shape.wait = reshaped(shape.own, mean, std::max(left, least));
   }

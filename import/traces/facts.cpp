@@ -11,12 +11,14 @@
 
 #include "import/formats/images.h"
 #include "import/formats/input_file.h"
+#include "import/formats/load_table.h"
 #include "import/formats/prometheus.h"
 #include "import/formats/yaml_documents.h"
 #include "import/traces/facts_file.h"
 #include "import/traces/metric_facts.h"
 #include "import/traces/names.h"
 #include "import/traces/request_list.h"
+#include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/base/shell_word.h"
@@ -63,6 +65,8 @@ void add_conclusions(const Requests& requests, Facts& facts) {
       known.threads = {1,
                        component.language == "nodejs" ? "Node.js has one event loop"
                                                       : "Redis runs commands on one thread"};
+    } else if (component.language == "go") {
+      known.threads = {kNoLimit, "Go has a goroutine for each request"};
     }
   }
 }
@@ -112,6 +116,35 @@ std::size_t component_of(const Deployed& deployed,
   }
   return static_cast<std::size_t>(std::ranges::find_if(requests.components, is_product) -
                                   requests.components.begin());
+}
+
+/// Unless the CPU seconds of the recording are known, the nearest load gives them.
+void add_cpu_table(const std::filesystem::path& file, const Requests& requests, Facts& facts) {
+  for (const auto& [name, points] : read_cpu_table(file.string())) {
+    const Component* const named = find_in(requests.components, name, &Component::name);
+    const std::size_t index = named == nullptr
+                                  ? component_named(requests, name)
+                                  : static_cast<std::size_t>(named - requests.components.data());
+    if (index == kNoIndex) {
+      refuse_at({file},
+                "the traces have no component " + quote(name),
+                suggestion(name, collected(requests.components, &Component::name)));
+    }
+    ComponentFacts& known = facts.components[index];
+    known.cpu_points = joined(std::move(known.cpu_points), points);
+    known.cpu_points_origin = file.filename().string();
+    const double rate = facts.rate(requests).value_or(0);
+    const CpuPoint near = std::ranges::min(
+        points, {}, [rate](const CpuPoint& one) { return std::abs(one.load - rate); });
+    const double cores =
+        near.is_share ? facts.usable_cores(index, requests.components[index].role).value_or(0) *
+                            known.replicas.value.value_or(0)
+                      : 1;
+    if (const double seconds = near.busy * cores * rate / near.load * requests.seconds;
+        seconds > 0 && !known.cpu_seconds.value) {
+      known.cpu_seconds = {seconds, known.cpu_points_origin, whole_file(file)};
+    }
+  }
 }
 
 /// The files of the facts, and the folders of Kustomize among them.
@@ -251,10 +284,16 @@ std::optional<double> Facts::usable_cores(std::size_t component, Role role) cons
 
 Facts read_facts(const std::vector<std::string>& paths, const Requests& requests) {
   std::vector<std::filesystem::path> answers;
+  std::vector<std::filesystem::path> tables;
   std::vector<Node> manifests;
   std::vector<Node> files;
   const FactFiles given(paths);
   for (const std::filesystem::path& file : given.files) {
+    if (const std::string ending = lower_case(file.extension().string());
+        ending == ".csv" || ending == ".tsv") {
+      tables.push_back(file);
+      continue;
+    }
     if (is_prometheus_answer(file)) {
       answers.push_back(file);
       continue;
@@ -272,6 +311,9 @@ Facts read_facts(const std::vector<std::string>& paths, const Requests& requests
   add_metrics(answers, requests, facts);
   for (const Node& document : files) {
     read_facts_file(document, requests, facts);
+  }
+  for (const std::filesystem::path& file : tables) {
+    add_cpu_table(file, requests, facts);
   }
   return facts;
 }

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "import/formats/manifests.h"
+#include "import/traces/cpu_trend.h"
 #include "import/traces/requests.h"
 
 namespace napkin::traced {
@@ -47,6 +48,8 @@ struct ComponentFacts {
   bool is_unlimited = false;            ///< the user declares that it is never the limit
   std::string machine{};
   std::optional<Deployed> deployed{};
+  std::vector<CpuPoint> cpu_points{};  ///< its CPU time at several loads
+  std::string cpu_points_origin{};
 
   /// A balancer applies the readiness probe.
   [[nodiscard]] bool has_balancer() const {

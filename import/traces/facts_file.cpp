@@ -29,6 +29,8 @@ constexpr std::string_view kFactsHelp = R"(#
 #              answer of Prometheus to a range query for the plain counter
 #              container_cpu_usage_seconds_total. Linux: the change
 #              of usage_usec in the container's cpu.stat, or of ps -o cputime.
+#              Best of all, let that query cover two or more loads, and include
+#              the counter of requests, such as http_requests_total.
 # threads      The threads or worker processes of a replica that run requests;
 #              see the settings of the server. 1 for an event loop, and none if
 #              each request gets its own. With several event loops, also write

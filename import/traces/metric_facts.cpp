@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "import/formats/input_file.h"
+#include "import/formats/metric_meaning.h"
 #include "import/formats/prometheus.h"
 #include "import/traces/names.h"
 #include "sim/base/nearest_name.h"
@@ -19,31 +20,6 @@
 namespace napkin::traced {
 
 namespace {
-
-std::string label_value(const Metric& metric, std::string_view labels) {
-  while (!labels.empty()) {
-    const auto found = metric.labels.find(std::string(take_until(labels, " ")));
-    if (found != metric.labels.end() && !found->second.empty()) {
-      return found->second;
-    }
-  }
-  return "";
-}
-
-/// A pod of a StatefulSet ends with a number, and one of a Deployment with two hashes, which have
-/// no vowels.
-std::string workload_of(const Metric& metric) {
-  std::string name = label_value(metric, "deployment statefulset");
-  if (!name.empty()) {
-    return name;
-  }
-  name = label_value(metric, "pod");
-  const auto last = [&name] { return name.substr(name.rfind('-') + 1); };
-  const bool is_numbered = last().size() < 5 && std::ranges::all_of(last(), is_digit);
-  name = name.substr(0, name.rfind('-'));
-  const bool has_hash = last().size() > 2 && last().find_first_of("aeiou") == name.npos;
-  return !is_numbered && has_hash ? name.substr(0, name.rfind('-')) : name;
-}
 
 /// The fact that a metric other than the CPU time gives; null if there is none.
 Fact* fact_of(const Metric& metric, const Requests& requests, std::size_t index, Facts& facts) {
@@ -57,8 +33,13 @@ Fact* fact_of(const Metric& metric, const Requests& requests, std::size_t index,
   if (metric.name == "kube_pod_container_resource_limits") {
     return resource != metric.labels.end() && resource->second == "cpu" ? &known.cores : nullptr;
   }
-  if (is_among(metric.name, "tomcat_threads_config_max_threads jetty_threads_config_max")) {
+  if (is_among(metric.name,
+               "tomcat_threads_config_max_threads jetty_threads_config_max puma_max_threads "
+               "gunicorn_workers phpfpm_total_processes uwsgi_workers")) {
     return &known.threads;
+  }
+  if (counts_cores(metric)) {
+    return known.cores.value ? nullptr : &known.cores;
   }
   std::vector<std::size_t> databases;
   for (const std::size_t callee : requests.components[index].callees) {
@@ -66,9 +47,10 @@ Fact* fact_of(const Metric& metric, const Requests& requests, std::size_t index,
       databases.push_back(callee);
     }
   }
-  const bool is_pool = is_among(metric.name,
-                                "hikaricp_connections_max db_client_connections_max "
-                                "db_client_connection_max go_sql_max_open_connections");
+  const bool is_pool = is_among(
+      metric.name,
+      "hikaricp_connections_max db_client_connections_max "
+      "db_client_connection_max go_sql_max_open_connections pg_pool_max pgxpool_max_conns");
   return is_pool && databases.size() == 1 ? &known.pools[databases.front()] : nullptr;
 }
 
@@ -81,6 +63,7 @@ class MetricTable {
                             static_cast<double>(requests_.last_start) / 1e9};
     const std::string name = file.filename().string();
     const std::size_t before = rows_.size();
+    bool has_counter = false;
     for (const Metric& metric : read_metrics(file, window, facts_.notes)) {
       if (metric.name.empty() && lower_case(name).find("cpu") == name.npos) {
         refuse_at({file},
@@ -91,11 +74,15 @@ class MetricTable {
       // cAdvisor also reports the sum of each pod, and its pause container.
       const bool is_sum = metric.labels.contains("pod") && metric.labels.contains("id") &&
                           (container.empty() || container == "POD");
-      if (!is_sum && metric.value != 0) {
+      if (!is_sum && metric.value == 0 && counts_cpu(metric) && !metric.totals.empty() &&
+          metric.totals.back().second > 0) {
+        of_other_times_.emplace(component_of(metric), metric);
+      } else if (!is_sum && (metric.value != 0 || counts_requests(metric))) {
         add(file, metric);
+        has_counter = has_counter || counts_requests(metric);
       }
     }
-    if (rows_.size() == before) {
+    if (rows_.size() == before && !has_counter) {
       facts_.notes.push_back(name + " has no known metric of a traced component.");
     }
   }
@@ -148,7 +135,87 @@ class MetricTable {
     }
   }
 
+  /// The counter of the service with the most users gives the load, now and at other times.
+  void add_loads() {
+    std::map<std::size_t, double> entries;
+    std::map<std::size_t, double> served;
+    for (const Request& request : requests_.all) {
+      entries[request.component] += request.is_entry() ? 1 : 0;
+      served[request.component] += request.queue == kNoIndex ? 1 : 0;
+    }
+    const auto counted = std::ranges::max_element(
+        counters_, {}, [&entries](const auto& one) { return entries[one.first]; });
+    if (counted == counters_.end() || served[counted->first] == 0) {
+      return;
+    }
+    const auto& [source, series] = *counted->second.begin();
+    const double for_each = static_cast<double>(requests_.entries) / served[counted->first];
+    double load = 0;
+    std::set<std::string> spaces;
+    for (const Metric& metric : series) {
+      load += for_each * metric.value;
+      spaces.insert(label_value(metric, "namespace"));
+    }
+    if (spaces.size() > 1 || load <= 0 || requests_.seconds <= 0) {
+      return;
+    }
+    if (!facts_.sampling.value) {
+      facts_.sampling = {
+          std::min(static_cast<double>(requests_.entries) / requests_.seconds / load, 1.0),
+          source.second + " in " + source.first};
+    }
+    for (ComponentFacts& known : facts_.components) {
+      std::vector<Metric> cpus = cpu_series_of(known);
+      for (const auto& [index, metric] : of_other_times_) {
+        if (index != kNoIndex && &facts_.components[index] == &known &&
+            !is_sidecar(label_value(metric, "container"))) {
+          cpus.push_back(metric);
+        }
+      }
+      known.cpu_points = cpu_points_of(series, cpus);
+      known.cpu_points_origin = source.first;
+      for (CpuPoint& point : known.cpu_points) {
+        point.load *= for_each;
+      }
+    }
+  }
+
+  /// Each pod or target has its own series.
+  void add_replicas() {
+    for (ComponentFacts& known : facts_.components) {
+      const std::vector<Metric> series = cpu_series_of(known);
+      std::set<std::string> instances;
+      for (const Metric& metric : series) {
+        const bool is_whole = !metric.totals.empty() &&
+                              metric.totals.size() == series.front().totals.size() &&
+                              metric.totals.front().first == series.front().totals.front().first;
+        instances.insert(is_whole ? label_value(metric, "pod name instance") : "");
+      }
+      if (known.replicas.origin.empty() && !instances.empty() && !instances.contains("")) {
+        known.replicas = {static_cast<double>(instances.size()),
+                          "series in " + known.cpu_seconds.origin};
+      }
+    }
+  }
+
  private:
+  /// Those of one source with the best names.
+  [[nodiscard]] std::vector<Metric> cpu_series_of(const ComponentFacts& known) const {
+    const Row* best = nullptr;
+    for (const Row& row : rows_) {
+      best = row.fact == &known.cpu_seconds && (best == nullptr || row.rank > best->rank) ? &row
+                                                                                          : best;
+    }
+    std::vector<Metric> series;
+    for (const Row& row : rows_) {
+      if (known.cpu_seconds.value && best != nullptr && row.fact == best->fact &&
+          row.source == best->source) {
+        series.push_back(row.series);
+      }
+    }
+    return series;
+  }
+
   struct Row {
     Fact* fact = nullptr;
     Fact value{};
@@ -159,6 +226,7 @@ class MetricTable {
     double tolerance = 1e-6;
     std::size_t component = 0;
     std::string space{};
+    Metric series{};  // of a CPU time
   };
 
   /// Any of the namespaces of a component may be the traced one, so its series decide nothing.
@@ -240,11 +308,14 @@ class MetricTable {
       ignored_.insert(row.owner.empty() ? label_value(metric, "job __name__") : row.owner);
       return;
     }
+    if (counts_requests(metric)) {
+      if (!is_of_probe(metric)) {
+        counters_[index][{file.filename().string(), metric.name}].push_back(metric);
+      }
+      return;
+    }
     ComponentFacts& known = facts_.components[index];
-    const bool is_cpu =
-        metric.name.empty() || is_among(metric.name,
-                                        "container_cpu_usage_seconds_total "
-                                        "process_cpu_seconds_total process_cpu_time_seconds_total");
+    const bool is_cpu = metric.name.empty() || counts_cpu(metric);
     row.fact = is_cpu ? &known.cpu_seconds : fact_of(metric, requests_, index, facts_);
     if (row.fact == nullptr) {
       ignored_.insert(metric.name);
@@ -268,11 +339,14 @@ class MetricTable {
                          (known.deployed && known.deployed->container == container);
     const bool is_own =
         workload.empty() || is_named(index, workload) || is_named(index, without_version(workload));
-    row.rank = !is_main && is_sidecar(container) ? -1 : 2 * int{is_own} + int{is_main};
+    row.rank = !is_main && is_sidecar(container) ? -1
+               : counts_cores(metric)            ? 0
+                                                 : 2 * int{is_own} + int{is_main};
     row.value.origin += is_main ? "" : ", container " + container;
     row.source = fmt::format("{} {} {}", file.string(), metric.name, row.owner);
     row.part = is_cpu ? std::to_string(rows_.size()) : row.fact == &known.replicas ? workload : "";
     row.tolerance = is_cpu ? 0.1 : row.tolerance;
+    row.series = is_cpu ? metric : Metric();
     rows_.push_back(std::move(row));
   }
 
@@ -280,6 +354,10 @@ class MetricTable {
   Facts& facts_;
   std::vector<Row> rows_;
   std::set<std::string> ignored_;
+  std::multimap<std::size_t, Metric> of_other_times_;  // CPU series, by component
+  // The counters of requests, by component, and by file and name:
+  std::map<std::size_t, std::map<std::pair<std::string, std::string>, std::vector<Metric>>>
+      counters_;
 };
 
 }  // namespace
@@ -292,6 +370,8 @@ void add_metrics(const std::vector<std::filesystem::path>& files,
     table.read(file);
   }
   table.decide();
+  table.add_loads();
+  table.add_replicas();
 }
 
 }  // namespace napkin::traced

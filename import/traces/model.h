@@ -70,6 +70,7 @@ struct Processor {
   double cores = 0;        ///< of a replica, whole
   double utilisation = 0;  ///< at the traced load
   double after_reply = 0;  ///< CPU time of a request that no span covers
+  bool is_shared = false;  ///< its threads take turns on the cores; an event loop runs in order
 };
 
 /// An operation as users call it, and its traced results.

@@ -266,14 +266,38 @@ class QueueFinder {
     }
   }
 
-  /// True if the queue is that of the cores.
-  [[nodiscard]] bool is_cpu(std::size_t component, const PlaceFit& fit) const {
+  /// An event loop ends its spans one after the other, with its work for a request between them.
+  /// Returns that time, or 0 if no such loops can be the places.
+  [[nodiscard]] double turn_of_event_loop(const Visit& visit, std::size_t places) const {
+    const Request& request = requests_.all[visit.request];
+    if (request.caller == kNoIndex ||
+        requests_.components[request.component].role == Role::kService) {
+      return 0;
+    }
+    const std::size_t caller = requests_.all[request.caller].component;
+    const ComponentFacts& known = facts_.components[caller];
+    const double loops = known.is_blocking.value_or(known.threads.value != 1)
+                             ? 0
+                             : known.threads.value.value_or(1) * known.replicas.value.value_or(1);
+    return static_cast<double>(places) > loops
+               ? 0
+               : 1e9 * known.cpu_seconds.value.value_or(0) /
+                     static_cast<double>(
+                         std::ranges::count(requests_.all, caller, &Request::component));
+  }
+
+  /// True if busy cores, or the event loop of the caller, explain the queue.
+  [[nodiscard]] bool is_cpu(std::size_t component,
+                            const std::vector<Visit>& visits,
+                            const PlaceFit& fit) const {
     const std::optional<double> cores =
         facts_.usable_cores(component, requests_.components[component].role);
-    const double cpu = 1e9 * facts_.components[component].cpu_seconds.value.value_or(0) /
-                       std::min(cores.value_or(1), 1.0);
-    return cores && static_cast<double>(fit.places) >= *cores &&
-           fit.held * static_cast<double>(fit.queued.size()) < 1.5 * cpu;
+    const double cpu = cores && static_cast<double>(fit.places) >= *cores
+                           ? 1e9 * facts_.components[component].cpu_seconds.value.value_or(0) /
+                                 std::min(*cores, 1.0)
+                           : 0;
+    return fit.held < 1.5 * (cpu / static_cast<double>(visits.size()) +
+                             turn_of_event_loop(visits.front(), fit.places));
   }
 
   /// True if it is that of a pool or of threads, which the facts have.
@@ -292,7 +316,7 @@ class QueueFinder {
               const Stretch& stretch,
               const std::vector<Visit>& visits,
               const PlaceFit& fit) {
-    if (is_cpu(component, fit)) {
+    if (is_cpu(component, visits, fit)) {
       return;
     }
     const auto places = static_cast<double>(fit.places);
@@ -305,6 +329,11 @@ class QueueFinder {
     }
     take_out_queue(visits, fit);
     if (is_new) {
+      requests_.notes.push_back(fmt::format(
+          "The spans suggest a lock or a pool in {0} that admits {1} at once, and the scenario has "
+          "this limit. If there is none, answer {0}: {{places: none}} in the facts.",
+          requests_.components[component].name,
+          fit.places));
       requests_.limits.push_back(
           {component,
            places,

@@ -21,11 +21,12 @@ namespace {
 /// traced only takes time.
 void complete_queue(Requests& requests, std::size_t queue) {
   std::size_t published = 0;
-  std::map<std::size_t, std::vector<std::size_t>> consumed;  // by service
+  // By service and group:
+  std::map<std::pair<std::size_t, std::uint32_t>, std::vector<std::size_t>> consumed;
   for (std::size_t index = 0; index < requests.all.size(); ++index) {
     published += requests.all[index].component == queue ? 1U : 0U;
     if (requests.all[index].queue == queue) {
-      consumed[requests.all[index].component].push_back(index);
+      consumed[{requests.all[index].component, requests.all[index].name}].push_back(index);
     }
   }
   Component& component = requests.components[queue];
@@ -48,13 +49,13 @@ void complete_queue(Requests& requests, std::size_t queue) {
       ++published;
     }
   }
-  for (const auto& [service, messages] : consumed) {
+  for (const auto& [group, messages] : consumed) {
     const double ratio = static_cast<double>(messages.size()) / static_cast<double>(published);
     if (ratio < 0.85 || ratio > 1.15) {
       requests.notes.push_back(
           fmt::format("{} has {} spans for {} messages of {}. In the scenario, each message causes "
                       "one request.",
-                      requests.components[service].traced_name,
+                      requests.components[group.first].traced_name,
                       messages.size(),
                       published,
                       component.traced_name));
@@ -65,13 +66,16 @@ void complete_queue(Requests& requests, std::size_t queue) {
 /// The usual number of programs between their first and their last request. With few requests,
 /// these say nothing about their lives.
 double usual_number_of(const std::map<std::uint32_t, Samples>& starts) {
-  constexpr std::size_t kRequestsMin = 20;
+  constexpr std::size_t kRequestsMin = 5;
   Samples firsts;
   Samples lasts;
   Samples all;
   for (const auto& [program, times] : starts) {
-    firsts.push_back(std::ranges::min(times));
-    lasts.push_back(std::ranges::max(times));
+    // By chance, it may have lived a few gaps longer at each end.
+    const auto [first, last] = std::ranges::minmax(times);
+    const double gap = 2 * (last - first) / std::max(static_cast<double>(times.size()) - 1, 1.0);
+    firsts.push_back(first - gap);
+    lasts.push_back(last + gap);
     all = joined(std::move(all), times);
   }
   if (all.size() < kRequestsMin * starts.size()) {
@@ -79,13 +83,17 @@ double usual_number_of(const std::map<std::uint32_t, Samples>& starts) {
   }
   std::ranges::sort(firsts);
   std::ranges::sort(lasts);
-  return quantile_of(collected(all,
-                               [&](double time) {
-                                 return static_cast<double>(
-                                     (std::ranges::upper_bound(firsts, time) - firsts.begin()) -
-                                     (std::ranges::lower_bound(lasts, time) - lasts.begin()));
-                               }),
-                     0.5);
+  const double usual =
+      quantile_of(collected(all,
+                            [&](double time) {
+                              return static_cast<double>(
+                                  (std::ranges::upper_bound(firsts, time) - firsts.begin()) -
+                                  (std::ranges::lower_bound(lasts, time) - lasts.begin()));
+                            }),
+                  0.5);
+  const bool may_be_chance = all.size() < 4 * kRequestsMin * starts.size() &&
+                             usual > 0.75 * static_cast<double>(starts.size());
+  return may_be_chance ? static_cast<double>(starts.size()) : usual;
 }
 
 /// `times` are the arrivals in seconds, without pauses.
@@ -280,6 +288,32 @@ void note_unnamed_probes(Requests& requests) {
                       count,
                       requests.entries));
     }
+  }
+}
+
+void split_batch(Requests& requests, std::size_t index, std::size_t messages) {
+  constexpr std::size_t kRequestsMax = 10'000'000;  // a note then says that messages lack spans
+  if (messages < 2 || requests.all.size() > kRequestsMax) {
+    return;
+  }
+  Request& first = requests.all[index];
+  double own = first.duration;
+  for (const std::size_t call : first.calls) {
+    own -= std::min(own, requests.all[call].call_end - requests.all[call].call_start);
+  }
+  const double each = own / static_cast<double>(messages);
+  first.duration -= own - each;
+  first.call_end = first.start + first.duration;
+  Request next = first;
+  next.calls.clear();
+  next.duration = each;
+  for (std::size_t count = 1; count < messages; ++count) {
+    next.start = next.call_start = next.call_end;
+    next.call_end += each;
+    if (next.caller != kNoIndex) {
+      requests.all[next.caller].calls.push_back(requests.all.size());
+    }
+    requests.all.push_back(next);
   }
 }
 

@@ -34,4 +34,8 @@ struct Running {
 /// Asks about requests with the path of a health check, which no user agent confirms.
 void note_unnamed_probes(Requests& requests);
 
+/// Makes a request for each message of a batch. They share its own time, and the first one keeps
+/// its calls.
+void split_batch(Requests& requests, std::size_t index, std::size_t messages);
+
 }  // namespace napkin::traced

@@ -65,6 +65,10 @@ class Linker {
       probes_ += spans.size();
       return;
     }
+    if (std::ranges::any_of(spans, &Span::is_connection)) {
+      connections_ += spans.size();
+      return;
+    }
     tree_ = tree_of(spans);
     duplicates_ += spans.size() - tree_.spans.size();
     epoch_ = std::ranges::min(tree_.spans, {}, &Span::start).start;
@@ -78,6 +82,9 @@ class Linker {
     }
     for (const auto& [request, span] : std::exchange(pool_waits_, {})) {
       add_pool_wait(result_, request, tree_.spans[span], spans_.texts[tree_.spans[span].system]);
+    }
+    for (const auto& [request, messages] : std::exchange(batches_, {})) {
+      split_batch(result_, request, messages);
     }
     spans_.impossible += tree_.spans.size() - visited_;  // in a cycle, or too deep
     ++result_.traces;
@@ -94,6 +101,7 @@ class Linker {
     note(outside_, "Left out: {} client {} outside of any request.");
     note(fragments, "Left out: {} {} of traces whose first span is missing.");
     note(probes_, "Left out: {} {} of health checks and scrapes, which do not grow with the load.");
+    note(connections_, "Left out: {} {} of WebSockets and tunnels, which are no requests.");
     note(remove_requests(result_, begun_earlier(result_)),
          "Left out: {} {} of requests that began long before the recording, such as streams.");
     note(adopted_, "Placed by time: {} {} with a missing parent.");
@@ -239,9 +247,11 @@ class Linker {
               : component_of(Role::kQueue, span.peer, 0, spans_.texts[span.peer]);
       const std::size_t request = add_request(span, service_of(span), {});
       result_.all[request].queue = queue;
-      result_.all[request].has_producer = above.queue != kNoIndex;
+      result_.all[request].has_producer = above.queue != kNoIndex || span.link != 0;
+      batches_.emplace_back(request, span.messages);
       result_.all[request].name =
-          spans_.texts.number_of("process " + result_.components[queue].traced_name);
+          spans_.texts.number_of("process " + result_.components[queue].traced_name +
+                                 (span.group == 0 ? "" : " for " + spans_.texts[span.group]));
       above = {.request = request, .service = span.service, .depth = above.depth};
       return;
     }
@@ -255,6 +265,13 @@ class Linker {
       }
       above = {.request = request, .service = span.service, .depth = above.depth};
     }
+  }
+
+  [[nodiscard]] bool has_span_per_message(std::size_t batch) const {
+    return tree_.spans[batch].messages > 0 &&
+           std::ranges::any_of(tree_.children[batch], [this](std::size_t child) {
+             return tree_.spans[child].kind == SpanKind::kConsumer;
+           });
   }
 
   void visit(std::size_t index, Above above) {
@@ -276,9 +293,12 @@ class Linker {
         above.client = kNoIndex;
         const std::size_t queue = component_of(Role::kQueue, span.peer, 0, spans_.texts[span.peer]);
         result_.all[add_request(span, queue, above)].name = spans_.texts.number_of("publish");
+        batches_.emplace_back(result_.all.size() - 1, span.messages);
+
         above = {.service = span.service, .queue = queue, .depth = above.depth};
       }
-    } else if (span.kind != SpanKind::kReceiver || !processors_.contains(span.service)) {
+    } else if ((span.kind != SpanKind::kReceiver || !processors_.contains(span.service)) &&
+               !has_span_per_message(index)) {
       visit_server(span, above);
     }
     for (const std::size_t child : tree_.children[index]) {
@@ -330,6 +350,7 @@ class Linker {
   std::size_t outside_ = 0;
   std::size_t adopted_ = 0;
   std::size_t probes_ = 0;
+  std::size_t connections_ = 0;
 
   // Of the current trace:
   SpanTree tree_;
@@ -337,6 +358,7 @@ class Linker {
   std::size_t first_request_ = 0;
   std::size_t visited_ = 0;
   std::vector<std::pair<std::size_t, std::size_t>> pool_waits_;  // request and span
+  std::vector<std::pair<std::size_t, std::size_t>> batches_;     // a request and its messages
 };
 
 }  // namespace

@@ -53,7 +53,9 @@ std::string balancer_text(const Deployed& deployed, const std::vector<std::strin
                   "readiness probe in " + deployed.named_at.origin);
 }
 
-std::string autoscaler_text(const Deployed& deployed, const std::string& component, double cores) {
+std::string autoscaler_text(const Deployed& deployed,
+                            const std::string& component,
+                            double stretch) {
   const Autoscaler& scaler = *deployed.autoscaler;
   const std::string like = like_line("kubernetes_hpa", "HorizontalPodAutoscaler");
   return "    kind: controller\n" +
@@ -68,7 +70,7 @@ std::string autoscaler_text(const Deployed& deployed, const std::string& compone
                                   : key_line("scale_up", scaler.scale_up, "its behavior") +
                                         key_line("scale_down", scaler.scale_down, "its behavior")) +
          key_line("keep",
-                  fmt::format("{:.3g}%", 100 * std::clamp(scaler.cores / cores, 0.001, 1.0)),
+                  fmt::format("{:.0f}m", std::max(1000 * scaler.cores * stretch, 1.0)),
                   fmt::format("the autoscaler aims at {:.3g} busy cores", scaler.cores));
 }
 

@@ -26,9 +26,10 @@ namespace napkin::traced {
 [[nodiscard]] std::string balancer_text(const Deployed& deployed,
                                         const std::vector<std::string>& operations);
 
-/// The keys of the controller of an autoscaler. A replica of `component` has `cores`.
+/// The keys of the controller of an autoscaler. The scenario has made the work of `component`
+/// `stretch` times as long as it is.
 [[nodiscard]] std::string autoscaler_text(const Deployed& deployed,
                                           const std::string& component,
-                                          double cores);
+                                          double stretch);
 
 }  // namespace napkin::traced

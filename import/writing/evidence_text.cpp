@@ -46,6 +46,7 @@ std::string measured_text(const MeasuredLoad& measured) {
   text += measured.errors ? ", errors: " + measured_share_text(*measured.errors) : "";
   text += measured.unseen > 0 ? ", unseen: " + measured_share_text(measured.unseen) : "";
   text += measured.is_even ? ", even: true" : "";
+  text += measured.is_throughput ? ", completed: true" : "";
   const auto mix = collected(measured.mix, [](const auto& one) {
     return yaml_scalar(one.first, false) + ": " + measured_share_text(one.second);
   });
@@ -56,6 +57,13 @@ std::string measured_text(const MeasuredLoad& measured) {
 
 std::string evidence_text(const EvidenceKeys& evidence) {
   std::string text = evidence.traced ? "  traced: " + measured_text(*evidence.traced) + "\n" : "";
+  text += evidence.routes.empty() ? "" : "  routes:\n";
+  for (const auto& [name, route] : evidence.routes) {
+    text += fmt::format("    {}: {}\n", yaml_scalar(name, false), measured_text(route));
+  }
+  text += evidence.one_thread.empty()
+              ? ""
+              : fmt::format("  one_thread: [{}]\n", fmt::join(evidence.one_thread, ", "));
   text += evidence.tests.empty() ? "" : "  tests:\n";
   for (const MeasuredLoad& test : evidence.tests) {
     text += "    - " + measured_text(test) + "\n";

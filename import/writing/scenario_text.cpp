@@ -11,6 +11,7 @@
 #include "import/traces/facts_file.h"
 #include "import/traces/names.h"
 #include "import/traces/open_waits.h"
+#include "import/writing/cpu_text.h"
 #include "import/writing/deployment_text.h"
 #include "import/writing/evidence_text.h"
 #include "import/writing/steps_text.h"
@@ -55,6 +56,14 @@ class ScenarioWriter {
       const std::string& name = requests_.components[index].name;
       if (model_.processors[index].is_known) {
         written_.cpu_names[index] = parameters.add(name + "_cpu");
+      }
+      const ComponentFacts& known = facts_.components[index];
+      if (requests_.components[index].role == Role::kService && known.threads.limits() &&
+          known.is_blocking.value_or(known.threads.value > 1)) {
+        written_.thread_names[index] = parameters.add(name + "_threads");
+      }
+      if (known.workers.value) {
+        worker_names_[index] = parameters.add(name + "_workers");
       }
       if (facts_.components[index].has_balancer()) {
         written_.balancer_names[index] = names_.add(name + "_service");
@@ -121,6 +130,14 @@ class ScenarioWriter {
         add_once(evidence.fixed_hit_ratios, requests_.components[cache.component].name);
       }
     }
+    for (const auto& [index, parameter] : written_.cpu_names) {
+      if (facts_.components[index].threads.value == 1 && !written_.thread_names.contains(index)) {
+        evidence.one_thread.push_back(requests_.components[index].name);
+      }
+    }
+    for (const auto& [index, parameter] : worker_names_) {
+      places_["params." + parameter] = facts_.components[index].workers.place;
+    }
     return {text + objectives_text() + evidence_text(evidence), places_};
   }
 
@@ -157,23 +174,20 @@ class ScenarioWriter {
   }
 
   [[nodiscard]] std::string parameters_text() const {
-    std::vector<std::string> measured;
-    std::string lines;
-    bool may_save = false;
-    for (const auto& [index, parameter] : written_.cpu_names) {
-      const double utilisation = model_.processors[index].utilisation;
-      const double part = round_to_digits(part_of_cpu_saving(utilisation), 2);
-      const Fact& cpu = facts_.components[index].cpu_seconds;
-      may_save |= part > 0;
-      measured.push_back(
-          fmt::format("{}: {:.1f}%", requests_.components[index].name, 100 * utilisation));
-      lines += fmt::format("  {}: {}  # factor of its CPU time: {:.4g} CPU seconds ({})\n",
+    std::string lines = cpu_parameters_text(written_, rate_of(requests_, facts_));
+    for (const auto& [index, parameter] : written_.thread_names) {
+      const Fact& threads = facts_.components[index].threads;
+      lines += fmt::format("  {}: {}  # threads or processes of each replica ({})\n",
                            parameter,
-                           part == 0   ? "1"
-                           : part == 1 ? "\"{1 - cpu_saving}\""
-                                       : fmt::format("\"{{1 - {} * cpu_saving}}\"", part),
-                           *cpu.value,
-                           printable(cpu.origin));
+                           threads.value.value_or(1),
+                           printable(threads.origin));
+    }
+    for (const auto& [index, parameter] : worker_names_) {
+      const ComponentFacts& known = facts_.components[index];
+      lines += fmt::format("  {}: {}  # messages at once ({}, times the replicas)\n",
+                           parameter,
+                           known.workers.value.value_or(1) * known.replicas.value.value_or(1),
+                           printable(known.workers.origin));
     }
     for (const auto& [ends, parameter] : written_.pool_names) {
       const Fact& size = facts_.components[ends.first].pools.at(ends.second);
@@ -183,17 +197,11 @@ class ScenarioWriter {
                            requests_.components[ends.second].name,
                            printable(size.origin));
     }
-    return (measured.empty() ? ""
-                             : fmt::format("cpu_measured_at: {{{}}}  # utilisation\n",
-                                           fmt::join(measured, ", "))) +
+    return measured_cpu_text(written_) +
            fmt::format(
                "\nparams:\n  load: {}  # {}\n",
                format_quantity(QuantityKind::kRate, round_to_digits(rate_of(requests_, facts_), 3)),
                printable(load_origin())) +
-           (may_save ? fmt::format("  cpu_saving: 0% (0% to {}%)  # assumed: near its limit, a "
-                                   "service needs less CPU time\n",
-                                   100 * kCpuSavingMax)
-                     : "") +
            lines;
   }
 
@@ -259,13 +267,13 @@ class ScenarioWriter {
     for (const Operation& operation : model_.operations) {
       const ComponentFacts& known = facts_.components[operation.component];
       if (operation.queues.contains(queue)) {
-        text += fmt::format(
-            "      - {{call: {}, workers: {}, in_order: false, attempts: 1{}}}  # workers: {}\n",
-            written_.address_of(operation),
-            known.workers.value ? *known.workers.value * known.replicas.value.value_or(1) : 10'000,
-            timeout_text(written_.timeout_of(operation)),
-            known.workers.value ? printable(known.workers.origin) + ", times the replicas"
-                                : "placeholder");
+        text += fmt::format("      - {{call: {}, workers: {}, in_order: false, attempts: 1{}}}{}\n",
+                            written_.address_of(operation),
+                            known.workers.value
+                                ? fmt::format("\"{{{}}}\"", worker_names_.at(operation.component))
+                                : "10000",
+                            timeout_text(written_.timeout_of(operation)),
+                            known.workers.value ? "" : "  # workers: placeholder");
       }
     }
     return text;
@@ -291,6 +299,9 @@ class ScenarioWriter {
                                 ? fmt::format("; the limit of {} makes the work longer", *cores)
                                 : ""));
     }
+    text += processor.is_shared
+                ? key_line("order", "processor_sharing", "its threads take turns on the cores")
+                : "";
     text += known.machine.empty() ? "" : fmt::format("    machine: {}\n", known.machine);
     text += holds_text(written_, index) + "    on:\n";
     std::set<std::string> pools;
@@ -331,7 +342,9 @@ class ScenarioWriter {
       const std::string controller = names_.add(name + "_autoscaler");
       places_["components." + controller] = known.deployed->autoscaler->place;
       const double cores = facts_.usable_cores(index, requests_.components[index].role).value();
-      text += fmt::format("  {}:\n{}", controller, autoscaler_text(*known.deployed, name, cores));
+      text += fmt::format("  {}:\n{}",
+                          controller,
+                          autoscaler_text(*known.deployed, name, std::ceil(cores) / cores));
     }
     return text;
   }
@@ -376,7 +389,8 @@ class ScenarioWriter {
   const Facts& facts_;
   const Model& model_;
   std::vector<OpenWait> open_;
-  Names names_{"service"};  // of components
+  std::map<std::size_t, std::string> worker_names_;  // by component
+  Names names_{"service"};                           // of components
   std::map<std::string, Node> places_;
 };
 

@@ -177,8 +177,7 @@ class SkeletonWriter {
     if (deployed.autoscaler && kind == "service") {
       const std::string controller = names_.add(name + "_autoscaler");
       places_["components." + controller] = deployed.autoscaler->place;
-      text += fmt::format(
-          "  {}:\n{}", controller, autoscaler_text(deployed, name, deployed.cores.value_or(1)));
+      text += fmt::format("  {}:\n{}", controller, autoscaler_text(deployed, name, 1));
     }
     return text;
   }

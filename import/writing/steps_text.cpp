@@ -48,10 +48,7 @@ std::pair<Shape, Shape> split_at_place(const Shape& shape) {
 class StepWriter {
  public:
   StepWriter(const Written& written, const Operation& operation, std::set<std::string>& pools)
-      : written_(written),
-        operation_(operation),
-        known_(written.facts.components[operation.component]),
-        pools_(pools) {}
+      : written_(written), operation_(operation), pools_(pools) {}
 
   [[nodiscard]] Lines write() const {
     Lines lines;
@@ -64,22 +61,18 @@ class StepWriter {
     lines = joined(joined(joined(std::move(lines), key_lines()),
                           ways_lines(ways_of(written_.model, operation_))),
                    object_lines());
-    const bool is_service =
-        written_.requests.components[operation_.component].role == Role::kService;
-    if (is_service && known_.threads.limits() &&
-        known_.is_blocking.value_or(known_.threads.value > 1) && !lines.empty()) {
-      lines =
-          joined({fmt::format("- {}  # {}",
-                              connections_text("threads", fmt::format("{}", *known_.threads.value)),
-                              printable(known_.threads.origin)),
-                  "  steps:"},
-                 indented(std::move(lines), 4));
-    }
     const double after_reply = written_.model.processors[operation_.component].after_reply;
     if (after_reply >= 1000) {
       lines.emplace_back("- respond: ok");
       lines.push_back(
           fmt::format("- work: {}  # CPU time outside of the spans", cpu_text(after_reply)));
+    }
+    if (const auto threads = written_.thread_names.find(operation_.component);
+        threads != written_.thread_names.end() && !lines.empty()) {
+      lines =
+          joined({"- " + connections_text("threads", fmt::format("\"{{{}}}\"", threads->second)),
+                  "  steps:"},
+                 indented(std::move(lines), 4));
     }
     return lines.empty() ? Lines{"- return: ok"} : lines;
   }
@@ -302,7 +295,6 @@ class StepWriter {
 
   const Written& written_;
   const Operation& operation_;
-  const ComponentFacts& known_;
   std::set<std::string>& pools_;
 };
 

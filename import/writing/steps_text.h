@@ -26,10 +26,11 @@ struct Written {
   std::map<std::size_t, std::string> cpu_names{};  ///< by component, like the next map
   std::map<std::size_t, std::string> balancer_names{};
   std::map<std::pair<std::size_t, std::size_t>, std::string>
-      pool_names{};                                  ///< by caller and callee
-  std::vector<std::string> place_names{};            ///< of each of `Requests::limits`
-  std::map<std::size_t, std::string> open_names{};   ///< of unknown places, by component
-  std::map<std::size_t, std::string> cache_names{};  ///< of the modelled `Requests::caches`
+      pool_names{};                                   ///< by caller and callee
+  std::vector<std::string> place_names{};             ///< of each of `Requests::limits`
+  std::map<std::size_t, std::string> open_names{};    ///< of unknown places, by component
+  std::map<std::size_t, std::string> cache_names{};   ///< of the modelled `Requests::caches`
+  std::map<std::size_t, std::string> thread_names{};  ///< of blocking threads, by component
 
   /// "api.GET_items"; the name of the balancer if the component has one.
   [[nodiscard]] std::string address_of(const Operation& operation) const;

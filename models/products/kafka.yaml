@@ -198,9 +198,10 @@ gaps:
       log.
     when: [added and unsized, scaled and unsized, lost_disk and came_back and unsized]
   - what: >-
-      Without a throttle, only network cards and disks limit a copy. A published reassignment was six times slower, so
-      set copy_rate to a rate that your brokers have reached.
-    when: [added and data > 1GB and without copy_rate, scaled and data > 1GB and without copy_rate]
+      Without a throttle, a simulated copy yields to requests. Real reassignments have delayed them by seconds, and one
+      was six times slower, so set copy_rate to a rate that your brokers have reached.
+    when: [added and moved > 1GB and without copy_rate, scaled and moved > 1GB and without copy_rate]
+    hides_harm: true
   - what: >-
       A failed message is repeated until it succeeds. In Kafka the application decides, so write attempts and
       retry_delay of the consumer.

@@ -30,10 +30,19 @@ struct CopyInfo {
 /// Returns the shard of a key.
 using ShardOfKey = std::function<std::size_t(std::uint64_t key)>;
 
+/// The items from which on a structure no longer does its job. A run rarely has so many.
+struct StructureRoom {
+  double items = 0;          ///< 0: no limit
+  std::string operation{};   ///< that adds one
+  std::string key{};         ///< that gives more room
+  bool is_of_shard = false;  ///< otherwise all shards share it
+};
+
 /// A structure as the scenario describes it: read and checked, not yet built.
 struct StructurePlan {
   std::function<std::unique_ptr<Structure>(const CopyInfo&)> make;
-  double bytes = 0;                   ///< memory that each copy needs from the start
+  double bytes = 0;  ///< memory that each copy needs from the start
+  StructureRoom room{};
   std::optional<PartReference> of{};  ///< the component whose rows it refers to
   std::uint64_t own_rows = 0;         ///< of this structure, for others that refer to it
   /// All keys have the same initial state. Then one copy can serve many users.
@@ -140,6 +149,7 @@ class StructureMeasures {
 /// - `static constexpr bool kOneServer`, if an operation may concern several keys;
 /// - `static constexpr StructurePromise kPromise`, unless it is kOneOrder;
 /// - `static double bytes(const Options&)`, the memory of an empty copy, if keys determine it;
+/// - `static StructureRoom room(const Options&)`, if it can be full;
 /// - `static bool has_equal_keys(const Options&)`, see StructurePlan;
 /// - `static std::uint64_t rows(const Options&)`, the rows that others may refer to;
 /// - `static std::map<std::string, Law> works(const Options&)`, see StructurePlan;
@@ -222,6 +232,9 @@ class StructureRegistration {
     plan.make = [options](const CopyInfo& info) { return std::make_unique<S>(options, info); };
     if constexpr (requires { S::bytes(options); }) {
       plan.bytes = S::bytes(options);
+    }
+    if constexpr (requires { S::room(options); }) {
+      plan.room = S::room(options);
     }
     if constexpr (requires { S::has_equal_keys(options); }) {
       plan.has_equal_keys = S::has_equal_keys(options);

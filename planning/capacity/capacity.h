@@ -11,12 +11,12 @@
 #include "planning/faults/conditions.h"
 #include "planning/faults/recovery.h"
 #include "planning/judgement.h"
-#include "planning/load_parameter.h"
 #include "planning/load_search.h"
 #include "planning/range_effects.h"
 #include "planning/settled_start.h"
 #include "planning/sweep_row.h"
 #include "planning/trials.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

@@ -13,9 +13,10 @@ namespace napkin::planning {
 struct RealLoad {
   std::string component;
   std::string resource;
-  double busy = 0;               ///< may exceed 1
-  bool is_concentrated = false;  ///< a few of the servers do the work
-  bool is_room = false;          ///< it fills up, as memory does
+  double busy = 0;                     ///< may exceed 1
+  bool is_concentrated = false;        ///< a few of the servers do the work
+  bool is_room = false;                ///< it fills up, as memory does
+  std::optional<double> full_after{};  ///< seconds, for a structure that only grows
 };
 
 /// The real load contains `times` the requests of this run.

@@ -8,8 +8,8 @@
 
 #include "planning/estimate_lines.h"
 #include "planning/faults/damage.h"
-#include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

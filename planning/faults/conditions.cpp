@@ -7,6 +7,7 @@
 #include "planning/changing_load.h"
 #include "planning/faults/failure_cases.h"
 #include "planning/faults/fault_trials.h"
+#include "planning/faults/trial_window.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/system_model.h"
@@ -177,7 +178,7 @@ Sustained SurvivalTest::after_failures(Sustained healthy,
 std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& plan) const {
   Diagnostics reported_by_the_run;
   const std::vector<FailureCase> cases =
-      question_.empty() || !plan.controls.empty()
+      question_.empty() || !std::ranges::all_of(plan.controls, &Control::is_size)
           ? std::vector<FailureCase>()
           : read_failure_cases(plan, {}, question_, reported_by_the_run, Sampling::kBusiest).cases;
   const Traffic traffic = has_daily_load(plan) ? traffic_at_peak(plan) : Traffic(plan);
@@ -185,13 +186,15 @@ std::optional<ForecastLoad> SurvivalTest::busiest_forecast(const ScenarioPlan& p
   std::optional<ForecastLoad> busiest;
   const std::vector<ForecastLoad> loads = joined(forecast_loads(traffic), forecast_logs(traffic));
   for (ForecastLoad load : loads) {
+    const std::vector<FailureCase> lasting =
+        is_resized(plan, *load.part) ? std::vector<FailureCase>() : cases;
     const Control* const scaler = autoscaler_of(plan, load.part->name);
     const auto all =
         static_cast<double>(scaler == nullptr ? model.of(*load.part).instances : load.instances);
     const double left = (scaler == nullptr ? all : scaler->to) -
-                        static_cast<double>(most_killed(plan, model.of(*load.part), cases));
+                        static_cast<double>(most_killed(plan, model.of(*load.part), lasting));
     if ((scaler != nullptr || load.part->plan.profile.are_instances_interchangeable) && left > 0) {
-      load.load = std::max(load.load * all / left, load_without_region(plan, load, loads, cases));
+      load.load = std::max(load.load * all / left, load_without_region(plan, load, loads, lasting));
     }
     if (load.load > (busiest ? busiest->load : 0)) {
       busiest = load;

@@ -12,9 +12,9 @@
 
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
-#include "planning/load_parameter.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 #include "sim/stats/usual_service.h"

@@ -6,11 +6,11 @@
 #include <map>
 #include <utility>
 
-#include "planning/load_parameter.h"
 #include "planning/range_effects.h"
 #include "planning/settled_start.h"
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

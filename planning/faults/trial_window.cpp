@@ -133,16 +133,16 @@ SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
 }
 
 bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch) {
-  if (!plan.controls.empty() || stretch.overloads.empty()) {
+  if (!std::ranges::all_of(plan.controls, &Control::is_size) || stretch.overloads.empty()) {
     return false;
   }
   const Traffic traffic(plan);
-  return std::ranges::any_of(forecast_loads(traffic), [&stretch](const ForecastLoad& cores) {
+  return std::ranges::any_of(forecast_loads(traffic), [&](const ForecastLoad& cores) {
     const std::string& name = cores.part->name;
     const auto* const overload = find_in(stretch.overloads, name, &Overload::component);
     const auto* const component = find_in(stretch.components, name, &ComponentResult::name);
     if (overload == nullptr || overload->resource != "cores" || component == nullptr ||
-        !cores.part->plan.profile.are_instances_interchangeable) {
+        is_resized(plan, *cores.part) || !cores.part->plan.profile.are_instances_interchangeable) {
       return false;
     }
     const auto working = std::ranges::count_if(component->instances, [](const InstanceResult& one) {
@@ -151,6 +151,11 @@ bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch) {
     return cores.load * static_cast<double>(cores.servers->instances) >
            static_cast<double>(working);
   });
+}
+
+bool is_resized(const ScenarioPlan& plan, const ScenarioPlan::Part& part) {
+  return std::ranges::any_of(
+      plan.controls, [&part](const Control& one) { return matches(one.component, part.name); });
 }
 
 }  // namespace napkin::planning

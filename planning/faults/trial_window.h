@@ -46,4 +46,7 @@ struct SystemTimers {
 /// few, and nothing adds any.
 [[nodiscard]] bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch);
 
+/// True if a controller may add instances to it, or replace dead ones.
+[[nodiscard]] bool is_resized(const ScenarioPlan& plan, const ScenarioPlan::Part& part);
+
 }  // namespace napkin::planning

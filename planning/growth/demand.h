@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "planning/cost/stored_data.h"
-#include "planning/load_parameter.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

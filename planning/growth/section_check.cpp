@@ -11,11 +11,11 @@
 #include "planning/faults/failure_cases.h"
 #include "planning/grid.h"
 #include "planning/growth/demand.h"
-#include "planning/load_parameter.h"
 #include "planning/search/cost_search.h"
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 #include "sim/spec/planning_keys.h"
 
 namespace napkin::planning {

@@ -11,11 +11,11 @@
 #include "planning/cost/fleet_cost.h"
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
-#include "planning/load_parameter.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/component_model.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

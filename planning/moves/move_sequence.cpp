@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "planning/faults/trial_window.h"
-#include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

@@ -30,8 +30,9 @@ struct Candidate {
   std::string present{};  ///< the value; empty for a protection that is absent
   std::string word{};     ///< the product's own name for the key
   std::string risk{};
-  bool weakens = false;   ///< the risk is certain
-  std::string advised{};  ///< the value that `run` prints for this key; may be empty
+  std::string slows_copy_of{};  ///< a store; empty for any other change
+  bool weakens = false;         ///< the risk is certain
+  std::string advised{};        ///< the value that `run` prints for this key; may be empty
 
   /// The change to `value`, with its companions.
   [[nodiscard]] std::vector<std::string> settings(const std::string& value) const;

@@ -278,6 +278,26 @@ std::optional<Remedy> Experiments::try_together(const std::vector<Candidate>& ca
   return remedy.turned.empty() ? std::nullopt : finish(remedy);
 }
 
+/// The seed of the search may have been lucky. The next value of a free setting often mends that.
+Remedy Experiments::with_margin(Remedy remedy) {
+  const auto has_margin = [&remedy](const Observation& seen) {
+    return !seen.excess.empty() && std::ranges::all_of(remedy.turned, [&seen](std::size_t goal) {
+      return seen.excess[goal] <= kUseWithMargin;
+    });
+  };
+  Remedy safer = remedy;
+  Remedy::Change& change = safer.changes.back();
+  const std::vector<std::string> values = joined(change.candidate.values, change.candidate.further);
+  const auto present = std::ranges::find(values, change.value);
+  if (has_margin(remedy.confirmed) || change.candidate.key_class != KeyClass::kSetting ||
+      values.end() - present < 2) {
+    return remedy;
+  }
+  change.value = *std::next(present);
+  const std::optional<Remedy> next = has_margin(screen(safer)) ? confirm(safer) : std::nullopt;
+  return next && has_margin(next->confirmed) && next->harm() <= remedy.harm() ? *next : remedy;
+}
+
 /// If other seeds do not confirm the moderate values, the next ones and then the generous ones get
 /// their chance.
 std::optional<Remedy> Experiments::finish(const Remedy& generous) {
@@ -303,7 +323,7 @@ std::optional<Remedy> Experiments::finish(const Remedy& generous) {
     }
   }
   if (best) {
-    return best;
+    return with_margin(std::move(*best));
   }
   if (generous.changes.front().candidate.key_class != KeyClass::kGiven) {
     unconfirmed_ = joined(std::move(unconfirmed_), generous.turned);

@@ -79,6 +79,7 @@ class Experiments {
   [[nodiscard]] bool add_best_change(Remedy& remedy, const Goals& goals);
   void moderate(Remedy& remedy, std::size_t index);
   [[nodiscard]] std::optional<Remedy> finish(const Remedy& generous);
+  [[nodiscard]] Remedy with_margin(Remedy remedy);
 
   Bench bench_;
   Goals missed_;

@@ -12,11 +12,12 @@
 #include "planning/cost/exclusions.h"
 #include "planning/cost/fleet_bill.h"
 #include "planning/cost/fleet_cost.h"
-#include "planning/load_parameter.h"
 #include "planning/remedies/suspects.h"
 #include "planning/search/fleet_search.h"
 #include "planning/settled_start.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
+#include "sim/model/steady_loads.h"
 
 namespace napkin::planning {
 
@@ -36,7 +37,11 @@ std::optional<Guess> fix_by_arithmetic(const Examiner& examiner,
           examiner.survival().busiest_forecast(scenario.plan);
       if (!busiest || busiest->load <= kGuessedLevel) {
         guess.dollars = monthly_bill(scenario, prices).fixed_dollars();
-        return change == 0 ? std::nullopt : std::optional(guess);
+        const bool has_hot_server = std::ranges::any_of(
+            steady_loads(Traffic(scenario.plan)).known, [](const ResourceForecast& one) {
+              return !one.servers && one.resource == "cores" && one.load > kBusyMost;
+            });
+        return change == 0 || has_hot_server ? std::nullopt : std::optional(guess);
       }
       const SystemModel model(scenario.plan);
       const ComponentModel& part = model.of(*busiest->part);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/measure/measure_table.h"
@@ -51,16 +52,16 @@ void compare_operation(const RunResult& before,
     effects.push_back({Kind::kRejectsMore, now.name, rejected_share(*old), rejected_share(now)});
   } else if (is_clearly_more(done_before * seconds, done * seconds)) {
     effects.push_back({Kind::kDoesLess, now.name, done_before, done});
-  } else if (failed_before < 1 - kTail && old->tally.completed > 0 && now.tally.completed > 0) {
+  } else if (old->tally.completed > 0 && now.tally.completed > 0) {
     const auto tail = static_cast<double>(now.latency.value_at_quantile(kTail));
     const auto tail_before = static_cast<double>(old->latency.value_at_quantile(kTail));
     const bool is_judged =
         std::ranges::any_of(after.expectations, [&](const ExpectationResult& one) {
           return one.measure.target == now.name && one.unit == "ns";
         });
-    if (!is_judged &&
-        tail > 2 * tail_before +
-                   static_cast<double>(std::chrono::nanoseconds(kNoticedDelay).count())) {
+    // An answer in place of a failure is a gain, unless its user has given up by then.
+    const Duration noticed = failed_before < 1 - kTail ? Duration(kNoticedDelay) : 5s;
+    if (!is_judged && tail > 2 * tail_before + static_cast<double>(noticed.count())) {
       effects.push_back({Kind::kSlower, now.name, tail_before, tail});
     }
   }
@@ -99,6 +100,8 @@ std::vector<SideEffect> side_effects(const RunResult& before, const RunResult& a
     effects.push_back({Kind::kLasts, lasting->operation});
   } else if (!after.overloads.empty()) {
     effects.push_back({Kind::kOverloaded, after.overloads.front().component});
+  } else if (const auto full = after.timeline.empty() ? full_part(after) : std::nullopt) {
+    effects.push_back({Kind::kOverloaded, full->name, 0, full->busy});
   }
   for (const OperationResult& operation : after.operations) {
     compare_operation(before, after, operation, effects);

@@ -310,7 +310,8 @@ void put_moves_first(const ScenarioPlan& plan,
                      .key = move.rate_path,
                      .present = known == nullptr ? "unlimited" : known->present,
                      .word = move.method == nullptr ? "" : move.method->throttle,
-                     .risk = "the move takes longer"};
+                     .risk = "the move takes longer",
+                     .slows_copy_of = move.component};
     for (const double times : {1.5, 2.0, 3.0, 4.0, 8.0, 16.0, 64.0}) {
       const double rate =
           move.plan.streams * round_to_digits(copy->rate() / move.plan.streams / times, 2);

@@ -8,8 +8,8 @@
 
 #include "planning/changing_load.h"
 #include "planning/faults/recovery.h"
-#include "planning/load_parameter.h"
 #include "sim/base/ranges.h"
+#include "sim/model/load_parameter.h"
 
 namespace napkin::planning {
 

@@ -5,14 +5,17 @@
 #include <fmt/format.h>
 
 #include "reports/files/digest.h"
+#include "reports/files/json.h"
 #include "reports/html/markup.h"
 #include "reports/html/page.h"
 #include "reports/html/system_files.h"
 #include "reports/markdown.h"
 #include "reports/text/sparkline.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/base/terminal_text.h"
 #include "sim/base/text.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::reports {
 
@@ -30,6 +33,37 @@ std::string command_text(std::string_view command, std::string_view indent, Esca
 
 std::string command_text(std::string_view command, std::string_view indent) {
   return command_text(command, indent, [](std::string_view line) { return printable(line); });
+}
+
+/// As browser/report/still.ts declares it.
+Json picture_json(const html::SystemPicture& picture) {
+  using Drawn = html::SystemPicture::Component;
+  const auto component = [](const Drawn& one) -> Json {
+    return Json::Object{{"name", printable(one.name)},
+                        {"kind", printable(one.kind)},
+                        {"count", std::uint64_t{one.instances}},
+                        {"perSecond", html::rounded_for_page(one.per_second)},
+                        {"loads", collected(one.loads, html::rounded_for_page)},
+                        {"tag", printable(one.tag)},
+                        {"note", printable(one.note)},
+                        {"isBad", one.frame == Drawn::Frame::kBad}};
+  };
+  const auto call = [](const auto& ends) -> Json {
+    return Json::Object{{"from", printable(ends.first)}, {"to", printable(ends.second)}};
+  };
+  return Json::Object{{"warm", kAdvisedUse},
+                      {"full", kFull},
+                      {"components", collected(picture.components, component)},
+                      {"calls", collected(picture.graph.calls, call)}};
+}
+
+/// The script of the page replaces the image.
+std::string picture_markup(const html::SystemPicture& picture) {
+  return fmt::format(
+      "<div class=\"still\"><img class=\"system\" alt=\"The components and their calls\" "
+      "src=\"data:image/svg+xml;base64,{}\">{}</div>\n",
+      base64(html::svg_file(picture)),
+      html::data_markup("class=\"boxes\"", picture_json(picture).compact()));
 }
 
 }  // namespace
@@ -66,7 +100,7 @@ void Findings::add(const html::SystemPicture& picture) {
   parts_.push_back({.kind = Kind::kPicture,
                     .text = html::mermaid_text(picture),
                     .shown = Shown::kInDocuments,
-                    .svg = html::svg_file(picture)});
+                    .markup = picture_markup(picture)});
 }
 
 std::string Findings::text(const SummaryOptions& options) const {
@@ -110,10 +144,7 @@ std::string Findings::markup_of(const Part& part, bool is_in_first_section) {
                            return html::escaped(line, 2000);
                          }));
     case Kind::kPicture:
-      return fmt::format(
-          "<img class=\"system\" alt=\"The components and their calls\" "
-          "src=\"data:image/svg+xml;base64,{}\">\n",
-          base64(part.svg));
+      return part.markup;
     case Kind::kCharts:
       for (const html::Chart& chart : part.charts) {
         figures += html::chart_markup(chart);

@@ -73,7 +73,7 @@ class Findings {
     std::vector<Table> table{};  ///< one if it is a table
     std::vector<html::Chart> charts{};
     Shown shown = Shown::kEverywhere;
-    std::string svg{};  ///< of a picture, whose text is for Mermaid
+    std::string markup{};  ///< of a picture, whose text is for Mermaid
   };
 
   [[nodiscard]] static std::string markup_of(const Part& part, bool is_in_first_section);

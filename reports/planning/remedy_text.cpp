@@ -26,7 +26,8 @@ std::string effect_text(const planning::SideEffect& effect) {
     case Kind::kLasts:
       return fmt::format("some {} requests suffer to the end of the run", effect.subject);
     case Kind::kOverloaded:
-      return effect.subject + " is overloaded";
+      return effect.after > 0 ? change("{0} is {1} busy", "ratio")
+                              : effect.subject + " is overloaded";
     case Kind::kFailsMore:
       return change("{1} of {0} fail instead of {2}", "ratio");
     case Kind::kRejectsMore:
@@ -42,13 +43,27 @@ std::string effect_text(const planning::SideEffect& effect) {
                 is_among(effect.unit, "ns ratio") ? effect.unit.c_str() : "");
 }
 
+/// Empty unless the change slows a copy down.
+std::string copy_time_text(const planning::Remedy& remedy, const planning::Candidate& candidate) {
+  const auto& run = remedy.confirmed.run;
+  const ComponentResult* const store =
+      run ? find_in(run->components, candidate.slows_copy_of, &ComponentResult::name) : nullptr;
+  if (store == nullptr || store->moves.empty() || store->moves.front().rate() <= 0) {
+    return "";
+  }
+  const DataMove& move = store->moves.front();
+  return fmt::format(", about {} for its copy{}",
+                     duration(1e9 * move.bytes() / move.rate()),
+                     move.switched_at ? "" : ", so the run does not test its end");
+}
+
 /// The certain ones, or the possible ones.
 std::vector<std::string> drawbacks_of(const planning::Remedy& remedy, bool are_certain) {
   std::vector<std::string> all =
       are_certain ? collected(remedy.effects, effect_text) : std::vector<std::string>();
   for (const planning::Remedy::Change& change : remedy.changes) {
     if (change.candidate.weakens == are_certain && !change.candidate.risk.empty()) {
-      add_once(all, change.candidate.risk);
+      add_once(all, change.candidate.risk + copy_time_text(remedy, change.candidate));
     }
   }
   return all;

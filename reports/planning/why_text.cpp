@@ -280,9 +280,17 @@ Json why_json(const planning::WhyReport& report) {
   };
   const planning::Weaknesses& found = report.weaknesses;
   const auto explained = [&](const ExplainedObjective& one) -> Json {
+    const auto* const lost =
+        find_in(found.lost, one.cause.component, &planning::LostPart::component);
+    const std::vector<const Remedy*> remedies = best_for({&one}, found.remedies);
+    const std::string no_remedy = is_a_miss(one) && remedies.empty()
+                                      ? no_remedy_text(report, one.cause.objective.value_or(0))
+                                      : "";
     return Json::Object{{"cause", cause_json(report.result, one.cause)},
                         {"givens", collected(best_for({&one}, found.givens), remedy)},
-                        {"remedies", collected(best_for({&one}, found.remedies), remedy)},
+                        {"lost_part", lost == nullptr ? "" : lost_part_text(*lost, nullptr)},
+                        {"no_remedy", no_remedy},
+                        {"remedies", collected(remedies, remedy)},
                         {"story", victim_story(report.result, one.cause)},
                         {"trials", collected(one.trials, trial)},
                         {"withdrawn", one.withdrawn ? one.withdrawn->text : ""}};

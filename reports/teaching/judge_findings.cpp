@@ -73,6 +73,11 @@ std::string round_lines(const JudgedAnswer& answer,
     const std::string brief = round.result ? cause : budget_brief(verdict);
     text = head + std::string(std::max<std::size_t>(column - std::min(column, 4 + used), 1), ' ') +
            wrap(printable(brief), options.width, column, column) + "\n";
+  } else if (const JudgedRound* const first =
+                 find_in(verdict.rounds, round.flaw_name, &JudgedRound::flaw_name);
+             !round.flaw_name.empty() && first != &round) {
+    text = head + "\n" +
+           indented(fmt::format("The same flaw as in \"{}\".", first->title), options.width);
   } else {
     const std::string share = round.runs_lost > 1 || (round.runs_lost == 1 && round.runs > 1)
                                   ? fmt::format(" ({} of {} losses)", round.runs_lost, round.runs)

@@ -11,8 +11,7 @@
 
 namespace napkin::reports {
 
-std::string real_load_text(const planning::DesignVerdict& verdict,
-                           const planning::JudgedRound& round) {
+std::string real_load_text(const planning::JudgedRound& round) {
   const auto busy = [](const planning::RealLoad& load) {
     return fmt::format("{}.{} would be {:.0f}% {}",
                        load.component,
@@ -23,7 +22,16 @@ std::string real_load_text(const planning::DesignVerdict& verdict,
   if (round.verdict == Verdict::kMet) {
     return busy(round.loads.front());
   }
-  const double most = verdict.question->real.value().busy;
+  if (const planning::RealLoad& load = round.loads.front(); load.full_after) {
+    return fmt::format(
+        "At the real size, {} would be full after {} of the peak: the story has {} times as many "
+        "items as its {} allows.",
+        load.component,
+        duration(1e9 * *load.full_after),
+        with_prefix(load.busy),
+        load.resource);
+  }
+  const double most = round.busy_max;
   std::vector<std::string> full;
   for (const planning::RealLoad& load : round.loads) {
     if (load.busy > most && full.size() < 3) {
@@ -31,7 +39,11 @@ std::string real_load_text(const planning::DesignVerdict& verdict,
     }
   }
   std::string text =
-      fmt::format("At the real size, {}; the limit is {:.0f}%.", fmt::join(full, "; "), 100 * most);
+      fmt::format("{}, {}; the limit is {:.0f}%.",
+                  round.has_survivors ? "Without " + round.fault.target + " at the real peak"
+                                      : "At the real size",
+                  fmt::join(full, "; "),
+                  100 * most);
   if (round.loads.front().resource == "log") {
     text += " A replica applies its log of writes on one core.";
   }
@@ -73,9 +85,39 @@ std::string real_data_text(const planning::DesignVerdict& verdict,
 
 std::vector<std::string> real_size_hints(const planning::DesignVerdict& verdict,
                                          const planning::JudgedRound& round) {
-  const questions::RealKeys& real = verdict.question->real.value();
   if (round.flaw == planning::RoundFlaw::kRealLoad) {
     const planning::RealLoad& load = round.loads.front();
+    const std::string need =
+        fmt::format("{}.{} needs {:.1f} times its capacity, or less work.{}",
+                    load.component,
+                    load.resource,
+                    std::ceil(10 * load.busy / round.busy_max) / 10,
+                    std::ranges::any_of(round.loads,
+                                        [&](const planning::RealLoad& one) {
+                                          return one.component == load.component &&
+                                                 one.resource == "log" && one.busy > round.busy_max;
+                                        })
+                        ? " Only shards add capacity to a log."
+                        : "");
+    if (load.full_after) {
+      return {
+          fmt::format("{} has room for the items of a short run, but not for those of the story.",
+                      load.component),
+          "A full Bloom filter takes each new key for a known one, and short codes run out. Size "
+          "the structure for all items, or use one without a limit."};
+    }
+    if (round.has_survivors) {
+      return {find_in(round.caches, round.fault.part, &planning::CacheHits::name) != nullptr &&
+                      load.component != round.fault.part
+                  ? "The keys of a lost cache server all miss at once. Spread them over more "
+                    "servers, or let the store carry these misses."
+                  : "The servers that remain must carry the whole peak. Size each part for the "
+                    "loss of its fullest zone, and for the misses of a lost cache.",
+              need};
+    }
+    if (!round.missing.empty() && !load.is_room && !load.is_concentrated) {
+      return joined(round.hints, {need});
+    }
     if (load.is_concentrated) {
       return joined({fmt::format("A few servers of {} do most of its work.", load.component)},
                     round.hints);
@@ -86,14 +128,9 @@ std::vector<std::string> real_size_hints(const planning::DesignVerdict& verdict,
                   : "While its consumers stop, a queue must keep all messages that arrive. Its "
                     "length counts for each partition."};
     }
-    return {
-        "Multiply the story's requests in a second by the time for which each one uses the "
-        "resource.",
-        fmt::format("{}.{} needs {:.1f} times its capacity, or less work.{}",
-                    load.component,
-                    load.resource,
-                    std::ceil(10 * load.busy / real.busy) / 10,
-                    load.resource == "log" ? " Only shards add capacity to a log." : "")};
+    return {need,
+            "Multiply the story's requests in a second by the time for which each one uses the "
+            "resource."};
   }
   if (!planning::keep_all(verdict.stores)) {
     return {

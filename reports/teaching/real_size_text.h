@@ -8,8 +8,7 @@
 namespace napkin::reports {
 
 /// The busiest resource of a round at the real size. Requires: the round has loads.
-[[nodiscard]] std::string real_load_text(const planning::DesignVerdict& verdict,
-                                         const planning::JudgedRound& round);
+[[nodiscard]] std::string real_load_text(const planning::JudgedRound& round);
 
 /// The fullest store after all years, or the reason why records are missing.
 [[nodiscard]] std::string real_data_text(const planning::DesignVerdict& verdict,

@@ -47,7 +47,7 @@ RunResult result_of_round(const planning::DesignVerdict& verdict,
   RunResult result = *round.result;
   std::vector<ExpectationResult> rules;
   if (!round.loads.empty()) {
-    rules = load_objectives(round, verdict.question->real.value().busy);
+    rules = load_objectives(round, round.busy_max);
     if (result.overloads.empty()) {
       result.bottleneck.reset();
     }

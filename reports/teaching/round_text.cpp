@@ -97,6 +97,13 @@ const Cause* traced_cause(const JudgedRound& round) {
              : nullptr;
 }
 
+/// A tester fails its own request to report a check, so the way of that request explains nothing.
+bool is_report_of_tester(const JudgedRound& round) {
+  const Cause* const cause = traced_cause(round);
+  return !round.says.empty() && round.flaw == RoundFlaw::kObjective &&
+         (cause == nullptr || round.blames_tester);
+}
+
 bool has_lost_data(const RunResult& result) {
   return std::ranges::any_of(result.values, [](const NamedValue& one) {
     return one.name.starts_with("lost(") && one.value > 0;
@@ -125,13 +132,14 @@ std::string waiting_text(const JudgedRound& round) {
                                to_seconds(Duration(late->open.max())));
 }
 
-std::string cause_of(const JudgedRound& round) {
+std::string measured_cause_of(const JudgedRound& round) {
   if (round.flaw == RoundFlaw::kStopped) {
     return "Not judged: " + (round.result ? round.result->incomplete_reason : "stopped") + ".";
   }
   const RunResult& result = *round.result;
   const ExpectationResult& objective = result.expectations.at(round.objective);
-  const std::string cause = short_cause_text(result, round.objective);
+  const std::string cause =
+      is_report_of_tester(round) ? "" : short_cause_text(result, round.objective);
   switch (round.flaw) {
     case RoundFlaw::kWrongAnswers:
       return two_sentences(two_sentences(wrong_answer_text(result, objective),
@@ -153,12 +161,16 @@ std::string cause_of(const JudgedRound& round) {
   return two_sentences(value_and_limit_text(objective), cause);
 }
 
+std::string cause_of(const JudgedRound& round) {
+  return round.says + (round.says.empty() ? "" : " ") + measured_cause_of(round);
+}
+
 /// The components that lose a round, and the target of its fault.
 std::vector<std::string> blamed_components(const DesignVerdict& verdict, const JudgedRound& round) {
   std::vector<std::string> names;
   if (round.flaw == RoundFlaw::kRealLoad) {
     for (const planning::RealLoad& load : round.loads) {
-      if (load.busy > verdict.question->real.value().busy) {
+      if (load.busy > round.busy_max) {
         add_once(names, load.component);
       }
     }
@@ -235,10 +247,12 @@ std::string mending_text(const DesignVerdict& verdict, const JudgedRound& round)
   const planning::Mending& mending = *round.mending;
   if (mending.settings.empty()) {
     return fmt::format(
-        "napkin found no setting that wins this round and loses no other, in {} {}. Look at the "
-        "parts and the steps of the design.",
+        "napkin found no setting that wins this round and loses no other, in {} {}. {}",
         mending.variants,
-        mending.variants == 1 ? "variant" : "variants");
+        mending.variants == 1 ? "variant" : "variants",
+        round.missing.empty()
+            ? "Look at the parts and the steps of the design."
+            : fmt::format("The design lacks {}.", fmt::join(round.missing, " and ")));
   }
   return fmt::format(
       "With {}, the design wins this round and loses no other. It then costs {} a month.",
@@ -261,14 +275,15 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
   const bool is_met = round.verdict == Verdict::kMet;
   if (round.flaw == RoundFlaw::kRealLoad ||
       (is_met && !round.loads.empty() && round.result->steady)) {
-    return real_load_text(verdict, round);
+    return real_load_text(round);
   }
   if (round.flaw == RoundFlaw::kRealData ||
       (is_met && round.is_after_years && !verdict.stores.empty())) {
     return real_data_text(verdict, round);
   }
   if (round.is_after_years && round.verdict == Verdict::kMissed) {
-    return "With all timers at their end: " + cause_of(round);
+    return (round.says.empty() ? "With all timers at their end: " : "After all years: ") +
+           cause_of(round);
   }
   if (round.verdict != Verdict::kMet) {
     const bool has_fault = !round.fault.target.empty() && round.flaw != RoundFlaw::kStopped;
@@ -302,7 +317,7 @@ std::string round_text(const DesignVerdict& verdict, const JudgedRound& round) {
 std::vector<std::string> round_story(const JudgedRound& round) {
   const Cause* const cause = traced_cause(round);
   const bool has_victim =
-      cause != nullptr && round.verdict == Verdict::kMissed &&
+      cause != nullptr && !is_report_of_tester(round) && round.verdict == Verdict::kMissed &&
       (round.flaw == RoundFlaw::kObjective || round.flaw == RoundFlaw::kWrongAnswers);
   return has_victim ? victim_story(*round.result, *cause) : std::vector<std::string>();
 }

@@ -8,7 +8,9 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/hints/explained_mistakes.h"
 #include "sim/compile/plan_scenario.h"
+#include "sim/compile/short_settings.h"
 #include "sim/compile/slice.h"
 #include "sim/spec/evidence_keys.h"
 #include "sim/yaml/files.h"
@@ -45,7 +47,7 @@ ScenarioPlan plan_further(const ScenarioTree& tree, Diagnostics& diagnostics) {
   const std::vector<Diagnostic> known = diagnostics.sorted();
   Diagnostics further;
   ScenarioPlan plan = plan_scenario(tree, further);
-  for (Diagnostic diagnostic : further.sorted()) {
+  for (Diagnostic diagnostic : explained_mistakes(tree, plan, further.sorted())) {
     for (const Translation& one : tree.translations) {
       diagnostic.hint = !one.hint.empty() && is_same_place(one.mark, diagnostic.mark)
                             ? one.hint
@@ -83,6 +85,28 @@ void read_into(CompiledScenario& loaded,
     loaded.plan = plan_further(loaded.tree, diagnostics);
     loaded.plan.warnings = std::move(warnings);
   }
+}
+
+/// Each short setting refers to the scenario with the settings before it.
+std::vector<Setting> spelled_out(const LoadRequest& request,
+                                 const std::vector<Setting>& settings,
+                                 std::vector<Diagnostic>& notes,
+                                 Diagnostics& diagnostics) {
+  std::vector<Setting> all;
+  for (const Setting& setting : settings) {
+    Diagnostics found_later;
+    if (!may_be_short(setting) ||
+        has_own_meaning(setting, load_tree(request, all, found_later).root)) {
+      all.push_back(setting);
+      continue;
+    }
+    CompiledScenario so_far;
+    read_into(so_far, request, all, found_later);
+    if (!so_far.plan.parts.empty()) {
+      all = joined(std::move(all), long_settings(setting, so_far.plan, notes, diagnostics));
+    }
+  }
+  return all;
 }
 
 /// Reduces a valid scenario to a slice. Adds warnings that name the omitted parts and the
@@ -146,7 +170,9 @@ Diagnostic warning_about(const ValueRange& range, const ScenarioPlan& plan) {
 
 CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagnostics) {
   CompiledScenario loaded;
-  const std::vector<Setting> settings = read_settings(request, diagnostics);
+  std::vector<Diagnostic> notes;
+  const std::vector<Setting> settings =
+      spelled_out(request, read_settings(request, diagnostics), notes, diagnostics);
   loaded.settings = request.settings;
   if (!request.seed.empty()) {
     loaded.settings.push_back("run.seed=" + request.seed);
@@ -155,6 +181,7 @@ CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagn
   if (!request.slice.empty() && diagnostics.empty()) {
     slice(request, settings, loaded, diagnostics);
   }
+  loaded.plan.warnings = joined(std::move(loaded.plan.warnings), notes);
   // The user may have meant an own file, in a folder that is missing.
   if (!request.source && request.file.ends_with(".yaml") &&
       scenario_path(request.file) != request.file) {

@@ -99,7 +99,7 @@ class ReferenceChecker {
     const ScenarioPlan::Part* const callee = find_callee(part, reference);
     if (callee == nullptr) {
       // The mistakes of that component are already reported.
-      if (!is_written(reference.component)) {
+      if (!reference.component.empty() && !is_written(reference.component)) {
         diagnostics_.error(
             reference.node,
             "there is no component \"" + reference.component + "\"",

@@ -9,6 +9,9 @@ TreeRewrite without_timeline_entry(std::size_t entry) {
   return [entry](Node& root, Diagnostics&) -> PlanCheck {
     const Node timeline = root.at("timeline");
     std::vector<Node> entries = timeline.items();
+    if (entry >= entries.size()) {
+      return nullptr;
+    }
     entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(entry));
     root = Node::map(joined(without(root, {"timeline"}).entries(),
                             {{"timeline", timeline.mark(), Node::list(entries, timeline.mark())}}),

@@ -6,7 +6,7 @@
 
 namespace napkin {
 
-/// Requires: the timeline has an entry with this index.
+/// Without effect until the settings have added the entry with this index.
 [[nodiscard]] TreeRewrite without_timeline_entry(std::size_t entry);
 
 }  // namespace napkin

@@ -11,6 +11,7 @@
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/schema/vocabulary.h"
 
 namespace napkin {
 namespace {
@@ -54,16 +55,19 @@ std::optional<double> quantile_of(std::string_view name, std::size_t position) {
 
 Mistake unknown_function(std::string_view name, std::size_t position) {
   const std::vector<std::string> percentiles = {"p50", "p99"};
-  return {fmt::format("unknown measure {}", quote(name)),
-          suggestion(name, joined(percentiles, collected(all_measures(), &MeasureInfo::name))),
-          position,
-          std::max<std::size_t>(name.size(), 1)};
+  const std::vector<SiteTerm> terms = terms_at({"expect"}, name);
+  return {
+      fmt::format("unknown measure {}", quote(name)),
+      !terms.empty()
+          ? fmt::format("napkin calls it {}: {}", terms.front().key, terms.front().term->meaning)
+          : suggestion(name, joined(percentiles, collected(all_measures(), &MeasureInfo::name))),
+      position,
+      std::max<std::size_t>(name.size(), 1)};
 }
 
 // `P99` is `p99`, and `median` is `p50`.
 std::string usual_name(std::string_view written) {
-  const std::string name = lower_case(written);
-  return name == "median" ? "p50" : is_among(name, "avg average") ? "mean" : name;
+  return own_function("expect", lower_case(written));
 }
 
 Measure read_function(std::string_view text, std::size_t& position, std::string_view example) {
@@ -73,8 +77,7 @@ Measure read_function(std::string_view text, std::size_t& position, std::string_
   if (name.empty()) {
     throw Mistake{"expected a measure", fmt::format("such as p99({})", example), start};
   }
-  Measure measure{
-      .function = name == "utilization" ? "utilisation" : name, .target = {}, .window = {}};
+  Measure measure{.function = name, .target = {}, .window = {}};
   measure.quantile = quantile_of(name, start);
   std::optional<MeasureInfo> info =
       measure.quantile ? percentile_measure(name) : find_measure(measure.function);

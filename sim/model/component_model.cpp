@@ -142,6 +142,10 @@ ComponentModel model_of(const ScenarioPlan& plan,
     const auto count = static_cast<double>(machines.plan.profile.servers.front().instances);
     model.machines = {count, machines.path + ".count"};
   }
+  if (find_in(plan.root.at("evidence").at("one_thread").items(), part.name, &Node::text) !=
+      nullptr) {
+    model.fixed_keys.push_back(model.key + ".cores");
+  }
   if (const Product* const product = product_of(part)) {
     model.product = product->name;
     for (const std::string& key : product->lacks) {

@@ -65,6 +65,43 @@ double received_share(const Component& component, Duration run) {
   return most;
 }
 
+std::span<const DataMove> moves_of_part(const RunResult& result, const std::string& name) {
+  const ComponentResult* const part = find_in(result.components, name, &ComponentResult::name);
+  return part == nullptr ? std::span<const DataMove>() : part->moves;
+}
+
+double moved_bytes(const RunResult& result, const std::string& name) {
+  double bytes = 0;
+  for (const DataMove& move : moves_of_part(result, name)) {
+    bytes += move.bytes();
+  }
+  return bytes;
+}
+
+/// The latencies of the run say nothing about the time of such a move.
+void withhold_latencies(const Gap& gap,
+                        const ScenarioPlan& plan,
+                        const std::string& name,
+                        RunResult& result) {
+  for (const Expectation& objective : plan.expectations) {
+    const Measure& measure = objective.measure;
+    const auto overlaps = [&measure](const DataMove& move) {
+      return move.since < measure.window.end.value_or(kTimeMax) &&
+             measure.window.start.value_or(Time(0)) < move.ended_at.value_or(kTimeMax);
+    };
+    if ((measure.quantile || measure.function == "mean") &&
+        std::ranges::any_of(moves_of_part(result, name), overlaps)) {
+      result.notices.add({NoticeCode::kNoValue,
+                          to_text(measure),
+                          fmt::format("{} is unknown while {} moves data. {}",
+                                      objective.name.text,
+                                      name,
+                                      gap.what.substr(0, gap.what.find_last_not_of(".\n ") + 1)),
+                          position_of(objective.mark)});
+    }
+  }
+}
+
 /// A busy resource.
 bool shows_path(const InstanceResult& instance, const std::string& path) {
   return std::ranges::any_of(instance.resources, [&path](const ResourceResult& one) {
@@ -123,6 +160,7 @@ class TakenPaths {
     return name == "rate"              ? rate_of(part)
            : name == "size"            ? largest_request(component, profile)
            : name == "data"            ? std::max(profile.data_bytes, profile.stated_bytes)
+           : name == "moved"           ? moved_bytes(result_, plan_.parts[part].name)
            : name == "queued"          ? measure_of(part, "queue_max") * quantity_of(part, "size")
            : name == "in_flight"       ? mean_in_flight(component, result_.duration)
            : name == "handled_at_once" ? handled_at_once(part)
@@ -255,6 +293,9 @@ void warn_of_gaps(const ScenarioPlan& plan,
     const auto check = [&](const Gap& gap, const std::string& subject) {
       if (paths.raise(gap, part)) {
         (paths.raise(gap, part, true) ? result.notices : of_load).add(notice_of(gap, subject, own));
+        if (gap.hides_harm) {
+          withhold_latencies(gap, plan, own.name, result);
+        }
       }
     };
     for (const Gap& gap : gaps_of_kinds()) {

@@ -133,10 +133,11 @@ Node with_bases(const Node& root, Diagnostics& diagnostics) {
     chain.push_back(file);
     layers.push_back(base);
   }
-  Node result = with_own_names(layers.back(), {}, true, diagnostics);
+  Node result = with_own_names(layers.back(), {}, {"scenario"}, diagnostics);
   for (std::size_t above = layers.size() - 1; above > 0; --above) {
     result = merge(
-        result, with_own_names(without(layers[above - 1], {kExtends}), result, true, diagnostics));
+        result,
+        with_own_names(without(layers[above - 1], {kExtends}), result, {"scenario"}, diagnostics));
   }
   return result;
 }

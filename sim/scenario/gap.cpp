@@ -75,13 +75,15 @@ Gap read_gap(const Node& item) {
           .harmless = item.at("harmless").text(),
           .is_behind = item.at("behind").text() == "true",
           .hides_limit = item.at("hides_limit").text() == "true",
+          .hides_harm = item.at("hides_harm").text() == "true",
           .kinds = collected(item.at("kinds").items(), &Node::text),
           .assumes = item.at("assumes").text()};
   std::erase(gap.what, '`');
   for (const NodeEntry& entry : item.entries()) {
-    require_of_gap(is_among(entry.key, "what when harmless behind hides_limit kinds assumes"),
-                   gap.what,
-                   "unknown key " + entry.key);
+    require_of_gap(
+        is_among(entry.key, "what when harmless behind hides_limit hides_harm kinds assumes"),
+        gap.what,
+        "unknown key " + entry.key);
   }
   require_of_gap(!gap.what.empty() && gap.when.empty() != gap.harmless.empty(),
                  gap.what,

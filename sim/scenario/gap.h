@@ -30,6 +30,7 @@ struct Gap {
   std::string harmless{};            ///< without conditions: why no answer gets too hopeful
   bool is_behind = false;    ///< the conditions speak of the components that it calls or changes
   bool hides_limit = false;  ///< the real system may be full at a lower load
+  bool hides_harm = false;   ///< of a move, so no latency during that move can be met
   std::vector<std::string> kinds{};  ///< that have it; empty: all, or it is the gap of a product
   std::string assumes{};  ///< "4 partitions", if it is a default that the product does not have
 };

@@ -30,17 +30,24 @@ std::string unknown_facts_warning(const Node& root) {
                        : "");
 }
 
-std::vector<LowLoadCpu> low_load_cpus(const Node& root) {
+std::vector<LowLoadCpu> measured_cpus(const Node& root) {
   std::vector<LowLoadCpu> found;
   const Node measured = root.at("cpu_measured_at");
   for (const NodeEntry& entry : measured.entries()) {
     const Parsed<Quantity> read = parse_quantity(entry.value.text(), QuantityKind::kRatio);
-    if (read && part_of_cpu_saving(read->value) > 0) {
+    if (read) {
       found.push_back({entry.key, read->value});
     }
   }
   std::ranges::sort(
       found, {}, [](const LowLoadCpu& one) { return std::pair(-one.utilisation, one.component); });
+  return found;
+}
+
+std::vector<LowLoadCpu> low_load_cpus(const Node& root) {
+  std::vector<LowLoadCpu> found = measured_cpus(root);
+  std::erase_if(found,
+                [](const LowLoadCpu& one) { return part_of_cpu_saving(one.utilisation) == 0; });
   return found;
 }
 

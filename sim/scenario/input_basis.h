@@ -34,4 +34,7 @@ struct LowLoadCpu {
 /// The busiest one first.
 [[nodiscard]] std::vector<LowLoadCpu> low_load_cpus(const Node& root);
 
+/// The same at any utilisation.
+[[nodiscard]] std::vector<LowLoadCpu> measured_cpus(const Node& root);
+
 }  // namespace napkin

@@ -49,8 +49,7 @@ class GroupImporter {
     std::vector<NodeEntry> entries;
     for (const NodeEntry& entry : group.entries()) {
       if (entry.key == "components") {
-        components =
-            merge(components, with_own_names(entry.value, components, false, diagnostics_));
+        components = merge(components, with_own_names(entry.value, components, {}, diagnostics_));
       } else if (entry.key != "from" && entry.key != "with") {
         entries.push_back(entry);
       }
@@ -251,7 +250,7 @@ ScenarioTree build_tree(Node root, std::span<const Setting> settings, Diagnostic
     tree.root = tree.root && diagnostics.count() == mistakes_before ? changed : Node();
   }
   if (tree.root) {  // after the parameters and imports, which can name a product
-    tree.root = with_own_names(tree.root, {}, true, diagnostics);
+    tree.root = with_own_operations(with_own_names(tree.root, {}, {"scenario"}, diagnostics));
     tree.root = with_middles(
         with_products(tree.root, diagnostics, &tree.translations), ranges, diagnostics);
   }

@@ -12,6 +12,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 #include "sim/scenario/bases.h"
 #include "sim/scenario/common_names.h"
 #include "sim/yaml/loader.h"
@@ -20,6 +21,8 @@ namespace napkin {
 namespace {
 
 constexpr std::size_t kStepsMax = 32;
+constexpr std::size_t kFurtherItem = std::string::npos;  // the index [+]
+
 constexpr std::array<std::string_view, 15> kSections = {"napkin",
                                                         "name",
                                                         "about",
@@ -59,7 +62,9 @@ std::optional<std::vector<Step>> read_path(std::string_view path) {
       if (part.front() != '[' || end == std::string_view::npos) {
         return std::nullopt;
       }
-      const auto index = parse_number<std::size_t>(part.substr(1, end - 1));
+      const auto index = part.starts_with("[+]")
+                             ? kFurtherItem
+                             : parse_number<std::size_t>(part.substr(1, end - 1));
       if (!index) {
         return std::nullopt;
       }
@@ -106,6 +111,7 @@ Node use_own_names(const Node& root,
                    const Node& value,
                    Diagnostics& diagnostics) {
   Node node = root;
+  KeySite site{"scenario"};
   for (Step& step : steps) {
     if (has_free_names(step.key)) {
       return value;
@@ -113,11 +119,13 @@ Node use_own_names(const Node& root,
     if (step.index) {
       node = *step.index < node.items().size() ? Node(node.items()[*step.index]) : Node();
     } else {
-      step.key = own_name(node, step.key, &step == &steps.front());
+      site = site_of(node, site);
+      step.key = own_name(site, step.key);
+      site = site_below(site, step.key);
       node = node.at(step.key);
     }
   }
-  return with_own_names(value, node, false, diagnostics);
+  return with_own_names(value, node, site, diagnostics);
 }
 
 class SettingWriter {
@@ -140,6 +148,11 @@ class SettingWriter {
 
   Node write_item(const Node& node, std::span<const Step> steps, const Node& value) {
     const std::size_t index = *steps.front().index;
+    if (index == kFurtherItem && (!node || node.is_null() || node.is_list())) {
+      return Node::list(joined(node.items(), {write({}, steps.subspan(1), value)}),
+                        node ? node.mark() : mark_);
+    }
+
     if (index >= node.items().size()) {
       return refuse(node,
                     node.is_list()

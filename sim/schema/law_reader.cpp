@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
@@ -132,7 +133,7 @@ class ArgumentReader {
                  table_keys(TableKind::kValues).find(entry.key) == nullptr) {
         context_.diagnostics.error(entry,
                                    fmt::format("{} has no parameter {}", label(), quote(entry.key)),
-                                   suggestion(entry.key, keys()));
+                                   hint_for(entry.key));
       }
     }
   }
@@ -143,6 +144,17 @@ class ArgumentReader {
   [[nodiscard]] std::string label() const {
     return kind_.name == kSummaryLaw ? "an unnamed distribution"
                                      : fmt::format("the distribution {}", kind_.name);
+  }
+
+  [[nodiscard]] std::string hint_for(const std::string& key) const {
+    const LawKind* const named = find_law_kind(key);
+    return named == nullptr
+               ? suggestion(key, keys())
+               : fmt::format(
+                     "its parameters go below its name: {{{}: {{{}: …}}}}",
+                     key,
+                     fmt::join(collected(named->forms.front().parameters, &LawParameter::name),
+                               ": …, "));
   }
 
   [[nodiscard]] std::vector<std::string> keys() const {

@@ -59,6 +59,7 @@ class SchemaWriter {
     for (const auto& [name, schema] : also) {
       properties += separator(properties) + json_quote(name) + ":" + schema;
     }
+    std::set<std::string> aliases;
     for (const KeyInfo& key : declaration.keys) {
       KeyInfo described = key;
       if (const std::string words =
@@ -69,9 +70,14 @@ class SchemaWriter {
       properties +=
           separator(properties) + json_quote(key.name) + ":" + property(described, extent);
       described.help = "another name for " + key.name + ": " + key.help;
-      for (const std::string& name : common_names_of(
-               place.empty() && declaration.find("call") != nullptr ? "steps" : place, key.name)) {
-        properties += "," + json_quote(name) + ":" + property(described, extent, key.name);
+      const bool has_call = place.empty() && declaration.find("call") != nullptr;
+      for (const std::string_view site :
+           {std::string_view(place), has_call ? "steps" : std::string_view(place)}) {
+        for (const std::string& name : common_names_of(site, key.name)) {
+          if (declaration.find(name) == nullptr && aliases.insert(name).second) {
+            properties += "," + json_quote(name) + ":" + property(described, extent, key.name);
+          }
+        }
       }
       const bool needed = key.required && extent == MapExtent::kWhole;
       required += needed ? separator(required) + json_quote(key.name) : "";

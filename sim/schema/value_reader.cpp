@@ -13,7 +13,6 @@
 #include "sim/base/text.h"
 #include "sim/schema/law_reader.h"
 #include "sim/schema/number_key.h"
-#include "sim/schema/vocabulary.h"
 #include "sim/yaml/loader.h"
 
 namespace napkin {
@@ -97,7 +96,6 @@ bool is_plain_word(std::string_view text) {
 }
 
 void report_unknown(const DeclarationInfo& declaration,
-                    const Node& map,
                     const NodeEntry& entry,
                     const std::vector<std::string>& other_keys,
                     const ReadContext& context) {
@@ -109,17 +107,7 @@ void report_unknown(const DeclarationInfo& declaration,
     context.diagnostics.error(entry, quote(word) + " has no colon", "write " + word + ":");
     return;
   }
-  const std::string place = map.at("kind")                          ? map.at("kind").text()
-                            : declaration.find("napkin") != nullptr ? "scenario"
-                                                                    : declaration.topic;
-  std::string hint = hint_for_word(place, entry.key, names);
-  if (hint.empty()) {
-    const bool is_elsewhere =
-        nearest_name(entry.key, names).empty() &&
-        std::ranges::any_of(vocabulary(), [&](const Term& one) { return one.has_word(entry.key); });
-    hint = suggestion(entry.key, names) + (is_elsewhere ? "; see also napkin help " + word : "");
-  }
-  context.diagnostics.error(entry, "unknown key " + quote(entry.key), hint);
+  context.diagnostics.error(entry, "unknown key " + quote(entry.key), suggestion(entry.key, names));
 }
 
 void check_object(const Node& node,
@@ -372,7 +360,7 @@ std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
   for (const NodeEntry& entry : node.entries()) {
     if (declaration.find(entry.key) == nullptr &&
         std::ranges::find(other_keys, entry.key) == other_keys.end()) {
-      report_unknown(declaration, node, entry, other_keys, context);
+      report_unknown(declaration, entry, other_keys, context);
     }
   }
   std::vector<Node> nodes;
@@ -392,7 +380,10 @@ std::optional<std::vector<Node>> match_keys(const DeclarationInfo& declaration,
     }
     if (!given && key.required) {
       context.diagnostics.error(
-          node, "missing key " + quote(key.name), "expected " + description_of(key.value));
+          node,
+          "missing key " + quote(key.name),
+          "expected " + description_of(key.value) +
+              (key.value.type == ValueType::kText && !key.help.empty() ? ": " + key.help : ""));
     }
     if (given && entry->value.is_null() && !may_be_empty(key)) {
       context.diagnostics.error(*entry,

@@ -155,7 +155,9 @@ void declare(Declaration<ControllerKeys>& keys) {
       .required()
       .help("a number of instances, such as web.replicas, or a setting, such as web.canary");
   keys.node("keep", &ControllerKeys::keep)
-      .help("the wanted value of the measure, by the number of instances; of a length: for each")
+      .help(
+          "the wanted value of the measure, by the number of instances; of a length: for each; of "
+          "a utilisation also the busy cores of each, such as 200m")
       .setting()
       .less("", "more servers run");
   keys.node("below", &ControllerKeys::below).help("the measure must be below this value");
@@ -231,7 +233,7 @@ class ControllerReader {
                     .every = keys_.every,
                     .takes = keys_.takes,
                     .cool_down = keys_.cool_down};
-    control.keep = quantity(keys_.keep, measure->kind);
+    control.keep = wanted_value(*measure);
     control.below = quantity(keys_.below, measure->kind);
     control.above = quantity(keys_.above, measure->kind);
     control.add = quantity(keys_.add, *unit);
@@ -269,6 +271,24 @@ class ControllerReader {
         found.name == written.text() || found.name == part_.group + written.text();
     return parse_address(is_copy || names_copy ? found.name : plan.common_name(found))
         .value_or(written);
+  }
+
+  /// Kubernetes aims at a number of busy cores, whatever the size of an instance is.
+  [[nodiscard]] std::optional<double> wanted_value(const Measure& measure) {
+    const std::string& text = keys_.keep.text();
+    const Parsed<Quantity> millis =
+        parse_quantity(text.substr(0, text.size() - 1), QuantityKind::kCount);
+    const auto watched = AddressBook(check_.plan()).find_parts(measure.target);
+    if (measure.function != "utilisation" || !text.ends_with('m') || !millis || watched.empty() ||
+        watched.front()->plan.profile.servers.empty()) {
+      return quantity(keys_.keep, measure.kind);
+    }
+    const Profile& profile = watched.front()->plan.profile;
+    auto cores = static_cast<double>(profile.servers.front().each);
+    for (const Profile::Limit& limit : profile.limits) {
+      cores = limit.key == "cpu_limit" ? std::min(cores, limit.size) : cores;
+    }
+    return std::min(millis->value / 1000 / cores, 1.0);
   }
 
   void check_scaling() const {

@@ -1,6 +1,7 @@
 #include "sim/spec/evidence_keys.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -59,6 +60,9 @@ void declare(Declaration<MeasuredLoad>& keys) {
   keys.boolean("even", &MeasuredLoad::is_even)
       .otherwise("false")
       .help("the requests were evenly spaced");
+  keys.boolean("completed", &MeasuredLoad::is_throughput)
+      .otherwise("false")
+      .help("the load is a throughput, as in a closed loop, so no queue has grown");
   keys.map_of("mix", &MeasuredLoad::mix, values::ratio())
       .help("the share of each operation; default: as in the scenario");
 }
@@ -66,6 +70,10 @@ void declare(Declaration<MeasuredLoad>& keys) {
 void declare(Declaration<EvidenceKeys>& keys) {
   keys.about("Measurements of the real system; plan gives no answer if the model misses them");
   keys.object("traced", &EvidenceKeys::traced).help("the traces, from napkin init");
+  keys.map_of("routes", &EvidenceKeys::routes, values::object<MeasuredLoad>())
+      .help("the same for single operations, each with the load of all users");
+  keys.list_of("one_thread", &EvidenceKeys::one_thread, values::text())
+      .help("components that run on one thread, so that no advice gives them more cores");
   keys.list_of("tests", &EvidenceKeys::tests, values::object<MeasuredLoad>())
       .at_most(100)
       .help("the steps of load tests, from napkin calibrate");
@@ -137,6 +145,30 @@ double requests_of_users(const ScenarioPlan& plan) {
     }
   }
   return rate;
+}
+
+bool are_far_apart(double real, double simulated) {
+  constexpr double kFactor = 4;
+  constexpr double kNoise = 1e6;
+  return std::max(real, simulated) > kFactor * std::min(real, simulated) + kNoise;
+}
+
+double error_that_matters(double real, double simulated, double limit) {
+  constexpr double kShareOfLimit = 0.05;
+  return std::abs(simulated - real) > kShareOfLimit * limit || are_far_apart(real, simulated)
+             ? std::abs(simulated / real - 1)
+             : 0;
+}
+
+double tightest_latency_limit(const ScenarioPlan& plan) {
+  double limit = 0;
+  for (const Expectation& one : plan.expectations) {
+    if ((one.measure.quantile || one.measure.function == "mean") &&
+        (limit == 0 || one.limit.value < limit)) {
+      limit = one.limit.value;
+    }
+  }
+  return limit;
 }
 
 }  // namespace napkin

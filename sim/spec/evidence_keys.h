@@ -21,6 +21,15 @@ inline constexpr double kPlacesBusyMost = 0.7;
 /// A model misses a measurement if the mean error of its latencies is larger.
 inline constexpr double kEvidenceErrorMax = 0.25;
 
+/// True if one of two latencies, in nanoseconds, is several times the other. That always matters.
+[[nodiscard]] bool are_far_apart(double real, double simulated);
+
+/// The relative error of a latency, or 0 if it is too small to matter for this limit.
+[[nodiscard]] double error_that_matters(double real, double simulated, double limit);
+
+/// The lowest limit that an objective sets for a latency; 0 without one.
+[[nodiscard]] double tightest_latency_limit(const ScenarioPlan& plan);
+
 /// The results of the real system at one load, over all operations of users.
 struct MeasuredLoad {
   double load = 0;
@@ -33,6 +42,7 @@ struct MeasuredLoad {
   double unseen = 0;
   bool is_even = false;
   std::vector<std::pair<std::string, double>> mix{};
+  bool is_throughput = false;  ///< so many requests have also ended, as in a closed loop
 };
 
 void declare(Declaration<MeasuredLoad>& keys);
@@ -54,7 +64,9 @@ struct EvidenceKeys {
   std::vector<MeasuredLoad> tests{};
   std::vector<std::pair<std::string, double>> waits{};  ///< a parameter, and a load
   std::optional<std::string> differs{};
-  std::vector<std::string> fixed_hit_ratios{};  ///< caches
+  std::vector<std::string> fixed_hit_ratios{};                 ///< caches
+  std::vector<std::pair<std::string, MeasuredLoad>> routes{};  ///< each operation in the traces
+  std::vector<std::string> one_thread{};                       ///< components
 };
 
 void declare(Declaration<EvidenceKeys>& keys);

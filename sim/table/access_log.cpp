@@ -1,6 +1,7 @@
 #include "sim/table/access_log.h"
 
 #include <algorithm>
+#include <cmath>
 #include <string>
 #include <utility>
 #include <vector>
@@ -10,17 +11,13 @@
 #include "sim/base/text.h"
 #include "sim/base/units.h"
 #include "sim/table/dates.h"
+#include "sim/table/request_rules.h"
 
 namespace napkin {
 
 namespace {
 
 using LogFields = std::vector<std::string_view>;
-
-/// The results of gRPC that stand for a 5xx, a 429 or a client that has left.
-constexpr std::string_view kGrpcFailures =
-    "1 2 4 8 12 13 14 15 Canceled Unknown DeadlineExceeded ResourceExhausted Unimplemented "
-    "Internal Unavailable DataLoss";
 
 /// Spaces separate the fields, except within quotation marks, brackets and braces.
 LogFields log_fields_of(std::string_view line) {
@@ -51,15 +48,12 @@ std::optional<std::int64_t> logged_date(std::string_view text) {
   return date && date->has_date ? date->day_first : std::nullopt;
 }
 
-/// A client that has left counts as a failure: 499 in nginx, 460 at AWS, and else no status. 444 is
-/// nginx closing a connection without a reply.
 RequestRecord logged_request(std::string_view request, std::string_view status) {
   const int code = status == "-" ? 0 : parse_number<int>(status).value_or(200);
-  RequestRecord record{
-      .method = take_until(request, " "),
-      .target = take_until(request, " "),
-      .has_failed = code < 100 || code >= 499 || is_among(status, "408 429 444 460")};
-  record.is_connection = code == 101 || record.method == "CONNECT";
+  RequestRecord record{.method = take_until(request, " "),
+                       .target = take_until(request, " "),
+                       .has_failed = is_failed_status(code)};
+  record.is_connection = opens_connection(record.method, code);
   if (record.target.empty() || !std::ranges::all_of(record.method, is_letter) ||
       record.method == "PRI") {
     record.method = {};
@@ -111,6 +105,12 @@ std::optional<RequestRecord> read_nginx_line(std::string_view line) {
   RequestRecord record = logged_request(request, trimmed(line).substr(0, 3));
   record.duration = seconds_field(line, " rt=");
   record.duration = record.duration ? record.duration : seconds_field(line, " request_time=");
+  // Traefik stamps the start, and ends with the duration.
+  if (!record.duration && line.ends_with("ms")) {
+    record.duration = logged_time(line.substr(line.rfind(' ') + 1), "");
+    record.start = *date;
+    return record;
+  }
   // ingress-nginx: the status, the bytes, two headers, the length, the time, and the upstream.
   if (!record.duration && line.find("] [") != line.npos) {
     const LogFields fields = log_fields_of(line);
@@ -213,7 +213,7 @@ std::string_view first_member(const JsonValue& object, std::string_view names) {
 
 /// Envoy's line begins with its date, so all text before that is a prefix. nginx has the address
 /// and the user of the client there.
-std::optional<RequestRecord> read_bare_line(std::string_view line) {
+std::optional<RequestRecord> read_any_format(std::string_view line) {
   const std::size_t date = line.rfind('[', line.find("Z] \""));
   if (line.find("Z] \"") != line.npos && date != line.npos &&
       line.substr(0, date).find(" - ") == line.npos) {
@@ -231,6 +231,40 @@ std::optional<RequestRecord> read_bare_line(std::string_view line) {
   return std::nullopt;
 }
 
+/// Each format has the user agent in quotation marks, or among the captured headers.
+std::optional<RequestRecord> read_bare_line(std::string_view line) {
+  std::optional<RequestRecord> record = read_any_format(line);
+  for (std::size_t at = 0;
+       record && !record->is_probe && (at = line.find_first_of("\"{|", at) + 1) > 0;) {
+    record->is_probe = is_agent_of_probe(line.substr(at));
+  }
+  return record;
+}
+
+/// A line of `k6 run --out json`, which stamps the end of a request.
+std::optional<RequestRecord> read_k6_line(const JsonValue& object) {
+  const JsonValue& tags = object["data"]["tags"];
+  const std::string& metric = object["metric"].text;
+  const bool is_dropped = metric == "dropped_iterations";
+  if (object["type"].text != "Point" || (metric != "http_req_duration" && !is_dropped)) {
+    return RequestRecord{.is_other_metric = true};
+  }
+  RequestRecord record = logged_request("GET /", tags["status"].text);
+  record.is_dropped = is_dropped;
+  record.method = tags["method"].text.empty() ? record.method : tags["method"].text;
+  record.target = first_member(tags, "name url");
+  record.has_failed = tags["expected_response"].text.empty()
+                          ? record.has_failed
+                          : tags["expected_response"].text == "false";
+  if (const double milliseconds = object["data"]["value"].number().value_or(-1);
+      !is_dropped && milliseconds >= 0 && milliseconds < 1e9) {
+    record.duration = std::llround(1e6 * milliseconds);
+  }
+  const std::optional<std::int64_t> end = logged_date(object["data"]["time"].text);
+  record.set_end(end.value_or(0));
+  return end ? std::optional(record) : std::nullopt;
+}
+
 /// The collectors of container logs put the line into a field of their own.
 std::optional<RequestRecord> read_json_line(std::string_view text, JsonValue& kept, int depth) {
   std::optional<JsonValue> object = parse_json_object(text);
@@ -239,7 +273,7 @@ std::optional<RequestRecord> read_json_line(std::string_view text, JsonValue& ke
   }
   kept = std::move(*object);
   const std::optional<RequestRecord> record = read_log_object(kept);
-  if (depth > 0 || (record && !record->method.empty())) {
+  if (depth > 0 || (record && (!record->method.empty() || record->is_other_metric))) {
     return record;
   }
   const std::string_view inner =
@@ -269,11 +303,14 @@ std::optional<RequestRecord> LogLineReader::read(std::string_view line) {
 }
 
 std::optional<RequestRecord> read_log_object(const JsonValue& object) {
-  RequestRecord record =
-      logged_request(object["request"].text, first_member(object, "status response_code"));
+  if (object.find("metric") != nullptr && object.find("data") != nullptr) {
+    return read_k6_line(object);
+  }
+  RequestRecord record = logged_request(
+      object["request"].text, first_member(object, "status response_code DownstreamStatus"));
   if (record.method.empty()) {
-    record.method = first_member(object, "request_method method");
-    record.target = first_member(object, "request_uri uri path");
+    record.method = first_member(object, "request_method method RequestMethod");
+    record.target = first_member(object, "request_uri uri path RequestPath");
   }
   const std::string& cluster = object["upstream_cluster"].text;
   const JsonValue* const completion = object.find("request_completion");
@@ -283,7 +320,14 @@ std::optional<RequestRecord> read_log_object(const JsonValue& object) {
   record.is_connection = record.is_connection || record.method == "CONNECT";
   record.has_failed = record.has_failed || has_failure_flag(object["response_flags"].text) ||
                       (completion != nullptr && completion->text != "OK") ||
-                      (!grpc.empty() && is_among(grpc, kGrpcFailures));
+                      is_failed_grpc_status(grpc);
+  record.is_probe =
+      is_agent_of_probe(first_member(object, "http_user_agent user_agent request_User-Agent"));
+  if (const auto start = logged_date(first_member(object, "StartUTC StartLocal"))) {  // Traefik
+    record.start = *start;
+    record.duration = logged_time(object["Duration"].text, "ns");
+    return record;
+  }
   if (const auto start = logged_date(object["start_time"].text)) {
     record.start = *start;
     // Only Envoy's unit is known. Other programs must write theirs.

@@ -22,7 +22,8 @@ class LogLineReader {
   JsonValue object_;
 };
 
-/// The same for an object of a log in JSON, whose keys are the variables of nginx or Envoy.
+/// The same for an object of a log in JSON, whose keys are the variables of nginx or Envoy,
+/// or those of Traefik or k6.
 [[nodiscard]] std::optional<RequestRecord> read_log_object(const JsonValue& object);
 
 }  // namespace napkin

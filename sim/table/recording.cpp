@@ -166,6 +166,11 @@ RequestColumns find_columns(const HeadedTable& table, const TableOptions& option
   return columns;
 }
 
+std::string dropped_warning(std::size_t dropped) {
+  return fmt::format(
+      "iterations that k6 dropped are left out, so the load is too low; the file has {}", dropped);
+}
+
 class RequestTable {
  public:
   RequestTable(std::istream& input, const TableOptions& options, KeyHash hash)
@@ -212,9 +217,7 @@ class RequestTable {
           }
         });
     if (dropped > 0) {
-      builder_.recording.warning = fmt::format(
-          "iterations that k6 dropped are left out, so the load is too low; the file has {}",
-          dropped);
+      builder_.recording.warning = dropped_warning(dropped);
     }
     return builder_.finish(!times || times->are_offsets(), times && times->may_be_rounded());
   }
@@ -286,7 +289,12 @@ Recording read_recording(std::istream& input, const TableOptions& options, KeyHa
   RecordingBuilder builder(options, hash);
   builder.recording.has_labels = true;
   const bool has_operation = options.operation != kNoColumn;
+  std::size_t dropped = 0;
   const auto warning = read_log_records(input, [&](const RequestRecord& record) {
+    if (record.is_dropped) {
+      ++dropped;
+      return;
+    }
     builder
         .add(record.line,
              has_operation ? record.method : "",
@@ -295,7 +303,7 @@ Recording read_recording(std::istream& input, const TableOptions& options, KeyHa
         .at = record.start;
   });
   if (warning) {
-    builder.recording.warning = *warning;
+    builder.recording.warning = dropped > 0 ? dropped_warning(dropped) : *warning;
     return builder.finish(false, true);
   }
   if (is_json(input)) {

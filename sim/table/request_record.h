@@ -20,6 +20,8 @@ struct RequestRecord {
   bool is_outbound = false;
   bool is_dropped = false;     ///< the load generator could not send it in time
   bool is_connection = false;  ///< a WebSocket or a tunnel, which is logged when it closes
+  bool is_probe = false;
+  bool is_other_metric = false;  ///< k6 writes a line for each metric of a request
 
   /// For a program that stamps the end. Whole seconds stay whole, so that they are spread later.
   void set_end(std::int64_t end) {

@@ -61,12 +61,17 @@ class LogFilter {
   [[nodiscard]] bool may_be_of_sidecar() const { return has_outbound_ && !has_inbound_; }
 
   void add(std::optional<RequestRecord> record, std::uint32_t line) {
+    if (record && record->is_other_metric) {
+      return;
+    }
     if (!record || record->method.empty()) {
       first_skipped_ = skipped_++ == 0 ? line : first_skipped_;
     } else if (!record->is_inbound && has_inbound_) {
       ++outbound_;
     } else if (record->is_connection) {
       ++connections_;
+    } else if (record->is_probe) {
+      ++probes_;
     } else {
       record->line = line;
       take_(*record);
@@ -82,6 +87,7 @@ class LogFilter {
                       first_skipped_));
     }
     for (const auto& [count, what] : {std::pair(connections_, "WebSockets and tunnels"),
+                                      std::pair(probes_, "health checks and scrapes"),
                                       std::pair(outbound_, "outbound calls of a sidecar")}) {
       if (count > 0) {
         parts.push_back(fmt::format("{} are left out; the log has {}", what, count));
@@ -98,6 +104,7 @@ class LogFilter {
   bool has_outbound_ = false;
   std::size_t skipped_ = 0;
   std::size_t connections_ = 0;
+  std::size_t probes_ = 0;
   std::size_t outbound_ = 0;
   std::uint32_t first_skipped_ = 0;
 };
@@ -105,10 +112,6 @@ class LogFilter {
 /// For objects that do not have a line each.
 std::optional<std::string> read_json_log(std::istream& input, LogFilter& filter) {
   read_json(input, "a log", [&filter](const JsonValue& object, std::string_view list) {
-    if (object["type"].text == "Point") {
-      throw TableMistake{.message = "napkin does not read the single values of k6 in JSON",
-                         .hint = "use k6 run --out csv=FILE"};
-    }
     filter.look_at(list.empty() ? read_log_object(object) : std::nullopt);
     return true;
   });

@@ -7,7 +7,9 @@
 
 #include "sim/base/parallel.h"
 #include "sim/base/ranges.h"
+#include "teaching/judge/round_hints.h"
 #include "teaching/judge/round_verdict.h"
+#include "teaching/judge/survivors.h"
 #include "teaching/questions/answer_loading.h"
 #include "teaching/questions/design_rules.h"
 
@@ -39,11 +41,14 @@ class DesignJudge {
         runs_(question_.rounds.size()) {
     for (std::size_t round = 0; round < runs_.size(); ++round) {
       scenarios_.push_back(load(round, {}));
-      if (question_.rounds[round].second.is_after_years && has_data()) {
+      if (const questions::Round& keys = question_.rounds[round].second;
+          keys.is_after_years && (has_data() || keys.ids)) {
+        const questions::RecordKeys made =
+            keys.ids ? questions::RecordKeys{"", *keys.ids} : question_.real.value().data.value();
         scenarios_.back() =
             load({.question = request.question,
                   .round = round,
-                  .share_of_records = share_of_records(scenarios_.back().plan, question_)});
+                  .share_of_records = share_of_records(scenarios_.back().plan, made)});
       }
     }
   }
@@ -104,7 +109,7 @@ class DesignJudge {
     round.verdict = flaw == RoundFlaw::kStopped ? Verdict::kInconclusive : Verdict::kMissed;
   }
 
-  [[nodiscard]] JudgedRound judged(std::size_t index, const DesignVerdict& verdict) const {
+  [[nodiscard]] JudgedRound judged(std::size_t index, const DesignVerdict& verdict) {
     const auto& [name, keys] = question_.rounds[index];
     JudgedRound round{.name = name,
                       .title = keys.title,
@@ -112,7 +117,8 @@ class DesignJudge {
                       .grade = keys.times || keys.is_after_years ? "scales"
                                : keys.lose                       ? "survives"
                                                                  : "works",
-                      .is_after_years = keys.is_after_years};
+                      .is_after_years = keys.is_after_years,
+                      .busy_max = question_.real ? question_.real->busy : 1};
     judge_round(runs_[index], round);
     round.lacks_victim = keys.lose && round.fault.target.empty();
     const bool is_open = round.verdict != Verdict::kMissed && round.flaw != RoundFlaw::kStopped;
@@ -125,19 +131,77 @@ class DesignJudge {
       decide(round, RoundFlaw::kRealData);
     } else if (real && is_open && (keys.lose || keys.timeline)) {
       add_full_queues(index, round);
+      if (round.loads.empty() && has_survivors(keys) && peak_) {
+        add_survivors(index, *peak_, round);
+      }
     }
-    if (is_open && !round.loads.empty() && round.loads.front().busy > question_.real.value().busy) {
+    if (is_open && !round.loads.empty() && round.loads.front().busy > round.busy_max) {
       decide(round, RoundFlaw::kRealLoad);
       round.view = round.loads.front().component;
     }
-    const Cause* const cause =
-        round.result
-            ? find_in(round.result->causes, std::optional(round.objective), &Cause::objective)
-            : nullptr;
-    const std::string& blamed =
-        cause != nullptr && !cause->component.empty() ? cause->component : round.view;
-    round.hints = questions::hints_for(fleet_.plan, fleet_.plan.find_part(blamed), keys, question_);
     return round;
+  }
+
+  [[nodiscard]] bool has_survivors(const questions::Round& keys) const {
+    using Target = questions::FaultRole::Target;
+    return question_.edition > 1 && keys.lose && !keys.lose->length &&
+           keys.lose->role.target != Target::kZoneNetwork &&
+           keys.lose->role.target != Target::kEverything;
+  }
+
+  /// The peak also gives the load of the survivors of other rounds.
+  [[nodiscard]] bool is_needed(std::size_t round) const {
+    const auto needs_peak = [this](const auto& one) {
+      return has_survivors(one.second) && is_wanted(one.first);
+    };
+    return is_wanted(question_.rounds[round].first) ||
+           (round == peak_round_of(question_) && std::ranges::any_of(question_.rounds, needs_peak));
+  }
+
+  /// The reserve of a fleet is there for a fault, so its survivors may be full.
+  void add_survivors(std::size_t index, const ScaledRuns& peak, JudgedRound& round) const {
+    round.busy_max = 1;
+    for (const RoundRun& run : runs_[index]) {
+      ScaledRuns after = peak;
+      std::vector<RealLoad> loads = loads_of_survivors(
+          model_,
+          machines_,
+          question_,
+          after,
+          {question_.rounds[index].second.lose.value().role.target, run.fault.part});
+      if (!round.lacks_victim && !loads.empty() &&
+          loads.front().busy > (round.loads.empty() ? 1 : round.loads.front().busy)) {
+        round.loads = std::move(loads);
+        round.caches = after.caches;
+        round.result = run.result;
+        round.fault = run.fault;
+        round.has_survivors = true;
+      }
+    }
+  }
+
+  /// A check that already fails in its first round does not fail for the events of a later one.
+  std::size_t first_round_with_flaw(std::size_t index, JudgedRound& round) {
+    const std::string failed = failed_check(round);
+    for (std::size_t first = 0; first < runs_.size() && question_.edition > 1; ++first) {
+      const questions::Round& keys = question_.rounds[first].second;
+      if (!keys.lose && !keys.is_follow_up && (first <= index || !keys.timeline) &&
+          std::ranges::any_of(
+              scenarios_[first].plan.expectations,
+              [&failed](const Expectation& one) { return check_name(one.name) == failed; })) {
+        RoundRun& run = runs_[first].front();
+        if (!run.result && request_.explains) {
+          simulate(scenarios_[first], run);
+          round.events += run.result->events;
+        }
+        const auto is_missed = [&failed](const ExpectationResult& one) {
+          return one.verdict == Verdict::kMissed && check_name(one.measure) == failed;
+        };
+        return run.result && std::ranges::any_of(run.result->expectations, is_missed) ? first
+                                                                                      : index;
+      }
+    }
+    return index;
   }
 
   /// A fault stops the consumers for as long as in the run, but more messages arrive meanwhile.
@@ -156,7 +220,7 @@ class DesignJudge {
     }
   }
 
-  void add_real_loads(std::size_t index, JudgedRound& round) const {
+  void add_real_loads(std::size_t index, JudgedRound& round) {
     const questions::Round& keys = question_.rounds[index].second;
     double per_second = 0;
     for (const OperationResult& operation : round.result->operations) {
@@ -186,8 +250,13 @@ class DesignJudge {
         return;
       }
     }
-    round.loads = joined(real_loads(model_, question_, keys, round.caches, results),
+    const ScaledRuns scaled{&scenarios_[index].plan, &keys, round.caches, std::move(results)};
+    round.loads = joined(real_loads(model_, question_, scaled),
                          real_connections(model_, machines_, question_));
+    if (question_.edition > 1 && index == peak_round_of(question_)) {
+      peak_ = scaled;
+      round.loads = joined(std::move(round.loads), full_structures(model_, question_, scaled));
+    }
     sort_loads(round.loads);
   }
 
@@ -232,7 +301,7 @@ class DesignJudge {
     for (std::size_t round = 0; round < runs_.size(); ++round) {
       const auto& [name, keys] = question_.rounds[round];
       runs_[round].resize(1);
-      if (!keys.lose && (is_wanted(name) || (round == 0 && (has_losses || has_data())))) {
+      if (!keys.lose && (is_needed(round) || (round == 0 && (has_losses || has_data())))) {
         jobs.emplace_back([this, round, &is_stopped] {
           if (!is_stopped) {
             simulate(scenarios_[round], runs_[round].front());
@@ -266,7 +335,7 @@ class DesignJudge {
     std::vector<Job> losses;
     for (std::size_t round = 0; round < runs_.size(); ++round) {
       const auto& [name, keys] = question_.rounds[round];
-      if (is_wanted(name) && !keys.lose) {
+      if (is_needed(round) && !keys.lose) {
         first.emplace_back([&, round] { early[round] = judged(round, verdict); });
       } else if (is_wanted(name) && keys.lose && healthy() != nullptr) {
         add_losses(round, *keys.lose, losses);
@@ -278,7 +347,13 @@ class DesignJudge {
       if (std::optional<JudgedRound>& known = early[round];
           is_wanted(question_.rounds[round].first)) {
         rounds.push_back(known ? std::move(*known) : judged(round, verdict));
+        explain_flaw(
+            fleet_.plan, question_, first_round_with_flaw(round, rounds.back()), rounds.back());
       }
+    }
+    if (const auto peak = peak_round_of(question_);
+        peak && !rounds.empty() && !is_wanted(question_.rounds[*peak].first)) {
+      rounds.front().events += early[*peak].value_or(JudgedRound()).events;
     }
     return rounds;
   }
@@ -290,6 +365,7 @@ class DesignJudge {
   FleetCost machines_;
   std::vector<CompiledScenario> scenarios_;  // by round, without losses
   std::vector<std::vector<RoundRun>> runs_;  // by round
+  std::optional<ScaledRuns> peak_;
 };
 
 }  // namespace

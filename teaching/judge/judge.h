@@ -63,7 +63,13 @@ struct JudgedRound {
   std::optional<NamedValue> unseen_loss{};
   std::vector<RealLoad> loads{};  ///< at the real size
   std::vector<CacheHits> caches{};
-  std::optional<Mending> mending{};  ///< only if its hint was requested
+  std::optional<Mending> mending{};    ///< only if its hint was requested
+  double busy_max = 1;                 ///< the limit of `loads`
+  bool has_survivors = false;          ///< `loads` are those of the peak, after the fault
+  bool blames_tester = false;          ///< the recorded cause lies in a component of the question
+  std::string says{};                  ///< the question's sentence about the flaw; may be empty
+  std::vector<std::string> missing{};  ///< the kinds and calls to which the hints lead
+  std::string flaw_name{};             ///< the same for rounds that one flaw has lost; may be empty
 };
 
 struct DesignVerdict {
@@ -87,7 +93,8 @@ struct JudgeRequest {
   Runner runner;  ///< `run` and `load` are called on several threads at once
   PriceBook prices{};
   int threads = 1;
-  std::string round{};  ///< the only one to judge; empty: all. Requires: the question has it
+  std::string round{};   ///< the only one to judge; empty: all. Requires: the question has it
+  bool explains = true;  ///< false: no further run for the sake of a hint
 };
 
 /// The round `peak`, or else the first one with the whole fleet; nothing if the question has no

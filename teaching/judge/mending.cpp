@@ -27,14 +27,14 @@ constexpr std::size_t kVariantsMax = 120;  // a short run takes longer to set up
 
 /// Above 1 if the round is lost. All passed rounds are alike, because the judge has a fixed seed
 /// and needs no margin.
-double excess_of_round(const DesignVerdict& verdict, const JudgedRound& round) {
+double excess_of_round(const JudgedRound& round) {
   if (round.verdict == Verdict::kMet) {
     return 0;
   }
   double excess = 1;
   if (round.flaw == RoundFlaw::kRealLoad) {
     for (const RealLoad& load : round.loads) {
-      excess *= std::max(load.busy / verdict.question->real.value().busy, 1.0);
+      excess *= std::max(load.busy / round.busy_max, 1.0);
     }
     return excess;
   }
@@ -59,6 +59,7 @@ class MendingSearch {
  public:
   MendingSearch(JudgeRequest request, const DesignVerdict& verdict, const JudgedRound& round)
       : request_(std::move(request)), question_(*request_.question), name_(round.name) {
+    request_.explains = false;
     seen_.emplace(std::pair(Changes(), name_), verdict);
     if (request_.round.empty()) {
       seen_.emplace(std::pair(Changes(), ""), verdict);
@@ -106,8 +107,7 @@ class MendingSearch {
     }
     const std::optional<DesignVerdict>& verdict = judged(changes, name_);
     return verdict && round_in(*verdict).result
-               ? Observation{{excess_of_round(*verdict, round_in(*verdict))},
-                             round_in(*verdict).result}
+               ? Observation{{excess_of_round(round_in(*verdict))}, round_in(*verdict).result}
                : Observation();
   }
 
@@ -197,7 +197,7 @@ class MendingSearch {
     std::vector<Candidate> candidates;
     if (round.flaw == RoundFlaw::kRealLoad) {
       for (const RealLoad& load : round.loads) {
-        if (const double need = load.busy / question_.real.value().busy; need > 1) {
+        if (const double need = load.busy / round.busy_max; need > 1) {
           add_capacities(model, *round.result, load, need, candidates);
         }
       }

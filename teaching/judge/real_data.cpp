@@ -108,12 +108,12 @@ std::vector<RealStore> real_stores(const SystemModel& fleet,
   });
 }
 
-double share_of_records(const ScenarioPlan& plan, const questions::Question& question) {
-  const questions::RecordKeys& data = question.real.value().data.value();
+double share_of_records(const ScenarioPlan& plan, const questions::RecordKeys& data) {
   const Traffic traffic = traffic_between(plan, Time(0), plan.keys.run.duration, 1);
   double per_second = 0;
   for (const Traffic::Operation& operation : traffic.operations()) {
-    per_second += operation.profile->name == data.of ? operation.from_sources : 0;
+    per_second +=
+        data.of.empty() || operation.profile->name == data.of ? operation.from_sources : 0;
   }
   return per_second > 0 ? per_second * to_seconds(plan.keys.run.duration) / data.items : 1;
 }

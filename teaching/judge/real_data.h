@@ -42,10 +42,9 @@ void add_room(const SystemModel& products,
               const questions::RealKeys& real,
               std::vector<RealStore>& stores);
 
-/// The records that a run of this plan makes, as a share of those of the story. Requires: the story
-/// has data.
-[[nodiscard]] double share_of_records(const ScenarioPlan& plan,
-                                      const questions::Question& question);
+/// The records that a run of this plan makes, as a share of those of the story. Without
+/// `data.of`, each request makes one.
+[[nodiscard]] double share_of_records(const ScenarioPlan& plan, const questions::RecordKeys& data);
 
 /// The memory of a machine of this component; infinite if it has none.
 [[nodiscard]] double memory_of(const FleetCost& cost, const std::string& component);

@@ -5,9 +5,12 @@
 #include <tuple>
 #include <utility>
 
+#include "planning/changing_load.h"
+#include "planning/judgement.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/cache_model.h"
+#include "sim/model/steady_loads.h"
 #include "sim/random/math.h"
 #include "teaching/judge/real_data.h"
 #include "teaching/questions/design_rules.h"
@@ -15,6 +18,34 @@
 namespace napkin::planning {
 
 namespace {
+
+bool is_saturated(const std::shared_ptr<const RunResult>& run) {
+  return run->steady && (!run->overloads.empty() || full_part(*run));
+}
+
+/// A full server does less work than it gets, and so do all behind it.
+void raise_to_steady_state(const ScaledRuns& scaled, std::vector<RealLoad>& loads) {
+  std::map<std::string, double> misses;
+  for (const CacheHits& cache : scaled.caches) {
+    misses[cache.name] = 1 - cache.ratio;
+  }
+  const RunKeys& run = scaled.plan->keys.run;
+  const Traffic traffic =
+      traffic_between(
+          *scaled.plan, run.warm_up.length, run.duration, scaled.round->times.value_or(1))
+          .with_misses(misses);
+  for (const ResourceForecast& steady : steady_loads(traffic).known) {
+    for (RealLoad& load : loads) {
+      // The few keys of the run make single instances busier than the story does.
+      const bool counts = (steady.servers || steady.resource != "cores" || scaled.round->is_hot) &&
+                          !steady.bound.may_be_less && load.busy > 0;
+      if (counts && steady.part != nullptr && steady.part->name == load.component &&
+          steady.resource == load.resource) {
+        load.busy = std::max(load.busy, steady.load);
+      }
+    }
+  }
+}
 
 std::vector<KeyBand> bands_of(const questions::RealKeys& real) {
   std::vector<KeyBand> bands;
@@ -57,24 +88,68 @@ std::vector<CacheHits> real_hit_ratios(const SystemModel& fleet,
   return all;
 }
 
+std::vector<RunShare> ScaledRuns::shares() const {
+  std::vector<RunShare> all;
+  double hits = 0;
+  for (std::size_t cold = 0; cold < runs.size(); ++cold) {
+    const double more = std::max((cold < caches.size() ? caches[cold].ratio : 1) - hits, 0.0);
+    hits += more;
+    all.push_back({runs[cold].get(), more * round->times.value_or(1)});
+  }
+  return all;
+}
+
+double ScaledRuns::requests(const std::string& component, const std::string& operation) const {
+  double sum = 0;
+  for (const auto& [run, times] : shares()) {
+    const ComponentResult* const part = find_in(run->components, component, &ComponentResult::name);
+    for (const InstanceResult& instance :
+         part == nullptr ? std::span<const InstanceResult>() : part->instances) {
+      for (const InstanceOperation& one : instance.operations) {
+        sum += operation.empty() || one.name == operation
+                   ? times * run->per_second(one.tally.arrived)
+                   : 0;
+      }
+    }
+  }
+  return sum;
+}
+
 std::vector<RealLoad> real_loads(const SystemModel& fleet,
                                  const questions::Question& question,
-                                 const questions::Round& round,
-                                 const std::vector<CacheHits>& caches,
-                                 const std::vector<std::shared_ptr<const RunResult>>& runs) {
-  std::vector<RunShare> shares;
-  for (std::size_t cold = 0; cold < runs.size(); ++cold) {
-    const double share =
-        (cold < caches.size() ? caches[cold].ratio : 1) - (cold > 0 ? caches[cold - 1].ratio : 0);
-    shares.push_back({runs[cold].get(), share * round.times.value_or(1)});
-  }
+                                 const ScaledRuns& scaled) {
   std::vector<RealLoad> loads;
   for (const ComponentModel& component : fleet.components()) {
     if (questions::is_in_design(*component.part, question)) {
-      loads = joined(std::move(loads), scaled_loads(component, shares, round.is_hot));
+      loads =
+          joined(std::move(loads), scaled_loads(component, scaled.shares(), scaled.round->is_hot));
     }
   }
+  if (question.edition > 1 && std::ranges::any_of(scaled.runs, is_saturated)) {
+    raise_to_steady_state(scaled, loads);
+  }
   sort_loads(loads);
+  return loads;
+}
+
+std::vector<RealLoad> full_structures(const SystemModel& fleet,
+                                      const questions::Question& question,
+                                      const ScaledRuns& scaled) {
+  const questions::RealKeys& real = question.real.value();
+  const double items = real.data ? real.data->items : real.keys;
+  std::vector<RealLoad> loads;
+  for (const ComponentModel& component : fleet.components()) {
+    for (const questions::DesignRoom& room : questions::rooms_of(component)) {
+      const double rate = scaled.requests(component.name(), room.operation);
+      if (rate > 0 && items > room.items && questions::is_in_design(*component.part, question)) {
+        loads.push_back({.component = component.name(),
+                         .resource = room.key,
+                         .busy = items / room.items,
+                         .is_room = true,
+                         .full_after = room.items / rate});
+      }
+    }
+  }
   return loads;
 }
 

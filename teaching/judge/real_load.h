@@ -27,14 +27,30 @@ struct CacheHits {
                                                      const questions::Question& question,
                                                      double per_second);
 
-/// The busiest first. In `runs[i]`, the first i caches are cold, so there is one run more than
-/// there are caches.
-[[nodiscard]] std::vector<RealLoad> real_loads(
-    const SystemModel& fleet,
-    const questions::Question& question,
-    const questions::Round& round,
-    const std::vector<CacheHits>& caches,
-    const std::vector<std::shared_ptr<const RunResult>>& runs);
+/// The runs of a round with `times`. In `runs[i]`, the first i caches are cold, so there is one run
+/// more than there are caches.
+struct ScaledRuns {
+  const ScenarioPlan* plan = nullptr;
+  const questions::Round* round = nullptr;
+  std::vector<CacheHits> caches{};
+  std::vector<std::shared_ptr<const RunResult>> runs{};
+
+  /// Together they have the requests of the story.
+  [[nodiscard]] std::vector<RunShare> shares() const;
+
+  /// Those requests to an operation, in a second. An empty name stands for all operations.
+  [[nodiscard]] double requests(const std::string& component, const std::string& operation) const;
+};
+
+/// The busiest first.
+[[nodiscard]] std::vector<RealLoad> real_loads(const SystemModel& fleet,
+                                               const questions::Question& question,
+                                               const ScaledRuns& scaled);
+
+/// The structures that the items of the story would overfill.
+[[nodiscard]] std::vector<RealLoad> full_structures(const SystemModel& fleet,
+                                                    const questions::Question& question,
+                                                    const ScaledRuns& scaled);
 
 /// The memory that the connections of the story's users take.
 [[nodiscard]] std::vector<RealLoad> real_connections(const SystemModel& fleet,

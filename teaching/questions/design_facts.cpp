@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/structures/structure_kind.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
@@ -112,26 +113,52 @@ bool holds_data(const ScenarioPlan::Part& part) {
   return !is_stateless || !part.node.at("holds").entries().empty();
 }
 
-std::vector<std::string> hints_for(const ScenarioPlan& design,
-                                   const ScenarioPlan::Part* blamed,
-                                   const Round& round,
-                                   const Question& question) {
+std::vector<std::string> missing_in(const ScenarioPlan& design,
+                                    std::vector<std::string> structures,
+                                    const Question& question) {
   const auto has = [&](const std::string& structure) {
     return std::ranges::any_of(design.parts, [&](const ScenarioPlan::Part& part) {
-      return is_in_design(part, question) && has_structure(part, structure);
+      return is_in_design(part, question) &&
+             (has_structure(part, structure) || question.find_kind(part.kind)->role == structure);
     });
   };
-  if (!round.teaches.empty() && std::ranges::all_of(round.teaches, has)) {
-    return {};
-  }
+  std::erase_if(structures, has);
+  return structures;
+}
+
+std::vector<std::string> hints_for(const ScenarioPlan::Part* blamed,
+                                   const std::vector<std::string>& all) {
   std::vector<std::string> hints;
-  for (const std::string& hint : round.hints) {
+  for (const std::string& hint : all) {
     hints.push_back(hint);
     if (blamed != nullptr && follows_hint(*blamed, hint)) {
       hints.clear();
     }
   }
   return hints;
+}
+
+std::vector<DesignRoom> rooms_of(const ComponentModel& component) {
+  std::vector<DesignRoom> rooms;
+  const auto add = [&rooms](const Node& node, const std::string& path, double shards) {
+    const auto* const kind = structures::StructureKinds::find(node.at("kind").text());
+    if (kind == nullptr) {
+      return;
+    }
+    Diagnostics known;
+    if (const auto room = kind->read(node, known, collected(node.entries(), &NodeEntry::key)).room;
+        room.items > 0) {
+      rooms.push_back({path + room.key,
+                       path.empty() ? room.operation : "",
+                       room.items * (room.is_of_shard ? shards : 1)});
+    }
+  };
+  add(component.part->node, "", component.shards.value);
+  const Node holds = component.part->node.at("holds");
+  for (const NodeEntry& held : holds.entries()) {
+    add(held.value, "holds." + held.key + ".", static_cast<double>(component.instances));
+  }
+  return rooms;
 }
 
 }  // namespace napkin::questions

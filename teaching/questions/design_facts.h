@@ -32,11 +32,23 @@ struct DesignCache {
 /// True for a part with data, also if it is only in the memory of a service.
 [[nodiscard]] bool holds_data(const ScenarioPlan::Part& part);
 
-/// The hints of a round that a design still needs. They lead to one remedy, so a hint that the
-/// design follows also settles the vaguer ones before it. `blamed` may be null.
-[[nodiscard]] std::vector<std::string> hints_for(const ScenarioPlan& design,
-                                                 const ScenarioPlan::Part* blamed,
-                                                 const Round& round,
-                                                 const Question& question);
+/// Those of these kinds and calls that a design does not have.
+[[nodiscard]] std::vector<std::string> missing_in(const ScenarioPlan& design,
+                                                  std::vector<std::string> structures,
+                                                  const Question& question);
+
+/// The hints that a design still needs. They lead to one remedy, so a hint that the design follows
+/// also settles the vaguer ones before it. `blamed` may be null.
+[[nodiscard]] std::vector<std::string> hints_for(const ScenarioPlan::Part* blamed,
+                                                 const std::vector<std::string>& all);
+
+/// A structure that can be full, with all its servers.
+struct DesignRoom {
+  std::string key;        ///< below its component
+  std::string operation;  ///< of the component, that adds an item; empty: any
+  double items = 0;
+};
+
+[[nodiscard]] std::vector<DesignRoom> rooms_of(const ComponentModel& component);
 
 }  // namespace napkin::questions

@@ -42,10 +42,14 @@ void shorten_timers(const std::vector<Fact<std::optional<Duration>>>& timers,
   }
 }
 
-void crowd_ranges(const ComponentModel& component, double share, std::vector<KeyChange>& changes) {
+void crowd_ranges(const ComponentModel& component,
+                  double share,
+                  const Round& round,
+                  std::vector<KeyChange>& changes) {
   constexpr double kIdsLeast = 10'000;  // a smaller range chooses a bucket or a shard
   for (const Fact<DrawnRange>& draw : component.draws) {
-    if (const double ids = draw.value.high - draw.value.low; ids >= kIdsLeast && share < 1) {
+    if (const double ids = draw.value.high - draw.value.low;
+        (round.ids || ids >= kIdsLeast) && share < 1) {
       changes.push_back({draw.key, fmt::format("{:.0f}", draw.value.low + std::ceil(ids * share))});
     }
   }
@@ -70,7 +74,7 @@ std::vector<KeyChange> changes_for_round(const ScenarioPlan& design, const Round
     if (round.is_after_years) {
       shorten_timers(component.lifetimes, std::chrono::milliseconds(900), changes);
       shorten_timers(component.pauses, std::chrono::milliseconds(1), changes);
-      crowd_ranges(component, request.share_of_records, changes);
+      crowd_ranges(component, request.share_of_records, round, changes);
     }
   }
   return changes;

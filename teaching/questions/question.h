@@ -81,12 +81,25 @@ struct Round {
   std::optional<double> times;       ///< the story's load, as a multiple of the simulated one
   bool is_hot = false;               ///< the keys of the run are as uneven as those of the story
   bool is_after_years = false;
+  std::optional<double> ids;  ///< that all years need, if the story has no records
   bool is_follow_up = false;
   /// The question's share of the scenario, with the parameters of this round.
   Node scenario;
 };
 
 void declare(Declaration<Round>& keys);
+
+/// A flaw that some objectives show.
+struct CheckKeys {
+  std::vector<std::string> of;      ///< measures without their windows: "failed(ids_grow)"
+  std::vector<std::string> rounds;  ///< that show it first; empty: any
+  std::vector<std::string> with;    ///< kinds and calls that a design with this flaw has
+  std::vector<std::string> teaches;
+  std::string says;
+  std::vector<std::string> hints;
+};
+
+void declare(Declaration<CheckKeys>& keys);
 
 /// The records that a design must keep.
 struct RecordKeys {
@@ -129,6 +142,7 @@ struct Question {
   std::vector<std::string> reserved;
   Named<Duration> at_least;
   Node other_work;
+  Named<CheckKeys> checks;
   Named<Round> rounds;  ///< at least one; the first has no `lose`
   double budget = 0;    ///< dollars in a month
   std::optional<double> par;

@@ -206,6 +206,22 @@ void declare(Declaration<LossKeys>& keys) {
   });
 }
 
+void declare(Declaration<CheckKeys>& keys) {
+  keys.about("A flaw that some objectives show");
+  keys.list_of("of", &CheckKeys::of, values::text())
+      .required()
+      .help("their measures without windows, such as failed(ids_grow)");
+  keys.list_of("rounds", &CheckKeys::rounds, values::text())
+      .help("the rounds that show it first; default: any");
+  keys.list_of("with", &CheckKeys::with, values::text())
+      .help("kinds and calls that a design with this flaw has");
+  keys.list_of("teaches", &CheckKeys::teaches, values::text())
+      .help("kinds and calls of which such a design lacks at least one");
+  keys.text("says", &CheckKeys::says).required().help("what went wrong, in one plain sentence");
+  keys.list_of("hints", &CheckKeys::hints, values::text())
+      .help("from the vague to the plain ones; default: those of the round");
+}
+
 void declare(Declaration<Round>& keys) {
   keys.about("A round of a question");
   keys.text("title", &Round::title).required().help("a few words");
@@ -227,10 +243,15 @@ void declare(Declaration<Round>& keys) {
   keys.boolean("years", &Round::is_after_years)
       .otherwise("false")
       .help("the timers of the design end early, and its disks must hold all records");
+  keys.number("ids", &Round::ids)
+      .at_least(1)
+      .help("with years: the ids of all years; random ones then repeat as they would among these");
   keys.boolean("follow_up", &Round::is_follow_up).otherwise("false").help("only --round judges it");
   keys.check([](const Round& round, const KeyPlaces& places) {
     if (round.times && (round.lose || round.is_after_years)) {
       places.error("times", "a round with times cannot have lose or years", "write two rounds");
+    } else if (round.ids && !round.is_after_years) {
+      places.error("ids", "ids has no effect without years", "write years: true");
     } else if (round.is_hot && !round.times) {
       places.error("hot", "hot has no effect without times", "write times");
     }
@@ -271,6 +292,8 @@ void declare(Declaration<Question>& keys) {
       .at_least(1)
       .at_most(20)
       .help("the rounds, by their names");
+  keys.map_of("checks", &Question::checks, values::object<CheckKeys>())
+      .help("flaws with their hints; the first one that fits a lost round explains it");
   keys.list_of("wrap_up", &Question::wrap_up, values::text())
       .help("last questions of an interview");
   keys.key("start", &Question::start, file_beside()).optional().help("an answer to start from");

@@ -27,7 +27,7 @@ SYSTEMS = {
     "parcels": "2100/s",
     "hotels": "1100/s",
     # The searches were not tuned on these.
-    "storefront": "1800/s",
+    "storefront": "3200/s",
     "payments": "700/s",
     "feed": "2100/s",
 }

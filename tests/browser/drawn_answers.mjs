@@ -24,7 +24,7 @@ task('the shortener is passed by drawing', async user => {
 
 task('the feed is passed by drawing', async user => {
   await user.begin(/feed/i);
-  await user.set('web', {replicas: 13, cores: 4});
+  await user.set('web', {replicas: 18, cores: 4});
   await user.box('web.posts').click();
   await user.click('Give it its own servers');
   await user.fill({shards: 5, replicas: 2, replication: 'two copies', cores: 8, length: 1000000});

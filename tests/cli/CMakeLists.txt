@@ -73,6 +73,11 @@ foreach(question IN LISTS questions)
 endforeach()
 napkin_add_sampled_test(Judge.CalculatesTheRealSize
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size.py $<TARGET_FILE:napkin>)
+set(flaws ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/named_flaws.py $<TARGET_FILE:napkin>)
+add_test(NAME Judge.NamesTheFlaw COMMAND ${flaws} RealSize Words)
+add_test(NAME Judge.LeadsABeginnerToAPass COMMAND ${flaws} Beginner)
+napkin_set_tier(gate Judge.NamesTheFlaw)
+napkin_set_tier(long Judge.LeadsABeginnerToAPass)
 file(GLOB questions CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_size/*.yaml")
 set(designs ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/teaching/real_designs.py $<TARGET_FILE:napkin>)
 foreach(question IN LISTS questions)
@@ -182,6 +187,8 @@ napkin_add_sampled_test(CommandLine.SchemaKnowsWhatTheParserKnows
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/schema.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 napkin_add_sampled_test(CommandLine.KnowsTheWordsOfTheField
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/vocabulary.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
+napkin_add_sampled_test(CommandLine.CorrectsUsualGuesses
+  ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/guesses.py $<TARGET_FILE:napkin> ${PROJECT_SOURCE_DIR})
 add_test(NAME CommandLine.TellsWhyAndTestsTheCause
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/why.py $<TARGET_FILE:napkin>)
 add_test(NAME Instances.StartStopAndMeetTheirLimits
@@ -231,6 +238,8 @@ napkin_set_tier(long CommandLine.FindsTheCapacityOfTracedStacks CommandLine.Sear
 set(import ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/import)
 add_test(NAME Import.FollowsTheConventionsOfSpans COMMAND ${import}/conventions.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.ReadsEachLogAlike COMMAND ${import}/records.py $<TARGET_FILE:napkin>)
+napkin_add_sampled_test(Import.ModelsThreadsAndCpuTimes ${import}/cpu_times.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Import.ModelsThreadsAndCpuTimes)
 add_test(NAME Import.FindsEachFactOrAsks COMMAND ${import}/facts.py $<TARGET_FILE:napkin>)
 napkin_add_sampled_test(Import.AnswersToItsEvidence ${import}/evidence.py $<TARGET_FILE:napkin>)
 add_test(NAME Import.FindsCachesAndChangesOfTheCode COMMAND ${import}/recordings.py $<TARGET_FILE:napkin>)

@@ -9,6 +9,7 @@
 #include "models/components/message_queue/delivery_trace.h"
 #include "models/components/message_queue/leader_client.h"
 #include "sim/net/call.h"
+#include "sim/net/traffic_book.h"
 
 namespace napkin::components {
 
@@ -287,6 +288,12 @@ Task<bool> MessageQueue::Member::handle(std::uint32_t partition,
     const Reply reply =
         co_await Call(host(), instance_, request, add_checked(began, keys().timeout.time));
     counted.end(reply);
+    // The instance calls itself, but a picture has the messages on the arrow from the queue.
+    if (TrafficBook* const book = host().region().traffic()) {
+      TrafficBook::Counts& counts = book->of(&queue_, host().owner());
+      ++counts.sent;
+      counts.failed += is_answer(reply.status) ? 0 : 1;
+    }
     queue_.delivering_[consumer_][partition] += host().kernel().now() - began;
     worker.release();
     trace.end(request.operation, reply.status);

@@ -261,7 +261,7 @@ void declare(Measures<Sql>& measures) {
       .help("rows that a resharding has copied to other shards");
   measures.final_value("duplicated", "rows", &Sql::duplicated)
       .of_run(0)
-      .direction(Direction::kLowerIsBetter)
+      .direction(Direction::kNeither)
       .help("changed rows that are on two shards, as long as a resharding is not finished");
   measures.ratio("fail_over_time", &Sql::fail_over_time)
       .unit(QuantityKind::kDuration)

@@ -29,6 +29,14 @@ class Codes final : public StructureOf<Codes> {
     }
   };
 
+  static StructureRoom room(const Options& options) {
+    StructureRoom room{1, "shorten", "length"};
+    for (auto left = options.length; left > 0; --left) {
+      room.items *= 62;
+    }
+    return room;
+  }
+
   Codes(const Options& options, const CopyInfo& /*info*/)
       : length_(static_cast<int>(options.length)) {
     if (options.false_positives) {

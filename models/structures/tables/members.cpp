@@ -42,6 +42,13 @@ class Members final : public StructureOf<Members> {
     return !options.false_positives && !options.of;
   }
 
+  static StructureRoom room(const Options& options) {
+    return {options.false_positives && !options.of ? static_cast<double>(options.expected) : 0,
+            "add",
+            "expected",
+            true};
+  }
+
   static double bytes(const Options& options) {
     return options.false_positives ? static_cast<double>(options.filter_size().bits) / 8 : 0;
   }

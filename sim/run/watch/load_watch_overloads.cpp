@@ -37,11 +37,15 @@ bool LoadWatch::is_overloaded(const Line& line, std::size_t last) const {
   if (last < 2 * part) {
     return false;
   }
-  // A slight overload stands out from chance only in the whole run.
+  // A slight overload stands out from chance only in the whole run, unless a passing fault has left
+  // its backlog there.
+  const bool has_passing_fault = std::ranges::any_of(
+      plan_.keys.timeline, [](const TimelineEntry& one) { return one.when.lasting.has_value(); });
   constexpr double kDeviations = 3;
   const Span whole = span(line, 0, last);
   const double growth = whole.queue_growth();
-  const bool is_slight = line.servers > 0 && whole.is_always_busy() && whole.is_overloaded() &&
+  const bool is_slight = !has_passing_fault && line.servers > 0 && whole.is_always_busy() &&
+                         whole.is_overloaded() &&
                          growth > kDeviations * std::sqrt(2 * whole.arrived()) &&
                          span(line, last - 2 * part, last).queue_growth() > growth / (2 * kParts);
   return is_slight || (span(line, last - part, last).is_overloaded() &&

@@ -78,6 +78,16 @@ class Requests(Case):
             with self.subTest(name):
                 self.assertEqual(self.arrived(name, logs.log(name, STEADY + others)), 201)
 
+    def test_the_name_in_k6_is_the_operation(self) -> None:
+        for name in ("k6.csv", "k6.json"):
+            text = logs.log(name, STEADY).replace("GET,http://shop.example/quote", "GET,Price")
+            self.write(name, text.replace('"name": "http://shop.example/quote"', '"name": "Price"'))
+            with self.subTest(name):
+                self.scenario(f'trace: {{file: {name}, operations: {{"GET Price": price}}}}')
+                self.write("x.yaml", self.read("x.yaml").replace(
+                    "calls: web.get", "requests: [{call: web.get, as: price}, {call: web.get, as: other}]"))
+                self.napkin("validate", "x.yaml")
+
     def test_containers_add_prefixes_and_other_lines(self) -> None:
         for name in ("envoy.log", "haproxy.log", "envoy.jsonl", "traefik.log", "traefik.jsonl"):
             for prefix in ("proxy-1  | ", "2026-01-01T00:00:00.123456789Z stdout F "):

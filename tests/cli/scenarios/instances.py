@@ -312,7 +312,7 @@ class Mistakes(unittest.TestCase):
                 ("cpu_limit: 5ms", "for example, write 2, 0.5 or 500m"),
                 ("cpu_limit: 0m", "expected a number of cores"),
                 ("cpu_period: 10ms", "cpu_period has no effect without cpu_limit"),
-                ("memory: {limit: 1GB}", "requests need no memory"),
+                ("memory: {limit: 1GB}", "per_request is missing"),
                 ("memory: {limit: 1GB, base: 2GB, leak: 1B}", "no room for one request"),
                 ("liveness: {call: gte}", "expected an operation of this service"),
                 ("on_demand: {}, liveness: {}", "liveness has no effect with on_demand"),

@@ -17,6 +17,24 @@ components:
 run: {duration: 60s}
 expect: [p99(get) < 50ms]
 """
+ALL_DOWN = """
+components:
+  users: {kind: clients, arrivals: {poisson: 40/s}, calls: web.view, timeout: 1s, retry: {retries: 1}}
+  web: {kind: service, replicas: 3, on: {view: [{work: 5ms}]}}
+timeline: [{at: 8s, kill: web, for: 8s}]
+run: {duration: 30s}
+expect: [error_rate(view) < 1%]
+"""
+HOT_WRITES = """
+components:
+  users: {kind: clients, arrivals: {poisson: 40/s}, key: 1, calls: api.view}
+  partners: {kind: clients, arrivals: {poisson: 50/s}, key: 1, calls: gate.export}
+  gate: {kind: limiter, limit: 100, per: 1s, burst: 5, to: [api.export]}
+  api: {kind: service, on: {view: [{call: db.read}], export: [{call: db.write}]}}
+  db: {kind: sql, like: redis_sentinel, replicas: 2, read: 2ms, write: 18ms, apply: 18ms}
+run: {duration: 30s}
+expect: [p95(view) < 60ms]
+"""
 NO_REPLICA = """
 components:
   users: {kind: clients, arrivals: {poisson: 50/s}, calls: db.write}
@@ -229,6 +247,17 @@ class Advice(Case):
         for text in self.texts(DRAWN, "timeline[0].kill=sql"):
             self.assertIn("kills all replicas of sql", text)
             self.assertNotRegex(text, "single point of failure|sql.replicas=")
+
+    def test_a_slower_copy_states_its_time(self):
+        self.assertRegex(self.napkin(1, "why", FAST_COPY), r"the move takes longer, about \S+ for its copy")
+
+    def test_retries_through_an_outage_have_a_margin_and_state_their_wait(self):
+        text = self.napkin(1, "why", ALL_DOWN)
+        self.assertRegex(text, r"retries=\d+ \(free\): error_rate\(view\) is 0(\.[0-7]\d*)?%")
+        self.assertRegex(text, r"But p99\(view\) is [\d.]+s instead of")
+
+    def test_a_remedy_that_leaves_a_server_full_says_so(self):
+        self.assertNotIn("Weakness: db.read_from", self.napkin(1, "why", HOT_WRITES))
 
 
 unittest.main()

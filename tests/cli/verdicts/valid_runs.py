@@ -265,6 +265,22 @@ class Outages(Case):
         survive(2, " within reason")
 
 
+class UnthrottledMoves(Case):
+    SYSTEM = """
+components:
+  users: {kind: clients, arrivals: {poisson: 40/s}, calls: log.publish}
+  log: {kind: queue, like: kafka, brokers: 3, partitions: 12, replicas: 3, bandwidth: 1Gbps}
+planning: {data: {log: {size: 2GB}}}
+timeline: [{at: 10s, add: {to: log, nodes: 1}}]
+run: {duration: 20s}
+expect: ["p90(publish, before 10s) < 1s", "p90(publish, after 10s) < 1s"]
+"""
+
+    def test_the_latency_during_one_is_unknown(self):
+        self.assertEqual([one["verdict"] for one in self.check(3, self.SYSTEM)["objectives"]], ["met", "inconclusive"])
+        self.check(0, self.SYSTEM, "log.copy_rate=30MB/s")
+
+
 class Comparisons(Case):
     def test_they_lead_with_what_users_notice_most(self):
         failing = WEB.replace("{work: 2ms}",

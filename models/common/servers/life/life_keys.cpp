@@ -174,8 +174,9 @@ void declare(Declaration<MemoryKeys>& keys) {
       .given();
   keys.check([](const MemoryKeys& memory, const KeyPlaces& places) {
     if (memory.per_request == 0 && memory.leak == 0) {
-      places.error(
-          "per_request", "requests need no memory", "for example, write per_request: 500kB");
+      places.error("per_request",
+                   "per_request is missing, so nothing would reach this limit",
+                   "add the memory of one request, such as per_request: 500kB, or remove memory");
     } else if (memory.limit - memory.base < memory.per_request) {
       places.error("limit", "the limit has no room for one request", "raise limit, or lower base");
     }

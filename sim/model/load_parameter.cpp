@@ -1,4 +1,4 @@
-#include "planning/load_parameter.h"
+#include "sim/model/load_parameter.h"
 
 #include <algorithm>
 #include <cmath>
@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::string_view kUsualName = "load";
 
-Quantity scaled(const Quantity& quantity, double factor) {
+Quantity scaled_amount(const Quantity& quantity, double factor) {
   const double value = round_to_digits(quantity.value * factor, 6);
   return make_quantity(quantity.kind, is_whole(quantity.kind) ? std::max(1.0, value) : value);
 }
@@ -104,7 +104,7 @@ std::vector<std::string> LoadParameter::settings(double load) const {
   }
   std::vector<std::string> settings;
   for (const auto& [path, written] : scaled_) {
-    const Quantity quantity = scaled(written, load / written_.value);
+    const Quantity quantity = scaled_amount(written, load / written_.value);
     settings.push_back(path + "=" + format_quantity(quantity));
   }
   return settings;

@@ -1,0 +1,23 @@
+#pragma once
+
+// `load=2k/s` and `kill=db@30s`, which work in any scenario.
+
+#include <vector>
+
+#include "sim/scenario/setting.h"
+#include "sim/spec/scenario_plan.h"
+
+namespace napkin {
+
+[[nodiscard]] bool may_be_short(const Setting& setting);
+
+/// True if a parameter or a component has its name, or if the scenario could not be read.
+[[nodiscard]] bool has_own_meaning(const Setting& setting, const Node& root);
+
+/// The settings that it stands for. `notes` gets the choices that the user should know of.
+[[nodiscard]] std::vector<Setting> long_settings(const Setting& setting,
+                                                 const ScenarioPlan& plan,
+                                                 std::vector<Diagnostic>& notes,
+                                                 Diagnostics& diagnostics);
+
+}  // namespace napkin
