@@ -35,6 +35,17 @@ scenarios:
   - {in: clients, match: {closed|closed_loop: *closed}, write: *population}
   - {in: clients, match: {count|users: "{n:count}", think|think_time: "{t}"}, write: *population}
   - in: clients
+    match: {connections|sockets|sessions|devices|clients: "{n:count}", think|think_time|interval|every: "{t}", "protocol|transport?": "{p}"}
+    write: *population
+  - in: clients
+    match: {connections|sockets: "{n:count}", protocol|transport: &sockets websocket|websockets|ws|wss|sse|mqtt, arrivals: "{a}"}
+    write: {users: "{n}", arrivals: "{a}"}
+    say: &held "a push_service holds open connections; napkin help push_service has an example"
+  - {in: clients, match: {connections|sockets: "{n:count}", protocol|transport: *sockets}, write: *population, say: think_time is the pause between messages}
+  - {in: clients service balancer, match: {protocol|transport: *sockets}, write: {}, say: *held}
+  - {in: clients service balancer steps, match: {protocol|transport: http|https|rest|tcp}, write: {}, say: a call needs no protocol}
+  - {in: clients, match: {duration: "{t:duration}"}, add: {run: {duration: "{t}"}}}
+  - in: clients
     match: {count: "{n:count}"}
     write: {users: "{n}"}
     say: these are user ids; population counts users who each wait for a reply
@@ -189,6 +200,11 @@ scenarios:
     write: {call: "{c}.get"}
     add: {components: {"{c}": {hit_ratio: "{s}"}}}
   - in: steps
+    match: {call: "{c:cache}.{op}", ttl|expire: "{t:duration}"}
+    write: {call: "{c}.{op}"}
+    add: {components: {"{c}": {ttl: "{t}"}}}
+    say: "this applies to all objects of {c}"
+  - in: steps
     match: {if|when|unless: miss|cache_miss|hit}
     say: "steps after a miss go into the lookup: {{call: cache.get, not_found: [{{call: db.read}}, {{call: cache.put}}]}}"
   - in: steps
@@ -202,27 +218,49 @@ scenarios:
   - {in: *laws, match: {uniform: ["{a}", "{b}"]}, write: &uniform {uniform: {low: "{a}", high: "{b}"}}}
   - {in: *laws, match: {uniform: {min|from: "{a}", max|to: "{b}"}}, write: *uniform}
   - {in: *laws, match: {normal: {mean: "{a}", stddev|sd|std|sigma: "{b}"}}, write: {normal: {mean: "{a}", deviation: "{b}"}}}
+  - {in: *laws, match: {min|low: "{a}", max|high: "{b}", "distribution|dist|type?": uniform}, write: *uniform}
+  - {in: *laws, match: {distribution|dist|type: exponential|exp, mean: "{a}"}, write: {exponential: "{a}"}}
+  - in: *laws
+    match: {distribution|dist|type: normal|gaussian, mean: "{a}", stddev|sd|std: "{b}"}
+    write: {normal: {mean: "{a}", deviation: "{b}"}}
+  - {in: *laws, match: {mean: "{a:duration}", stddev|sd|std: "{b:duration}"}, write: {mean: "{a}", cv: "{b / a}"}}
   - {in: *laws, match: {fixed: "{a}"}, write: {constant: "{a}"}}
 
   # Retries, timeouts, breakers and pools
   - {in: queue.consumers, match: {retries|max_retries: "{n:count}"}, write: {attempts: "{n + 1}"}}
   - in: &callers steps clients client
-    match: {retry|retries|max_retries: "{n:count}", backoff|retry_delay|retry_backoff: "{t:duration}"}
+    match: {retry|retries|max_retries: "{n:count}", backoff|retry_delay|retry_backoff: "{t:duration}", "jitter?": true|full}
     write: {retry: {retries: "{n}", base: "{t}"}}
   - in: *callers
-    match: {retry|retries|max_retries: "{n:count}", backoff: {exponential|base: "{t:duration}"}}
-    write: {retry: {retries: "{n}", base: "{t}"}}
+    match:
+      retry|retries|max_retries: "{n:count}"
+      backoff: &jittered
+        <<: &backoff
+          exponential|base|initial|min|delay: "{t:duration}"
+          "type|kind|strategy?": exponential
+          "max|cap|max_delay?": "{c}"
+          "factor|multiplier?": "{x}"
+        "jitter?": true|full
+      "jitter?": true|full
+    write: {retry: &waits {"retries?": "{n}", base: "{t}", "cap?": "{c}", "multiplier?": "{x}"}}
+    say: full jitter is the default
+  - in: *callers
+    match: {retry|retries|max_retries: "{n:count}", backoff: &unjittered {<<: *backoff, jitter: false|none}}
+    write: {retry: {<<: *waits, jitter: none}}
   - in: steps clients client balancer
-    match: {retry|retries|max_retries: "{n:count}", "backoff?": "{b}"}
+    match: {retry|retries|max_retries: "{n:count}", "backoff?": "{b:text}", "jitter?": true|full}
     write: {retry: {retries: "{n}", "backoff?": "{b}"}}
+  - {in: steps clients client balancer, match: {retry|retries|max_retries: "{n:count}"}, write: {retry: {retries: "{n}"}}}
+  - {in: *callers, match: {retry: "true"}, write: {retry: {retries: 2}}}
+  - {in: steps clients client balancer, match: {timeout_ms|timeoutMs: "{n:count}"}, write: {timeout: "{n}ms"}}
+  - {in: steps clients client balancer, match: {timeout_s|timeout_seconds|timeoutSeconds: "{n:number}"}, write: {timeout: "{n}s"}}
   - in: steps clients client balancer
     match: {attempts|max_attempts|tries: "{n:count}"}
     write: {retry: {retries: "{n - 1}"}}
   - {in: retry, match: {attempts|max_attempts|maxAttempts|tries: "{n:count}"}, write: {retries: "{n - 1}"}}
   - {in: retry, match: {backoff: "{t:duration}"}, write: {base: "{t}"}, say: "the wait doubles unless you add backoff: fixed"}
-  - in: retry
-    match: {backoff: {exponential|base|initial: "{t:duration}", "max|cap?": "{c}", "factor|multiplier?": "{x}", "jitter?": true|full}}
-    write: {base: "{t}", "cap?": "{c}", "multiplier?": "{x}"}
+  - {in: retry, match: {backoff: *jittered}, write: *waits}
+  - {in: retry, match: {backoff: *unjittered}, write: {<<: *waits, jitter: none}}
   - {in: retry, match: {jitter: "true"}, write: {jitter: full}}
   - {in: retry, match: {jitter: "false"}, write: {jitter: none}}
   - {in: retry, match: {budget: "{s:number}"}, write: {budget: "{s * 100}%"}}
@@ -256,12 +294,60 @@ scenarios:
     match: {pool|pools|pool_size|db_pool|connection_pool|connections: "{v}"}
     say: "a pool goes beside the call, as in {{call: db.read, connections: {{max: 10}}}}"
 
-  # Servers
+  # Kinds. The keys of a component are checked only after a rule has written a known kind.
   - {in: "*", match: {kind: autoscaler|autoscaling|scaler}, write: {kind: controller}}
-  - {in: "*", match: {kind: external|third_party|dependency, "on": "{m}"}, write: {kind: service, "on": "{m}"}}
   - in: "*"
-    match: {kind: external|third_party|dependency}
-    say: "an external API is a service that only waits, as in {{kind: service, on: {{charge: [{{wait: 200ms}}]}}}}"
+    match:
+      kind: &gateways api_gateway|api-gateway|apigateway|gateway|proxy|reverse_proxy|ingress|router|waf
+      rate_limit|ratelimit|throttle: &limit {rate|limit: "{n:count}/{unit}", "burst?": "{b}", "algorithm?": "{a}"}
+      "upstream|backend|target|targets|to|calls?": "{c:service}"
+    write: &gate {kind: limiter, limit: "{n}", per: "1{unit}", "burst?": "{b}", "algorithm?": "{a}", "to?": "{c_operations}"}
+  - {in: "*", match: {kind: *gateways, rate_limit|ratelimit|throttle|rate|limit: "{n:count}/{unit}"}, write: *gate}
+  - {in: "*", match: {kind: *gateways, rate_limit|ratelimit|throttle: *limit}, write: *gate}
+  - {in: "*", match: {kind: *gateways, on|endpoints|handlers: "{m:map}"}, write: &serving {kind: service, "on": "{m}"}}
+  - {in: "*", match: {kind: *gateways}, write: {kind: balancer}, say: "one that limits the rate is kind: limiter"}
+  - in: "*"
+    match:
+      kind: websocket|websockets|websocket_server|websocket_gateway|ws|ws_gateway|socket_server|sse
+      on|endpoints|handlers: "{m:map}"
+      "max_connections?": "{n}"
+    write: *serving
+    say: &sockets_example >-
+      a service handles the messages, and a push_service holds the connections, so kill that one to see users reconnect.
+      A whole system is components: {{users: {{kind: clients, users: 1k, population: 1k, think_time: {{exponential: 10s}}, calls: chat.send}},
+      chat: {{kind: service, on: {{send: [{{work: 1ms}}, {{call: sockets.push, not_found: []}}]}}}},
+      sockets: {{kind: push_service, replicas: 2, users: 1k, connected: 1k, deliver: users.deliver, reconnect_after: 1s}}}}
+  - {in: push_service, match: {on|endpoints|handlers: "{m}"}, say: *sockets_example}
+  - {in: "*", match: {kind: websockets|websocket_server|websocket_gateway|ws|ws_gateway|socket_server|sse}, write: {kind: push_service}}
+  - in: "*"
+    match: {kind: worker|workers|consumer|processor|app|api|server|backend|frontend|microservice|container|deployment|http|grpc}
+    write: {kind: service}
+  - in: "*"
+    match:
+      kind: &functions lambda|function|serverless|faas|cloud_function
+      replicas|concurrency|max_concurrency|reserved_concurrency|max_instances: "{n:count}"
+      "cold_start?": "{t}"
+    write: &function {kind: service, on_demand: {concurrency: 1}, replicas: "{n}", "start_up?": "{t}"}
+    say: &on_demand replicas is the most that run at once
+  - {in: "*", match: {kind: *functions, "cold_start?": "{t}"}, write: {<<: *function, replicas: 100}, say: *on_demand}
+  - {in: "*", match: {kind: &external external|external_api|external_service|third_party|dependency|saas, "on": "{m}"}, write: *serving}
+  - in: "*"
+    match: {kind: *external, latency|delay|response_time: "{t}"}
+    write: {kind: service, "on": {call: [{wait: "{t}"}]}}
+    say: "its operation is {self}.call, unless you rename it"
+  - {in: "*", match: {kind: *external}, write: {kind: service}, say: "it only waits, as in on: {{charge: [{{wait: 200ms}}]}}"}
+  - {in: "*", match: {kind: topic|pubsub|pub_sub|stream|broker|bus|event_bus|message_bus|mq|sns|kinesis}, write: {kind: queue}}
+  - {in: "*", match: {kind: blob|blobs|blob_store|blob_storage|bucket|object_storage|gcs}, write: {kind: object_store}}
+  - in: "*"
+    match: {kind: cron|cronjob|scheduler|timer, every|interval|period: "{t:duration}"}
+    write: {kind: clients, arrivals: {constant: "{1h / t}/h"}}
+
+  # Servers
+  - {in: service, match: {deploy|spec|scale: {replicas: "{n}"}}, write: {replicas: "{n}"}}
+  - {in: service, match: {readiness: "{t:duration}"}, write: {readiness: {every: "{t}"}}}
+  - in: service
+    match: {strategy|rollout|rolling_update|update_strategy: "{m:map}"}
+    say: "a deployment is an event, as in timeline: [{{at: 10s, do: {self}.roll, with: {{surge: 1, unavailable: 0}}}}]"
   - {in: sql cache queue, match: {engine|product|type: "{p:text}"}, write: {like: "{p}"}}
   - in: service
     match: {"on": "{m:map}"}
@@ -321,9 +407,10 @@ scenarios:
   - {in: balancer service, match: {balance|sticky|sticky_sessions: sticky|true}, write: {balance: ip_hash}}
   - {in: balancer dns, match: {check|health_check_interval: "{t:duration}"}, write: {check: {every: "{t}"}}}
   - {in: balancer dns, match: {check: "true"}, write: {check: {every: 5s}}}
+  - {in: limiter, match: {rate_limit|limit: *limit}, write: {limit: "{n}", per: "1{unit}", "burst?": "{b}", "algorithm?": "{a}"}}
   - {in: limiter, match: {rate|limit|rate_limit: "{n:count}/{unit}"}, write: {limit: "{n}", per: "1{unit}"}}
   - in: service
-    match: {rate_limit|limiter: &limit {rate|limit: "{n:count}/{unit}", "burst?": "{b}", "algorithm?": "{a}"}}
+    match: {rate_limit|limiter: *limit}
     add: &limiter
       components:
         "{self}_limit": {kind: limiter, limit: "{n}", per: "1{unit}", "burst?": "{b}", "algorithm?": "{a}", to: "{self_operations}"}
@@ -386,6 +473,11 @@ scenarios:
   - in: cache
     match: {keys|keyspace|working_set|popularity: "{v}"}
     say: "clients choose the keys, as in key: {{zipf: {{n: 100k, s: 1.1}}}}; capacity is the number that fit here"
+  - {in: cache cdn dns, match: {ttl_seconds|ttl_s|ttlSeconds: "{n:count}"}, write: {ttl: "{n}s"}}
+  - in: cache
+    match: {strategy|pattern|mode: cache_aside|cache-aside|look_aside|lazy}
+    write: {}
+    say: "the caller does this: {{call: {self}.get, not_found: [{{call: db.read}}, {{call: {self}.put}}]}}"
   - {in: cache cdn, match: {miss_ratio|miss_rate: "{s:ratio}"}, write: {hit_ratio: "{100 - 100 * s}%"}}
   - {in: cache cdn, match: {capacity|size: "{m:bytes}"}, write: {memory: "{m}"}}
   - {in: cache, match: {latency: "{t}"}, write: {get: "{t}", put: "{t}"}, say: &cpu "this is CPU time, and the network adds its own"}
@@ -413,6 +505,13 @@ scenarios:
     say: "read and write give the times; to simulate the disk and its buffer pool, see napkin help engine"
   - {in: sql, match: {multi_az: "true"}, write: {like: rds_multi_az, replicas: 2}}
   - in: sql
+    match: {replication_lag|replica_lag|replication_delay|lag: "{t:duration}"}
+    write: {}
+    say: &delay >-
+      lag({self}) is a result. To force it, give each replica an event, which also delays reads from it:
+      timeline: [{{at: 0s, slow_link: "{self}.shard[0].node[1]", by: {t}}}]
+  - {in: sql, match: {replication: {mode|type: "{m}", lag|delay: "{t:duration}"}}, write: {replication: "{m}"}, say: *delay}
+  - in: sql
     match: {replication_lag|replica_lag|lag: "{v}"}
     write: {}
     say: &lag "the lag is a result of the network and of apply; expect can limit lag({self})"
@@ -432,6 +531,7 @@ scenarios:
     say: the key of each request decides, which is the user id unless clients or the call set key
   - {in: sql, match: {size|data|data_size|storage: "{m:bytes}"}, write: {rows: "{m / 1kB}", row_bytes: 1kB}}
   - {in: sql, match: {size|data|data_size|storage: "{m}"}, say: "the size of the data is rows times row_bytes, as in rows: 2M, row_bytes: 1kB"}
+  - {in: sql key_value, match: {latency: {read: "{a}", write: "{b}"}}, write: {read: "{a}", write: "{b}"}, say: *cpu}
   - {in: sql key_value, match: {latency: "{t}"}, write: {read: "{t}", write: "{t}"}, say: *cpu}
   - {in: key_value, match: {consistency|consistency_level: one|ONE|eventual}, write: {r: 1, w: 1}}
   - {in: key_value, match: {consistency|consistency_level: quorum|QUORUM, "n?": "3"}, write: {n: 3, r: 2, w: 2}}
@@ -460,14 +560,31 @@ scenarios:
     match: {consumers|workers: "{n:count}"}
     say: "a queue calls its consumers, as in consumers: [{{call: worker.handle, workers: {n}}}]"
   - in: service
-    match: {consumes|consume|subscribes|queue: "{q:queue}", concurrency|workers: "{n:count}"}
+    match:
+      consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}"
+      replicas: "{n:count}"
+      concurrency|workers|threads|parallelism: "{c:count}"
+    write: {replicas: "{n}"}
+    add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n * c}", in_order: false}]}}}
+    say: &together workers counts those of all replicas together
+  - in: queue.consumers
+    match: {replicas|instances: "{n:count}", concurrency|threads: "{c:count}"}
+    write: {workers: "{n * c}", in_order: false}
+    say: *together
+  - in: service
+    match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}", concurrency|workers|threads|parallelism: "{n:count}"}
     add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n}", in_order: false}]}}}
-    say: workers counts those of all replicas together
+    say: *together
   - in: service
     match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}", replicas: "{n:count}", cores: "{c:count}"}
     write: {replicas: "{n}", cores: "{c}"}
     add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n * c}", in_order: false}]}}}
     say: this is one worker for each core, in any order
+  - in: service
+    match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}", replicas: "{n:count}"}
+    write: {replicas: "{n}"}
+    add: {components: {"{q}": {consumers: [{call: "{self_operation}", workers: "{n}", in_order: false}]}}}
+    say: this is one worker for each replica, in any order
   - in: service
     match: {consumes|consume|subscribes|subscribe|reads_from|queue: "{q:queue}"}
     add: {components: {"{q}": {consumers: [{call: "{self_operation}"}]}}}
@@ -481,6 +598,7 @@ scenarios:
       this goes into a consumer, whose attempts count the first too:
       consumers: [{{call: worker.handle, attempts: 4, timeout: 30s, dead_letters: failed.publish}}]
   - {in: queue.consumers, match: {dead_letters|dead_letter|dlq: "{q:queue}"}, write: {dead_letters: "{q}.publish"}}
+  - {in: queue, match: {delivery|guarantee|semantics: at_least_once|at-least-once}, write: {}, say: attempts of a consumer limits the deliveries}
   - {in: queue, match: {acks|acknowledge: "1"}, write: {acknowledge: leader}}
   - {in: queue, match: {acks|acknowledge: "0"}, write: {acknowledge: none}}
   - in: clients
@@ -498,12 +616,15 @@ scenarios:
     match: {regions: "{l:list}"}
     each: {of: l, match: "{r:text}", write: {"{r}": {}}}
     write: {regions: "{entries}"}
-  - {in: scenario, match: {zones|availability_zones: "{n:count}"}, write: {regions: {main: {zones: "{n}"}}}}
+  - in: scenario
+    match: {zones|availability_zones: "{n:count}"}
+    write: {regions: {main: {zones: "{n}"}}}
+    say: a component, also a balancer, has one replica by default, and then dies with its zone
   - in: scenario *
     match: {zone|zones|availability_zones|az: "{v}"}
     say: >-
       instances spread over the numbered zones of their region: regions: {{main: {{zones: 3}}}} at the top;
-      kill: "main.zone[0]" ends one
+      kill: "main.zone[0]" ends one. A component, also a balancer, has one replica by default, and then dies with its zone
   - {in: scenario, match: {network: {latency|links: "{l:list}"}}, write: {links: "{l}"}}
   - in: scenario
     match: {network|latency|latencies|links: "{m:map}"}
@@ -511,6 +632,7 @@ scenarios:
   - {in: links, match: {rtt|round_trip: "{t:duration}"}, write: {latency: "{t / 2}"}, say: a latency is one way}
   - {in: links, match: {from: "{a}", to: "{b}"}, write: {between: ["{a}", "{b}"]}}
   - {in: scenario, match: {duration: "{t}"}, write: {run: {duration: "{t}"}}}
+  - {in: scenario, match: {simulation|sim|simulate: "{m:map}"}, write: {run: "{m}"}}
   - {in: scenario, match: {seed: "{n}"}, write: {run: {seed: "{n}"}}}
 
   # Events
@@ -525,19 +647,33 @@ scenarios:
     say: "a resharding is an event, as in timeline: [{{at: 10s, do: db.reshard, with: {{shards: 4, copy: 50MB/s}}}}]"
   - in: timeline
     match:
-      deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:service|push_service}"
+      <<: &deploy
+        deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:component}"
+        "strategy?": rolling|rolling_update|RollingUpdate
       batch|batch_size|at_a_time: "{n}"
-      "startup|start_up|downtime?": "{t}"
-    write: {do: "{c}.roll", with: {unavailable: "{n}", surge: 0, "start_up?": "{t}"}}
+      "startup|start_up|boot_time|downtime?": "{t}"
+      "drain|drain_timeout|grace|grace_period?": "{g}"
+    write: {do: "{c}.roll", with: {unavailable: "{n}", surge: 0, "start_up?": "{t}", "grace?": "{g}"}}
   - in: timeline
     match:
-      deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:component}"
-      max_unavailable|maxUnavailable: "{n}"
-      "max_surge|maxSurge?": "{s}"
-    write: {do: "{c}.roll", with: {unavailable: "{n}", "surge?": "{s}"}}
+      <<: *deploy
+      max_unavailable|maxUnavailable|unavailable: "{n}"
+      "max_surge|maxSurge|surge?": "{s}"
+      "startup|start_up|boot_time?": "{t}"
+      "drain|drain_timeout|grace|grace_period?": "{g}"
+    write: &roll {do: "{c}.roll", with: {"unavailable?": "{n}", "surge?": "{s}", "start_up?": "{t}", "grace?": "{g}"}}
+  - {in: timeline, match: {<<: *deploy, max_surge|maxSurge|surge: "{s}", "startup|start_up?": "{t}", "drain|grace?": "{g}"}, write: *roll}
+  - {in: timeline, match: {<<: *deploy, startup|start_up|boot_time: "{t}", "drain|grace?": "{g}"}, write: *roll}
+  - {in: timeline, match: {<<: *deploy, drain|drain_timeout|grace|grace_period: "{g}"}, write: *roll}
+  - {in: timeline, match: *deploy, write: {do: "{c}.roll"}}
   - in: timeline
-    match: {deploy|rollout|roll|rolling_restart|rolling_update|rolling_deploy: "{c:component}", "strategy?": rolling}
-    write: {do: "{c}.roll"}
+    match: {deploy|rollout: "{c:service}", strategy: blue_green|blue-green}
+    write: {do: "{c}.roll", with: {surge: 100%, unavailable: 0}}
+    say: all new replicas start at once, and each gets requests when it is ready
+  - {in: timeline.with, match: {drain|drain_time|drain_timeout|grace_period: "{t}"}, write: {grace: "{t}"}}
+  - {in: timeline.with, match: {startup|startup_time|boot_time: "{t}"}, write: {start_up: "{t}"}}
+  - {in: timeline.with, match: {batch|batch_size|at_a_time: "{n}"}, write: {unavailable: "{n}", surge: 0}}
+  - {in: timeline timeline.with, match: {strategy: rolling|rolling_update|RollingUpdate}, write: {}, say: roll replaces a few replicas at a time}
   - {in: timeline, match: {restart: "{c:component}", rolling|strategy: true|rolling}, write: {do: "{c}.roll"}}
   - {in: timeline, match: {flush|clear|purge|flush_cache|invalidate: "{c:cache|cdn}"}, write: {do: "{c}.clear"}}
   - {in: timeline, match: {switchover|switch_over|promote: "{c:component}"}, write: {do: "{c}.switch_over"}}
@@ -563,6 +699,13 @@ scenarios:
     match: {set: "{m:map}"}
     say: "a setting changes by set: users.rate, to: 500/s, and a size by add: {{to: web, replicas: 2}}"
   - {in: timeline, match: {kill|fail|outage: {region: "{r}"}}, write: {kill: "{r}"}}
+  - in: timeline
+    match: {zone_outage|az_outage|zone_failure|kill_zone|fail_zone|zone_down|zone: "{z}"}
+    say: 'zones have numbers, as in kill: "main.zone[0]", with regions: {{main: {{zones: 3}}}} at the top'
+  - {in: timeline, match: {kill: {component|target|service: "{c}", replica|instance|index: "{n:count}"}}, write: {kill: "{c}[{n}]"}}
+  - {in: timeline, match: {kill|crash|pause|restart: "{l:list}"}, say: "each address needs an event of its own, with the same at"}
+  - {in: timeline, match: {loss: "{s}", target|component: "{c:text}"}, write: {degrade: ["{c}"], loss: "{s}"}}
+  - {in: timeline, match: {partition: {between: "{l:list}"}}, write: {partition: "{l}"}}
   - {in: timeline, match: {kill_region|fail_region|region_down: "{r}"}, write: {kill: "{r}"}}
   - {in: timeline, match: {recover|restore|revive|heal: "{c:text}"}, write: {restart: "{c}"}}
   - {in: timeline, match: {type|action|fault: "{verb:text}", target|component: "{c}"}, write: {"{verb}": "{c}"}}
@@ -604,10 +747,15 @@ scenarios:
   - {in: expect, item: "{m}<{limit}", write: "{m}({operation}) < {limit}"}
   - {in: expect, item: "{m}>{limit}", write: "{m}({operation}) > {limit}"}
   - in: scenario
+    match: {expect: "{l:list}"}
+    each: {of: l, match: {metric|measure: "{m}", operation|op|of: "{c}", max|below: "{v}"}, write: "{m}({c}) < {v}"}
+    write: {expect: "{items}"}
+  - in: scenario
     match: {expect: "{m:map}"}
     say: "objectives are a list, as in expect: [p99(view) < 200ms, error_rate(view) < 1%]"
 
 # Unknown commands and options, with what to type instead. "COMMAND --option" wins over "--option". Keys may be a|b.
+# "COMMAND --option" also answers a bad value of a known option.
 commands:
   simulate|sim|start|exec|bench|benchmark|loadtest: write napkin run FILE
   lint|parse|fmt: write napkin validate FILE
@@ -625,6 +773,7 @@ commands:
   draw|diagram|visualize|visualise|viz|render: write napkin graph FILE
   report|open|view|serve|replay|--html|--report|--open: napkin run FILE writes results/NAME/report.html; --out FOLDER moves it
   bottleneck|analyze|analyse|diagnose|profile|--bottleneck: write napkin why FILE
+  trace|traces|spans|waterfall|--slowest: napkin run FILE writes the slowest requests to results/NAME/trace.json; napkin why FILE says where the time goes
   chaos|fuzz|--chaos: write napkin swarm FILE --recovery
   survive: write napkin plan FILE --survive "any 1 of web, db"
   show|describe|inspect|config: write napkin explain FILE
@@ -635,6 +784,7 @@ commands:
   sweep --rps|sweep --rate|sweep --from|sweep --to|sweep --step: write --vary load=100/s,200/s,400/s
   sweep --replicas|sweep --param|sweep --range|sweep --values: write --vary web.replicas=2..6
   plan --replicas|plan --min-replicas: write --min cost --vary web.replicas=2..6
+  plan --min: write --min cost --vary web.replicas=1..4
   --vus|--users|--concurrency: write --set users.population=100 for a closed loop, or else --load 2k/s
   --time|--length|-d|-t|run --for: write --duration 5min
   --warmup|--warm-up: write --set run.warm_up=5s
