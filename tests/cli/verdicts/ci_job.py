@@ -127,7 +127,8 @@ for mistake in ({"sha256": "0" * 64}, {"sha256": ""}, {"command": "plan"}, {"bas
     assert run_action(MET, **mistake)[0] == 2, mistake
 
 # The guide's way from an empty repository to an accepted change.
-small = re.search(r"```yaml\n(# small.yaml\n.*?)```", (source / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
+reading = (source / "docs/guides/reading.md").read_text(encoding="utf-8")
+small = re.search(r"```yaml\n(# small.yaml\n.*?)```", reading, re.DOTALL)[1]
 commands = re.sub(r"^napkin (.*)# status (\d)$", r'status=0; "$NAPKIN" \1|| status=$?; [ $status = \2 ]',
                   "".join(re.findall(r"```sh\n(.*?)```", guide, re.DOTALL)), flags=re.MULTILINE)
 user = {"GIT_AUTHOR_NAME": "Test", "GIT_COMMITTER_NAME": "Test", "EMAIL": "test@example.org"}
