@@ -27,6 +27,21 @@ scenarios:
   - {in: clients, match: {arrivals|rate|rps|qps|load|arrival_rate: "{r:rate}"}, write: {arrivals: {poisson: "{r}"}}}
   - {in: clients, match: {arrivals|rate|rps|qps|load: "{n:count}"}, write: {arrivals: {poisson: "{n}/s"}}}
   - in: clients
+    match: {arrivals: {closed|users|vus|concurrency: "{n:count}", think|think_time: "{t:duration}"}}
+    <<: &thinking
+      write: {population: "{n}", think_time: {exponential: "{t}"}}
+      say: "the pauses vary around this mean; a plain {t} makes them all equal"
+  - in: clients
+    match: {arrivals: {closed|closed_loop: &thinkers {users|vus|count|clients: "{n}", think|think_time: "{t:duration}"}}}
+    <<: *thinking
+  - {in: clients, match: {closed|closed_loop: *thinkers}, <<: *thinking}
+  - in: clients
+    match:
+      count|users|connections|sockets|sessions|devices|clients: "{n:count}"
+      think|think_time|interval|every: "{t:duration}"
+      "protocol|transport?": "{p}"
+    <<: *thinking
+  - in: clients
     match: {arrivals: {closed|users|vus|concurrency: "{n:count}", "think|think_time?": "{t}"}}
     write: &population {population: "{n}", "think_time?": "{t}"}
   - in: clients
@@ -182,6 +197,17 @@ scenarios:
   - {in: steps, match: {call: "{c:push_service}.publish"}, write: {call: "{c}.push"}}
   - {in: steps, match: {call: "{c:push_service}.send"}, write: {call: "{c}.push"}}
   - in: steps
+    match: {push|broadcast|notify: "{c:push_service}", fanout|fan_out|recipients: "{n:count}"}
+    write: {for_each: "{n}", at_once: "{n}", steps: [{call: "{c}.push", key: user + item, user: user + item, not_found: []}]}
+  - {in: steps, match: {push|notify: "{c:push_service}"}, write: {call: "{c}.push", not_found: []}}
+  - in: steps
+    match: {push|broadcast|notify: "{c:clients}", fanout|fan_out|recipients: "{n:count}"}
+    write: {for_each: "{n}", at_once: "{n}", steps: [{call: sockets.push, key: user + item, user: user + item, not_found: []}]}
+    <<: &pushed
+      add: {components: {sockets: {kind: push_service, users: 1k, connected: 1k, deliver: "{c}.deliver"}}}
+      say: "replace 1k by your number, and set {c}.users to it too; connections(sockets) counts the open connections"
+  - {in: steps, match: {push|notify: "{c:clients}"}, write: {call: sockets.push, not_found: []}, <<: *pushed}
+  - in: steps
     match: {fanout|fan_out|parallel: "{n:count}"}
     write: {for_each: "{n}", at_once: "{n}", steps: ["{rest}"]}
     say: "the calls have the same key unless you add key: key + item"
@@ -285,6 +311,26 @@ scenarios:
     each: {of: m, match: {key: "{c:component}", value: "{n:count}"}, write: {"{c}": {client: {connections: {max: "{n}"}}}}}
     add: {components: "{entries}"}
     say: &pooled each calling instance has such a pool
+  - in: service
+    match: {pool|pools|connection_pool|connections: "{m:map}"}
+    each:
+      of: m
+      match:
+        key: "{c:component}"
+        value: &pool
+          size|max|max_size|pool_size|max_connections: "{n}"
+          "min|min_size|min_idle?": "{low}"
+          "timeout|acquire_timeout|wait_timeout|connection_timeout?": "{t}"
+          "idle_timeout?": "{idle}"
+          "max_age|max_lifetime?": "{age}"
+      write:
+        "{c}": {client: &connections {connections: {max: "{n}", "min?": "{low}", "timeout?": "{t}", "idle_timeout?": "{idle}", "max_age?": "{age}"}}}
+    add: {components: "{entries}"}
+    say: *pooled
+  - {in: sql cache key_value, match: {pool|connection_pool: *pool}, write: {client: *connections}, say: *pooled}
+  - in: service
+    match: {pool|pool_size|db_pool|connection_pool|connections: "{n:count}"}
+    say: "a pool goes beside the call, as in {{call: db.read, connections: {{max: {n}}}}}"
   - in: sql cache key_value
     match: {pool|pool_size|connection_pool: "{n:count}"}
     write: {client: {connections: {max: "{n}"}}}
@@ -314,6 +360,7 @@ scenarios:
     write: *serving
     say: &sockets_example >-
       a service handles the messages, and a push_service holds the connections, so kill that one to see users reconnect.
+      A step reaches users by call: sockets.push, not by push: users.
       A whole system is components: {{users: {{kind: clients, users: 1k, population: 1k, think_time: {{exponential: 10s}}, calls: chat.send}},
       chat: {{kind: service, on: {{send: [{{work: 1ms}}, {{call: sockets.push, not_found: []}}]}}}},
       sockets: {{kind: push_service, replicas: 2, users: 1k, connected: 1k, deliver: users.deliver, reconnect_after: 1s}}}}
@@ -636,6 +683,31 @@ scenarios:
   - {in: scenario, match: {seed: "{n}"}, write: {run: {seed: "{n}"}}}
 
   # Events
+  - in: scenario
+    match: {deploys|deployments|rollouts|releases: "{l:list}"}
+    each:
+      of: l
+      match: &release
+        at|time|start: "{a}"
+        service|target|component: "{c}"
+        "strategy?": rolling|rolling_update|RollingUpdate
+        "max_unavailable|maxUnavailable|unavailable?": "{n}"
+        "max_surge|maxSurge|surge?": "{s}"
+        "startup|start_up|boot_time?": "{t}"
+        "drain|drain_timeout|grace|grace_period?": "{g}"
+      write: &released {at: "{a}", do: "{c}.roll", with: {"unavailable?": "{n}", "surge?": "{s}", "start_up?": "{t}", "grace?": "{g}"}}
+    add: {timeline: "{items}"}
+  - {in: scenario, match: {deploy|deployment|rollout|release: *release}, add: {timeline: [*released]}}
+  - in: scenario
+    match: {deploys|deployments|rollouts|releases|deploy|deployment|rollout: "{v}"}
+    say: "a deployment is an event, as in timeline: [{{at: 10s, do: web.roll, with: {{surge: 1, unavailable: 0}}}}]"
+  - in: scenario
+    match: {outages|kills: "{l:list}"}
+    each: {of: l, match: {at|time|start: "{a}", service|target|component|kill: "{c}", "for|duration?": "{t}"}, write: {at: "{a}", kill: "{c}", "for?": "{t}"}}
+    add: {timeline: "{items}"}
+  - in: scenario
+    match: {outages|kills|crashes|incidents|restarts|pauses|partitions|slowdowns|failovers|migrations|actions: "{l:list}"}
+    say: "all events go into one list, as in timeline: [{{at: 10s, for: 5s, kill: db}}]; napkin help timeline has the other verbs"
   - in: timeline
     match: {reshard: "{db:component}", shards|to: "{n:count}", "rate|copy|copy_rate|throttle?": "{r}"}
     write: &reshard {do: "{db}.reshard", with: {shards: "{n}", "copy?": "{r}"}}
@@ -681,6 +753,29 @@ scenarios:
     match: {failover|fail_over|kill_primary: "{c:sql}"}
     write: {kill: "{c}.shard[0].primary"}
     say: "a planned one is do: {c}.switch_over"
+  - in: timeline
+    match: {kill|fail|stop: "{c:component}", shard: "{s:count}", role|replica|instance|node: primary|leader}
+    write: {kill: "{c}.shard[{s}].primary"}
+  - in: timeline
+    match: {kill|fail|stop: "{c:component}", shard: "{s:count}", replica|instance|index|node: "{n:count}"}
+    write: {kill: "{c}.shard[{s}].node[{n}]"}
+    say: &from_zero numbers start at 0
+  - {in: timeline, match: {kill|fail|stop: "{c:cache}", shard: "{s:count}"}, write: {kill: "{c}[{s}]"}, say: *from_zero}
+  - in: timeline
+    match: {kill|fail|stop: "{c:component}", shard: "{s:count}"}
+    write: {kill: "{c}.shard[{s}]"}
+    say: "numbers start at 0, and this is the whole shard; {c}.shard[{s}].primary is one server"
+  - in: timeline
+    match: {kill|fail|stop: "{c:sql}", replica|instance|index|node: "{n:count}"}
+    write: {kill: "{c}.shard[0].node[{n}]"}
+    say: node 0 is the first primary
+  - {in: timeline, match: {kill|fail|stop: "{c:text}", zone|az: "{n:count}"}, write: {kill: "{c}.zone[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {crash: "{c:component}", shard: "{n:count}"}, write: {crash: "{c}.shard[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {crash: "{c:component}", replica|instance|index|node: "{n:count}"}, write: {crash: "{c}[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {pause: "{c:component}", shard: "{n:count}"}, write: {pause: "{c}.shard[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {pause: "{c:component}", replica|instance|index|node: "{n:count}"}, write: {pause: "{c}[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {slow: "{c:component}", shard: "{n:count}"}, write: {slow: "{c}.shard[{n}]"}, say: *from_zero}
+  - {in: timeline, match: {slow: "{c:component}", replica|instance|index|node: "{n:count}"}, write: {slow: "{c}[{n}]"}, say: *from_zero}
   - {in: timeline, match: {kill|crash|fail: "{c:sql}", role|replica|instance: primary|leader}, write: {kill: "{c}.shard[0].primary"}}
   - {in: timeline, match: {kill|fail|stop: "{c:component}", count|replicas|instances: "1"}, write: {kill: "{c}[0]"}}
   - {in: timeline, match: {kill|fail|stop: "{c:component}", replica|instance|index|node: "{n:count}"}, write: {kill: "{c}[{n}]"}}
@@ -730,6 +825,13 @@ scenarios:
   - {in: expect, item: "monthly_cost{v}", say: *bill}
   - {in: expect, item: "p({n:number}){tail}", write: "p{n}({operation}) {tail}"}
   - {in: expect, item: "p999({c}){tail}", write: "p99.9({c}) {tail}"}
+  - {in: expect, item: "errors({c}) {test} after {t:duration}", write: "error_rate({c}, after {t}) {test}"}
+  - {in: expect, item: "errors({c}) {test} after {t:duration}", write: "failed({c}, after {t}) {test}"}
+  - {in: expect, item: "errors({c}) {test} before {t:duration}", write: "error_rate({c}, before {t}) {test}"}
+  - {in: expect, item: "errors({c}) {test} before {t:duration}", write: "failed({c}, before {t}) {test}"}
+  - {in: expect, item: "rejected({c:limiter|station}){tail}", write: "refused({c}) {tail}"}
+  - {in: expect, item: "rejected({c}){tail}", write: "error_rate({c}) {tail}", say: &refused "this counts all failures; refused(NAME) is the share that one limiter refused"}
+  - {in: expect, item: "rejected({c}){tail}", write: "failed({c}) {tail}", say: *refused}
   - {in: expect, item: "errors({c}){tail}", write: "error_rate({c}) {tail}"}
   - {in: expect, item: "errors({c}){tail}", write: "failed({c}) {tail}"}
   - {in: expect, item: "errors {tail}", write: "error_rate({operation}) {tail}"}
@@ -744,6 +846,7 @@ scenarios:
   - {in: expect, item: "{m}({c}) < {s:number}", write: "{m}({c}) < {s * 100}%"}
   - {in: expect, item: "{m}({c}) > {s:number}", write: "{m}({c}) > {s * 100}%"}
   - {in: expect, item: "{m}({c}) {test} after {t:duration}", write: "{m}({c}, after {t}) {test}"}
+  - {in: expect, item: "{m}({c}) {test} before {t:duration}", write: "{m}({c}, before {t}) {test}"}
   - {in: expect, item: "{m}<{limit}", write: "{m}({operation}) < {limit}"}
   - {in: expect, item: "{m}>{limit}", write: "{m}({operation}) > {limit}"}
   - in: scenario
@@ -794,7 +897,9 @@ commands:
   --shards: write --set db.shards=4, with the name of your component
   --param|--var|--override|--define|-D|-e|-p: write --set NAME=VALUE
   --fault|--fail|--crash|--inject|--outage|--at: write --kill db@30s, or --kill db@30s..50s if the server returns
-  --slow: "write --set 'timeline[+]={at: 30s, slow: db, speed: 25%}'"
+  --slow: "write --set 'timeline[+]={at: 30s, for: 10s, slow: db, speed: 25%}', which is 4 times slower"
+  --partition|--netsplit: "write --set 'timeline[+]={at: 30s, for: 10s, partition: [web, db]}'"
+  --pause|--freeze: "write --set 'timeline[+]={at: 30s, for: 2s, pause: db}'"
   --spike: "write --set 'timeline[+]={at: 30s, for: 10s, set: users.rate_factor, to: 3}'"
   --expect|--slo|--threshold|--assert|--objective|--p99: write --set 'expect[+]=p99(view) < 200ms'
   --output|--output-dir|--out-dir|--outdir|-o: write --out FOLDER for the files, or --json > FILE
