@@ -98,7 +98,7 @@ OpenWaits::OpenWaits(const ScenarioPlan& plan, double confirmed, double asked) {
 
 std::string OpenWaits::text() const {
   return fmt::format(
-      "This answer {} assumes no limit for {}: the requests that can be in a "
+      "This result {} assumes no limit for {}: the requests that can be in a "
       "wait at once. A lock or a pool there may be the limit from {} on. Give the number with "
       "--set, or use napkin calibrate.",
       is_upper_bound() ? "is an upper bound. It" : "may be too high. It",

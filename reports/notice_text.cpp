@@ -36,7 +36,7 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kUnfinished, "the change of {0} has not ended"},
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kLimitGap, "the model of {0} lacks a limit"},
-    {NoticeCode::kGap, "the model of {0} has a gap"},
+    {NoticeCode::kGap, "the model of {0} has a limitation"},
     {NoticeCode::kProvider, "{0} relies on its provider"}};
 
 std::size_t screen_lines(const std::string& sentence) {

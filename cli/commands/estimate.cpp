@@ -130,8 +130,8 @@ Command estimate_command() {
                   .run = [arguments] { return estimate(*arguments); },
                   .footer =
                       "The workload of the scenario gives rates, bandwidth and storage. Its\n"
-                      "components give the load, the first limit and the machines. An answer\n"
-                      "to a question gets the figures of its judge, from a few short runs.\n"
+                      "components give the load, the first limit and the machines. A design\n"
+                      "for a question gets the figures of its judge, from a few short runs.\n"
                       "If a budget stops them, it gets those of the arithmetic."};
   add_scenario_options(command, arguments->scenario);
   command.add("--run", &arguments->run, "Also simulate, and show the measured values");

@@ -203,7 +203,7 @@ Command init_command() {
       "--from", &arguments->from, "Shipped scenario to copy (first/starter)", {.type = "SCENARIO"});
   command.add("--question",
               &arguments->question,
-              "Start an answer to this question: a name or a file",
+              "Start a design for this question: a name or a file",
               {.type = "QUESTION"});
   command.add("--from-traces",
               &arguments->traces,

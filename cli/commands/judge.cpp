@@ -104,7 +104,7 @@ void print_next_steps(const JudgeArguments& arguments, const reports::JudgedAnsw
   };
   if (!question.real && question.edition < question.editions && arguments.edition == 0) {
     say("Edition 1 does not ask whether the design scales. For the size of the story, write "
-        "edition: 2 into the answer, and state the real fleet.");
+        "edition: 2 into the design, and state the real fleet.");
   }
   for (const auto& [name, round] : question.rounds) {
     if (round.is_follow_up && is_passed && arguments.round.empty()) {
@@ -231,17 +231,17 @@ Command judge_command() {
                   .footer = kJudgeFooter};
   command.add("files",
               &arguments->files,
-              "Answers, or folders of answers",
+              "Designs, or folders of designs",
               {.type = "FILE...", .required = true});
   command.add("--question",
               &arguments->question,
-              "Question for all answers: a name or a file",
+              "Question for all designs: a name or a file",
               {.type = "QUESTION"});
   command.add(
       "--round", &arguments->round, "Judge only this round, and save its replay", {.type = "NAME"});
   command.add("--edition",
               &arguments->edition,
-              "Edition for all answers; 2 is the real size",
+              "Edition for all designs; 2 is the real size",
               {.type = "NUMBER", .range = {1, questions::kLatestEdition}});
   command.add("--hint",
               &arguments->hints,
@@ -249,7 +249,7 @@ Command judge_command() {
               {.type = "NUMBER", .range = {1, 20}, .implied = "1"});
   command.add("--reference", &arguments->reference, "Print the reference design and its cost");
   command.add("--json", &arguments->json, "Print JSON instead of text");
-  command.add("--csv", &arguments->csv, "Write one row for each answer", {.type = "FILE"});
+  command.add("--csv", &arguments->csv, "Write one row for each design", {.type = "FILE"});
   add_setting_options(command, arguments->answer);
   std::erase_if(command.options, [](const Option& option) { return option.names == "--slice"; });
   add_result_folder_options(command, arguments->folder);

@@ -139,7 +139,7 @@ std::vector<Entry> question_entries() {
 constexpr ListSection kSections[] = {
     {"kinds", "Kinds of component: napkin help KIND", kinds},
     {"products", "Products for the key like: napkin help PRODUCT", product_entries},
-    {"laws", "Laws: napkin help laws", laws},
+    {"laws", "Distributions: napkin help laws", laws},
     {"policies", "Policies and algorithms to choose from, by key", policies},
     {"measures", "Measures: napkin help expect", measures},
     {"formats", "Files of a result folder", formats},
@@ -187,7 +187,7 @@ Command list_command() {
   const std::vector<std::string> names =
       collected(kSections, [](const ListSection& section) { return std::string(section.name); });
   Command command{.name = "list",
-                  .about = "List kinds, laws, scenarios and so on",
+                  .about = "List kinds, products, scenarios and so on",
                   .run = [wanted] { return list(*wanted); }};
   command.add("what",
               wanted.get(),

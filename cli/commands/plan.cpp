@@ -408,11 +408,11 @@ Command plan_command() {
   command.add("--json", &arguments->output.json, "Print JSON instead of text");
   command.add("--page",
               &arguments->output.page,
-              "Also write the answer as a page for a browser",
+              "Also write the plan as a page for a browser",
               {.type = "FILE"});
   command.add("--markdown",
               &arguments->output.markdown,
-              "Also write the answer as Markdown",
+              "Also write the plan as Markdown",
               {.type = "FILE"});
   add_colour_option(command, arguments->output.colour);
   return command;

@@ -48,7 +48,7 @@ Command why_command() {
       .footer =
           "It follows one request that suffered, and names the cause. Then it changes one\n"
           "key after another, and confirms the remedies with other seeds. If all\n"
-          "objectives hold, it says which small change of a given would miss one."};
+          "objectives hold, it says which small change of an input would miss one."};
   add_scenario_options(command, arguments->scenario);
   command.add("--json", &arguments->json, "Print the causes and their tests as JSON");
   add_simulate_options(command, arguments->how);

@@ -48,7 +48,7 @@ std::string parameters_of(const LawForm& form) {
 std::string laws_text() {
   std::string text =
       wrap(
-          "A law describes how a time, size, key or count varies. A single value, such as 5ms, is "
+          "A distribution says how a time, size, key or count varies. One value, such as 5ms, is "
           "constant. If you know some percentiles or the mean, write {p50: 2ms, p99: 20ms} or "
           "{mean: 5ms, cv: 2}. You can also name a distribution: {exponential: 4ms}, or with all "
           "its keys {lognormal: {median: 4ms, sigma: 0.5}}.",

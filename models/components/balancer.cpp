@@ -300,6 +300,15 @@ void Balancer::report_notices(Notices& notices) const {
                     behind_->name(),
                     name()));
   }
+  if (options_.check && !options_.eject && !options_.retry && !options_.next_server &&
+      region().decisions().has_path(this, std::string(kRefusingServer.of_caller))) {
+    notices.add(
+        NoticeCode::kInput,
+        name(),
+        fmt::format("{} has not waited for its check: by default, one refused connection ejects an "
+                    "instance, and the request goes to another; see eject and next_server",
+                    name()));
+  }
   warn_of_unused_weights(options_.fleet, name(), notices);
   const std::size_t instances = behind_->endpoints().size();
   if (!weights.empty() && weights.size() != instances) {

@@ -117,7 +117,7 @@ keeps:
   - keys: [balance]
     why: The default lb_policy is ROUND_ROBIN.
   - keys: [retry.after, retry.wait]
-    why: Without retry_on, napkin assumes connect-failure. The back-off is a gap.
+    why: Without retry_on, napkin assumes connect-failure. The back-off is a limitation of the model.
   - keys: [eject.count, eject.trial, eject.single]
     why: Failures count in a row, a host returns without a trial, and only at_most protects a single host.
   - keys: [check.every, check.timeout, check.failures, check.successes, check.waits_a_period, check.only_connects]

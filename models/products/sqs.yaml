@@ -121,7 +121,7 @@ keeps:
   - keys: ["consumers[].group"]
     why: Workers share the messages, and take one at a time unless the application asks for more.
   - keys: ["consumers[].pending_max", "consumers[].silent_for"]
-    why: Only the visibility timeout returns a message, and a gap names the limit of messages in flight.
+    why: Only the visibility timeout returns a message, and the limit of messages in flight is not modelled.
 gaps:
   - what: The brokers only stand for the service. Amazon does not publish what callers see when its servers fail.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]

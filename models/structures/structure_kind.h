@@ -13,6 +13,7 @@
 #include "models/structures/structure.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/directory.h"
+#include "sim/component/structure_room.h"
 #include "sim/component/trials.h"
 #include "sim/history/store_history.h"
 #include "sim/schema/declaration.h"
@@ -30,19 +31,10 @@ struct CopyInfo {
 /// Returns the shard of a key.
 using ShardOfKey = std::function<std::size_t(std::uint64_t key)>;
 
-/// The items from which on a structure no longer does its job. A run rarely has so many.
-struct StructureRoom {
-  double items = 0;          ///< 0: no limit
-  std::string operation{};   ///< that adds one
-  std::string key{};         ///< that gives more room
-  bool is_of_shard = false;  ///< otherwise all shards share it
-};
-
 /// A structure as the scenario describes it: read and checked, not yet built.
 struct StructurePlan {
   std::function<std::unique_ptr<Structure>(const CopyInfo&)> make;
-  double bytes = 0;  ///< memory that each copy needs from the start
-  StructureRoom room{};
+  double bytes = 0;                   ///< memory that each copy needs from the start
   std::optional<PartReference> of{};  ///< the component whose rows it refers to
   std::uint64_t own_rows = 0;         ///< of this structure, for others that refer to it
   /// All keys have the same initial state. Then one copy can serve many users.
@@ -188,6 +180,12 @@ class StructureRegistration {
               return read_with_servers(kind(), node, context, other_keys);
             },
     });
+    if constexpr (requires { &S::room; }) {
+      declare_room(S::kKind, [](const Node& keys) {
+        Diagnostics known;
+        return S::room(declaration_of<typename S::Options>().read(keys, known));
+      });
+    }
     if (promise() != StructurePromise::kNothing) {
       TrialKinds::add(std::string(S::kKind), [] { return trials_with_servers(kind()); });
     }
@@ -233,9 +231,7 @@ class StructureRegistration {
     if constexpr (requires { S::bytes(options); }) {
       plan.bytes = S::bytes(options);
     }
-    if constexpr (requires { S::room(options); }) {
-      plan.room = S::room(options);
-    }
+
     if constexpr (requires { S::has_equal_keys(options); }) {
       plan.has_equal_keys = S::has_equal_keys(options);
     }

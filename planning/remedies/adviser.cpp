@@ -51,7 +51,9 @@ bool Adviser::is_worth_a_run(const Candidate& candidate) const {
     return one.changes.size() == 1 && one.changes.front().candidate.key == candidate.key &&
            one.turned == missed_ && !one.gives_up();
   };
-  return has_time() && (!open_goals().empty() || candidate.weight >= kLikelyWeight) &&
+  const bool has_time_for_unlikely = experiments_.bench().events() < patience_.events / 4;
+  return has_time() &&
+         ((!open_goals().empty() && has_time_for_unlikely) || candidate.weight >= kLikelyWeight) &&
          std::ranges::none_of(advice_.remedies, has_it);
 }
 

@@ -26,7 +26,8 @@ namespace {
 /// More instances for each part that arithmetic shows to be too busy.
 std::optional<Guess> fix_by_arithmetic(const Examiner& examiner,
                                        const Duty& duty,
-                                       const PriceBook& prices) {
+                                       const PriceBook& prices,
+                                       double level = kGuessedLevel) {
   constexpr int kChangesMax = 6;
   Guess guess;
   try {
@@ -35,7 +36,7 @@ std::optional<Guess> fix_by_arithmetic(const Examiner& examiner,
           examiner.trials().written(joined(duty.settings, guess.settings));
       const std::optional<ForecastLoad> busiest =
           examiner.survival().busiest_forecast(scenario.plan);
-      if (!busiest || busiest->load <= kGuessedLevel) {
+      if (!busiest || busiest->load <= level) {
         guess.dollars = monthly_bill(scenario, prices).fixed_dollars();
         const bool has_hot_server = std::ranges::any_of(
             steady_loads(Traffic(scenario.plan)).known, [](const ResourceForecast& one) {
@@ -51,8 +52,8 @@ std::optional<Guess> fix_by_arithmetic(const Examiner& examiner,
           : part.sizes.empty()
               ? Fact<double>{static_cast<double>(part.instances), part.key + ".count"}
               : part.sizes.front();
-      guess.settings.push_back(fmt::format(
-          "{}={:.0f}", size.key, std::ceil(size.value * busiest->load / kGuessedLevel)));
+      guess.settings.push_back(
+          fmt::format("{}={:.0f}", size.key, std::ceil(size.value * busiest->load / level)));
     }
   } catch (const ScenarioError&) {
     return std::nullopt;  // the part cannot have so many instances
@@ -89,6 +90,14 @@ class FixSearch {
     std::vector<Candidate> suspects = suspects_of({});
     if (guess) {
       adviser.propose(proposal_of(guess->settings));
+    }
+    // If several parts are full, no single change shows a gain. A burst may need more reserve.
+    for (const double level : {kAdvisedUse, 0.5}) {
+      const bool is_needed = guess && guess->settings.size() > 1 && !adviser.open_goals().empty();
+      if (const auto larger = is_needed ? fix_by_arithmetic(examiner_, duty_, report_.prices, level)
+                                        : std::nullopt) {
+        adviser.propose(proposal_of(larger->settings));
+      }
     }
     adviser.try_replicas(lost_parts(written_.plan, *first.run));
     for (const Candidate& one : suspects) {

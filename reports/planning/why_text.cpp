@@ -178,7 +178,7 @@ std::vector<std::string> experiments_of(const planning::WhyReport& report, const
         "{}, and {} would do", weakness(remedy->changes.front()), remedy->changes.front().value);
   };
   if (const auto givens = best_for(group, report.weaknesses.givens); !givens.empty()) {
-    lines.push_back(fmt::format("It also depends on what is given: {}.",
+    lines.push_back(fmt::format("It also depends on the inputs: {}.",
                                 fmt::join(collected(givens, given), "; ")));
   }
   return lines;
@@ -198,11 +198,11 @@ std::vector<std::string> cliffs_of(const planning::Weaknesses& found) {
     lines.push_back(
         fmt::format("For {} of the changes by a quarter, the runs disagree.", found.close_calls));
   } else if (lines.empty() && found.stop_reason.empty()) {
-    lines.push_back(fmt::format("The verdict stays if any one of {} givens changes by a quarter.",
+    lines.push_back(fmt::format("The verdict stays if any one of {} inputs changes by a quarter.",
                                 found.tried));
   }
   if (found.untried > 0) {
-    lines.push_back(fmt::format("{} further givens were not tried.", found.untried));
+    lines.push_back(fmt::format("{} further inputs were not tried.", found.untried));
   }
   return lines;
 }

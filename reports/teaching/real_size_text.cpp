@@ -23,11 +23,13 @@ std::string real_load_text(const planning::JudgedRound& round) {
     return busy(round.loads.front());
   }
   if (const planning::RealLoad& load = round.loads.front(); load.full_after) {
+    constexpr double kDay = 86'400;
     return fmt::format(
         "At the real size, {} would be full after {} of the peak: the story has {} times as many "
         "items as its {} allows.",
         load.component,
-        duration(1e9 * *load.full_after),
+        *load.full_after > 2 * kDay ? fmt::format("{:.0f} days", *load.full_after / kDay)
+                                    : duration(1e9 * *load.full_after),
         with_prefix(load.busy),
         load.resource);
   }
@@ -48,7 +50,8 @@ std::string real_load_text(const planning::JudgedRound& round) {
     text += " A replica applies its log of writes on one core.";
   }
   for (const planning::CacheHits& cache : round.caches) {
-    text += fmt::format(" With the story's keys, {} hits at most {:.0f}%.",
+    text += fmt::format(" {}, {} hits at most {:.0f}%.",
+                        round.has_survivors ? "After this loss" : "With the story's keys",
                         cache.name,
                         std::ceil(100 * cache.ratio));
   }

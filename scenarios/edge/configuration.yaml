@@ -36,7 +36,7 @@ components:
      stale_for: 1.1s}
 
   polling: {kind: service, on: {ask: [{return: ok, bytes: 100kB}]}}
-  pollers: {kind: clients, population: 200, think_time: 1s, requests: [{call: polling.ask, as: poll}]}
+  pollers: {kind: clients, population: 200, think_time: 1s, ramp_up: 0s, requests: [{call: polling.ask, as: poll}]}
 
   digest:
     kind: service

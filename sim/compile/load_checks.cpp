@@ -60,6 +60,24 @@ class LoadCheck {
     }
   }
 
+  /// Users with equal pauses stay in step. Short pauses matter little, because replies spread them.
+  void check_pauses(const LoadShape& load) {
+    constexpr double kCrowd = 100;
+    const std::string written = part_.node.at("think_time").text();
+    const Parsed<Quantity> pause = parse_quantity(written, QuantityKind::kDuration);
+    if (load.is_closed && load.scale.value >= kCrowd && pause && Duration(pause->whole) >= 1s &&
+        !part_.node.at("ramp_up")) {
+      warn(NoticeCode::kInput,
+           "think_time",
+           fmt::format(
+               "all users of {} start together and pause equally long, so they send in waves",
+               name_),
+           fmt::format(
+               "write think_time: {{exponential: {0}}}, or ramp_up: {0}; for waves, ramp_up: 0s",
+               written));
+    }
+  }
+
   /// A hot key is usually written as a small number, or beside requests with other keys.
   void check_key(const Profile::Source& source) {
     constexpr double kCountMin = 1000;
@@ -131,6 +149,7 @@ void check_loads(ScenarioPlan& plan) {
     if (profile.load) {
       check.check_spikes(*profile.load);
       check.check_curve(*profile.load);
+      check.check_pauses(*profile.load);
     }
     for (const Profile::Source& source : profile.sources) {
       if (!has_many_keys) {

@@ -195,7 +195,7 @@ ClaimJudgement judge(const Claim& claim, const Estimate& measured) {
   if (!decided_by_value && !is_of_one_verdict(claim, measured)) {
     const double lowest = *measured.value >= 0 ? std::max(*measured.lowest, 0.0) : *measured.lowest;
     return {ClaimVerdict::kInconclusive,
-            fmt::format("the interval {}..{} holds values that agree and values that do not",
+            fmt::format("the interval {}..{} has values that agree and values that do not",
                         value_text(claim.measure.kind, lowest),
                         value_text(claim.measure.kind, *measured.highest))};
   }

@@ -195,7 +195,7 @@ Judgement judge(const Expectation& expectation, const Estimate& measured) {
   const QuantityKind kind = expectation.measure.kind;
   return {Verdict::kInconclusive,
           fmt::format(
-              "the interval {}..{} holds the limit",
+              "the interval {}..{} spans the limit",
               value_text(kind,
                          *measured.value >= 0 ? std::max(*measured.lowest, 0.0) : *measured.lowest),
               value_text(kind, *measured.highest))};

@@ -277,7 +277,7 @@ Notice notice_of(const Gap& gap, const std::string& model, const ScenarioPlan::P
   }
   return {gap.hides_limit ? NoticeCode::kLimitGap : NoticeCode::kGap,
           model,
-          fmt::format("The run has reached a gap in the model of {}: {}", model, what),
+          fmt::format("The run reached a limitation of the model of {}: {}", model, what),
           position_of(part.mark())};
 }
 

@@ -221,6 +221,10 @@ void judge_validity(const ScenarioPlan& plan,
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     ExpectationResult& objective = result.expectations[index];
     if (objective.verdict == Verdict::kMissed) {
+      std::erase_if(result.notices.all, [&](const Notice& one) {
+        return one.code == NoticeCode::kNoValue &&
+               one.subject == to_text(plan.expectations[index].measure);
+      });
       continue;
     }
     note_uncalled(plan.expectations[index], replications, result);

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "models/structures/structure_kind.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/component/component_kind.h"
+#include "sim/component/structure_room.h"
 #include "teaching/questions/design_rules.h"
 
 namespace napkin::questions {
@@ -141,13 +141,7 @@ std::vector<std::string> hints_for(const ScenarioPlan::Part* blamed,
 std::vector<DesignRoom> rooms_of(const ComponentModel& component) {
   std::vector<DesignRoom> rooms;
   const auto add = [&rooms](const Node& node, const std::string& path, double shards) {
-    const auto* const kind = structures::StructureKinds::find(node.at("kind").text());
-    if (kind == nullptr) {
-      return;
-    }
-    Diagnostics known;
-    if (const auto room = kind->read(node, known, collected(node.entries(), &NodeEntry::key)).room;
-        room.items > 0) {
+    if (const StructureRoom room = room_of(node); room.items > 0) {
       rooms.push_back({path + room.key,
                        path.empty() ? room.operation : "",
                        room.items * (room.is_of_shard ? shards : 1)});

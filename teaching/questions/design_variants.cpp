@@ -8,6 +8,7 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/model/system_model.h"
+#include "sim/random/math.h"
 #include "teaching/questions/design_rules.h"
 
 namespace napkin::questions {
@@ -42,16 +43,57 @@ void shorten_timers(const std::vector<Fact<std::optional<Duration>>>& timers,
   }
 }
 
-void crowd_ranges(const ComponentModel& component,
-                  double share,
-                  const Round& round,
+constexpr double kIdsLeast = 10'000;  // a smaller range chooses a bucket or a shard
+
+/// How often the loops around a step repeat it, as for the characters of a code.
+double repetitions_of(const SystemModel& model, const std::string& key) {
+  double times = 1;
+  for (std::size_t at = key.find(".steps["); at != key.npos; at = key.find(".steps[", at + 1)) {
+    const auto count =
+        parse_quantity(model.value_text(key.substr(0, at) + ".repeat"), QuantityKind::kCount);
+    times *= count ? count->value : 1;
+  }
+  return times;
+}
+
+/// The small draws of an operation may form one id together.
+bool is_digit_of_id(const Fact<DrawnRange>& draw, const Question& question) {
+  return question.edition > 1 && draw.value.high - draw.value.low < kIdsLeast &&
+         draw.key.find(".set.") != std::string::npos;
+}
+
+/// Shrinks the draws that form one id, until a run meets taken ids if all years would.
+void crowd_ranges(const SystemModel& model,
+                  const std::vector<Fact<DrawnRange>>& draws,
+                  const RoundRequest& request,
                   std::vector<KeyChange>& changes) {
-  constexpr double kIdsLeast = 10'000;  // a smaller range chooses a bucket or a shard
-  for (const Fact<DrawnRange>& draw : component.draws) {
-    if (const double ids = draw.value.high - draw.value.low;
-        (round.ids || ids >= kIdsLeast) && share < 1) {
-      changes.push_back({draw.key, fmt::format("{:.0f}", draw.value.low + std::ceil(ids * share))});
-    }
+  constexpr double kIdsForEachRecord = 10;
+  const Question& question = *request.question;
+  const bool is_about_ids = question.rounds.at(request.round).second.ids.has_value();
+  const auto width = [](const Fact<DrawnRange>& one) {
+    return std::max(one.value.high - one.value.low, 1.0);
+  };
+  double ids = 1;
+  for (const Fact<DrawnRange>& draw : draws) {
+    ids *= is_digit_of_id(draw, question) ? math::pow(width(draw), repetitions_of(model, draw.key))
+                                          : width(draw);
+  }
+  if (request.share_of_records >= 1 || !std::isfinite(ids) ||
+      ids < (is_about_ids ? 2 : kIdsLeast)) {
+    return;
+  }
+  const double records = question.real.value().data.value_or(RecordKeys()).items;
+  const bool repeats = question.edition > 1 && records * records / 2 > ids;
+  const double left = std::max(
+      request.share_of_records * (repeats ? std::min(ids, kIdsForEachRecord * records) : ids), 1.0);
+  for (const Fact<DrawnRange>& draw : draws) {
+    // A formula rounds only its result, so a sum of draws shrinks as each of them does.
+    const double high =
+        draw.value.low + (ids > width(draw) ? width(draw) * left / ids : std::ceil(left));
+    changes.push_back({draw.key,
+                       fmt::format("{:.{}f}",
+                                   std::max(high, draw.value.low * (1 + 1e-15) + 1e-15),
+                                   high == std::floor(high) ? 0 : 15)});
   }
 }
 
@@ -74,7 +116,15 @@ std::vector<KeyChange> changes_for_round(const ScenarioPlan& design, const Round
     if (round.is_after_years) {
       shorten_timers(component.lifetimes, std::chrono::milliseconds(900), changes);
       shorten_timers(component.pauses, std::chrono::milliseconds(1), changes);
-      crowd_ranges(component, request.share_of_records, round, changes);
+      std::map<std::string, std::vector<Fact<DrawnRange>>> by_operation;
+      for (const Fact<DrawnRange>& draw : component.draws) {
+        by_operation[is_digit_of_id(draw, question) ? draw.key.substr(0, draw.key.find('['))
+                                                    : draw.key]
+            .push_back(draw);
+      }
+      for (const auto& [operation, draws] : by_operation) {
+        crowd_ranges(model, draws, request, changes);
+      }
     }
   }
   return changes;

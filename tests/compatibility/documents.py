@@ -195,7 +195,7 @@ class Inputs(InFolder):
             self.assertNotIn("unknown", now)
             self.assertEqual(column([now["components"]["web"]], "replicas", "cores"), [("3", "2")])
             self.assertIn('"max": "{web_threads}"', json.dumps(now["components"]["web"]))
-        self.assertEqual(now["params"]["web_threads"], "8")
+            self.assertEqual(now["params"]["web_threads"], "8")
             self.assertIn("p99(web) < 100ms", now["expect"])
             self.assertEqual(now["params"]["load"], old["params"]["load"])
             self.assertEqual(now["cpu_measured_at"], old["cpu_measured_at"])

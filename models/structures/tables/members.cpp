@@ -42,8 +42,15 @@ class Members final : public StructureOf<Members> {
     return !options.false_positives && !options.of;
   }
 
+  /// A filter is full when it takes more than a fiftieth of the new keys for members.
   static StructureRoom room(const Options& options) {
-    return {options.false_positives && !options.of ? static_cast<double>(options.expected) : 0,
+    const auto bits_for = [](double wrong) {
+      return static_cast<double>(algorithms::BloomSize::for_items(1'000'000, wrong).bits);
+    };
+    return {options.false_positives && !options.of
+                ? static_cast<double>(options.expected) * bits_for(*options.false_positives) /
+                      bits_for(0.02)
+                : 0,
             "add",
             "expected",
             true};

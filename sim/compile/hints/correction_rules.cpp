@@ -230,6 +230,13 @@ std::vector<Correction> corrections_for(const Diagnostic& mistake, const Mistake
       add_for_unknown_key(mistake, context, all);
     } else if (context.way.front().key == "kind") {
       add_for_unknown_kind(mistake, context, all);
+    } else if (const Node part = context.way.front().holder.at(context.way.front().key);
+               part.at("type") && !part.at("kind")) {
+      Correction edit =
+          moved_value({part, {}, "type"}, "kind", part.at("type"), mark_of_correction());
+      edit.hint = edit_in_words(edit, context);
+      edit.is_certain = true;
+      all.push_back(edit);
     }
   }
   all.push_back({.hint = mistake.hint});

@@ -69,6 +69,10 @@ class RealSize(WithDesigns):
         self.assertIn("Random bits", judged["hints"][0])
         self.assertEqual({one["verdict"] for one in self.rounds("time_and_random", "--edition=1")}, {"met"})
 
+    def test_codes_repeat_however_they_are_drawn(self):
+        for design in "drawn_letters", "long_random_codes", "two_draws":
+            self.assertIn("found wrong answers", self.lost(design, "years")["text"])
+
     def test_a_bloom_filter_needs_room_for_the_story(self):
         judged = self.lost("small_bloom", "peak")
         self.assertRegex(judged["text"], "seen would be full after .* expected")

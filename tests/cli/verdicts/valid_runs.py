@@ -281,6 +281,18 @@ expect: ["p90(publish, before 10s) < 1s", "p90(publish, after 10s) < 1s"]
         self.check(0, self.SYSTEM, "log.copy_rate=30MB/s")
 
 
+class ClosedLoops(Case):
+    def test_users_in_step_get_a_notice(self):
+        system = """
+components:
+  users: {kind: clients, population: 200, think_time: 2s, calls: db.read}
+  db: {kind: sql}
+expect: [failed(read) == 0]
+"""
+        self.assertIn("send in waves", self.napkin(0, "check -v", system))
+        self.assertNotIn("send in waves", self.napkin(0, "check -v", system, "users.ramp_up=2s"))
+
+
 class Comparisons(Case):
     def test_they_lead_with_what_users_notice_most(self):
         failing = WEB.replace("{work: 2ms}",
