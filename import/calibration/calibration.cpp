@@ -214,7 +214,11 @@ void derive_cpu_saving(const StepSimulator& simulator,
                        double highest,
                        Axis& axis) {
   const ScenarioPlan& plan = simulator.written().plan;
-  const LowLoadCpu busiest = measured_cpus(plan.root).front();
+  const std::optional<std::string> follows = evidence_keys(plan).saving_follows;
+  const LowLoadCpu busiest =
+      std::ranges::max(measured_cpus(plan.root), {}, [&follows](const LowLoadCpu& one) {
+        return one.component == follows;
+      });
   const double share = simulator.share_of_saving(busiest.component);
   const ScenarioPlan::Part* const part = plan.find_part(busiest.component);
   if (part == nullptr || part->plan.profile.servers.empty() || busiest.utilisation <= 0 ||
@@ -237,8 +241,8 @@ void derive_cpu_saving(const StepSimulator& simulator,
     const auto [likely, least, most] = trend->saving(cost, trend->full_at());
     axis.derived = CpuSaving{likely / share, least / share, most / share}.text();
     ValueRange& at_highest = axis.narrowed.emplace(axis.range);
-    at_highest.lowest = at_highest.highest =
-        make_quantity(QuantityKind::kRatio, trend->saving(cost, highest).likely / share);
+    at_highest.lowest = at_highest.highest = make_quantity(
+        QuantityKind::kRatio, (follows ? likely : trend->saving(cost, highest).likely) / share);
     for (LoadStep& step : steps) {
       step.cpus.clear();
     }
@@ -349,6 +353,12 @@ Calibration calibrate(const CalibrationOptions& options) {
     return one.step.load <= highest && (one.is_saturated || one.are_both_overloaded());
   };
   calibration.evidence = evidence_after(simulator, values_at(fit.best), steps, highest);
+  if (!calibration.evidence.saving_follows &&
+      !std::ranges::all_of(ranges, &std::string::empty, &Axis::derived)) {
+    calibration.evidence.saving_follows =
+        measured_cpus(simulator.written().plan.root).front().component;
+  }
+
   for (std::size_t index = 0; index < ranges.size(); ++index) {
     // A test below the limit cannot show how much more CPU time a service saves at its limit.
     calibration.ranges.push_back(

@@ -127,6 +127,9 @@ bool StepSimulator::is_cpu_saving(const ValueRange& range) const {
 }
 
 double StepSimulator::share_of_saving(const std::string& component) const {
+  if (evidence_keys(written_.plan).saving_follows == component) {
+    return 1;
+  }
   const auto work_with = [&](const std::string& saving) {
     const CompiledScenario scenario = load({"params.cpu_saving=" + saving});
     double work = 0;
@@ -179,7 +182,7 @@ const StepSimulator::Simulated& StepSimulator::simulated(Values values,
                        : traced ? 0
                                 : 1;
   for (const ValueRange& range : written_.tree.ranges) {
-    if (is_cpu_saving(range)) {
+    if (is_cpu_saving(range) && !evidence_keys(written_.plan).saving_follows) {
       Quantity& saving = values.try_emplace(range.path, range.middle()).first->second;
       saving = make_quantity(saving.kind, std::round(200 * grown * saving.value) / 200);
     }

@@ -130,9 +130,16 @@ std::string cpu_saving_sentence(const Written& written, double rate) {
                    name)
              : fmt::format(
                    "By its CPU time at several loads, {} saves {} of the traced time for a request "
-                   "near its limit. The scenario has these times at any load.",
+                   "near its limit, and less at a lower load.",
                    name,
                    savings.all.at(savings.first).text());
+}
+
+std::optional<std::string> component_with_saving(const Written& written, double rate) {
+  const MeasuredSavings savings = measured_savings(written, rate);
+  return savings.all.empty() || written.has_probe
+             ? std::nullopt
+             : std::optional(written.requests.components[savings.first].name);
 }
 
 }  // namespace napkin::traced

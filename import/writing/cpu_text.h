@@ -15,4 +15,7 @@ namespace napkin::traced {
 /// Tells the saving, or asks for its measurement; empty if there is none to expect.
 [[nodiscard]] std::string cpu_saving_sentence(const Written& written, double rate);
 
+/// The component whose measurements give `cpu_saving`; nothing if that is assumed.
+[[nodiscard]] std::optional<std::string> component_with_saving(const Written& written, double rate);
+
 }  // namespace napkin::traced

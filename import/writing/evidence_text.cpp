@@ -64,6 +64,7 @@ std::string evidence_text(const EvidenceKeys& evidence) {
   text += evidence.one_thread.empty()
               ? ""
               : fmt::format("  one_thread: [{}]\n", fmt::join(evidence.one_thread, ", "));
+  text += evidence.saving_follows ? "  saving_follows: " + *evidence.saving_follows + "\n" : "";
   text += evidence.tests.empty() ? "" : "  tests:\n";
   for (const MeasuredLoad& test : evidence.tests) {
     text += "    - " + measured_text(test) + "\n";

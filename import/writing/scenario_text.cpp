@@ -122,6 +122,8 @@ class ScenarioWriter {
     }
     places_["expect"] = facts_.latency_limit.place;
     EvidenceKeys evidence = options.evidence;
+    evidence.saving_follows = component_with_saving(written_, rate_of(requests_, facts_));
+
     for (const OpenWait& wait : open_) {
       evidence.waits.emplace_back(written_.open_names.at(wait.component), wait.enough_for);
     }

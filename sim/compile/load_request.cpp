@@ -8,6 +8,7 @@
 #include "sim/base/nearest_name.h"
 #include "sim/base/printable.h"
 #include "sim/base/ranges.h"
+#include "sim/compile/cpu_saving.h"
 #include "sim/compile/hints/explained_mistakes.h"
 #include "sim/compile/plan_scenario.h"
 #include "sim/compile/short_settings.h"
@@ -171,15 +172,25 @@ Diagnostic warning_about(const ValueRange& range, const ScenarioPlan& plan) {
 CompiledScenario compile_scenario(const LoadRequest& request, Diagnostics& diagnostics) {
   CompiledScenario loaded;
   std::vector<Diagnostic> notes;
-  const std::vector<Setting> settings =
+  std::vector<Setting> settings =
       spelled_out(request, read_settings(request, diagnostics), notes, diagnostics);
   loaded.settings = request.settings;
   if (!request.seed.empty()) {
     loaded.settings.push_back("run.seed=" + request.seed);
   }
   read_into(loaded, request, settings, diagnostics);
+  const std::vector<ValueRange> ranges = loaded.tree.ranges;
+  const std::optional<Setting> saving =
+      diagnostics.empty() ? saving_at_load(loaded.plan) : std::nullopt;
+  if (saving) {
+    settings.push_back(*saving);
+    read_into(loaded, request, settings, diagnostics);
+  }
   if (!request.slice.empty() && diagnostics.empty()) {
     slice(request, settings, loaded, diagnostics);
+  }
+  if (saving) {
+    loaded.tree.ranges = ranges;
   }
   loaded.plan.warnings = joined(std::move(loaded.plan.warnings), notes);
   // The user may have meant an own file, in a folder that is missing.

@@ -72,6 +72,10 @@ void declare(Declaration<EvidenceKeys>& keys) {
   keys.object("traced", &EvidenceKeys::traced).help("the traces, from napkin init");
   keys.map_of("routes", &EvidenceKeys::routes, values::object<MeasuredLoad>())
       .help("the same for single operations, each with the load of all users");
+  keys.text("saving_follows", &EvidenceKeys::saving_follows)
+      .help(
+          "a component of cpu_measured_at: the parameter cpu_saving is that at its limit, and a "
+          "run gets the part that fits its utilisation");
   keys.list_of("one_thread", &EvidenceKeys::one_thread, values::text())
       .help("components that run on one thread, so that no advice gives them more cores");
   keys.list_of("tests", &EvidenceKeys::tests, values::object<MeasuredLoad>())
@@ -119,6 +123,14 @@ std::optional<double> failed_load(const ScenarioPlan& plan) {
 void check_evidence(const ScenarioPlan& plan, Diagnostics& diagnostics) {
   const Node waits = plan.root.at("evidence").at("waits");
   const Node params = plan.root.at("params");
+  if (const Node follows = plan.root.at("evidence").at("saving_follows");
+      follows &&
+      (!params.at("cpu_saving") || !plan.root.at("cpu_measured_at").at(follows.text()))) {
+    diagnostics.error(
+        follows,
+        "saving_follows needs the parameter cpu_saving, and its component in cpu_measured_at",
+        "remove it");
+  }
   for (const NodeEntry& wait : waits.entries()) {
     if (!params.at(wait.key)) {
       diagnostics.error(wait,

@@ -1,4 +1,5 @@
-// The section `evidence:` of a scenario: what was measured on the real system. It changes no run.
+// The section `evidence:` of a scenario: what was measured on the real system. Only
+// `saving_follows` changes a run.
 #pragma once
 
 #include <optional>
@@ -67,6 +68,7 @@ struct EvidenceKeys {
   std::vector<std::string> fixed_hit_ratios{};                 ///< caches
   std::vector<std::pair<std::string, MeasuredLoad>> routes{};  ///< each operation in the traces
   std::vector<std::string> one_thread{};                       ///< components
+  std::optional<std::string> saving_follows{};                 ///< a component
 };
 
 void declare(Declaration<EvidenceKeys>& keys);

@@ -108,6 +108,14 @@ class Tables(Case):
             self.create(node(), self.facts("cpu_seconds: 4"), self.write("cpu.csv", f"load,cores(web)\n60,{cores}\n"))
             self.assertAlmostEqual(self.likely("params.cpu_saving"), saving, delta=1.5)
 
+    def test_a_run_has_the_cpu_time_of_its_utilisation(self) -> None:
+        self.create(node(), self.facts(""), self.table(20, 60))
+        for load, replicas in (20, 1), (100, 1), (240, 4):
+            near = [f"utilisation(web) {sign} {factor * busy(load / replicas):.1%}"
+                    for sign, factor in ((">", 0.93), ("<", 1.07))]
+            self.napkin("check", "x.yaml", f"--load={load}/s", "--duration=200s", f"--set=web.replicas={replicas}",
+                        f"--set=expect={near}")
+
     def test_calibrate_derives_the_same_saving(self) -> None:
         self.create(node(), self.facts("cpu_seconds: 4"))
         self.calibrate(self.table(40, 60))
