@@ -734,6 +734,7 @@ scenarios:
       "startup|start_up|boot_time?": "{t}"
       "drain|drain_timeout|grace|grace_period?": "{g}"
     write: &roll {do: "{c}.roll", with: {"unavailable?": "{n}", "surge?": "{s}", "start_up?": "{t}", "grace?": "{g}"}}
+    say: "without surge: 0, a quarter more replicas start at once, as in Kubernetes"
   - {in: timeline, match: {<<: *deploy, max_surge|maxSurge|surge: "{s}", "startup|start_up?": "{t}", "drain|grace?": "{g}"}, write: *roll}
   - {in: timeline, match: {<<: *deploy, startup|start_up|boot_time: "{t}", "drain|grace?": "{g}"}, write: *roll}
   - {in: timeline, match: {<<: *deploy, drain|drain_timeout|grace|grace_period: "{g}"}, write: *roll}
@@ -788,7 +789,7 @@ scenarios:
   - {in: timeline, match: {kill: "{c:sql}.replica"}, write: {kill: "{c}.shard[0].node[1]"}}
   - {in: timeline, match: {from|start|at: "{a:duration}", to|until|end: "{b:duration}"}, write: {at: "{a}", for: "{b - a}"}}
   - in: timeline
-    match: {error_rate|errors: "{s:ratio}", "fail|target|degrade?": "{c}"}
+    match: {error_rate|errors|rate|probability: "{s:ratio}", "fail|target|degrade?": "{c}"}
     say: "an event can lose messages, which then time out, as in {{at: 10s, for: 10s, degrade: [web], loss: {s}}}"
   - in: timeline
     match: {set: "{m:map}"}
@@ -919,3 +920,4 @@ commands:
   --timeout: write --max-wall 1min for real time, or --duration 5min for simulated time
   --no-color: write --color never
   --provider|--cloud|--currency: write napkin estimate FILE --prices prices.csv
+  --no-faults|--no-timeline: write --set 'timeline=[]'

@@ -26,6 +26,29 @@ bool was_shortened(const ScenarioPlan& plan, const Mark& place) {
          });
 }
 
+/// A crashed process returns by itself, so it is not down until a later `restart`.
+void warn_of_idle_restarts(const ScenarioPlan& plan, Diagnostics& diagnostics) {
+  std::set<std::string> restarted;
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    restarted.insert(entry.node.at("restart").text());
+  }
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    restarted.erase(entry.node.at("kill").text());
+  }
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    if (const NodeEntry* const crash = entry.node.find("crash");
+        crash != nullptr && restarted.contains(crash->value.text())) {
+      diagnostics.warn(
+          *crash,
+          fmt::format(
+              "after crash, {} returns by itself; to keep it down until its restart, write kill",
+              crash->value.text()),
+          NoticeCode::kUnjudged,
+          "the outage of " + crash->value.text());
+    }
+  }
+}
+
 }  // namespace
 
 void check_memory(const ScenarioPlan& plan, Diagnostics& diagnostics) {
@@ -132,6 +155,7 @@ void check_repetitions(const ScenarioPlan& plan, Diagnostics& diagnostics) {
 }
 
 void check_times(ScenarioPlan& plan, Diagnostics& diagnostics) {
+  warn_of_idle_restarts(plan, diagnostics);
   const Duration end = plan.keys.run.duration;
   const auto report = [&](Diagnostic diagnostic) {
     if (was_shortened(plan, diagnostic.mark)) {

@@ -281,7 +281,12 @@ expect: ["p90(publish, before 10s) < 1s", "p90(publish, after 10s) < 1s"]
         self.check(0, self.SYSTEM, "log.copy_rate=30MB/s")
 
 
-class ClosedLoops(Case):
+class UsualGuesses(Case):
+    def test_a_crash_does_not_last_until_a_restart(self):
+        events = 'timeline=[{at: 1s, VERB: "web[0]"}, {at: 2s, restart: "web[0]"}]'
+        self.assertEqual(self.notices(None, WEB, events.replace("VERB", "crash"))["unjudged"], "doubt")
+        self.assertNotIn("unjudged", self.notices(None, WEB, events.replace("VERB", "kill")))
+
     def test_users_in_step_get_a_notice(self):
         system = """
 components:
