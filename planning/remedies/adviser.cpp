@@ -161,7 +161,7 @@ std::vector<Remedy> Adviser::find_givens(const std::vector<Candidate>& suspects)
   const std::uint64_t events = experiments_.bench().events();
   const std::uint64_t last = advice_.remedies.empty()
                                  ? events + patience_.events_for_better
-                                 : std::min(events + kEventsBesideRemedy,
+                                 : std::min(events + 2 * kEventsBesideRemedy,
                                             patience_.events_for_better + kEventsBesideRemedy);
   std::vector<Remedy> givens;
   const auto has_enough = [&givens](std::size_t goal) {
