@@ -298,6 +298,15 @@ EvidenceKeys evidence_after(StepSimulator& simulator,
   return evidence;
 }
 
+/// Among steps in rising order, up to the limit.
+double highest_load(const std::vector<LoadStep>& steps, std::optional<double> limit) {
+  double highest = 0;
+  for (const LoadStep& step : steps) {
+    highest = step.load <= limit.value_or(step.load) ? step.load : highest;
+  }
+  return highest;
+}
+
 }  // namespace
 
 Calibration calibrate(const CalibrationOptions& options) {
@@ -316,10 +325,7 @@ Calibration calibrate(const CalibrationOptions& options) {
                           ranges.size()),
               "write each uncertain value as a range, such as work: 2ms to 5ms");
   }
-  double highest = 0;
-  for (const LoadStep& step : steps) {
-    highest = step.load <= options.fitted_max.value_or(step.load) ? step.load : highest;
-  }
+  const double highest = highest_load(steps, options.fitted_max);
   for (Axis& axis : ranges) {
     if (simulator.is_cpu_saving(axis.range)) {
       derive_cpu_saving(simulator, steps, highest, axis);

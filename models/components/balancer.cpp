@@ -133,6 +133,46 @@ void declare_failure_handling(Declaration<Balancer::Options>& keys) {
       .usual("", "1h");
 }
 
+/// For a balancer that does not choose among the instances behind it.
+void warn_of_unused_choices(const std::string& name,
+                            const Balancer::Options& options,
+                            const Component& behind,
+                            Notices& notices) {
+  for (const auto& [key, is_set] :
+       {std::pair("next_server", options.next_server.value_or(false)),
+        std::pair("connect_timeout",
+                  options.connect_timeout &&
+                      options.connect_timeout->node.mark().origin() != Origin::kProduct)}) {
+    if (is_set) {
+      notices.add(NoticeCode::kNoEffect,
+                  name,
+                  fmt::format("{}.{} has no effect; write it in the section client of {}",
+                              name,
+                              key,
+                              behind.name()));
+    }
+  }
+  if (options.max_requests || options.backups) {
+    notices.add(
+        NoticeCode::kNoEffect,
+        name,
+        fmt::format("max_requests and backups of {} have no effect, because it does not choose "
+                    "the instance of {}",
+                    name,
+                    behind.name()));
+  }
+  if (options.retry || options.eject || options.check || !options.fleet.weights.empty()) {
+    notices.add(
+        NoticeCode::kNoEffect,
+        name,
+        fmt::format("retry, eject, check and weights of {} have no effect, because {} decides "
+                    "which instance of {} gets it",
+                    name,
+                    behind.places_requests() ? "the key of a request" : "the user of a request",
+                    behind.name()));
+  }
+}
+
 }  // namespace
 
 void declare(Declaration<Balancer::Options>& keys) {
@@ -255,39 +295,7 @@ void Balancer::report_notices(Notices& notices) const {
                             behind_->name()));
   }
   if (chooses_its_server(*behind_, options_)) {
-    for (const auto& [key, is_set] :
-         {std::pair("next_server", options_.next_server.value_or(false)),
-          std::pair("connect_timeout",
-                    options_.connect_timeout &&
-                        options_.connect_timeout->node.mark().origin() != Origin::kProduct)}) {
-      if (is_set) {
-        notices.add(NoticeCode::kNoEffect,
-                    name(),
-                    fmt::format("{}.{} has no effect; write it in the section client of {}",
-                                name(),
-                                key,
-                                behind_->name()));
-      }
-    }
-    if (options_.max_requests || options_.backups) {
-      notices.add(
-          NoticeCode::kNoEffect,
-          name(),
-          fmt::format("max_requests and backups of {} have no effect, because it does not choose "
-                      "the instance of {}",
-                      name(),
-                      behind_->name()));
-    }
-    if (options_.retry || options_.eject || options_.check || !weights.empty()) {
-      notices.add(
-          NoticeCode::kNoEffect,
-          name(),
-          fmt::format("retry, eject, check and weights of {} have no effect, because {} decides "
-                      "which instance of {} gets it",
-                      name(),
-                      behind_->places_requests() ? "the key of a request" : "the user of a request",
-                      behind_->name()));
-    }
+    warn_of_unused_choices(name(), options_, *behind_, notices);
     return;
   }
   if (behind_->places_requests() && (!std::ranges::all_of(hosts(), &Host::up) ||
