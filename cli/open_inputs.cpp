@@ -19,7 +19,7 @@ std::optional<NoAnswer> for_unknown_facts(const ScenarioPlan& plan) {
     return std::nullopt;
   }
   NoAnswer none{{}, {{"unknown", facts}}};
-  none.findings.say("No answer: the scenario has placeholders for these facts.");
+  none.findings.say("No result: the scenario has placeholders for these facts.");
   for (const std::string& fact : facts) {
     none.findings.say("- " + fact);
   }
@@ -75,7 +75,7 @@ EvidenceCheck check_against_evidence(const ScenarioPlan& plan,
 
 NoAnswer for_missed_evidence(const std::string& missed) {
   NoAnswer none{{}, {{"missed_evidence", missed}}};
-  none.findings.say("No answer: the model misses its evidence: " + missed + ".");
+  none.findings.say("No result: the model misses its evidence: " + missed + ".");
   none.findings.say(
       "Correct the facts, add the limit that the model lacks, or use napkin calibrate. "
       "To plan another system than the measured one, change it with --set, or remove "

@@ -319,7 +319,7 @@ int give_no_answer(const PlanArguments& arguments, NoAnswer none, int status = k
   print_plan(arguments.output,
              none.findings,
              reports::versioned(std::move(none.fields), question, {}),
-             {file_name_of(arguments.scenario), "no answer", true});
+             {file_name_of(arguments.scenario), "no result", true});
   return status;
 }
 
@@ -353,7 +353,7 @@ int plan(PlanArguments arguments) {
     arguments.failed_load = evidence.failed_load;
   } catch (const traced::CalibrationStopped& stopped) {
     NoAnswer none{{}, {{"complete", false}, {"incomplete_reason", stopped.reason}}};
-    none.findings.say("No answer, because the check of the evidence was " + stopped.reason + ".");
+    none.findings.say("No result, because the check of the evidence was " + stopped.reason + ".");
     return give_no_answer(arguments, std::move(none), kStopped);
   }
   return is_whole                 ? plan_whole(arguments)

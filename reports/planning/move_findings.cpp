@@ -290,9 +290,9 @@ void add_step(const MoveReport& report, const std::string& stop_reason, Findings
     answer.say(
         !stop_reason.empty() ? stopped_text(stop_reason)
         : move.copies()
-            ? fmt::format("No answer: the copy of {} makes no progress. napkin run tells why.",
+            ? fmt::format("No result: the copy of {} makes no progress. napkin run tells why.",
                           move.component)
-            : fmt::format("No answer: {} does not make this change: {}.",
+            : fmt::format("No result: {} does not make this change: {}.",
                           move.component,
                           report.outcome.reason));
     return;

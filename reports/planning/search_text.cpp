@@ -115,7 +115,7 @@ void add_notices(const Notices& notices, Findings& answer) {
 }
 
 std::string stopped_text(const std::string& reason) {
-  return fmt::format("No answer: the search was {}.", reason);
+  return fmt::format("No result: the search was {}.", reason);
 }
 
 std::string money(double dollars, const Currency& currency) {

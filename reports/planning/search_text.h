@@ -32,7 +32,7 @@ namespace napkin::reports {
 
 [[nodiscard]] Json guess_json(const std::optional<planning::Guess>& guess);
 
-/// "No answer: the search was stopped by ...".
+/// "No result: the search was stopped by ...".
 [[nodiscard]] std::string stopped_text(const std::string& reason);
 
 /// "$1,234" or "1,135 EUR".

@@ -122,11 +122,11 @@ cmp out short || fail "the answer depends on run.duration"
 answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.yaml --out graph
 
 # A search that a budget stops still writes its report.
-answers 4 '^No answer: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
+answers 4 '^No result: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
   --page page.html
-grep -q 'No answer' page.html || fail "the page is missing"
-answers 4 '^No answer: the search was stopped' plan tight.yaml --survive web --max-events 1k
-answers 4 '^No answer: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
+grep -q 'No result' page.html || fail "the page is missing"
+answers 4 '^No result: the search was stopped' plan tight.yaml --survive web --max-events 1k
+answers 4 '^No result: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
   --set users.arrivals.poisson=100k/s --max-wall 300ms --out cut
 [ -s cut/graph.svg ] || fail "the picture is missing"
 

@@ -162,7 +162,7 @@ class Agreement(Case):
         document = json.loads(self.plan(3, WEB + "unknown: [the cores of web]", "--survive=web", "--json",
                                         "--page=page.html"))
         self.assertEqual((document["version"], document["question"]), (1, "survive"))
-        self.assertIn("No answer", (self.folder / "page.html").read_text())
+        self.assertIn("No result", (self.folder / "page.html").read_text())
 
 
 class Stops(Case):
