@@ -244,7 +244,7 @@ std::vector<Correction> corrections_for(const Diagnostic& mistake, const Mistake
 }
 
 std::string hint_for_argument(const std::string& command, const std::string& argument) {
-  for (const std::string& typed : {command + " " + argument, argument}) {
+  for (const std::string& typed : {fmt::format("{} {}", command, argument), argument}) {
     for (const NodeEntry& entry : correction_rules().at("commands").entries()) {
       if (is_alternative(typed, entry.key)) {
         return entry.value.text();
