@@ -122,6 +122,13 @@ class MistakeExplainer {
     std::erase_if(all, [this](const Diagnostic& one) {
       return !corrected_.empty() && one.mark.file() == "correction";
     });
+    // What the corrected kind lacks is told after that correction, on which it depends.
+    for (Diagnostic& mistake : all) {
+      if (const auto kind = corrected_kinds_.find(spot_of(mistake.mark));
+          kind != corrected_kinds_.end() && mistake.message.starts_with("missing")) {
+        mistake.mark = kind->second;
+      }
+    }
     return all;
   }
 
@@ -162,6 +169,9 @@ class MistakeExplainer {
       }
       if (mends(edit, mistake)) {
         corrected_.push_back(mistake);
+        if (mistake.message.starts_with("unknown kind")) {
+          corrected_kinds_.emplace(spot_of(edit.holder.mark()), mistake.mark);
+        }
         return;
       }
     }
@@ -199,6 +209,7 @@ class MistakeExplainer {
   ScenarioTree tree_;             // with the corrections so far
   std::vector<Diagnostic> open_;  // of that tree
   std::vector<Diagnostic> corrected_;
+  std::map<Name::first_type, Mark> corrected_kinds_;  // by the place of their component
   std::map<Name, std::string> hints_;
   std::string operation_;
   std::size_t trials_left_;
