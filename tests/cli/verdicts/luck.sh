@@ -35,7 +35,7 @@ claims: [{says: all is lost, from: 100/s x 10 s, measure: "lost(db, 10s..60s)", 
 YAML
 ends 3 run outage.yaml --json
 grep -q 'spans the limit; try 5 replications' out || fail "other advice: $(grep 'spans the limit' out)"
-grep -q 'interval 0\.\..* holds values' out || fail "a count can be negative: $(grep 'holds values' out)"
+grep -q 'interval 0\.\..* has values' out || fail "a count can be negative: $(grep 'has values' out)"
 ends 0 run outage.yaml --set run.replications=5
 
 # The same holds for two stored runs, of which one has a longer outage.
