@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/base/printable.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/hints/correction_rules.h"
 #include "sim/compile/hints/patterns.h"
@@ -120,7 +121,8 @@ class MistakeExplainer {
     // Without a line, a mistake in a corrected text is of no use.
     std::vector<Diagnostic> all = joined(corrected_, open_);
     std::erase_if(all, [this](const Diagnostic& one) {
-      return !corrected_.empty() && one.mark.file() == "correction";
+      return (!corrected_.empty() && one.mark.file() == "correction") ||
+             covered_.contains(name_of(one));
     });
     // What the corrected kind lacks is told after that correction, on which it depends.
     for (Diagnostic& mistake : all) {
@@ -165,6 +167,7 @@ class MistakeExplainer {
     for (const Correction& edit : corrections_for(mistake, context)) {
       mistake.hint = hints_[name_of(mistake)] = edit.hint;
       if (!edit.holder || trials_left_ == 0) {
+        cover_other_keys(edit, mistake, context);
         return;
       }
       if (mends(edit, mistake)) {
@@ -173,6 +176,22 @@ class MistakeExplainer {
           corrected_kinds_.emplace(spot_of(edit.holder.mark()), mistake.mark);
         }
         return;
+      }
+    }
+  }
+
+  /// Unknown keys that one hint explains together are one mistake.
+  void cover_other_keys(const Correction& edit,
+                        const Diagnostic& mistake,
+                        const MistakeContext& context) {
+    if (context.way.empty() || covered_.contains(name_of(mistake)) ||
+        find_in(edit.removed, context.way.front().key) == nullptr) {
+      return;
+    }
+    const MistakenKey& at = context.way.front();
+    for (const NodeEntry& entry : at.holder.entries()) {
+      if (entry.key != at.key && find_in(edit.removed, entry.key) != nullptr) {
+        covered_.emplace(spot_of(entry.mark), "unknown key " + quote(entry.key));
       }
     }
   }
@@ -211,6 +230,7 @@ class MistakeExplainer {
   std::vector<Diagnostic> corrected_;
   std::map<Name::first_type, Mark> corrected_kinds_;  // by the place of their component
   std::map<Name, std::string> hints_;
+  std::set<Name> covered_;  // by the hint of another mistake
   std::string operation_;
   std::size_t trials_left_;
 };
