@@ -9,6 +9,8 @@ import type {Command} from './program.ts';
 import {byId} from './text.ts';
 
 const LETTER_PIXELS = 7.9;
+/** The verdicts that a search prints on its way, with their wrapped lines. They are no warnings about its answer. */
+const INTERIM = /^so far: .*\n( {2}.*\n)*/gm;
 
 /** Keeps the choice of the user if it is still offered. */
 function offer(select: HTMLSelectElement, choices: [value: string, label: string][]): void {
@@ -25,7 +27,7 @@ async function ask({desk, jobs, mayRun}: Parts, activity: string, answer: Answer
   // The page of the answer says what the statuses 0 and 1 mean for this question.
   const [headline, tone] = outcome.status <= 1 ? ['Answered', 'faint'] as const : verdictOf(outcome.status);
   jobs.say(headline, tone, outcome.seconds);
-  answer.show(outcome, version);
+  answer.show({...outcome, errors: outcome.errors.replace(INTERIM, '')}, version);
 }
 
 /** The estimate follows the text. That of an answer takes seconds, so an edit ends it. */

@@ -42,7 +42,10 @@ task('the whole system shows its first run before its verdict', async user => {
   await user.see('#player .main', 'Play');
   await user.click('Stop');
   await user.see('[data-label="users edge"]', '/s');
-  await user.look('whole_run');
+  await user.lookTwice('whole_run');
+  await user.page.setViewportSize({width: 1366, height: 768});
+  await user.click('Fit');
+  await user.lookTwice('whole_run');
 });
 
 task('on a phone, the first system loses its database late, and gets a replica despite its objectives', async user => {
@@ -113,6 +116,7 @@ task('the questions have buttons, and zones and the duration have fields', async
   await user.page.selectOption('#parameter', {label: 'a zone'});
   await user.click('Search');
   await answer(/survive.* zone/);
+  assert.doesNotMatch(await user.page.textContent('#capacity'), /so far/);
   await user.page.locator('#asking summary').click();
   await user.look('asked');
 });
