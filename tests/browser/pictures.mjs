@@ -19,8 +19,8 @@ for (const name of names) {
   if (isWhole) await page.getByText('Show the regions').click();
   const path = join(folder, `${name}.png`);
   const y = isWhole ? await page.$eval('.diagram', one => one.getBoundingClientRect().top + scrollY - 8) : 0;
-  const height = Math.max(await bottomOf('.strip') + 8 - y,
-    isWhole ? 0 : Math.min(1500, await bottomOf('.inside') + 16));
+  const withPanel = await bottomOf('.inside') + 16;
+  const height = isWhole || withPanel > 1500 ? await bottomOf('.strip') + 8 - y : withPanel;
   await page.screenshot({path, fullPage: true, clip: {x: 40, y, width: 1200, height}});
   execFileSync('cwebp', ['-quiet', '-q', '75', path, '-o', join(output, `${name}.webp`)]);
 }
