@@ -22,6 +22,8 @@ export interface Graph {
   nodes: (Size & {frame?: string})[];
   /** An edge that leads back, such as a delivery to the users, does not pull its target behind its source. */
   edges: {from: number; to: number; isBack: boolean; label: Size}[];
+  /** The sizes include all that stands above a box, so small gaps are enough. */
+  isTight?: boolean;
 }
 
 export interface Layout extends Size {
@@ -31,10 +33,10 @@ export interface Layout extends Size {
   frames: [name: string, place: Place][];
 }
 
-function withFrames({nodes, edges}: Graph, isAcross: boolean, gap: number, frames: string[]): Layout {
+function withFrames({nodes, edges, isTight}: Graph, isAcross: boolean, gap: number, frames: string[]): Layout {
   const graph = new dagre.graphlib.Graph({multigraph: true, compound: frames.length > 0});
-  graph.setGraph({rankdir: isAcross ? 'LR' : 'TB', nodesep: isAcross ? 26 : 14, edgesep: 14, ranksep: gap,
-    marginx: 4, marginy: 22});
+  graph.setGraph({rankdir: isAcross ? 'LR' : 'TB', nodesep: isAcross && !isTight ? 26 : 14, edgesep: 14,
+    ranksep: gap, marginx: 4, marginy: isTight ? 12 : 22});
   frames.forEach((_, index) => graph.setNode(`frame ${index}`, {}));
   nodes.forEach(({width, height, frame = ''}, index) => {
     graph.setNode(`box ${index}`, {width, height});

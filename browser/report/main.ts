@@ -30,7 +30,7 @@ const details = [...document.querySelectorAll('section:has(#replay) ~ section')]
 const objectives = hasReplay ? document.querySelectorAll('.first > .lead ~ *') : [];
 if (objectives.length > 0) root?.closest('section')?.after(html('section', {}, ...objectives));
 const story = !hasReplay ? null : document.querySelector('.first > .lead');
-story?.parentElement?.classList.toggle('long', story.textContent.length > LONG_STORY_LETTERS);
+story?.parentElement?.classList.toggle('compact', story.textContent.length > LONG_STORY_LETTERS);
 // The diagram measures the space below the story.
 const replay = hasReplay ? new Replay(root, run, clock) : null;
 // All figures need their place in a grid before the first one is measured.

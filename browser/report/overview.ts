@@ -15,6 +15,7 @@ import {shortened} from './units';
 /** Text becomes hard to read below this scale, so a larger diagram scrolls. */
 const SCALE_MIN = 0.8;
 const TALL_PIXELS = 520;
+const TAG_HEIGHT = 16;
 
 /** A folded region has no cells. */
 type Box = Node & Shaped & {cells?: Cells};
@@ -31,16 +32,22 @@ function boxOf(node: Node): Box {
 const mainOf = ({components}: Node) => components.find(one => one.tag)
   ?? components.find(one => one.instances.some(({resources}) => resources.length > 0)) ?? components[0];
 
-function tierBoxOf(node: Node): Box {
+/** All servers share one row. A single component without servers needs no row. */
+function compactBoxOf(node: Node): Box {
   const width = widthFor(node.name);
   const cells = cellsInBand(node.components, width);
-  return {...node, isFolded: false, cells, width, height: cells.height, shape: shapeOf(mainOf(node).kind), x: 0, y: 0};
+  const {height} = cells.cells.length > 0 || node.isFolded ? cells : boxOf(node);
+  return {...node, isFolded: false, cells, width, height, shape: shapeOf(mainOf(node).kind), x: 0, y: 0};
 }
 
+/** What the shape and the tag need above the texts of a box. */
+const headroomOf = (box: Box) => marginsOf(box.shape).y + (mainOf(box).tag ? TAG_HEIGHT : 0);
+
 export class Overview {
-  /** Changes between the tiers and the regions of a large system. */
-  readonly switch?: HTMLElement;
-  private showsTiers: boolean;
+  /** Changes between the compact picture and the full one. It is hidden if the page begins with the full one. */
+  readonly switch: HTMLElement;
+  /** A compact picture shows neither regions nor zones. That of a large system has a box for each tier. */
+  private isCompact: boolean;
   readonly element = html('div', {class: 'diagram'});
   private readonly picture = svg('svg', {role: 'group', 'aria-label': 'Components and their calls'});
   private readonly layouts = new Map<boolean, Layout>();
@@ -50,25 +57,50 @@ export class Overview {
   private layout?: Layout;
 
   constructor(private readonly data: ReplayData, onSwitch: () => void) {
-    this.showsTiers = hasTiers(data);
-    this.switch = !this.showsTiers ? undefined : button('Show the regions', () => {
-      this.showsTiers = !this.showsTiers;
-      this.switch!.textContent = this.showsTiers ? 'Show the regions' : 'Show the tiers';
+    this.isCompact = hasTiers(data);
+    this.switch = button('', () => {
+      this.isCompact = !this.isCompact;
       this.build();
       this.fit(this.element.clientWidth);
       onSwitch();
     });
+    this.switch.hidden = !this.isCompact;
     this.foldedRegions = foldedAtFirst(data);
     this.build();
     this.element.append(this.picture);
   }
 
   private build(): void {
-    const {nodes, calls} = folded(this.data,
-      this.showsTiers ? tierOf : ({region}) => (this.foldedRegions.has(region) ? region : undefined));
-    this.boxes = nodes.map(this.showsTiers ? tierBoxOf : boxOf);
+    const isTiered = hasTiers(this.data);
+    const [expand, shrink] = isTiered ? ['Show the regions', 'Show the tiers']
+      : ['Expand the picture', 'Shrink the picture'];
+    this.switch.textContent = this.isCompact ? expand : shrink;
+    const {nodes, calls} = folded(this.data, this.isCompact ? one => (isTiered ? tierOf(one) : undefined)
+      : ({region}) => (this.foldedRegions.has(region) ? region : undefined));
+    this.boxes = nodes.map(this.isCompact ? compactBoxOf : boxOf);
     this.calls = callsToDraw(nodes, calls);
     this.layouts.clear();
+  }
+
+  /** The height that the first screen leaves for the picture. */
+  private get room(): number {
+    return innerHeight - this.element.getBoundingClientRect().top - scrollY;
+  }
+
+  private isReadableIn(width: number, layout: Layout): boolean {
+    return Math.min(width / layout.width, this.room / layout.height) >= SCALE_MIN;
+  }
+
+  fitsFirstScreen(width: number): boolean {
+    return this.isReadableIn(width, this.layoutFor(width));
+  }
+
+  /** Folded regions stay, because they are smaller than a box for each component. */
+  makeCompact(): void {
+    if (this.isCompact || this.foldedRegions.size > 0) return;
+    this.isCompact = true;
+    this.switch.hidden = false;
+    this.build();
   }
 
   /** Folds a region into one box, or unfolds it. */
@@ -87,28 +119,39 @@ export class Overview {
       .filter(Boolean));
     const back = callsBack(this.boxes, this.calls);
     const layout = this.layouts.get(isAcross) ?? layOut({
-      nodes: this.boxes.map(box => ({width: outerOf(box).width, height: box.height + 2 * marginsOf(box.shape).y,
-        frame: regions.size > 1 && !box.isFolded && !this.showsTiers ? box.components[0].region : undefined})),
+      isTight: this.isCompact,
+      nodes: this.boxes.map(box => ({width: outerOf(box).width,
+        height: box.height + (this.isCompact ? headroomOf(box) : 2 * marginsOf(box.shape).y),
+        frame: regions.size > 1 && !box.isFolded && !this.isCompact ? box.components[0].region : undefined})),
       edges: this.calls.map(call => ({from: call.from, to: call.to, isBack: back.has(call),
         label: call.failed.length > 0 ? {width: 72, height: 36} : {width: 48, height: 22}})),
-    }, isAcross, isAcross ? (this.foldedRegions.size > 0 && !this.showsTiers ? 100 : 16) : 30);
+    }, isAcross, isAcross ? (this.foldedRegions.size > 0 && !this.isCompact ? 100 : 16) : 30);
     this.layouts.set(isAcross, layout);
     return layout;
   }
 
   /** Requests flow from left to right if that fits, else downwards. */
-  fit(width: number): void {
+  private layoutFor(width: number): Layout {
     const across = this.layoutOf(true);
-    const isAcross = width > SCALE_MIN * across.width || this.layoutOf(false).width > 0.9 * across.width;
-    const layout = this.layout = this.layoutOf(isAcross);
+    if (this.isReadableIn(width, across)) return across;
+    const down = this.layoutOf(false);
+    if (this.isReadableIn(width, down)) return down;
+    return width > SCALE_MIN * across.width || down.width > 0.9 * across.width ? across : down;
+  }
+
+  fit(width: number): void {
+    const layout = this.layout = this.layoutFor(width);
     // A diagram that nearly fits the first screen shrinks into it.
-    const visible = (innerHeight - this.element.getBoundingClientRect().top - scrollY) / layout.height;
+    const visible = this.room / layout.height;
     const scale = Math.max(SCALE_MIN,
-      Math.min(isAcross ? 1.15 : 1, width / layout.width, visible >= SCALE_MIN ? visible : Infinity));
+      Math.min(layout.isAcross ? 1.15 : 1, width / layout.width, visible >= SCALE_MIN ? visible : Infinity));
     this.picture.setAttribute('width', String(Math.floor(layout.width * scale)));
     this.picture.setAttribute('viewBox', `0 0 ${layout.width} ${layout.height}`);
-    this.element.classList.toggle('tall', layout.height * scale > TALL_PIXELS);
-    this.boxes.forEach((box, index) => ({x: box.x, y: box.y} = layout.places[index]));
+    this.element.classList.toggle('tall', visible < SCALE_MIN && layout.height * scale > TALL_PIXELS);
+    this.boxes.forEach((box, index) => {
+      box.x = layout.places[index].x;
+      box.y = layout.places[index].y + (this.isCompact ? headroomOf(box) / 2 : 0);
+    });
   }
 
   private boxView(box: Box, moment: Moment, view?: string): ComponentChild {

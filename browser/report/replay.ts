@@ -10,6 +10,9 @@ import {Player} from './player';
 import {moment as momentText} from './units';
 import {placesInWords} from './words';
 
+/** From this width on, the story can have two columns; see replay.css. */
+const WIDE_PIXELS = 900;
+
 export class Replay {
   private readonly diagram: Overview;
   private readonly panel = new Panel();
@@ -23,7 +26,7 @@ export class Replay {
     this.view = opening.view;
     this.diagram = new Overview(data, () => this.show());
     this.player = new Player(data, clock, mark => this.visit(mark));
-    this.player.controls.append(this.diagram.switch ?? '');
+    this.player.controls.append(this.diagram.switch);
     if (!isEmbedded) this.player.controls.append(linkButton(() => linkTo(this.now, this.view.name)));
     root.replaceChildren(this.diagram.element, this.player.element, this.panel.element, this.player.list() ?? '');
     this.panel.open(this.view, false);
@@ -32,7 +35,15 @@ export class Replay {
     new ResizeObserver(() => this.fit()).observe(root);
     root.addEventListener('click', event => this.choose(event.target as Element));
     root.addEventListener('keydown', event => this.press(event));
+    if (!isEmbedded && innerWidth >= WIDE_PIXELS) this.makeRoom();
     this.fit();
+  }
+
+  /** Brings the whole picture onto the first screen: the story becomes compact first, and then the picture. */
+  private makeRoom(): void {
+    const fits = () => this.diagram.fitsFirstScreen(this.root.clientWidth);
+    if (!fits()) document.querySelector('.first')?.classList.add('compact');
+    if (!fits()) this.diagram.makeCompact();
   }
 
   /** Follows links and messages from now on. */

@@ -33,7 +33,7 @@ export function showStill(root: Element, still: StillData): void {
     diagram.fit(root.clientWidth);
     diagram.show(moment);
   };
-  root.replaceChildren(diagram.element, diagram.switch ?? '');
+  root.replaceChildren(diagram.element, diagram.switch);
   addEventListener('resize', fit);
   fit();
 }

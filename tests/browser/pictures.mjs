@@ -9,7 +9,7 @@ import {launch} from './chromium.mjs';
 
 const [folder, output, ...names] = process.argv.slice(2);
 const browser = await launch();
-const page = await browser.newPage({viewport: {width: 1280, height: 700}});
+const page = await browser.newPage({viewport: {width: 1280, height: 750}});  // too low for a sticky player
 const open = (name, link = '') => page.goto(pathToFileURL(join(folder, name, 'report.html')).href + link);
 const bottomOf = selector => page.$eval(selector, element => element.getBoundingClientRect().bottom + scrollY);
 

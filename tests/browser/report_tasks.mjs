@@ -2,7 +2,7 @@
 // FOLDER has the results that scripts/pages writes. A page fails if it writes to the console: Chromium reports errors
 // there, and each attempt to use the network or to execute a text, because the security policy forbids both.
 import assert from 'node:assert/strict';
-import {readFileSync, statSync, writeFileSync} from 'node:fs';
+import {readFileSync, readdirSync, statSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, afterEach, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
@@ -195,6 +195,32 @@ test('a phone or a tablet needs no horizontal scrolling', async () => {
     await page.setViewportSize({width, height: 800});
     await page.waitForFunction(() => document.documentElement.scrollWidth <= globalThis.innerWidth);
   }
+  await page.setViewportSize({width: 1280, height: 900});
+});
+
+async function assertWholePicture(name, height) {
+  await page.setViewportSize({width: 1366, height});
+  await page.goto('about:blank');  // a page chooses its picture when it loads
+  await open(name);
+  const picture = await page.locator('.diagram svg').boundingBox();
+  const end = Math.floor(picture.y + picture.height);
+  assert.ok(end <= height, `the picture of ${name} ends at ${end}`);
+  assert.ok(end <= (await page.locator('.player').boundingBox()).y, `the player covers the picture of ${name}`);
+  assert.ok(await page.$eval('.diagram svg', one => one.getScreenCTM().a) > 0.79, `the text of ${name} is too small`);
+}
+
+test('the first screen of a laptop has the whole picture of each run', async () => {
+  const runs = readdirSync(folder, {withFileTypes: true}).filter(one => one.isDirectory() && one.name !== 'comparison');
+  for (const {name} of runs) await assertWholePicture(name, 768);
+});
+
+test('a picture that is too tall begins compact, and expands to its zones', async () => {
+  await open('inside');
+  const top = await page.$eval('.diagram', one => one.getBoundingClientRect().top + scrollY);
+  await assertWholePicture('inside', Math.round(top) + 405);
+  assert.equal(await text('.place'), '');
+  await pressOn('text=Expand the picture', 'Enter');
+  assert.match(await text('[data-view=votes] .place'), /zone 0/);
   await page.setViewportSize({width: 1280, height: 900});
 });
 
