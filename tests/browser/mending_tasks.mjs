@@ -52,6 +52,8 @@ task('on a phone, the first system loses its database late, and gets a replica d
   await user.page.setViewportSize({width: 390, height: 844});
   await user.arrive();
   await user.verdict();
+  const bottom = await user.page.$eval('#sliders input', slider => slider.getBoundingClientRect().bottom + scrollY);
+  assert.ok(bottom > 0 && bottom <= 844, `the slider of the load ends at ${bottom}`);
   await user.look('opening');
   await user.page.getByLabel('Moment of the run').fill('28');
   await user.open('rows');
