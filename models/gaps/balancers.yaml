@@ -4,6 +4,6 @@ gaps:
     kinds: [limiter]
     when: [rate > 100k/s]
     hides_limit: true
-  - what: A limiter keeps its counts during a crash. A real one may then admit a full burst again.
+  - what: A limiter keeps its counts during a crash, whereas a real one may then admit a full burst again.
     kinds: [limiter]
     when: [came_back]

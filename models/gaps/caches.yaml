@@ -1,7 +1,6 @@
 # Warnings for the limitations in docs/models/caches.md. docs/reference/product_files.md has the format.
 gaps:
   - what: >-
-      All callers know of an added server at once. Real ones disagree for a while, and may read stale
-      objects.
+      All callers know of an added server at once, whereas real ones disagree for a while and may read stale objects.
     kinds: [cache]
     when: [added]

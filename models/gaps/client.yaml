@@ -1,5 +1,5 @@
 # Warnings for the limitations in docs/models/client.md. docs/reference/product_files.md has the format.
 gaps:
-  - what: A client keeps its view when its host restarts. A new process would meet the silent server again.
+  - what: A client keeps its view when its host restarts, whereas a real new process would meet the silent server again.
     kinds: [service, balancer]
     when: [came_back and callee_hung, came_back and callee_unreachable]

@@ -1,7 +1,7 @@
 # Warnings for the limitations in docs/models/clients.md. docs/reference/product_files.md has the format.
 gaps:
   - what: >-
-      All users of one place share their breaker and their retry budget. On separate devices, these would stop far fewer
-      calls; write the scope `component` if they are shared.
+      All users of one place share their breaker and retry budget, which would stop far fewer calls on separate devices.
+      Write the scope `component` if they are shared.
     kinds: [clients]
     when: [shared_guard]

@@ -4,11 +4,11 @@ gaps:
     kinds: [queue]
     when: [scaled and unsized and without like]
   - what: >-
-      A publisher has no batches and no limit on its requests in flight. A real one queues its messages behind a slow
-      broker.
+      A publisher has no batches and no limit on its requests in flight, whereas a real one queues its messages behind a
+      slow broker.
     kinds: [queue]
     when: [slow_link and rate > 1k/s, slowed and rate > 1k/s, in_flight > 1000]
     hides_limit: true
-  - what: Consumers read from memory. A backlog of many gigabytes would have to come from the disk.
+  - what: Consumers read from memory, whereas a real backlog of many gigabytes would have to come from the disk.
     kinds: [queue]
     when: [queued > 8GB]

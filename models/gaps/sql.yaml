@@ -10,6 +10,6 @@ gaps:
     kinds: [sql]
     when: [lost_disk and came_back and unsized and without rows and without tables]
   - what: >-
-      A primary has started without its data. `lost` counts the rows of the start, but reads still find them.
+      Reads still find the rows of the start, although a primary has started without its data. `lost` counts these rows.
     kinds: [sql]
     when: [led_empty]

@@ -65,9 +65,10 @@ not_modelled: [TLSHandshakeTimeout, Dialer.KeepAlive]
 harmless: [MaxIdleConns, MaxIdleConnsPerHost, ExpectContinueTimeout]
 gaps:
   - what: >-
-      Each request is repeated after a reset. Go repeats only idempotent ones, so for a POST write retry: {retries: 0}.
+      Each request is repeated after a reset, whereas Go repeats only idempotent ones. For a POST, write retry:
+      {retries: 0}.
     when: [refused, came_back, with idle_timeout]
   - what: >-
-      All idle connections stay open until their timeout. By default, Go keeps two for each host, so a busy client opens
-      many more, and can run out of ports.
+      All idle connections stay open until their timeout, whereas Go by default keeps two for each host. A busy Go
+      client therefore opens many more, and can run out of ports.
     when: [rate > 1k/s]

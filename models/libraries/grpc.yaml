@@ -64,11 +64,13 @@ not_modelled: [hedgingPolicy, retryThrottling, grpc.keepalive_time_ms, grpc.keep
 harmless: [grpc.keepalive_permit_without_calls, grpc.client_idle_timeout_ms]
 gaps:
   - what: >-
-      Callers return to a server within a second. gRPC waits 1.6 times as long after each failed connection, up to 120
-      s.
+      Callers return to a server within a second, whereas gRPC waits 1.6 times as long after each failed connection, up
+      to 120 s.
     when: [came_back]
-  - what: With pick_first, the connections of the callers spread over the servers. gRPC takes the first that works.
+  - what: >-
+      With pick_first, the connections of the callers spread over the servers, whereas gRPC takes the first that works.
     when: [busy_cores]
   - what: >-
-      A deadline always travels on to further calls. In grpc-js, the handler must pass its own call as their parent.
+      A deadline always travels on to further calls, whereas in grpc-js the handler must pass its own call as their
+      parent.
     when: [busy_cores and with client.deadline, callee_hung and with client.deadline]

@@ -92,15 +92,16 @@ not_modelled: [connectionInitSql, connectTimeout]
 harmless: [connectionTestQuery, initializationFailTimeout, leakDetectionThreshold, autoCommit, poolName, registerMbeans]
 gaps:
   - what: >-
-      Each call has its own attempts to connect. HikariCP has one back-off for the whole pool, so new calls may wait up
-      to 5 s after the server is back.
+      Each call has its own attempts to connect, whereas HikariCP has one back-off for the whole pool. Its new calls may
+      therefore wait up to 5 s after the server is back.
     when: [refused, refused_connection]
   - what: >-
-      Connections are not tested. HikariCP tests one that has been idle for 500 ms, and waits up to 5 s for each test.
+      Connections are not tested, whereas HikariCP tests one that has been idle for 500 ms, and waits up to 5 s for each
+      test.
     when: [hung, unreachable]
   - what: >-
-      Callers find a new primary by trying the servers. A real pool may keep its connections to a demoted one until
-      maxLifetime.
+      Callers find a new primary by trying the servers, whereas a real pool may keep its connections to a demoted one
+      until maxLifetime.
     when: [promoted]
-  - what: minimumIdle counts all open connections. HikariCP counts only idle ones, so it opens more under load.
+  - what: minimumIdle counts all open connections, whereas HikariCP counts only idle ones, so it opens more under load.
     when: [busy_connections]

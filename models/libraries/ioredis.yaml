@@ -119,12 +119,12 @@ not_modelled: [retryStrategy, reconnectOnError, sentinelRetryStrategy, clusterRe
 harmless: [lazyConnect, retryDelayOnTryAgain]
 gaps:
   - what: >-
-      Each command has its own retries. Outside a cluster, ioredis counts them for the connection, so all waiting
-      commands fail together, and new ones may wait up to 2 s after the server is back.
+      Each command has its own retries, whereas ioredis outside a cluster counts them for the connection. All its
+      waiting commands therefore fail together, and new ones may wait up to 2 s after the server is back.
     when: [refused]
   - what: >-
-      In a cluster, callers leave a silent node after one timeout. ioredis stays until it reads the slots again, as it
-      does after MOVED or CLUSTERDOWN from another node.
+      In a cluster, callers leave a silent node after one timeout, whereas ioredis stays until it reads the slots again.
+      It reads them after MOVED or CLUSTERDOWN from another node.
     when: [hung and with needs_all_shards, unreachable and with needs_all_shards]
-  - what: A command is not sent after commandTimeout. ioredis keeps it in its queue, so it may still run later.
+  - what: A command is not sent after commandTimeout, whereas ioredis keeps it in its queue, so it may still run later.
     when: [came_back, promoted]

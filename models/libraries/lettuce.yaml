@@ -77,12 +77,12 @@ not_modelled: [reconnectDelay, connectTimeout, keepAlive, tcpUserTimeout, reques
 harmless: [pingBeforeActivateConnection]
 gaps:
   - what: >-
-      Each command has its own retries. Lettuce has one back-off for the connection, so new commands may wait up to 30 s
-      after the server is back.
+      Each command has its own retries, whereas Lettuce has one back-off for the connection. Its new commands may
+      therefore wait up to 30 s after the server is back.
     when: [refused]
   - what: >-
-      Callers find a new primary as soon as the old one refuses. In a cluster, Lettuce 7 reads the topology at most
-      every 5 s. By default, Lettuce 6 never reads it again.
+      Callers find a new primary as soon as the old one refuses, whereas Lettuce 7 reads the topology of a cluster at
+      most every 5 s. By default, Lettuce 6 never reads it again.
     when: [promoted]
   - what: Waiting commands need no memory. The queue of Lettuce has no limit by default, and can fill the heap.
     when: [hung and rate > 1k/s, unreachable and rate > 1k/s, refused and rate > 1k/s]

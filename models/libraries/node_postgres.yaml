@@ -59,11 +59,12 @@ settings:
 harmless: [keepAliveInitialDelayMillis, allowExitOnIdle, ssl]
 gaps:
   - what: >-
-      Callers find a new primary by trying the servers. node-postgres knows one address, so DNS or a proxy must lead
-      there. Write that delay as discovery_takes.
+      Callers find a new primary by trying the servers, whereas node-postgres knows one address, so DNS or a proxy must
+      lead there. Write that delay as discovery_takes.
     when: [promoted]
   - what: >-
-      A caller survives the loss of an idle connection. A real process exits, unless its pool has a listener for errors.
+      A caller survives the loss of an idle connection, whereas a real process exits, unless its pool has a listener for
+      errors.
     when: [refused, came_back]
   - what: The pool opens min connections at the start. The real one opens them on demand, and then keeps them.
     harmless: The server has more open connections than a real one.

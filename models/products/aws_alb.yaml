@@ -89,8 +89,8 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      A new target gets requests as soon as it is ready. A real one must first pass a check; learns_after can stand for
-      that time.
+      A new target gets requests as soon as it is ready, whereas a real one must first pass a check. learns_after can
+      stand for that time.
     when: [added, started, scaled, replaced, rolled_out]
     behind: true
   - what: The balancer does not add nodes of its own when the load grows.

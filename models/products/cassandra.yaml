@@ -129,22 +129,22 @@ keeps:
     why: The driver sends at once, and repeats no statement after its own timeout.
 gaps:
   - what: >-
-      A node counts as down after a fixed number of missed heartbeats. Cassandra adapts this time
+      A node counts as down after a fixed number of missed heartbeats, whereas Cassandra adapts this time
       (phi_convict_threshold).
     when: [peer_hung, peer_unreachable]
   - what: >-
-      The driver compares two owners, and sends a heartbeat every 30 s. The real one also avoids an owner with ten
-      unanswered requests, and sends its heartbeat after 30 s without a reply.
+      The driver only compares two owners, whereas the real one also avoids an owner with ten unanswered requests. It
+      sends a heartbeat every 30 s, and the real one after 30 s without a reply.
     when: [hung, unreachable]
   - what: >-
-      The driver finds a restarted node within 1 s. The real one doubles its pause up to 60 s, unless the cluster
+      The driver finds a restarted node within 1 s, whereas the real one doubles its pause up to 60 s unless the cluster
       announces the node.
     when: [came_back]
-  - what: A coordinator does not prefer the copies that have answered fastest (dynamic_snitch).
+  - what: Unlike in Cassandra, a coordinator does not prefer the copies that have answered fastest (dynamic_snitch).
     when: [slowed]
-  - what: A write is durable when it is acknowledged. Cassandra flushes its commit log later (commitlog_sync).
+  - what: A write is durable when it is acknowledged, whereas Cassandra flushes its commit log later (commitlog_sync).
     when: [lost_power]
-  - what: Streaming goes on after a node fails. In Cassandra, a failed stream ends the operation.
+  - what: Streaming goes on after a node fails, whereas in Cassandra a failed stream ends the operation.
     when: [ring_changed and peer_refused, ring_changed and peer_unreachable, ring_changed and peer_hung]
   - what: Hints are kept for longer than the three hours of max_hint_window.
     when: [old_hints]

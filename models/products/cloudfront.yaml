@@ -30,14 +30,15 @@ values:
     note: OriginReadTimeout limits the pause between two packets, and not the whole transfer.
 gaps:
   - what: >-
-      An edge asks a silent origin once. CloudFront tries three times, so a hung origin costs 90 s (ConnectionAttempts).
+      An edge asks a silent origin once, whereas CloudFront tries three times, so a hung origin costs 90 s
+      (ConnectionAttempts).
     when: [callee_hung]
   - what: >-
-      Each edge fetches whole objects from the origin. CloudFront has regional caches and revalidates expired objects,
-      so its origin has less load.
+      Each edge fetches whole objects from the origin, whereas CloudFront has regional caches and revalidates expired
+      objects. A real origin therefore has less load.
     when: [busy_cores]
     behind: true
-  - what: The users of a dead edge reach no other one. CloudFront sends them to the next edge.
+  - what: The users of a dead edge reach no other one, whereas CloudFront sends them to the next edge.
     when: [refused, hung, unreachable]
   - what: Origin groups, cache headers and functions at the edge are not modelled.
     harmless: They are off by default.

@@ -128,15 +128,18 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      A host that loses power keeps its open requests, so least_request avoids it. A host that reboots closes them
-      first, and then attracts nearly all requests. For a reboot, kill it and isolate it a moment later.
+      least_request avoids a host that loses power, whereas a real host that reboots attracts nearly all requests. The
+      former keeps its open requests, and the latter closes them first. For a reboot, kill it and isolate it a moment
+      later.
     when: [callee_unreachable]
-  - what: A successful check does not end an ejection by outlier detection, and no host is ejected by its success rate.
+  - what: >-
+      Unlike in Envoy, a successful check does not end an ejection by outlier detection, and no host is ejected by its
+      success rate.
     when: [ejected]
     behind: true
-  - what: A retry begins at once. Envoy first waits for a random time, up to 25 ms before the first retry.
+  - what: A retry begins at once, whereas Envoy first waits for a random time, up to 25 ms before the first retry.
     when: [retried]
-  - what: An attempt may go on after the timeout of the route. Envoy ends it then, and the request fails.
+  - what: An attempt may go on after the timeout of the route, whereas Envoy ends it then, and the request fails.
     when: [outlasted_within]
   - what: Retry budgets, priorities and localities are not modelled.
     harmless: They are off by default.

@@ -61,10 +61,10 @@ keeps:
     why: The client sends at once, and repeats no write that may have run.
 gaps:
   - what: >-
-      A read fails if its member dies, and so does each call while no member runs. The Go client repeats the read, and
-      waits for a member.
+      A read fails if its member dies, as does each call while no member runs, whereas the Go client repeats the read
+      and waits for a member.
     when: [refused]
-  - what: The leader does the work of all reads. In etcd, the member that gets a read does most of it.
+  - what: The leader does the work of all reads, whereas in etcd the member that gets a read does most of it.
     when: [busy_cores]
   - what: Watches, leases and compaction are not modelled.
     harmless: A scenario cannot ask for them.

@@ -106,16 +106,18 @@ keeps:
   - keys: [client, avoided_for]
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
-  - what: With other algorithms than roundrobin, option redispatch changes the server only for the last retry.
+  - what: >-
+      The model ignores that, with algorithms other than roundrobin, option redispatch changes the server only for the
+      last retry.
     when: [retried]
-  - what: Requests above the limit are rejected. Above the global maxconn, HAProxy lets them wait.
+  - what: Requests above the limit are rejected, whereas HAProxy lets those above the global maxconn wait.
     when: [busy_requests]
   - what: >-
-      A backup takes requests from the queue. In a drill, HAProxy 2.6 gave it none while the queue was never empty, so
-      all requests failed.
+      A backup takes requests from the queue, whereas in a drill HAProxy 2.6 gave it none while the queue was never
+      empty. All requests therefore failed in that drill.
     when: [callee_refused and busy_max_requests and with backups]
   - what: >-
-      Here, balance: random draws one server. HAProxy takes the less loaded of two; for that, write random(2).
+      Here, balance: random draws one server, whereas HAProxy takes the less loaded of two. For that, write random(2).
     when: [chose_at_random]
   - what: slowstart, fastinter, downinter and observe are not modelled.
     harmless: They are off by default.

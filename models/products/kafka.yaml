@@ -189,24 +189,28 @@ gaps:
       num.partitions.
     when: [without partitions and handled_at_once > 70%]
     assumes: 4 partitions
-  - what: Without group, a silent consumer keeps its messages until timeout. Kafka moves its partitions after 45 s.
+  - what: >-
+      Without group, a silent consumer keeps its messages until timeout, whereas Kafka moves its partitions after 45 s.
     when: [callee_hung, callee_unreachable]
-  - what: A killed broker does not move its leaders first. For a controlled shutdown, write the action roll.
+  - what: >-
+      A killed broker does not move its leaders first, as it would in a controlled shutdown. For that, write the action
+      roll.
     when: [came_back_from_fault]
   - what: >-
       Without a size in planning.data, a broker copies only what the run has written. Kafka copies the whole retained
       log.
     when: [added and unsized, scaled and unsized, lost_disk and came_back and unsized]
   - what: >-
-      Without a throttle, a simulated copy yields to requests. Real reassignments have delayed them by seconds, and one
-      was six times slower, so set copy_rate to a rate that your brokers have reached.
+      Without a throttle, a simulated copy yields to requests, whereas real reassignments have delayed them by seconds.
+      One was six times slower, so set copy_rate to a rate that your brokers have reached.
     when: [added and moved > 1GB and without copy_rate, scaled and moved > 1GB and without copy_rate]
     hides_harm: true
   - what: >-
-      A failed message is repeated until it succeeds. In Kafka the application decides, so write attempts and
+      A failed message is repeated until it succeeds, whereas in Kafka the application decides. Write attempts and
       retry_delay of the consumer.
     when: [handler_failed]
-  - what: Each message costs a request, also in a batch. A real broker needs less CPU time for a batch (batch.size).
+  - what: >-
+      Each message costs a request, also in a batch, whereas a real broker needs less CPU time for a batch (batch.size).
     when: [busy_cores]
   - what: The buffer of a producer has no limit. A real producer blocks when 32 MiB wait (buffer.memory).
     when: [hung, unreachable, refused]

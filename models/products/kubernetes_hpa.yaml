@@ -66,20 +66,22 @@ keeps:
     why: All surplus pods may be removed within 15 s.
 gaps:
   - what: >-
-      The pods of a silent node get requests until they are replaced, unless they are paused and have the key readiness.
-      Kubernetes stops the requests when the node is no longer ready.
+      The pods of a silent node get requests until they are replaced, whereas Kubernetes stops the requests when the
+      node is no longer ready. Pods that are paused and have the key readiness are an exception.
     when: [hung, unreachable]
     behind: true
   - what: >-
-      A killed pod is replaced at the next interval. For a container that restarts in place with a back-off, write crash
-      instead of kill, and give the service a start_up.
+      A killed pod is replaced at the next interval, whereas a real container may restart in place with a back-off. For
+      that, write crash instead of kill, and give the service a start_up.
     when: [replaced]
     behind: true
-  - what: The measure is up to date, and a new pod always finds a node. Real metrics are 15 to 60 s old.
+  - what: >-
+      The measure is up to date, whereas real metrics are 15 to 60 s old. A new pod also always finds a node.
     when: [scaled]
     behind: true
   - what: >-
-      The utilisation is a share of the cores or of cpu_limit, and ends at 100%. Kubernetes divides by the CPU request.
+      The utilisation is a share of the cores or of cpu_limit, and ends at 100%, whereas Kubernetes divides by the CPU
+      request.
     when: [busy_cores]
     behind: true
   - what: The tolerance is always 10%, and of two limits the larger one applies (selectPolicy Max).

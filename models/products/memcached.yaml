@@ -61,8 +61,8 @@ keeps:
     why: By default, pymemcache sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      One refused request ejects a server. pymemcache tries it twice more, 1 s apart, and reports misses meanwhile.
-      Other libraries never move its keys.
+      One refused request ejects a server, whereas pymemcache tries it twice more, 1 s apart, and reports misses
+      meanwhile. Other libraries never move its keys.
     when: [refused]
   - what: Memory has no slab classes and no overhead for each object.
     when: [evicted]

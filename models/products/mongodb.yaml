@@ -142,24 +142,26 @@ keeps:
     why: The driver sends at once, and timeoutMS is off.
 gaps:
   - what: >-
-      A call that was sent to a silent primary fails after its timeout. PyMongo 4 repeats it once at the new primary.
+      A call that was sent to a silent primary fails after its timeout, whereas PyMongo 4 repeats it once at the new
+      primary.
     when: [hung, unreachable]
   - what: >-
-      Writes succeed right after an election. A real secondary may follow the silent primary for about 6 s more, and no
-      write has a majority until then.
+      Writes succeed right after an election, whereas a real secondary may follow the silent primary for about 6 s more.
+      No write has a majority until then.
     when: [peer_hung, peer_unreachable]
   - what: >-
-      A repeated write can run twice, and no primary hands over before it stops. MongoDB recognises a retryable write,
-      and a clean shutdown needs no election timeout.
+      Unlike in MongoDB, a repeated write can run twice, and no primary hands over before it stops. MongoDB recognises a
+      retryable write, and a clean shutdown needs no election timeout.
     when: [elected]
-  - what: A restarted member works at once. A real one needs seconds to start and to recover.
+  - what: A restarted member works at once, whereas a real one needs seconds to start and to recover.
     when: [came_back]
   - what: >-
-      A read needs a primary with a majority. With the read concern local, a real primary answers until it steps down.
+      A read needs a primary with a majority, whereas with the read concern local a real primary answers until it steps
+      down.
     when: [peer_refused, peer_hung, peer_unreachable]
   - what: >-
-      A secondary applies the log on one thread. MongoDB has several, and slows the writes when the majority lags (flow
-      control).
+      A secondary applies the log on one thread, whereas MongoDB has several, and slows the writes when the majority
+      lags (flow control).
     when: [busy_log]
   - what: >-
       There is no mongos, and all ranges change their shard together. The balancer moves one after another, and each

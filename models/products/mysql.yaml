@@ -91,10 +91,11 @@ keeps:
   - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
     why: By default, the library sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
-  - what: A replica applies the log on one thread. MySQL 8 has several.
+  - what: A replica applies the log on one thread, whereas MySQL 8 has several.
     when: [busy_log]
   - what: >-
-      Callers find a new source themselves. Real ones need a proxy or a DNS name; write its delay as discovery_takes.
+      Callers find a new source themselves, whereas real ones need a proxy or a DNS name. Write its delay as
+      discovery_takes.
     when: [promoted]
   - what: Gap locks, table locks and isolation levels are not modelled. A row lock lasts for one call.
     harmless: The time of a call is an input, and the step hold takes other locks.

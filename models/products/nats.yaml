@@ -112,14 +112,14 @@ keeps:
     why: Only AckWait returns a message.
 gaps:
   - what: >-
-      Clients are connected to a server that answers. If their own server is silent, nats.go notices that after 4 to 6
-      min.
+      Clients are always connected to a server that answers, whereas nats.go needs 4 to 6 min to notice that its own
+      server is silent.
     when: [hung, unreachable, peer_hung, peer_unreachable]
-  - what: An acknowledged message is on disk. NATS flushes once per minute, so a loss of power can lose it.
+  - what: An acknowledged message is on disk, whereas NATS flushes once per minute, so a loss of power can lose it.
     when: [lost_power]
   - what: >-
-      Deliveries follow the leader of the stream. A real consumer has a leader of its own, so the death of any server
-      can stop it for an election.
+      Deliveries follow the leader of the stream, whereas a real consumer has a leader of its own. The death of any
+      server can therefore stop a real one for an election.
     when: [refused, peer_refused]
   - what: Subjects and core NATS without streams are not modelled.
     harmless: A scenario cannot ask for them.

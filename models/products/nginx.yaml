@@ -108,11 +108,11 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      A replica of the balancer has one view of its servers. In nginx, each worker process has its own ejections, unless
-      the group has a zone, and a failure lowers the weight of a server for a while.
+      A replica of the balancer has one view of its servers, whereas each nginx worker process has its own ejections
+      unless the group has a zone. In nginx, a failure also lowers the weight of a server for a while.
     when: [ejected]
     behind: true
-  - what: max_conns limits a whole balancer. Unless the group has a zone, nginx applies it to each worker.
+  - what: max_conns limits a whole balancer, whereas nginx applies it to each worker unless the group has a zone.
     when: [busy_max_requests]
 settings:
   - {name: proxy_read_timeout, key: timeout, unit: s, example: 5s}

@@ -54,16 +54,16 @@ keeps:
       itself.
 gaps:
   - what: >-
-      A replica that lags more than maximum_lag_on_failover is promoted too. With synchronous_mode, so is a replica that
-      was not synchronous.
+      Unlike in Patroni, a replica that lags more than maximum_lag_on_failover can be promoted. With synchronous_mode,
+      so can a replica that was not synchronous.
     when: [lost]
   - what: >-
-      Patroni hangs together with its PostgreSQL, and there is no watchdog. If only PostgreSQL hangs, a real Patroni
-      keeps the leader key.
+      Patroni hangs together with its PostgreSQL, whereas a real Patroni keeps the leader key if only PostgreSQL hangs.
+      The model has no watchdog.
     when: [hung]
-  - what: A restart in place has no limit (primary_start_timeout).
+  - what: A restart in place has no limit, whereas Patroni has primary_start_timeout.
     when: [led_after_restart and came_back_from_fault]
-  - what: The leader key does not expire while etcd is down.
+  - what: Unlike a real one, the leader key does not expire while etcd is down.
     when: [stepped_down]
   - what: A real switchover takes about 0.6 s longer, because Patroni polls once a second for the end of the shutdown.
     when: [handed_over]

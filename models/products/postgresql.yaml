@@ -95,9 +95,10 @@ gaps:
   - what: No connections are reserved for superusers, and a connection needs no memory.
     when: [busy_connections, refused_connection]
   - what: >-
-      After a timeout, a caller tries the other servers. Without connect_timeout, libpq keeps waiting for a silent one.
+      After a timeout, a caller tries the other servers, whereas libpq without connect_timeout keeps waiting for a
+      silent one.
     when: [hung, unreachable]
-  - what: A standby gets a new copy by itself. In reality, an operator or a tool starts pg_basebackup.
+  - what: A standby gets a new copy by itself, whereas in reality an operator or a tool starts pg_basebackup.
     when: [copied_all]
   - what: >-
       Table locks, isolation levels and vacuum are not modelled. A row lock lasts for one call. A query on a standby

@@ -114,22 +114,23 @@ keeps:
     why: Without a prefetch count there is no limit.
 gaps:
   - what: >-
-      A new leader delivers the messages in progress again. A real consumer on a surviving node gets no duplicates.
+      A new leader delivers the messages in progress again, whereas a real consumer on a surviving node gets no
+      duplicates.
     when: [elected]
   - what: >-
-      A leader without a majority steps down, so publishers wait for an election when the majority returns. In RabbitMQ,
-      they go on at once.
+      When a lost majority returns, publishers wait for an election, whereas in RabbitMQ they go on at once. In the
+      model, a leader without a majority steps down.
     when: [lost_majority]
   - what: >-
-      Publishers and consumers are connected to a node that survives. If their own node dies, pika raises an error and
-      does not connect again. If it hangs, pika notices that after 65 to 130 s.
+      Publishers and consumers always use a node that survives, whereas pika raises an error and does not connect again
+      if its own node dies. If it hangs, pika notices that after 65 to 130 s.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
   - what: >-
-      A silent consumer that the broker calls with a policy keeps its messages until timeout. RabbitMQ takes them back
-      when its heartbeats are missing.
+      A silent consumer keeps its messages until timeout, whereas RabbitMQ takes them back when its heartbeats are
+      missing. This applies to a consumer that the broker calls with a policy.
     when: [calls_consumer and callee_hung, calls_consumer and callee_unreachable]
   - what: >-
-      All cores serve a queue, and a full broker rejects messages. A real queue has one process, and blocks its
+      All cores serve a queue and a full broker rejects messages, whereas a real queue has one process and blocks its
       publishers.
     when: [busy_cores, rate > 20k/s]
     hides_limit: true

@@ -40,14 +40,14 @@ keeps:
     why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
   - what: >-
-      A full cache always evicts. With the default policy noeviction, Redis rejects writes, and the volatile policies
-      evict only keys that expire. Its LRU takes samples.
+      A full cache always evicts, whereas Redis with its default policy noeviction rejects writes. Its volatile policies
+      evict only keys that expire, and its LRU takes samples.
     when: [evicted]
   - what: Idle connections do not count against the limit of connections.
     when: [busy_requests]
   - what: >-
-      A restarted server is empty, or as a structure loses nothing. With its default snapshots, Redis loads the last
-      one.
+      A restarted server is empty, or as a structure loses nothing, whereas Redis with its default snapshots loads the
+      last one.
     when: [came_back]
 settings:
   - {name: maxclients, key: requests, example: 1000}

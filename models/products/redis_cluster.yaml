@@ -123,21 +123,25 @@ keeps:
   - keys: [client.connect_timeout, client.keep_alive, client.check, client.linger]
     why: By default, redis-py sends at once, with no connect timeout and no health checks.
 gaps:
-  - what: A crash keeps all writes, or none with disk_lost. Without appendonly, Redis returns to its last snapshot.
+  - what: >-
+      A crash keeps all writes, or none with disk_lost, whereas Redis without appendonly returns to its last snapshot.
     when: [led_after_restart]
   - what: >-
-      Callers leave a silent node after one timeout, and redis-py after five. Lettuce, the usual Java client, stays with
-      it until TCP gives up after about 15 min, unless it refreshes the topology; write client.silent_for: 925s.
+      Callers leave a silent node after one timeout, whereas redis-py needs five and Lettuce may stay for about 15 min.
+      Lettuce, the usual Java client, stays until TCP gives up, unless it refreshes the topology; write
+      client.silent_for: 925s.
     when: [hung, unreachable]
   - what: >-
-      The first vote always succeeds, and callers repeat a command for 3 s. A real split vote costs four node timeouts,
-      and redis-py gives up sooner after CLUSTERDOWN.
+      The first vote always succeeds, whereas a real split vote costs four node timeouts. Callers repeat a command for 3
+      s, but redis-py gives up sooner after CLUSTERDOWN.
     when: [suspected, promoted]
-  - what: A move of slots goes on after a node fails. redis-cli stops, and an operator must repair the open slot.
+  - what: >-
+      A move of slots goes on after a node fails, whereas redis-cli stops, and an operator must repair the open slot.
     when: [phase_begun and refused, phase_begun and suspected, phase_begun and came_back_from_fault]
   - what: >-
-      A replica catches up from the log, and a full copy begins at once. Redis copies all data after a longer absence or
-      lost writes, and first waits for repl-diskless-sync-delay.
+      A replica catches up from the log, and a full copy begins at once, whereas Redis may have to copy all data and
+      waits before it does. It copies them after a longer absence or lost writes, and waits for
+      repl-diskless-sync-delay.
     when: [copied_all, came_back and data > 1GB, rewound and data > 1GB]
 settings:
   - {name: maxclients, key: requests, example: 1000}

@@ -95,19 +95,21 @@ keeps:
   - keys: [client.connect_timeout, client.keep_alive, client.retry, client.check, client.linger]
     why: By default, redis-py sends each request at once and only once, with no connect timeout and no health checks.
 gaps:
-  - what: A crash keeps all writes, or none with disk_lost. Without appendonly, Redis returns to its last snapshot.
+  - what: >-
+      A crash keeps all writes, or none with disk_lost, whereas Redis without appendonly returns to its last snapshot.
     when: [led_after_restart]
   - what: >-
-      Callers find a new primary by trying the servers. A client that subscribes to the Sentinels leaves an old primary
-      earlier.
+      Callers find a new primary by trying the servers, whereas a real client that subscribes to the Sentinels leaves an
+      old primary earlier.
     when: [stepped_down]
   - what: >-
-      A failover begins as soon as it can. After a split vote or a failed attempt, real Sentinels wait for twice
-      failover-timeout.
+      A failover begins as soon as it can, whereas real Sentinels wait for twice failover-timeout after a split vote or
+      a failed attempt.
     when: [promoted]
   - what: >-
-      A replica catches up from the log, and a full copy begins at once. Redis copies all data after a longer absence or
-      lost writes, and first waits for repl-diskless-sync-delay.
+      A replica catches up from the log, and a full copy begins at once, whereas Redis may have to copy all data and
+      waits before it does. It copies them after a longer absence or lost writes, and waits for
+      repl-diskless-sync-delay.
     when: [copied_all, came_back and data > 1GB, rewound and data > 1GB]
   - what: The quorum is always two of three Sentinels.
     harmless: That is the usual setup.

@@ -41,16 +41,17 @@ keeps:
     why: boto3 sends at once, limits only each attempt, and checks no server.
 gaps:
   - what: >-
-      Requests have no limit. S3 allows 3,500 writes or 5,500 reads per second for each prefix, and answers 503 while it
-      scales.
+      Requests have no limit, whereas S3 allows 3,500 writes or 5,500 reads per second for each prefix. It answers 503
+      while it scales.
     when: [rate > 3500/s]
     hides_limit: true
   - what: >-
-      Puts and deletes are copied in all directions. A rule of S3 has one direction, and by default copies no deletes.
+      Puts and deletes are copied in all directions, whereas a rule of S3 has one direction, and by default copies no
+      deletes.
     when: [copied]
   - what: >-
-      If its region fails, a caller uses the nearest other one, as with a Multi-Region Access Point. boto3 stays with
-      its bucket.
+      If its region fails, a caller uses the nearest other one, as with a Multi-Region Access Point, whereas boto3 stays
+      with its bucket.
     when: [refused, hung, unreachable]
   - what: Listings, versions, multipart uploads and storage classes are not modelled.
     harmless: A scenario cannot ask for them.

@@ -123,9 +123,10 @@ keeps:
   - keys: ["consumers[].pending_max", "consumers[].silent_for"]
     why: Only the visibility timeout returns a message, and the limit of messages in flight is not modelled.
 gaps:
-  - what: The brokers only stand for the service. Amazon does not publish what callers see when its servers fail.
+  - what: >-
+      The brokers only stand for the service, and Amazon does not publish what callers see when its real servers fail.
     when: [refused, hung, unreachable, peer_refused, peer_hung, peer_unreachable]
-  - what: A late acknowledgement always counts. SQS may ignore a delete with an old receipt handle.
+  - what: A late acknowledgement always counts, whereas SQS may ignore a delete with an old receipt handle.
     when: [duplicated]
   - what: The messages in flight have no limit. SQS allows about 120,000, which is 4,000 per second for 30 s.
     when: [rate > 4k/s]
