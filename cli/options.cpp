@@ -64,15 +64,36 @@ class ExampleFirst final : public CLI::Formatter {
   std::string example_;
 };
 
+/// Puts a typed count or objective in place of the example in the hint's `--set`.
+std::string with_typed_value(std::string hint, const std::string& value) {
+  const std::size_t equals = hint.find('=');
+  const std::size_t length = hint.find_first_of(",'", equals) - equals - 1;
+  const std::string example = equals == hint.npos ? "" : hint.substr(equals + 1, length);
+  const auto is_count = [](const std::string& one) {
+    return !one.empty() && one.find_first_not_of("0123456789") == one.npos;
+  };
+  const auto is_objective = [](const std::string& one) { return one.find('(') != one.npos; };
+  if ((is_count(example) && is_count(value)) || (is_objective(example) && is_objective(value))) {
+    hint.replace(equals + 1, example.size(), printable(value));
+  }
+  return hint;
+}
+
 /// The message for an unexpected argument.
 std::string unexpected(const Program& program,
                        const Command* command,
-                       const std::string& argument) {
+                       const std::string& argument,
+                       const std::string& next = {}) {
   const bool is_option = argument.starts_with("-");
   const std::string name = name_of(argument);
   if (const std::string hint = hint_for_argument(command == nullptr ? "" : command->name, name);
       !hint.empty() && (is_option || command == nullptr)) {
-    return fmt::format("unknown {} {}; {}", is_option ? "option" : "command", quote(name), hint);
+    return fmt::format(
+        "unknown {} {}; {}",
+        is_option ? "option" : "command",
+        quote(name),
+        with_typed_value(hint,
+                         name.size() < argument.size() ? argument.substr(name.size() + 1) : next));
   }
   std::vector<std::string> owners;
   for (const Command& other : program.commands) {
@@ -110,7 +131,8 @@ std::string usage_message(const Program& program, const UsageMistake& mistake) {
   const auto option =
       std::ranges::find_if(rest, [](const std::string& one) { return one.starts_with("-"); });
   if (option != rest.end() && (mistake.command != nullptr || option == rest.begin())) {
-    message = unexpected(program, mistake.command, *option);
+    message =
+        unexpected(program, mistake.command, *option, option + 1 == rest.end() ? "" : option[1]);
   } else if (mistake.is_unexpected && !rest.empty()) {
     message = unexpected(program, mistake.command, rest.front());
   }

@@ -909,6 +909,7 @@ commands:
   estimate --output|estimate -o|why --output|why -o|compare --output|compare -o: write --json > FILE
   init --output|init -o: napkin init NAME writes NAME.yaml
   --format: write --json
+  run --format|sweep --format: write --json; the folder of --out FOLDER has the CSV files
   check --format: write --json, --junit FILE or --markdown FILE
   run --csv|sweep --csv: the folder of --out FOLDER has the CSV files
   --mermaid|--dot|--svg: write napkin graph FILE --format mermaid, dot or svg

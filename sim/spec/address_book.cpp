@@ -69,11 +69,17 @@ std::optional<Mistake> check_role(const std::string& stem,
                  fmt::format("write {}.{}", stem, roles.front().text())};
 }
 
-/// The address of the first host, as an example: `rows.shard[0].node[0]`.
-std::string first_host(const std::string& part, const std::vector<InstanceStep>& steps) {
+/// The address of a host, as an example: `rows.shard[0].node[0]`. The first step with enough
+/// instances gets the `index`.
+std::string example_host(const std::string& part,
+                         const std::vector<InstanceStep>& steps,
+                         std::int64_t index = 0) {
   std::string text = part;
   for (const InstanceStep& step : steps) {
-    text += step.name.empty() ? "[0]" : "." + step.name + "[0]";
+    text += fmt::format("{}{}[{}]",
+                        step.name.empty() ? "" : ".",
+                        step.name,
+                        index < step.count ? std::exchange(index, 0) : 0);
   }
   return text;
 }
@@ -170,12 +176,12 @@ std::optional<Mistake> AddressBook::complete_in(const ScenarioPlan::Part& part,
     }
   } else if (!is_every(index)) {
     return Mistake{fmt::format("{} has no instance {}", part.name, quote(address.text())),
-                   "write " + first_host(part.name, own)};
+                   "write " + example_host(part.name, own, index.value_or(0))};
   }
   if (steps.size() > depth && (own.empty() || is_counted)) {
     return Mistake{
         fmt::format("{} has no part called {}", text_of(steps, depth), quote(steps[depth].name)),
-        "write " + first_host(part.name, own)};
+        "write " + example_host(part.name, own)};
   }
   std::optional<Mistake> mistake;
   if (steps.size() > depth) {
@@ -203,7 +209,7 @@ std::optional<Mistake> AddressBook::complete_steps(const ScenarioPlan::Part& par
                     [&name](const auto& one) { return is_named(one, name); });
     if (!is_known) {
       return Mistake{fmt::format("{} has no part called {}", stem, quote(name)),
-                     "write " + first_host(part.name, own)};
+                     "write " + example_host(part.name, own)};
     }
     InstanceStep expected = own[level];
     for (const TimelineEntry& entry : plan_.keys.timeline) {

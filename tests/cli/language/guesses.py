@@ -212,6 +212,8 @@ def guessed_commands_get_the_right_form():
         assert ended.returncode == 2 and hint in " ".join(ended.stderr.split()), (words, ended.stderr)
         assert all(re.search(rf"{option}\s", everything) for option in re.findall(r"--[\w-]+", hint)), hint
         assert set(re.findall(r"napkin (\w+)", hint)) <= set(commands), hint
+    assert "run.replications=3\n" in napkin("run", "s.yaml", "--runs", "3").stderr
+    assert "=p50(get) < 9ms'" in " ".join(napkin("check", "s.yaml", "--expect=p50(get) < 9ms").stderr.split())
 
 
 def help_begins_with_the_usual():

@@ -44,7 +44,7 @@ TEST(Names, OfInstancesAreChecked) {
            Told{"rows.shard[0].node[2]",
                 "rows.shard[0] has 2 nodes, rows.shard[0].node[0] to rows.shard[0].node[1]"},
            Told{"rows.primry", "rows has no part called \"primry\""},
-           Told{"rows[1]", "write rows.shard[0].node[0]"},
+           Told{"rows[1]", "write rows.shard[0].node[1]"},
            Told{"orders.primary", "write orders.shard[0].primary or orders.shard[*].primary"},
            Told{"edge[0]", "edge stands for edge.east and edge.west"},
            Told{"cell[3].api", "cell stands for cell[0] to cell[2]"},
