@@ -147,6 +147,10 @@ struct Noise {
                          : is_logarithmic ? math::log(change.second / change.first)
                                           : value;
     const auto end = [&](double at) {
+      // The noise of the larger side counts, whichever side comes first.
+      if (is_logarithmic && at < 0 && value < 0) {
+        return std::max(change.second * (1 - math::exp(std::min(-at, 50.0))), -change.first);
+      }
       return is_logarithmic ? change.first * (math::exp(std::min(at, 50.0)) - 1) : at;
     };
     return {.value = value,

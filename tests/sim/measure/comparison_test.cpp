@@ -55,6 +55,14 @@ TEST(Comparison, WelchsIntervalIsThatOfTheTextbook) {
   EXPECT_EQ(change.verdict, ChangeVerdict::kWorse);
 }
 
+TEST(Comparison, ALargeGainHasTheNoiseOfTheSlowSide) {
+  const ComparedResult slow = result_of({1800, 2200, 1900, 2100, 2000});
+  const ComparedResult fast = result_of({80, 80, 80, 80, 80});
+  const double gain = -change_between(slow, fast).difference.highest.value_or(0);
+  EXPECT_NEAR(gain, change_between(fast, slow).difference.lowest.value_or(0), 1e-6);
+  EXPECT_NEAR(gain, 1920 - 196, 10);  // Student's 2.776 times an error of 70.7
+}
+
 TEST(Comparison, KnowsTheGoodSideOfAValue) {
   EXPECT_EQ(direction_of("p99.9(send)"), Direction::kLowerIsBetter);
   EXPECT_EQ(direction_of("error_rate(send)"), Direction::kLowerIsBetter);
