@@ -31,9 +31,11 @@ void join_repeats(const RunResult& result, std::vector<Chapter>& chapters) {
   }
 }
 
-/// The harm to requests speaks for a chapter, if it has any.
-std::pair<int, double> weight_of(const Episode& episode) {
-  return {-static_cast<int>(episode.kind), episode.harmed()};
+/// The harm to requests speaks for a chapter, unless far more messages were not delivered.
+std::pair<bool, double> weight_of(const Episode& episode) {
+  constexpr double kOfAMessage = 0.2;
+  return {episode.kind != EpisodeKind::kRepeated,
+          episode.harmed() * (episode.kind == EpisodeKind::kUndelivered ? kOfAMessage : 1)};
 }
 
 /// Harm that outlasts the run is not told as a part of an outage that ends.

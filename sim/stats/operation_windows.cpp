@@ -42,6 +42,10 @@ std::vector<OperationWindow> operation_windows(const OperationResult& operation,
                                                std::chrono::nanoseconds duration,
                                                std::uint32_t replications) {
   OperationResult even = operation;
+  if (!operation.undelivered.empty()) {
+    even.arrivals.merge(operation.undelivered.counts);
+    even.failures.merge(operation.undelivered.counts);
+  }
   widen_all(even);
   const Windows& windows = even.arrivals.windows();
   const std::size_t count = std::max(
