@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
+#include "sim/model/action_key.h"
 #include "sim/model/forecast.h"
 #include "sim/model/system_model.h"
 #include "sim/stats/fullness.h"
@@ -74,6 +76,29 @@ double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part) {
     sum += part == nullptr || operation.part == part ? operation.requests : 0;
   }
   return sum;
+}
+
+double load_factor_of(const ScenarioPlan& plan, const TimelineEntry& entry) {
+  const bool sets_rate = std::ranges::any_of(plan.parts, [&entry](const ScenarioPlan::Part& part) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    return load && entry.verb->target().ends_with("." + load->factor_setting);
+  });
+  const Parsed<Quantity> factor = parse_any_quantity(value_set_by(entry));
+  return sets_rate && factor ? factor->value : 1;
+}
+
+double highest_load_factor(const ScenarioPlan& plan) {
+  double highest = 1;
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    highest = std::max(highest, load_factor_of(plan, entry));
+  }
+  const SystemModel model(plan);
+  for (const LoadShape* const load : model.loads()) {
+    for (const LoadShape::Spike& spike : load->spikes) {
+      highest = std::max(highest, spike.times);
+    }
+  }
+  return highest;
 }
 
 }  // namespace napkin::planning

@@ -30,4 +30,10 @@ namespace napkin::planning {
 /// The requests per second of a part; of all parts if it is null.
 [[nodiscard]] double requests_of(const Traffic& traffic, const ScenarioPlan::Part* part = nullptr);
 
+/// The factor that an entry of the timeline gives the rate of some users; 1 for any other entry.
+[[nodiscard]] double load_factor_of(const ScenarioPlan& plan, const TimelineEntry& entry);
+
+/// The largest factor of a spike or of such an entry, and at least 1.
+[[nodiscard]] double highest_load_factor(const ScenarioPlan& plan);
+
 }  // namespace napkin::planning

@@ -12,7 +12,7 @@ bool holds(const ExpectationResult& objective) {
   if (objective.verdict != Verdict::kInconclusive) {
     return objective.verdict == Verdict::kMet;
   }
-  if (!objective.value || objective.failed) {
+  if (!objective.value || objective.failed || objective.invalid == NoticeCode::kLaterOverload) {
     return false;
   }
   return objective.comparison.starts_with('<') ? *objective.value <= objective.limit
@@ -38,7 +38,7 @@ std::optional<FullPart> full_part(const RunResult& result) {
 
 LoadTrial judge_load_test(const RunResult& result) {
   LoadTrial trial{.verdict = Verdict::kMet, .holds = true};
-  if (!result.overloads.empty()) {
+  if (!result.overloads.empty() || result.notices.find(NoticeCode::kLaterOverload) != nullptr) {
     return {.verdict = Verdict::kMissed, .holds = false};
   }
   for (const ExpectationResult& objective : result.expectations) {

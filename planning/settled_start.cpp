@@ -104,8 +104,18 @@ std::vector<EmptyCacheLimit> empty_cache_limits(const ScenarioPlan& plan, double
     }
   }
   std::vector<EmptyCacheLimit> limits;
-  for (const auto& [name, misses] : copies) {
-    for (const auto& [resource, times] : first_full(traffic.with_misses(misses), 1)) {
+  const Traffic later = traffic.with_sizes(sizes_after_timeline(model));
+  for (auto& [name, misses] : copies) {
+    // The next cache has only the objects of its usual load.
+    for (const Traffic::Cache& other : traffic.caches()) {
+      if (other.is_known()) {
+        misses.try_emplace(other.name(), other.fetch_share);
+      }
+    }
+    if (const std::vector<FullResource> full = joined(first_full(traffic.with_misses(misses), 1),
+                                                      first_full(later.with_misses(misses), 1));
+        !full.empty()) {
+      const auto [resource, times] = std::ranges::min(full, {}, &FullResource::times);
       limits.push_back({name, resource.name, load * times});
     }
   }

@@ -54,7 +54,12 @@ std::string met_text(const RunResult& result, const std::string& suffering) {
     // An expected failure is no margin.
     const bool expects_failures =
         objective.measure.function == "error_rate" && objective.comparison.starts_with('>');
-    used = std::max(used, expects_failures ? 0 : used_of_limit(objective).value_or(0));
+    const bool has_error_budget = objective.measure.function == "availability" &&
+                                  objective.comparison.starts_with('>') && objective.limit < 1;
+    used = std::max(used,
+                    expects_failures   ? 0
+                    : has_error_budget ? (1 - objective.value.value_or(1)) / (1 - objective.limit)
+                                       : used_of_limit(objective).value_or(0));
   }
   const std::size_t count = result.expectations.size();
   std::string all = count == 1   ? "The objective holds"

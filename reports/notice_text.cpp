@@ -34,6 +34,7 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kFewRuns, "the time allowed only a few runs"},
     {NoticeCode::kUnjudged, "{0} was not judged in full"},
     {NoticeCode::kUnfinished, "the change of {0} has not ended"},
+    {NoticeCode::kGivenUp, "{0} gave up messages"},
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kLimitGap, "the model of {0} lacks a limit"},
     {NoticeCode::kGap, "the model of {0} has a limitation"},

@@ -298,8 +298,9 @@ void Balancer::report_notices(Notices& notices) const {
     warn_of_unused_choices(name(), options_, *behind_, notices);
     return;
   }
-  if (behind_->places_requests() && (!std::ranges::all_of(hosts(), &Host::up) ||
-                                     region().decisions().has_path(this, "came_back"))) {
+  if (behind_->places_requests() && &behind_->region() != &region() &&
+      (!std::ranges::all_of(hosts(), &Host::up) ||
+       region().decisions().has_path(this, "came_back"))) {
     notices.add(
         NoticeCode::kGap,
         name(),

@@ -178,7 +178,10 @@ void Balancer::Machine::connect_uplink(const Directory& directory) {
   retry_ = options_.retry.value_or(BalancerRetryKeys{
       .after = {Status::kRefused}, .retries = keys.tries_next_server() ? kNextServersMax : 0});
   keys.next_server = false;
-  lasting_ = dynamic_cast<const LastingConnections*>(behind_);
+  lasting_ = dynamic_cast<LastingConnections*>(behind_);
+  if (lasting_ != nullptr && &host().region() == &behind_->region()) {
+    lasting_->pass_through(host());
+  }
   if (callee != nullptr &&
       (options_.idle_timeout || keys.keep_alive.value_or(!keys.connect_timeout))) {
     server_idle_ = callee->client_keys()->server_idle;

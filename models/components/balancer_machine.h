@@ -75,7 +75,7 @@ class Balancer::Machine final : public Endpoint {
   Component* behind_ = nullptr;
   std::unique_ptr<Uplink> uplink_;        // null if the key of a request decides on the instance
   std::shared_ptr<BalancerQueue> queue_;  // null without max_requests
-  const LastingConnections* lasting_ = nullptr;
+  LastingConnections* lasting_ = nullptr;
   std::optional<Duration> server_idle_;  // only if it keeps connections open
   std::map<std::size_t, std::vector<Time>>
       idle_;  // by instance: since when each connection is unused

@@ -129,6 +129,8 @@ class ChannelService::Server final : public Endpoint, private HostListener {
     std::vector<std::uint64_t> members;
     table_.for_each_member(request.key,
                            [&members](std::uint64_t member) { members.push_back(member); });
+    const bool was_forgotten =
+        request.key >= first_forgotten_ && std::cmp_less(request.key, service_.options_.channels);
     ++service_.messages_;
     service_.messages_to_nobody_ +=
         members.empty() && std::cmp_greater_equal(request.key, service_.options_.channels) ? 1 : 0;
@@ -153,7 +155,21 @@ class ChannelService::Server final : public Endpoint, private HostListener {
       message.user = member;
       post(host(), *push_, message);
     }
+    if (was_forgotten) [[unlikely]] {
+      count_missed(message, members);
+    }
     co_return Reply{.value = members.size()};
+  }
+
+  /// Members who have not subscribed again never get the message. This decides nothing.
+  void count_missed(const Request& message, const std::vector<std::uint64_t>& reached) {
+    for (const std::uint64_t member : service_.members_of(message.key)) {
+      if (std::ranges::count(reached, member) == 0) {
+        service_.push_->on_failed(
+            host().region(),
+            {message.operation, member, message.intended, Status::kUnavailable, true});
+      }
+    }
   }
 
   Task<Reply> change(const Request& request) {
@@ -166,7 +182,10 @@ class ChannelService::Server final : public Endpoint, private HostListener {
     return work_then_reply(host(), cost, request.trace, Reply{});
   }
 
-  void host_crashed(DiskFate) override { table_ = algorithms::ChannelTable(); }
+  void host_crashed(DiskFate) override {
+    table_ = algorithms::ChannelTable();
+    first_forgotten_ = 0;
+  }
 
   void host_restarted() override { host().tasks().spawn(refill()); }
 
@@ -177,6 +196,7 @@ class ChannelService::Server final : public Endpoint, private HostListener {
     for (std::uint64_t step = 0; step < kResubscribeSteps; ++step) {
       co_await host().sleep(pause);
       const std::uint64_t end = (step + 1) * channels / kResubscribeSteps;
+      first_forgotten_ = end;
       for (std::uint64_t channel = step * channels / kResubscribeSteps; channel < end; ++channel) {
         if (&service_.server_of(channel) == this) {
           subscribe_members(channel);
@@ -189,6 +209,7 @@ class ChannelService::Server final : public Endpoint, private HostListener {
   Target* push_ = nullptr;
   RandomStream costs_;
   algorithms::ChannelTable table_;
+  std::uint64_t first_forgotten_ = UINT64_MAX;  // the channel from which on members are missing
 };
 
 ChannelService::ChannelService(const ComponentContext& context, const Options& options)

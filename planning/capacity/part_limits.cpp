@@ -5,9 +5,11 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
 #include "sim/model/steady_loads.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -19,13 +21,63 @@ PartLimit::Arithmetic arithmetic_of(const ForecastLoad& forecast) {
   return {forecast.requests_per_second, forecast.work_seconds_per_second, forecast.cores()};
 }
 
+/// Halfway from the last event whose effect stays to the end of the run, so that the system has had
+/// time to react. kTimeMax if there is no such event.
+Time after_last_change(const RunResult& result) {
+  std::optional<Time> last;
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.happened && !event.target.empty() && !event.until) {
+      last = std::max(last.value_or(event.since), event.since);
+    }
+  }
+  return last ? *last + (result.duration - *last) / 2 : kTimeMax;
+}
+
+/// The mean of a run would hide that a change has left a resource with more work.
+double lasting_share(const ResourceResult& resource, Time change) {
+  constexpr std::size_t kWindowsMin = 5;
+  const Windows& windows = resource.queue.windows();
+  double sum = 0;
+  std::size_t count = 0;
+  for (std::size_t index = 0; index < resource.windows.size(); ++index) {
+    if (windows.begin_of(index) >= change) {
+      sum += static_cast<double>(resource.windows[index].use);
+      ++count;
+    }
+  }
+  return std::max(taken_share(resource),
+                  count < kWindowsMin ? 0 : sum / static_cast<double>(count));
+}
+
+/// Those of the written fleet, and those of the fleets that the timeline leaves.
+std::vector<ResourceForecast> forecasts_of_all_fleets(const Traffic& traffic) {
+  std::vector<ResourceForecast> forecasts = steady_loads(traffic).known;
+  if (traffic.plan().keys.timeline.empty()) {
+    return forecasts;
+  }
+  const SystemModel model(traffic.plan());
+  for (const Survivors& later : joined(survivors_of_timeline(model),
+                                       {{.sizes = sizes_after_timeline(model), .lasts = true}})) {
+    if (!later.lasts || later.sizes.empty()) {
+      continue;
+    }
+    for (ResourceForecast& one : steady_loads(traffic.with_sizes(later.sizes)).known) {
+      if (ResourceForecast* const same = find_in(forecasts, one.name, &ResourceForecast::name);
+          same != nullptr && one.load > same->load) {
+        *same = std::move(one);
+      }
+    }
+  }
+  return forecasts;
+}
+
 /// Leaves out logs, which have lines of their own.
-std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& component) {
+std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& component, Time change) {
   std::optional<BusiestInstance> found;
   for (const InstanceResult& instance : component.instances) {
     for (const ResourceResult& resource : instance.resources) {
       if (resource.name != kLog &&
-          (!found || taken_share(resource) > taken_share(*found->resource))) {
+          (!found || lasting_share(resource, change) > lasting_share(*found->resource, change))) {
         found = {&instance, &resource};
       }
     }
@@ -37,17 +89,19 @@ std::optional<BusiestInstance> busiest_besides_logs(const ComponentResult& compo
 
 std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& plan, double load) {
   const Traffic traffic(plan);
-  std::vector<ResourceForecast> forecasts = steady_loads(traffic).known;
+  const Time change = after_last_change(result);
+  std::vector<ResourceForecast> forecasts = forecasts_of_all_fleets(traffic);
   std::erase_if(forecasts, [](const ResourceForecast& one) { return one.bound.may_be_less; });
   std::vector<PartLimit> limits;
   for (const ComponentResult& component : result.components) {
-    const std::optional<BusiestInstance> busiest = busiest_besides_logs(component);
+    const std::optional<BusiestInstance> busiest = busiest_besides_logs(component, change);
     if (!busiest || busiest->resource->utilisation <= 0) {
       continue;
     }
     const ResourceResult& resource = *busiest->resource;
-    PartLimit limit{
-        .component = component.name, .resource = resource.name, .busy = taken_share(resource)};
+    PartLimit limit{.component = component.name,
+                    .resource = resource.name,
+                    .busy = lasting_share(resource, change)};
     const std::optional<double> times =
         times_until_full(traffic, component.name, resource.name, limit.busy);
     limit.full_at = load * times.value_or(1 / limit.busy);

@@ -10,11 +10,11 @@
 #include "planning/changing_load.h"
 #include "planning/cost/cold_caches.h"
 #include "planning/cost/fixed_bill.h"
-#include "planning/cost/later_fleet.h"
 #include "planning/cost/paid_storage.h"
 #include "planning/cost/use_charges.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/model/later_fleet.h"
 
 namespace napkin::planning {
 

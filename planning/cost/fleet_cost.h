@@ -7,6 +7,7 @@
 #include <vector>  // vector
 
 #include "planning/cost/price_book.h"
+#include "sim/model/later_fleet.h"
 #include "sim/model/system_model.h"
 #include "sim/scenario/product.h"
 
@@ -42,17 +43,6 @@ struct FleetCost {
 /// machines stay, and new ones match them. Returns the dollars that this adds to a month of
 /// `after`.
 [[nodiscard]] double cost_of_kept_types(const FleetCost& before, const FleetCost& after);
-
-/// Another size of a component than the written one.
-struct FleetSize {
-  std::int64_t instances = 1;
-  std::int64_t copies = 1;  ///< of its data
-  std::int64_t cores = 0;   ///< of an instance; 0: as written
-
-  friend bool operator==(const FleetSize&, const FleetSize&) = default;
-};
-
-using FleetSizes = std::map<std::string, FleetSize>;
 
 [[nodiscard]] FleetCost fleet_cost(const ScenarioPlan& plan,
                                    const PriceBook& prices = {},

@@ -28,6 +28,10 @@ EstimateSection peak_section(const ScenarioPlan& plan) {
         section.notes.begin(),
         fmt::format("This is the peak of the load of {}.", fmt::join(curves, ", ")));
   }
+  if (const double factor = highest_load_factor(plan); factor > 1) {
+    section.notes.push_back(
+        fmt::format("These figures leave out that a spike multiplies a load by {:g}.", factor));
+  }
   return section;
 }
 

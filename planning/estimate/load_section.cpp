@@ -3,12 +3,14 @@
 #include <cmath>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planning/estimate/estimate.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
 #include "sim/model/autoscaling.h"
 #include "sim/model/steady_loads.h"
+#include "sim/model/system_model.h"
 #include "sim/stats/fullness.h"
 
 namespace napkin::planning {
@@ -92,13 +94,13 @@ void add_hit_ratios(const Traffic& traffic, EstimateSection& section) {
 }
 
 /// "rows is full at 920/s, 2 times this load", and the resource after it.
-std::string limits_text(const Traffic& traffic) {
+std::string limits_text(const Traffic& traffic, std::size_t count = 2) {
   double rate = 0;
   for (const Traffic::Source& source : traffic.sources()) {
     rate += source.per_second;
   }
   std::string text;
-  for (const auto& [resource, times] : first_full(traffic, 2)) {
+  for (const auto& [resource, times] : first_full(traffic, count)) {
     text += fmt::format("{}{} is full at {}, {} times this load{}.",
                         text.empty() ? "" : " Then ",
                         resource.name,
@@ -107,6 +109,36 @@ std::string limits_text(const Traffic& traffic) {
                         resource.bound.may_be_more ? ", or earlier" : "");
   }
   return text;
+}
+
+/// The first limit after the planned changes, and during the fault that lowers it most.
+std::vector<std::string> timeline_notes(const Traffic& traffic) {
+  const std::vector<TimelineEntry>& timeline = traffic.plan().keys.timeline;
+  if (timeline.empty()) {
+    return {};
+  }
+  const SystemModel model(traffic.plan());
+  std::vector<std::string> notes;
+  const std::string usual = limits_text(traffic, 1);
+  const auto add = [&](const std::string& when, const FleetSizes& sizes) {
+    if (const std::string limit = limits_text(traffic.with_sizes(sizes), 1);
+        limit != usual && !limit.empty()) {
+      notes.push_back(when + ", " + limit);
+    }
+  };
+  add("After the changes of the timeline", sizes_after_timeline(model));
+  if (const std::vector<Survivors> all = survivors_of_timeline(model); !all.empty()) {
+    const Survivors worst = std::ranges::min(all, {}, [&traffic](const Survivors& one) {
+      const std::vector<FullResource> full = first_full(traffic.with_sizes(one.sizes), 1);
+      return full.empty() ? HUGE_VAL : full.front().times;
+    });
+    add(fmt::format("Without {}", fmt::join(worst.lost, " and ")), worst.sizes);
+  }
+  if (!std::ranges::all_of(timeline,
+                           [](const TimelineEntry& one) { return one.kind->traits.is_planned; })) {
+    notes.emplace_back("The table is that of the healthy system; napkin check runs the faults.");
+  }
+  return notes;
 }
 
 /// Notes on traffic that the loads omit.
@@ -140,16 +172,18 @@ std::string missing_load(const Traffic& traffic) {
               return one.frequency.bound.may_be_more;
             }));
   });
-  return text + (is_lower_bound ? "Some loads are lower bounds: steps with conditions or formulas "
-                                  "are known only after a run (--run)."
-                                : "");
+  return text + (is_lower_bound
+                     ? "Some loads are lower bounds: conditions, formulas and reconnects "
+                       "are known only after a run (--run)."
+                     : "");
 }
 
 }  // namespace
 
 EstimateSection load_section(const Traffic& traffic) {
   const ResourceForecasts loads = steady_loads(traffic);
-  EstimateSection section{"Load", {}, {limits_text(traffic), missing_load(traffic)}};
+  EstimateSection section{"Load", {}, {limits_text(traffic)}};
+  section.notes = joined(joined(section.notes, timeline_notes(traffic)), {missing_load(traffic)});
   for (const ResourceForecast& load : loads.known) {
     if (load.is_worth_telling()) {
       add_load_lines(traffic, load, section.lines);

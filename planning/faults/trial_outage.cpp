@@ -97,11 +97,12 @@ class OperationHarm {
   UsualService usual_;
 };
 
-void add_harm(std::span<const RunResult> looks,
-              const OperationResult& operation,
-              const UsualService& usual,
-              const OutageRules& rules,
-              Outage& outage) {
+/// Returns the harmed requests, and adds the rest of the harm to `outage`.
+OperationOutage add_harm(std::span<const RunResult> looks,
+                         const OperationResult& operation,
+                         const UsualService& usual,
+                         const OutageRules& rules,
+                         Outage& outage) {
   const OperationHarm harm(looks, operation.name, rules.fault, usual);
   OperationOutage own = harm.in(looks.back(), usual);
   const UsualService late = service_in_stretch(operation, usual);
@@ -129,8 +130,7 @@ void add_harm(std::span<const RunResult> looks,
   outage.length = std::max(outage.length, total_time(own.episodes, &Episode::length));
   outage.reach = std::max(outage.reach, own.reach);
   outage.down = std::max(outage.down, total_time(own.episodes, &Episode::down));
-  outage.failed += own.failed;
-  outage.slow += own.slow;
+  return own;
 }
 
 }  // namespace
@@ -178,6 +178,9 @@ Outage outage_in(std::span<const RunResult> looks,
   if (worst.observed == Duration{0}) {
     return worst;
   }
+  // A push that fails harms its sender and its delivery, but is one request.
+  OperationOutage sent;
+  OperationOutage delivered;
   for (const OperationResult& operation : last.operations) {
     const OperationResult* const healthy =
         find_in(calm.operations, operation.name, &OperationResult::name);
@@ -193,12 +196,18 @@ Outage outage_in(std::span<const RunResult> looks,
     }
     const double share = std::clamp(after.share() - before.share(), 0.0, 1.0);
     const bool is_lasting = share > rules.allowed && excess_of(after, before.share()) > 0;
-    add_harm(
+    const OperationOutage own = add_harm(
         looks,
         operation,
         healthy == nullptr ? UsualService{} : usual_service(*healthy, calm_since, calm.duration),
         rules,
         worst);
+    OperationOutage& sum =
+        operation.undelivered.counts.total(Time{0}, kTimeMax) > 0 ? delivered : sent;
+    sum.failed += own.failed;
+    sum.slow += own.slow;
+    worst.failed = std::max(sent.failed, delivered.failed);
+    worst.slow = std::max(sent.slow, delivered.slow);
     worst.is_known = worst.is_known || after.arrived >= kRequestsMin;
     if (worst.operation.empty() ||
         std::pair(is_lasting, share) > std::pair(worst.is_lasting, worst.unanswered)) {

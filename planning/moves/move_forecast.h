@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/timeline_moves.h"
+#include "sim/model/timeline_moves.h"
 
 namespace napkin::planning {
 

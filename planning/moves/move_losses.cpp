@@ -28,6 +28,9 @@ MoveLoss watch_loss(const MoveRuns& runs, const Fault& fault) {
     loss.pause = seen.duration - fault.at;
     loss.failing = std::max(users.error_ratio() - usual, 0.0);
     loss.failed += loss.failing * static_cast<double>(users.finished());
+    for (const OperationResult& work : seen.operations) {
+      loss.failed += work.in_background ? static_cast<double>(work.tally.failed_total()) : 0;
+    }
     const auto flows = [&](const CopyStream& one) {
       return one.copied >= one.bytes || one.advanced > fault.at + kOnTheWay;
     };

@@ -8,14 +8,14 @@
 #include <fmt/format.h>
 
 #include "planning/cost/bill.h"
-#include "planning/cost/fleet_cost.h"
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
+#include "planning/moves/move_cost.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
-#include "sim/model/component_model.h"
 #include "sim/model/load_parameter.h"
+#include "sim/model/system_model.h"
 
 namespace napkin::planning {
 
@@ -49,6 +49,7 @@ class MovePlanning {
 
   void run(const PriceBook& prices) {
     report_.follows_curve = load_.lowest() < kClearlyLower;
+    report_.has_spikes = !SystemModel(written_.plan).without_spikes().empty();
     if (!report_.move.copies()) {
       run_operation();
       return;
@@ -73,7 +74,11 @@ class MovePlanning {
     report_.written = written;
     judge_objectives();
     add_transfer_cost(prices, written);
-    if (report_.bytes > 0 && !blame_cut_over(written)) {
+    if (fails_afterwards(
+            report_.stretches, written_.plan.expectations, seen->switched_at.value_or(kTimeMax))) {
+      written.overload.reset();
+      report_.written = written;
+    } else if (report_.bytes > 0 && !blame_cut_over(written)) {
       find_fastest(written);
     }
     report_.events_for_rates = trials_.effort().events;
@@ -181,7 +186,9 @@ class MovePlanning {
     MoveStretches& seen = report_.stretches;
     const std::optional<Time> copied = runs_.move_in(seen.copy)->caught_up_at;
     if (written.verdict == Verdict::kMet || !copied) {
-      return false;
+      report_.is_cut_over_to_blame =
+          written.verdict == Verdict::kMet && misses_only_at_cut_over(seen, report_.objectives);
+      return report_.is_cut_over_to_blame;
     }
     CompiledScenario scenario = runs_.load({});
     scenario.plan.keys.run.duration = *copied;
@@ -200,11 +207,25 @@ class MovePlanning {
     return report_.is_cut_over_to_blame;
   }
 
-  /// A copy that the peak holds back is faster at night, so it is measured at lower loads too.
+  /// A copy that the peak holds back is faster at night, so it is measured at lower loads too. A
+  /// spike lasts only for a small part of the copy.
   [[nodiscard]] MoveDuration duration_of(const DataMove& move,
-                                         const std::vector<std::string>& settings) const {
+                                         std::vector<std::string> settings) const {
     constexpr double kLoadLeast = 0.05;
     StreamsByLoad seen{{1, move.streams}};
+    const auto measure_at = [&](double load, const std::vector<std::string>& further) {
+      const RunResult run = runs_.copy(runs_.load(joined(settings, further)));
+      const DataMove* const other = runs_.move_in(run);
+      if (other != nullptr && other->has_forecast() &&
+          other->streams.size() == move.streams.size()) {
+        seen[load] = other->streams;
+      }
+    };
+    if (const auto calm = settings_of(SystemModel(written_.plan).without_spikes());
+        !calm.empty() && !move.caught_up_at) {
+      settings = joined(std::move(settings), calm);
+      measure_at(1, {});
+    }
     Diagnostics none;
     const std::optional<LoadParameter> users =
         move.is_held_back() && report_.follows_curve
@@ -212,13 +233,8 @@ class MovePlanning {
             : std::nullopt;
     const double lowest = std::max(load_.lowest(), kLoadLeast);
     for (const double load : {lowest, (1 + lowest) / 2}) {
-      const RunResult run =
-          users ? runs_.copy(runs_.load(joined(settings, users->settings(load * users->value()))))
-                : RunResult{};
-      const DataMove* const other = runs_.move_in(run);
-      if (other != nullptr && other->has_forecast() &&
-          other->streams.size() == move.streams.size()) {
-        seen[load] = other->streams;
+      if (users) {
+        measure_at(load, users->settings(load * users->value()));
       }
     }
     MoveDuration took = load_.duration(seen);
@@ -238,7 +254,7 @@ class MovePlanning {
       if (!is_on_end_state(written_.plan.expectations[index]) &&
           judges_(written_.plan.expectations[index]) &&
           report_.calendar.meets_copy(written_.plan.expectations[index].measure) &&
-          one.verdict != Verdict::kMet && trial.verdict != Verdict::kMissed) {
+          speaks_against_rate(one) && trial.verdict != Verdict::kMissed) {
         trial.verdict = one.verdict;
         trial.unmet = one;
       }
@@ -369,35 +385,6 @@ class MovePlanning {
   LoadDuringMove load_;
   MoveRuns runs_;
 };
-
-/// The dollars more in each month; nothing without a price. `sizes` are the settings before it.
-std::optional<double> monthly_cost_of(const TimelineMove& move,
-                                      const std::vector<std::string>& sizes,
-                                      Trials& trials,
-                                      const PriceBook& prices) {
-  try {
-    const CompiledScenario earlier = trials.written(sizes);
-    const ComponentModel store =
-        model_of(earlier.plan, earlier.plan.part_index(), *earlier.plan.find_part(move.component));
-    // A replica of a single shard costs its share of one for each shard.
-    const bool is_of_one_shard = move.size_path.empty() && move.plan.servers != 0;
-    const std::string change = is_of_one_shard
-                                   ? fmt::format("{}={}", store.copies.key, store.copies.value + 1)
-                                   : fmt::format("{}={}", move.size_path, move.plan.size_after);
-    const CompiledScenario later =
-        trials.written(move.plan.servers == 0 ? sizes : joined(sizes, {change}));
-    const Bill after = monthly_bill(later, prices);
-    if (find_in(after.without_price, move.component) != nullptr) {
-      return std::nullopt;
-    }
-    const double kept =
-        cost_of_kept_types(fleet_cost(earlier.plan, prices), fleet_cost(later.plan, prices));
-    return (after.fixed_dollars() + kept - monthly_bill(earlier, prices).fixed_dollars()) *
-           (is_of_one_shard ? static_cast<double>(move.plan.servers) / store.shards.value : 1);
-  } catch (const ScenarioError&) {
-    return std::nullopt;  // another key has fixed the size
-  }
-}
 
 }  // namespace
 

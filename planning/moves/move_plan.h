@@ -43,6 +43,7 @@ struct MoveReport {
   MoveStretches stretches{};
   MoveCalendar calendar{};
   bool follows_curve = false;
+  bool has_spikes = false;
   EventOutcome outcome{};  ///< of a change that copies nothing, when its run has ended
   std::vector<ExpectationResult> objectives{};
   bool has_searched = false;

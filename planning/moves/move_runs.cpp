@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "planning/changing_load.h"
 #include "planning/faults/trial_window.h"
 #include "sim/base/ranges.h"
 #include "sim/model/action_key.h"
@@ -36,6 +37,14 @@ bool is_earlier_change(const TimelineEntry& entry, std::size_t index, const Time
   return answers_deaths && entry.kind->traits.harm == Harm::kStops && !entry.when.lasting;
 }
 
+/// A move is planned at its peak, so a load that rises for good during the copy counts from its
+/// start.
+bool raises_peak(const ScenarioPlan& plan, const TimelineEntry& entry, const TimelineMove& move) {
+  return entry.when.at && !entry.when.lasting && !entry.when.every &&
+         load_factor_of(plan, entry) > 1 &&
+         to_seconds(*entry.when.at - move.at) * move.plan.rate < move.plan.bytes;
+}
+
 }  // namespace
 
 MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> settings)
@@ -46,7 +55,8 @@ MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> s
   absence_ = std::min(move_.at - own.when.at.value_or(move_.at), kAbsenceMost);
   std::multimap<Time, std::size_t> earlier;
   for (std::size_t index = 0; index < written.keys.timeline.size(); ++index) {
-    if (is_earlier_change(written.keys.timeline[index], index, move_)) {
+    if (is_earlier_change(written.keys.timeline[index], index, move_) ||
+        raises_peak(written, written.keys.timeline[index], move_)) {
       earlier.emplace(written.keys.timeline[index].when.at.value_or(0s), index);
     }
   }

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "planning/timeline_moves.h"
 #include "planning/trials.h"
+#include "sim/model/timeline_moves.h"
 
 namespace napkin::planning {
 

@@ -90,7 +90,8 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
                           : plan.keys.timeline.front().mark(),
                       "the timeline moves no data, or its store has no rows to move",
                       "give a store its rows, or a size in planning.data, and reshard it, add "
-                      "servers or roll it; see napkin help reshard");
+                      "servers or roll it; see napkin help reshard. napkin check judges the roll "
+                      "of other servers");
   }
   diagnostics.throw_if_any();
   MoveSequence all{.unjudged = static_cast<std::size_t>(
@@ -99,6 +100,10 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
   for (const TimelineMove& move : moves) {
     all.steps.push_back({.move = move, .currency = prices.currency()});
     entries.insert(move.entry);
+  }
+  for (std::size_t index = 0; index < plan.keys.timeline.size(); ++index) {
+    all.has_faults = all.has_faults || (!plan.keys.timeline[index].kind->traits.is_planned &&
+                                        !entries.contains(index));
   }
   trials.until_stopped([&] {
     std::vector<std::string> sizes;

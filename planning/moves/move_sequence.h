@@ -13,6 +13,7 @@ struct MoveSequence {
   std::vector<MoveReport> steps{};  ///< by time; never empty
   std::size_t unjudged = 0;         ///< objectives that describe a phase of the written timeline
   std::size_t left_out = 0;         ///< other entries of the timeline
+  bool has_faults = false;  ///< that are no moves themselves; the plan does not judge their harm
   SearchEffort effort{};
   std::string stop_reason{};
 

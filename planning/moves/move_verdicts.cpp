@@ -6,6 +6,7 @@
 #include "planning/faults/trial_window.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
+#include "sim/measure/result_queries.h"
 
 namespace napkin::planning {
 
@@ -13,6 +14,11 @@ namespace {
 
 int urgency_of(const ExpectationResult& one) {
   return one.verdict == Verdict::kMissed ? 2 : one.verdict == Verdict::kInconclusive ? 1 : 0;
+}
+
+bool is_missed_in(const RunResult& run, const std::string& objective) {
+  const auto* const same = find_in(run.expectations, objective, &ExpectationResult::text);
+  return same != nullptr && same->verdict == Verdict::kMissed;
 }
 
 /// The failed or slow requests of a stretch, as a multiple of those that the objective allows.
@@ -129,6 +135,42 @@ ExpectationResult judge_over_move(const Expectation& objective,
     add(*stretches.after);
   }
   return worst;
+}
+
+bool fails_afterwards(const MoveStretches& seen,
+                      const std::vector<Expectation>& objectives,
+                      Time switched) {
+  constexpr Duration kUncertain = 2s;  // the start of an overload
+  if (seen.copy.notices.find(NoticeCode::kLaterOverload) != nullptr) {
+    return true;
+  }
+  if (!seen.after ||
+      (!seen.copy.overloads.empty() && seen.copy.overloads.front().since + kUncertain < switched)) {
+    return false;  // the backlog of the copy may outlast it
+  }
+  const RunResult& after = *seen.after;
+  return !after.overloads.empty() ||
+         std::ranges::any_of(objectives, [&after](const Expectation& one) {
+           const MeasureSource source = one.measure.info.source;
+           return (source == MeasureSource::kRequests || source == MeasureSource::kResource) &&
+                  !one.measure.window.end && is_missed_in(after, one.text);
+         });
+}
+
+bool misses_only_at_cut_over(const MoveStretches& seen,
+                             const std::vector<ExpectationResult>& judged) {
+  return seen.after && std::ranges::any_of(judged, [&](const ExpectationResult& one) {
+           const auto misses = [&one](const RunResult& run) { return is_missed_in(run, one.text); };
+           return one.verdict == Verdict::kMissed && !misses(seen.copy) && !misses(*seen.after) &&
+                  std::ranges::any_of(seen.cut_over, misses);
+         });
+}
+
+bool speaks_against_rate(const ExpectationResult& objective) {
+  constexpr double kFarBelow = 0.5;
+  return objective.verdict == Verdict::kMissed ||
+         (objective.verdict == Verdict::kInconclusive &&
+          (objective.invalid || used_of_limit(objective).value_or(1) > kFarBelow));
 }
 
 }  // namespace napkin::planning

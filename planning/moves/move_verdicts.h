@@ -42,4 +42,17 @@ struct MoveCalendar {
                                                 const MoveStretches& stretches,
                                                 const MoveCalendar& calendar);
 
+/// True if the store that the move leaves is too small, so that no rate of the copy helps.
+[[nodiscard]] bool fails_afterwards(const MoveStretches& seen,
+                                    const std::vector<Expectation>& objectives,
+                                    Time switched);
+
+/// True if the cut-over misses one of the `judged` objectives, which is met before and after it.
+[[nodiscard]] bool misses_only_at_cut_over(const MoveStretches& seen,
+                                           const std::vector<ExpectationResult>& judged);
+
+/// A value far below its limit is no reason for a slower copy, even if its stretch is too short for
+/// a verdict.
+[[nodiscard]] bool speaks_against_rate(const ExpectationResult& objective);
+
 }  // namespace napkin::planning

@@ -6,13 +6,13 @@
 #include <map>
 #include <utility>
 
-#include "planning/timeline_moves.h"
 #include "sim/base/parse_number.h"
 #include "sim/base/ranges.h"
 #include "sim/base/units.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/autoscaling.h"
 #include "sim/model/levers.h"
+#include "sim/model/timeline_moves.h"
 
 namespace napkin::planning {
 

@@ -50,6 +50,10 @@ std::string headline_without_load(const CapacityReport& report) {
     return fmt::format("Unconfirmed: short runs suggest {}, but a full run would take too long.",
                        answer.text(*capacity.lowest));
   }
+  if (const auto& unmet = answer.trials.begin()->second.shortfall.unmet; unmet && unmet->invalid) {
+    return fmt::format(
+        "Cannot tell, because the runs do not test {}: {}.", unmet->text, unmet->reason);
+  }
   if (capacity.load) {
     return fmt::format(
         "Cannot tell: about {}, but noise hides whether any load meets the objectives. Try a "
@@ -111,7 +115,7 @@ std::string capacity_headline(const CapacityReport& report) {
   return fmt::format("{}; you asked for {}: {:.0f}% {}.",
                      handles,
                      text(report.wanted),
-                     100 * std::abs(spare),
+                     100 * (spare < 0 ? report.wanted / *load - 1 : spare),
                      spare < 0 ? "too much" : "to spare");
 }
 
@@ -163,7 +167,8 @@ std::string breaks_first_text(const CapacityReport& report) {
     return fmt::format("At {}, {}", load, trouble_text(shortfall));
   }
   if (const std::optional<ExpectationResult>& objective = shortfall.broken) {
-    if (objective->measure.text.empty() && !objective->reason.empty()) {
+    if ((objective->measure.text.empty() || objective->invalid == NoticeCode::kLaterOverload) &&
+        !objective->reason.empty()) {
       return fmt::format("{} is ruled out by {}: {}", load, objective->text, objective->reason);
     }
     const std::string value = objective->failed   ? "failed requests"
@@ -220,6 +225,10 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
   const auto* const missed = answer.first_missed();
   std::string bottleneck = limits.empty() ? "" : limits.front().name();
   if (missed != nullptr) {
+    if (const auto& unmet = missed->second.shortfall.unmet;
+        unmet && unmet->invalid == NoticeCode::kLaterOverload) {
+      return "";  // the run has not reached it, and the reason names it
+    }
     const std::optional<Bottleneck>& limit = missed->second.bottleneck;
     const std::optional<Overload>& overload = missed->second.shortfall.overload;
     if (overload && (!limit || limit->level < kBusyMost / 2)) {

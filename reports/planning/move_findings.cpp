@@ -69,7 +69,9 @@ std::string move_headline(const MoveReport& report, const CopyTrial& written) {
                            what,
                            clock_text(seconds),
                            volume_text(written.rate),
-                           written.is_held_back && report.follows_curve ? " at the peak" : "")
+                           written.is_held_back && (report.follows_curve || report.has_spikes)
+                               ? " at the peak"
+                               : "")
              : fmt::format("{} never ends at {}/s: {}.",
                            what,
                            volume_text(written.rate),
@@ -86,15 +88,17 @@ std::string move_verdict_text(const MoveReport& report, const CopyTrial& written
     }
   }
   const planning::MoveCalendar& times = report.calendar;
-  if (!text.empty() && written.verdict == Verdict::kMet && times.run_end < times.ended &&
-      std::isfinite(times.ended)) {
+  if (!text.empty() && report.has_searched && written.verdict == Verdict::kMet &&
+      times.run_end < times.ended && std::isfinite(times.ended)) {
     text += fmt::format(" The written run ends after {}, and the move after {}.",
                         clock_text(times.run_end),
                         clock_text(times.ended));
   }
   const std::optional<RunResult>& after = report.stretches.after;
   if (written.overload) {
-    text += fmt::format(" During the copy, {}.", trouble_text({.overload = written.overload}));
+    text += fmt::format(" During the {}, {}.",
+                        report.move.copies() ? "copy" : "change",
+                        trouble_text({.overload = written.overload}));
   } else if (after && !after->overloads.empty()) {
     text +=
         fmt::format(" After the move, {}.", trouble_text({.overload = after->overloads.front()}));
@@ -150,7 +154,7 @@ std::string fastest_text(const MoveReport& report) {
 }
 
 std::string recommended_text(const MoveReport& report, const CopyTrial& written) {
-  const planning::TimelineMove& move = report.move;
+  const TimelineMove& move = report.move;
   std::string text;
   if (const std::optional<CopyTrial>& rate = report.recommended) {
     text = move.method != nullptr && move.method->throttle.empty() && !report.too_fast &&
@@ -174,7 +178,7 @@ std::string recommended_text(const MoveReport& report, const CopyTrial& written)
   return std::string(trimmed(text));
 }
 
-std::string method_text(const planning::TimelineMove& move) {
+std::string method_text(const TimelineMove& move) {
   if (move.method != nullptr) {
     std::string text =
         fmt::format("Method: {}, {}.",
@@ -196,7 +200,7 @@ std::string method_text(const planning::TimelineMove& move) {
 
 std::string loss_text(const char* role,
                       const std::optional<MoveLoss>& loss,
-                      const planning::TimelineMove& move,
+                      const TimelineMove& move,
                       const CopyTrial& written) {
   if (!loss) {
     return "";
@@ -257,7 +261,7 @@ std::string move_cost_text(const MoveReport& report) {
 
 /// What the plan does not know.
 void add_basis(const MoveReport& report, const CopyTrial& written, Findings& answer) {
-  const planning::TimelineMove& move = report.move;
+  const TimelineMove& move = report.move;
   const double seen = to_seconds(report.stretches.copy.measured());
   const char* const load = report.follows_curve ? " at the peak load" : "";
   answer.note(
@@ -285,7 +289,7 @@ void add_basis(const MoveReport& report, const CopyTrial& written, Findings& ans
 }
 
 void add_step(const MoveReport& report, const std::string& stop_reason, Findings& answer) {
-  const planning::TimelineMove& move = report.move;
+  const TimelineMove& move = report.move;
   if (!report.written) {
     answer.say(
         !stop_reason.empty() ? stopped_text(stop_reason)
@@ -374,7 +378,11 @@ Findings findings_of(const planning::MoveSequence& all) {
   if (!all.steps.front().written) {
     return answer;
   }
-  answer.qualify(overlaps ? "the timeline lets them overlap, which only napkin check tests" : "");
+  answer.qualify(overlaps         ? "the timeline lets them overlap, which only napkin check tests"
+                 : all.has_faults ? "the timeline also has faults, which only napkin check judges"
+                 : all.left_out > 0
+                     ? "the timeline has further changes, which only napkin check judges"
+                     : "");
   answer.say(all.stop_reason.empty() ? ""
                                      : "The plan is incomplete: it was " + all.stop_reason + ".");
   answer.note(

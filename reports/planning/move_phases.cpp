@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "planning/moves/move_runs.h"
 #include "reports/move_text.h"
 #include "sim/base/numbers.h"
 #include "sim/base/printable.h"
@@ -38,10 +39,7 @@ std::string latency_in(const RunResult* run, const MeasureName& shown) {
 }
 
 std::string failures_in(const RunResult* run) {
-  Tally all;
-  for (std::size_t index = 0; run != nullptr && index < run->operations.size(); ++index) {
-    all.merge(run->operations[index].tally);
-  }
+  const Tally all = run == nullptr ? Tally{} : planning::tally_of_users(*run);
   return all.finished() == 0 ? "" : with_unit(all.error_ratio(), "ratio");
 }
 

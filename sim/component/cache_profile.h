@@ -38,6 +38,7 @@ struct CacheProfile {
   bool reads_through = false;
   bool keeps_missing = false;  ///< also that the store does not have a key
   bool renews_early = false;
+  double write_back_seconds = 0;  ///< the puts of a key in this time become one write to the store
   std::optional<double> hit_ratio{};  ///< if the scenario states it
   bool starts_settled = false;
   double first_objects = 0;  ///< otherwise it starts with the keys below this number
@@ -52,6 +53,7 @@ struct SettledCache {
     double present = 0;   ///< the probability that a key has a fresh object
     double uses = 0;      ///< of a key, per second
     double restarts = 0;  ///< of its time to live, per second, before that has ended
+    double stores = 0;    ///< per second, while the key has no fresh object
   };
 
   std::string name{};         ///< as in its profile

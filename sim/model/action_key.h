@@ -18,4 +18,9 @@ struct ActionKey {
   return {value.text(), value && value.mark().origin() == Origin::kProduct};
 }
 
+/// The value that an entry with `set` gives its setting; empty for other entries.
+[[nodiscard]] inline std::string value_set_by(const TimelineEntry& entry) {
+  return entry.node.at("set") ? entry.node.at("to").text() : "";
+}
+
 }  // namespace napkin

@@ -1,8 +1,10 @@
 #include "sim/model/busiest_instances.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
+#include "sim/base/ranges.h"
 #include "sim/model/component_model.h"
 #include "sim/model/popularity.h"
 
@@ -61,6 +63,12 @@ std::vector<ResourceForecast> replicas_by_region(const Traffic& traffic, const F
   return busier;
 }
 
+/// The whole partitions that the instances of a component share; 0 if it has none.
+double partitions_of(const ScenarioPlan::Part& part) {
+  const auto* const setting = find_in(part.plan.profile.settings, "partitions", &SettingInfo::name);
+  return setting == nullptr ? 0 : setting->least;
+}
+
 /// The share of an operation's requests that one instance of a group gets beyond the even spread of
 /// the others.
 double concentrated_share(const Traffic& traffic,
@@ -74,6 +82,9 @@ double concentrated_share(const Traffic& traffic,
         instances * static_cast<double>(model.copies.value) / static_cast<double>(model.instances);
     return traffic.key_space().hottest_share(flows.keys(operation)) *
            (1 / std::clamp(holders, 1.0, instances) - 1 / instances);
+  }
+  if (const double partitions = partitions_of(*operation.part); partitions > 0) {
+    return std::ceil(partitions / instances) / partitions - 1 / instances;
   }
   double surplus = 0;
   for (const Traffic::Operation& caller : traffic.operations()) {
@@ -109,7 +120,7 @@ std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
           operation.requests * each * concentrated_share(traffic, flows, operation, instances);
     }
   }
-  const double cores = static_cast<double>(all.servers->each) * all.servers->speed;
+  const double cores = static_cast<double>(all.each) * all.servers->speed;
   if (seconds / cores > kClearlyBusier * all.load) {
     // The hash decides which other keys share the instance of a popular one.
     const bool is_hashed = !all.part->plan.profile.are_instances_interchangeable;
@@ -121,7 +132,7 @@ std::vector<ResourceForecast> busier_instances(const Traffic& traffic,
                       cores,
                       all.part,
                       "cores",
-                      all.bound | Leeway{is_hashed, is_hashed}});
+                      all.bound | Leeway{is_hashed, is_hashed && partitions_of(*all.part) == 0}});
   }
   return busier;
 }

@@ -145,7 +145,8 @@ class BalanceSolver {
                                       .keys = bands_[band].keys,
                                       .present = present,
                                       .uses = uses(key),
-                                      .restarts = renewals(key) + key.deletes + evictions});
+                                      .restarts = renewals(key) + key.deletes + evictions,
+                                      .stores = stores});
     balance.contents.objects += bands_[band].keys * present;
   }
 

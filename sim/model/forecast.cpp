@@ -115,7 +115,7 @@ std::string ForecastLoad::in_words() const {
 }
 
 std::int64_t ForecastLoad::cores() const {
-  return instances * (in_order ? 1 : servers->each);
+  return instances * (in_order ? 1 : each);
 }
 
 namespace {
@@ -167,6 +167,8 @@ ForecastLoad load_of(const Traffic& traffic,
   load.remaining_ns = work_ns > 0 ? squares / (2 * work_ns) : 0;
   const Frequency instances = traffic.instances(part, servers);
   load.instances = static_cast<std::int64_t>(instances.times);
+  const FleetSize* const size = traffic.given_size(part);
+  load.each = size != nullptr && size->cores > 0 ? size->cores : load.servers->each;
   load.bound = load.work_bound | instances.bound.opposite();
   return load;
 }
@@ -196,7 +198,7 @@ std::vector<ForecastLoad> forecast_loads(const Traffic& traffic) {
   for (ForecastLoad& load : loads) {
     if (const double pause_ns = load.part->plan.profile.pause_ns(); pause_ns > 0) {  // of all cores
       load.work_seconds_per_second +=
-          load.requests_per_second * pause_ns / 1e9 * static_cast<double>(load.servers->each);
+          load.requests_per_second * pause_ns / 1e9 * static_cast<double>(load.each);
     }
   }
   std::ranges::for_each(loads, set_load);
@@ -206,7 +208,7 @@ std::vector<ForecastLoad> forecast_loads(const Traffic& traffic) {
 std::vector<ForecastLoad> forecast_logs(const Traffic& traffic) {
   std::vector<ForecastLoad> loads = loads_of(traffic, true);
   std::erase_if(loads, [](const ForecastLoad& one) {
-    return one.work_seconds_per_second <= 0 || one.servers->each == 1;
+    return one.work_seconds_per_second <= 0 || one.each == 1;
   });
   std::ranges::for_each(loads, set_load);
   return loads;

@@ -19,6 +19,7 @@ struct ForecastLoad {
   double work_seconds_per_second = 0;  ///< servers that the work would keep busy
 
   std::int64_t instances = 1;  ///< as its autoscaler has them, if there is one
+  std::int64_t each = 1;       ///< the cores of an instance
   Leeway work_bound{};
   Leeway bound{};           ///< of `load`
   double remaining_ns = 0;  ///< the mean time that a piece of work in progress still needs

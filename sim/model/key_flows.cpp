@@ -234,9 +234,32 @@ bool KeyFlows::filter(const Traffic::Operation& operation,
   return true;
 }
 
+/// Of the puts of a key, each write takes the first one, and those of the following `seconds`.
+KeyFlow KeyFlows::written_back(const Traffic::Operation& put, double seconds) const {
+  constexpr double kFew = 0.01;
+  KeyMix mix = keys(put);
+  const double rate = arrivals_[traffic_.index_of(put)].per_second;
+  Frequency writes{0, {.may_be_more = mix.shares.back() > kFew}};
+  std::vector<double> left(mix.shares.size());
+  for (std::size_t band = 0; band < space_.bands().size(); ++band) {
+    left[band] =
+        mix.shares[band] / (1 + seconds * rate * mix.shares[band] / space_.bands()[band].keys);
+    writes.times += left[band];
+  }
+  if (writes.times > 0) {
+    mix.shares = collected(left, [&writes](double one) { return one / writes.times; });
+  }
+  return {writes, std::move(mix)};
+}
+
 KeyFlow KeyFlows::flow(const Traffic::Operation& operation,
                        const Profile::Call& call,
                        const Traffic::Cache* empty) const {
+  if (!call.is_awaited && operation.profile->name == "put") {
+    if (const Traffic::Cache* const own = traffic_.find_cache(*operation.part, "")) {
+      return written_back(operation, own->profile->write_back_seconds);
+    }
+  }
   const Profile::Chance& chance = call.chance;
   Frequency frequency{.times = chance.times};
   std::map<std::string, KeyMix> keys{{call.key, keys_named(operation, call.key)}};

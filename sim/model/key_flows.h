@@ -88,6 +88,7 @@ class KeyFlows {
   };
 
   void add(std::size_t operation, const KeyMix& keys, double per_second, Leeway bound);
+  [[nodiscard]] KeyFlow written_back(const Traffic::Operation& put, double seconds) const;
   [[nodiscard]] KeyMix keys_named(const Traffic::Operation& operation,
                                   const std::string& key) const;
   [[nodiscard]] const Traffic::Operation* asked(const Traffic::Operation& operation,

@@ -224,7 +224,12 @@ class LeverFinder {
                                          (lever.scaled(2).empty() && lever.scaled(0.5).empty()));
     });
     if (!lever.moves.empty() && find_in(component_.fixed_keys, spot.key) == nullptr) {
-      lever.word = word_for(spot.declared);
+      const std::optional<LoadShape>& load = component_.profile().load;
+      const bool is_scaled = load && !load->is_closed && !load->scale_key.empty() &&
+                             load->scale.value != 1 && info.unit == QuantityKind::kRate &&
+                             lever.key_class == KeyClass::kGiven;
+      lever.word = is_scaled ? fmt::format("which this run multiplies by {:.3g}", load->scale.value)
+                             : word_for(spot.declared);
       found_.push_back(std::move(lever));
     }
   }

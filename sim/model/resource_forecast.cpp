@@ -1,6 +1,7 @@
 #include "sim/model/resource_forecast.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <utility>
@@ -174,8 +175,7 @@ class Forecaster {
 
   void add_work_limits() {
     for (const ForecastLoad& load : forecast_loads(traffic_)) {
-      const double paused_ns =
-          load.part->plan.profile.pause_ns() * static_cast<double>(load.servers->each);
+      const double paused_ns = load.part->plan.profile.pause_ns() * static_cast<double>(load.each);
       for (const Profile::Limit& limit : load.part->plan.profile.limits) {
         if (limit.use == Use::kWork && load.requests_per_second > 0 &&
             load.requests_per_second < Traffic::kEndless) {
@@ -365,6 +365,16 @@ class Forecaster {
     }
   }
 
+  /// Instances that share whole partitions are full when the one with the most of them is.
+  [[nodiscard]] double useful_instances(const Profile::Call& call,
+                                        const ScenarioPlan::Part& callee) const {
+    const double instances = traffic_.instances(callee).times;
+    const auto* const partitions = find_in(call.limits, Use::kCallOfKey, &Profile::Limit::use);
+    return partitions == nullptr || partitions->size <= instances
+               ? instances
+               : partitions->size / std::ceil(partitions->size / instances);
+  }
+
   void add_call(const Traffic::Operation& caller, const Traffic::Callee& callee) {
     const Profile::Call& call = caller.profile->calls[callee.call];
     const Traffic::Operation& called = traffic_.operations()[callee.operation];
@@ -374,7 +384,7 @@ class Forecaster {
                                              : round_trip_of(callee.region, callee.operation);
     for (const Profile::Limit& limit : call.limits) {
       ResourceForecast resource = resource_of(*caller.part, limit);
-      resource.capacity *= limit.is_of_callee ? traffic_.instances(*called.part).times : 1;
+      resource.capacity *= limit.is_of_callee ? useful_instances(call, *called.part) : 1;
       Frequency own = rate;
       // Only a run shows which other keys share the unit of a popular one.
       constexpr double kUneven = 0.1;

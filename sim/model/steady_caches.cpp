@@ -124,8 +124,10 @@ class CacheBalancer {
     cache.object_bytes = use.object_bytes();
     if (const std::optional<double> stated = cache.profile->hit_ratio) {
       cache.miss_evenly(1 - *stated, bands_.size());
-      cache.contents =
-          std::make_shared<SettledCache>(SettledCache{.object_bytes = cache.object_bytes});
+      cache.contents = std::make_shared<SettledCache>(SettledCache{
+          .objects =
+              cache.profile->capacity / (cache.profile->counts_bytes ? cache.object_bytes : 1),
+          .object_bytes = cache.object_bytes});
       return cache;
     }
     const bool is_on_devices = cache.part->plan.profile.load.has_value();

@@ -49,6 +49,21 @@ Frequency Traffic::instances(const ScenarioPlan::Part& part, std::size_t group) 
     return fleet->second;
   }
   const std::vector<Profile::Servers>& servers = part.plan.profile.servers;
+  if (const FleetSize* const size = given_size(part)) {
+    if (part.plan.profile.instance_steps.empty() ||
+        part.plan.profile.instance_steps.front().name != "shard") {
+      // Users stay connected to their servers, so a new one takes none of their work.
+      const bool keeps_users = part.plan.profile.connection_bytes > 0 && !servers.empty();
+      return {static_cast<double>(keeps_users ? std::min(size->instances, servers.front().instances)
+                                              : size->instances)};
+    }
+    // Without a replica, its reads go to the primary, which has further work. A first replica may
+    // take reads from it.
+    const std::int64_t shards = size->instances / size->copies;
+    return {static_cast<double>(group == 0 ? shards : std::max(size->instances - shards, shards)),
+            {.may_be_more = size->copies > 1 && servers.size() == 1,
+             .may_be_less = size->copies == 1 && servers.size() > 1}};
+  }
   return {servers.empty() ? 1 : static_cast<double>(servers[group].instances)};
 }
 
@@ -61,6 +76,15 @@ void Traffic::follow(const KeyFlows& flows) {
     operation.requests = 0;
     operation.bound = flows.bound(operation);
     operation.works = collected(operation.profile->works, frequency_of);
+    if (const FleetSize* const size = given_size(*operation.part)) {
+      for (std::size_t index = 0; index < operation.works.size(); ++index) {
+        if (const Profile::Work& work = operation.profile->works[index];
+            work.servers > 0 && work.in_order) {
+          operation.works[index].times =
+              static_cast<double>(size->copies - 1);  // each replica applies it
+        }
+      }
+    }
     operation.delays = collected(operation.profile->delays, frequency_of);
     for (Callee& callee : operation.callees) {
       callee.frequency = flows.flow(operation, operation.profile->calls[callee.call]).frequency;
@@ -114,6 +138,20 @@ Traffic Traffic::with_misses(const std::map<std::string, double>& shares) const 
   other.given_misses_ = shares;
   other.settle();
   return other;
+}
+
+Traffic Traffic::with_sizes(const FleetSizes& sizes) const {
+  Traffic other = *this;
+  other.given_sizes_ = sizes;
+  if (sizes != given_sizes_) {
+    other.settle();
+  }
+  return other;
+}
+
+const FleetSize* Traffic::given_size(const ScenarioPlan::Part& part) const {
+  const auto size = given_sizes_.find(part.name);
+  return size == given_sizes_.end() ? nullptr : &size->second;
 }
 
 Traffic Traffic::scaled(double times) const {

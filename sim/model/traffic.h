@@ -9,6 +9,7 @@
 #include <vector>  // vector
 
 #include "sim/component/cache_profile.h"
+#include "sim/model/later_fleet.h"
 #include "sim/model/leeway.h"
 #include "sim/spec/scenario_plan.h"
 
@@ -129,6 +130,12 @@ class Traffic {
   /// The same load, if the caches with these names miss these shares of their reads.
   [[nodiscard]] Traffic with_misses(const std::map<std::string, double>& shares) const;
 
+  /// The same load, if these components have other sizes than the written ones.
+  [[nodiscard]] Traffic with_sizes(const FleetSizes& sizes) const;
+
+  /// Null if `with_sizes` has not changed it.
+  [[nodiscard]] const FleetSize* given_size(const ScenarioPlan::Part& part) const;
+
   [[nodiscard]] const ScenarioPlan& plan() const { return plan_; }
 
   [[nodiscard]] const std::vector<Operation>& operations() const { return operations_; }
@@ -172,6 +179,7 @@ class Traffic {
   std::vector<Cache> caches_;       // in the order of the scenario
   std::map<const ScenarioPlan::Part*, Frequency> fleets_;
   std::map<std::string, double> given_misses_;
+  FleetSizes given_sizes_;
   mutable std::shared_ptr<const KeySpace> key_space_;
   bool is_finite_ = true;
 };

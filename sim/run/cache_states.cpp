@@ -35,6 +35,15 @@ double requests_at(const Traffic& traffic, const ScenarioPlan::Part& part) {
   return sum;
 }
 
+/// True for the copy in a region to which no user goes at the start.
+bool is_standby(const Traffic& traffic, const Traffic::Cache& cache) {
+  return cache.reads <= 0 &&
+         std::ranges::any_of(traffic.caches(), [&](const Traffic::Cache& other) {
+           return other.reads > 0 &&
+                  other.common_name(traffic.plan()) == cache.common_name(traffic.plan());
+         });
+}
+
 class CacheAudit {
  public:
   CacheAudit(const ScenarioPlan& plan, RunResult& result)
@@ -87,7 +96,15 @@ class CacheAudit {
     // An overloaded store fills a cache only slowly.
     const bool grows = fill.growth_share > (result_.overloads.empty() ? kGrowthMin : 0) *
                                                (fill.miss_share - cache.miss_share);
-    if (cache.profile->hit_ratio && misses_more) {
+    if (is_standby(traffic_, cache) &&
+        std::ranges::any_of(result_.timeline, &TimelineEvent::is_fault)) {
+      add(NoticeCode::kFillingCache,
+          cache,
+          fmt::format("{} gets no reads before the failover, so it begins empty, and answers only "
+                      "{} of them",
+                      cache.name(),
+                      hits));
+    } else if (cache.profile->hit_ratio && misses_more) {
       add(NoticeCode::kStatedHits,
           cache,
           fmt::format(
@@ -96,6 +113,8 @@ class CacheAudit {
               "once, and that its hit_ratio is back after one ttl, or when it is full again",
               name,
               hits));
+    } else if (cache.profile->hit_ratio) {
+      note_unexpired(cache);
     } else if (is_asked && cache.contents) {
       return;
     } else if (is_asked && misses_more && grows &&
@@ -125,6 +144,32 @@ class CacheAudit {
                       name,
                       hits,
                       steady_text(cache)));
+    }
+  }
+
+  /// A server notices only that all of its misses stay unfilled, and not that those of one shard
+  /// do.
+  void note_unexpired(const Traffic::Cache& cache) {
+    constexpr double kExpiredMin = 0.1;
+    const double ttl = cache.profile->rules.ttl_seconds;
+    const Traffic empty = traffic_.with_misses({{cache.name(), 1}});
+    const auto is_behind = [&](const std::string& name) {
+      const ScenarioPlan::Part* const part = plan_.find_part(name);
+      return part != nullptr && part != cache.part &&
+             requests_at(empty, *part) > requests_at(traffic_, *part);
+    };
+    const auto outlasts_objects = [&](const TimelineEvent& event) {
+      return event.is_fault() && event.verb.harm == Harm::kStops &&
+             std::ranges::any_of(event.components, is_behind) &&
+             to_seconds(event.until.value_or(result_.duration) - event.since) > kExpiredMin * ttl;
+    };
+    if (ttl > 0 && std::ranges::any_of(result_.timeline, outlasts_objects)) {
+      add(NoticeCode::kGap,
+          cache,
+          fmt::format("{} keeps its stated hit_ratio during the fault, although objects that "
+                      "cannot be read again expire; to test that, give the users a key, and write "
+                      "warm: settled instead",
+                      cache.common_name(plan_)));
     }
   }
 
@@ -198,7 +243,10 @@ void settle_first_caches(const ScenarioPlan& plan,
   const Traffic traffic = first_traffic(plan);
   for (const Traffic::Cache& cache : traffic.caches()) {
     if (cache.contents && starts_settled(plan, *cache.profile)) {
-      components[static_cast<std::size_t>(cache.part - plan.parts.data())]->settle(cache.contents);
+      components[static_cast<std::size_t>(cache.part - plan.parts.data())]->settle(
+          cache.profile->hit_ratio && is_standby(traffic, cache)
+              ? std::make_shared<SettledCache>(SettledCache{.object_bytes = cache.object_bytes})
+              : cache.contents);
     }
   }
 }

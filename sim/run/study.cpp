@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/measure/pooled_evidence.h"
+#include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
 #include "sim/run/simulation.h"
@@ -84,6 +85,21 @@ std::uint64_t events_of(const std::vector<RunResult>& results) {
   return events;
 }
 
+/// The highest lag or backlog of a spike has no interval, but another seed may well exceed it.
+bool has_close_peak(const ScenarioPlan& plan, const RunResult& judged) {
+  constexpr double kClose = 0.75;
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const Measure& measure = plan.expectations[index].measure;
+    const ExpectationResult& one = judged.expectations[index];
+    if ((measure.info.pooling == Pooling::kHighest || measure.info.rule == LevelRule::kBacklog) &&
+        one.verdict == Verdict::kMet && one.comparison.starts_with('<') &&
+        used_of_limit(one) > kClose) {
+      return true;
+    }
+  }
+  return false;
+}
+
 /// True if a longer run would decide an open objective or claim. One run may be far off by chance,
 /// so further ones must agree if a claim has an unexpected verdict.
 bool needs_more(const ScenarioPlan& plan,
@@ -98,6 +114,10 @@ bool needs_more(const ScenarioPlan& plan,
       (std::ranges::count(judged.expectations, Verdict::kMissed, &ExpectationResult::verdict) > 0 ||
        steering.is_decided(replications.front()))) {
     return false;
+  }
+  if (!replications.front().steady && replications.size() < kReplicationsMin &&
+      has_close_peak(plan, judged)) {
+    return true;
   }
   judge_claims(plan.claims, replications, judged);
   const auto is_open = [](const auto& one) { return one.times_longer > 0; };

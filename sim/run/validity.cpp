@@ -12,8 +12,8 @@
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
-#include "sim/model/autoscaling.h"
-#include "sim/model/steady_loads.h"
+#include "sim/model/traffic.h"
+#include "sim/run/after_the_end.h"
 #include "sim/run/stability.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/timeline/timeline.h"
@@ -79,8 +79,8 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
   }
 }
 
-/// A random fault may not have come, and a change may not have ended. A move of data has a
-/// forecast.
+/// A random fault may not have come, and a change may not have ended. A copy has a
+/// forecast, but that says nothing about the harm of a cut-over.
 void note_open_events(const std::vector<TimelineEntry>& timeline,
                       std::span<const RunResult> replications,
                       RunResult& result) {
@@ -106,7 +106,13 @@ void note_open_events(const std::vector<TimelineEntry>& timeline,
   }
   for (const TimelineEvent& event : result.timeline) {
     for (const ComponentResult& part : result.components) {
-      const std::string& reason = event.outcome.reason;
+      const bool lacks_cut_over = std::ranges::any_of(part.moves, [](const DataMove& one) {
+        return one.kind != MoveKind::kReplicaCopy && !one.switched_at && !one.ended_at;
+      });
+      const std::string reason =
+          event.outcome.reason.empty() && lacks_cut_over
+              ? "its cut-over comes after the run; napkin plan --move tests it"
+              : event.outcome.reason;
       const bool has_forecast =
           reason.empty() &&
           std::ranges::any_of(part.moves, [](const DataMove& one) { return !one.ended_at; });
@@ -144,27 +150,6 @@ void note_collapses(const ScenarioPlan& plan,
   }
 }
 
-/// An autoscaler may wait for minutes before it removes the instances on which a run has relied.
-void note_shrinking_fleets(const ScenarioPlan& plan, RunResult& result) {
-  if (plan.controls.empty() || !result.overloads.empty() || !plan.keys.timeline.empty()) {
-    return;
-  }
-  for (const ResourceForecast& full : forecast_overloads(plan)) {
-    if (const Control* const scaler =
-            full.part == nullptr ? nullptr : autoscaler_of(plan, full.part->name)) {
-      result.notices.add({NoticeCode::kUnfinished,
-                          full.part->name,
-                          fmt::format("{} settles at {:.0f} instances of {}, which are too few: {}",
-                                      scaler->name,
-                                      Traffic(plan).instances(*full.part).times,
-                                      full.part->name,
-                                      full.in_words()),
-                          position_of(full.part->mark())});
-      return;
-    }
-  }
-}
-
 /// A share of calls says nothing about a time in which callers avoided their callee.
 void note_uncalled(const Expectation& objective,
                    std::span<const RunResult> replications,
@@ -188,11 +173,76 @@ void note_uncalled(const Expectation& objective,
   }
 }
 
+/// A harmless fault proves nothing if its target is not part of the system's calls.
+void note_unconnected_targets(const ScenarioPlan& plan, RunResult& result) {
+  std::set<std::string> targets;
+  for (const TimelineEvent& event : result.timeline) {
+    if (event.is_fault() && event.components.size() == 1) {
+      targets.insert(*event.components.begin());
+    }
+  }
+  if (targets.empty()) {
+    return;
+  }
+  const Traffic graph = Traffic::graph_of(plan);
+  std::set<std::string> called;
+  for (const Traffic::Source& source : graph.sources()) {
+    called.insert({source.part->path, graph.operations()[source.callee].part->path});
+  }
+  for (const Traffic::Operation& caller : graph.operations()) {
+    for (const Traffic::Callee& callee : caller.callees) {
+      called.insert(graph.operations()[callee.operation].part->path);
+    }
+  }
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    const Profile& profile = part.plan.profile;
+    if (targets.contains(part.name) && !called.contains(part.path) &&
+        (profile.are_instances_interchangeable || profile.connection_bytes > 0) &&
+        !profile.operations.empty()) {
+      result.notices.add({NoticeCode::kAdvice,
+                          part.name,
+                          fmt::format("Nothing calls {0}, so no request meets its fault; call an "
+                                      "operation such as {0}.{1}",
+                                      plan.common_name(part),
+                                      profile.operations.front().name),
+                          position_of(part.mark())});
+    }
+  }
+}
+
+/// A message that was given up is neither lost nor late, so the usual objectives do not see it.
+void note_given_up(const ScenarioPlan& plan, RunResult& result) {
+  for (const ComponentResult& queue : result.components) {
+    const std::string measure = "dead(" + queue.name + ")";
+    const auto* const dead = find_in(result.values, measure, &NamedValue::name);
+    const auto sees_them = [&queue](const Measure* one) {
+      return one->function == "dead" || queue.sent.contains(one->target.text());
+    };
+    if (dead != nullptr && dead->value > 0 && !plan.expectations.empty() &&
+        std::ranges::none_of(plan.measures(), sees_them)) {
+      result.notices.add(NoticeCode::kGivenUp,
+                         queue.name,
+                         fmt::format("{} gave up {} messages after their last attempt, and no "
+                                     "objective counts them; add {} == 0",
+                                     queue.name,
+                                     value_text(QuantityKind::kCount, dead->value),
+                                     measure));
+    }
+  }
+}
+
 bool invalidates(const Notice& notice, const Measure& measure, const RunResult& result) {
+  if (notice.code == NoticeCode::kCutOff) {
+    return !measure.window.end &&
+           (notice.subject == to_text(measure) ||
+            notice.subject == fmt::format("{}({})", measure.function, measure.target.text()));
+  }
+
   if (notice.code == NoticeCode::kNoValue || notice.code == NoticeCode::kUncalled) {
     return notice.subject == to_text(measure);
   }
-  if (notice.code == NoticeCode::kLoadNotReached || notice.code == NoticeCode::kEventNotReached) {
+  if (notice.code == NoticeCode::kLoadNotReached || notice.code == NoticeCode::kEventNotReached ||
+      notice.code == NoticeCode::kLaterOverload) {
     return measure.window.end.value_or(kTimeMax) > result.duration;
   }
   return notice.consequence() == Consequence::kInvalid;
@@ -217,7 +267,8 @@ void judge_validity(const ScenarioPlan& plan,
          position_of(warning.mark)});
   }
   note_collapses(plan, replications, result);
-  note_shrinking_fleets(plan, result);
+  note_later_overloads(plan, result);
+  note_given_up(plan, result);
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     ExpectationResult& objective = result.expectations[index];
     if (objective.verdict == Verdict::kMissed) {
@@ -228,6 +279,7 @@ void judge_validity(const ScenarioPlan& plan,
       continue;
     }
     note_uncalled(plan.expectations[index], replications, result);
+    note_rising_lag(plan.expectations[index], replications, result);
     const auto notice = std::ranges::find_if(result.notices.all, [&](const Notice& one) {
       return invalidates(one, plan.expectations[index].measure, result);
     });
@@ -238,9 +290,14 @@ void judge_validity(const ScenarioPlan& plan,
       objective.invalid = notice->code;
     }
   }
+  std::erase_if(result.notices.all, [&result](const Notice& one) {
+    return one.code == NoticeCode::kCutOff &&
+           find_in(result.expectations, one.text, &ExpectationResult::reason) == nullptr;
+  });
   result.timeline = events_of_all(replications);
   judge_timeline(plan.keys.timeline, result);
   note_open_events(plan.keys.timeline, replications, result);
+  note_unconnected_targets(plan, result);
 }
 
 }  // namespace napkin

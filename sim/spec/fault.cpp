@@ -1,6 +1,7 @@
 #include "sim/spec/fault.h"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -70,8 +71,11 @@ Node Experiment::applied_to(const Node& root, Diagnostics& diagnostics) const {
                 diagnostics);
   const Node added = origin ? placed_at(read, *origin) : read;
   std::vector<Node> entries = root.at("timeline").items();
-  std::erase_if(entries,
-                [this](const Node& one) { return !keeps_own_faults && !is_planned_entry(one); });
+  if (!keeps_own_faults && std::erase_if(entries, std::not_fn(is_planned_entry)) > 0) {
+    // A replacement is the answer to one of these faults.
+    std::erase_if(entries,
+                  [](const Node& one) { return one.at("do").text().ends_with(".replace"); });
+  }
   const Node timeline = Node::list(joined(std::move(entries), added.items()), added.mark());
   return Node::map(
       joined(without(root, {"timeline"}).entries(), {{"timeline", added.mark(), timeline}}),

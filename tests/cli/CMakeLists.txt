@@ -54,6 +54,8 @@ add_test(NAME Verdicts.AreMetOnlyForATestedSystem
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/valid_runs.py $<TARGET_FILE:napkin>)
 add_test(NAME Commands.ShareOneSteadyState
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/steady_state.py $<TARGET_FILE:napkin>)
+add_test(NAME Features.WorkInPairs
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/feature_pairs.py $<TARGET_FILE:napkin>)
 add_test(NAME Stores.ChangeTheirMembers
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/members.py $<TARGET_FILE:napkin>)
 add_test(NAME Checker.FindsWrongAnswers

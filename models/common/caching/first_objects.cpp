@@ -32,9 +32,20 @@ std::optional<Time> FirstObjects::take(std::uint64_t key, double used_share) {
   }
   const SettledCache::Band& band = *std::prev(next);
   const double drawn = static_cast<double>(algorithms::mix64(seed_, key) >> 11U) * 0x1p-53;
-  if (static_cast<double>(key) >= band.first + band.keys || drawn >= band.present ||
+  if (static_cast<double>(key) >= band.first + band.keys ||
+      (drawn >= band.present && (stale_for_ == Duration::zero() || band.stores <= 0)) ||
       taken_.find(key) != algorithms::IdSlots::kNone || (owns_ && !owns_(key))) {
     return std::nullopt;
+  }
+  if (drawn >= band.present) {  // its last object may still be stale
+    const double age = -math::log1p((band.present - drawn) / (1 - band.present)) / band.stores;
+    if (age + cache_->rules.ttl_seconds >= cache_->eviction_seconds ||
+        age >= to_seconds(stale_for_) ||
+        (cache_->rules.ttl_seconds == 0 && !cache_->free_at_eviction.empty())) {
+      return std::nullopt;
+    }
+    taken_.insert(key);
+    return stale_for_ - Law::to_duration(1e9 * age);
   }
   const double quantile = drawn / band.present;
   const double ttl = cache_->rules.ttl_seconds;

@@ -246,6 +246,8 @@ class ShardedStore : public WithMembers<WithClients<structures::StructureServers
   [[nodiscard]] CopyStream stream_to(const StoreMember& replica) const;
   /// A warning about members without their data; may be empty.
   [[nodiscard]] std::string lack_of_copies(std::size_t shard) const;
+  /// A caller that only reads may still take a promoted member for a replica.
+  void note_outdated_readers(Notices& notices) const;
   /// Acknowledged changes that are no longer in the log.
   [[nodiscard]] std::uint64_t lost(std::size_t shard) const;
   /// Age of the oldest change that a live replica has not applied.
@@ -257,6 +259,7 @@ class ShardedStore : public WithMembers<WithClients<structures::StructureServers
   bool callers_choose_;
   std::shared_ptr<const KeyPlacement> placement_;      // at the start
   std::vector<Entrance> entrances_;                    // by region if callers choose; otherwise one
+  std::vector<const ShardClient*> readers_;            // of replicas; for reports
   ShardList addresses_;                                // by shard
   std::vector<std::unique_ptr<StoreMember>> members_;  // as the endpoints
   std::unique_ptr<KeyMoves> moves_;                    // null if keys have never moved

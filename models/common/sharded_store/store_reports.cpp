@@ -26,9 +26,29 @@ std::string text_of(Duration time) {
       {.kind = QuantityKind::kDuration, .value = static_cast<double>(rounded), .whole = rounded});
 }
 
+/// The mean of the outages that have ended says nothing about a longer one that has not.
+void note_open_loss(const char* measure,
+                    const std::string& store,
+                    const PrimaryLosses& losses,
+                    Time now,
+                    Notices& notices) {
+  for (const auto& [shard, since] : losses.without_since) {
+    if (losses.count == 0 || now - since > losses.total / losses.count) {
+      notices.add(
+          NoticeCode::kCutOff,
+          fmt::format("{}({})", measure, store),
+          fmt::format(
+              "at the end of the run, {} has had no primary for {}", store, text_of(now - since)));
+      return;
+    }
+  }
+}
+
 }  // namespace
 
 void ShardedStore::report_notices(Notices& notices) const {
+  note_open_loss("fail_over_time", name(), observer_.losses(), kernel().now(), notices);
+  note_open_loss("restore_time", name(), observer_.restores(), kernel().now(), notices);
   if (control_) {
     control_->report_notices(notices);
   }
@@ -57,6 +77,7 @@ void ShardedStore::report_notices(Notices& notices) const {
       notices.add(NoticeCode::kFewCopies, name(), text);
     }
   }
+  note_outdated_readers(notices);
   if (moves_ && moves_->differences() > 0) {
     notices.add(
         NoticeCode::kRecopied,

@@ -1,5 +1,8 @@
 // The work of a store's client library: it chooses the server of a request.
 #include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
 
 #include "models/algorithms/hash/mix.h"
 #include "models/common/control/control_group.h"
@@ -76,6 +79,24 @@ class ShardedStore::ShardClient final : public Client {
     return follows_name_ ? store_.addresses_[shard].name.member(now()) : view_.known_primary(shard);
   }
 
+  /// Only a write, or the failure of a call, tells a caller of a new primary.
+  [[nodiscard]] bool reads_from_promoted() const {
+    for (std::size_t shard = 0; shard < std::min(view_.shards(), store_.shards()) && host().up();
+         ++shard) {
+      const std::size_t primary = store_.primary(shard).number();
+      const auto is_replica = [&](std::size_t index) {
+        const StoreMember& one = *store_.members_[index];
+        return one.number() != primary && one.host().up() &&
+               store_.addresses_[shard].is_listed(one.number());
+      };
+      if (view_.known_primary(shard) != primary &&
+          std::ranges::any_of(store_.addresses_[shard].indexes, is_replica)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
  private:
   /// For a client that enters through other members than the primary.
   struct Entry {
@@ -127,6 +148,10 @@ class ShardedStore::ShardClient final : public Client {
       return store_.member(shard, choose_entry(shard, now));
     }
     if (rules_.replicas_answer && !rules_.of(request.operation).changes) {
+      if (!std::exchange(has_read_replica_, true)) [[unlikely]] {
+        Turns::take();
+        store_.readers_.push_back(this);
+      }
       return store_.member(shard,
                            view_.choose_replica(shard, shared_.routing, now, near_in(shard)));
     }
@@ -212,12 +237,24 @@ class ShardedStore::ShardClient final : public Client {
   bool is_replicated_;
   bool follows_name_;  // without failovers, callers have no reason to look for another primary
   CallerView view_;
+  bool has_read_replica_ = false;
   bool chooses_shards_ = false;  // any shard could serve one of its requests
   std::vector<Entry> entries_;   // by shard
 };
 
 std::unique_ptr<Client> ShardedStore::make_client(const Client::Setup& setup) {
   return std::make_unique<ShardClient>(setup, *this);
+}
+
+void ShardedStore::note_outdated_readers(Notices& notices) const {
+  if (std::ranges::any_of(readers_, &ShardClient::reads_from_promoted)) {
+    notices.add(NoticeCode::kGap,
+                name(),
+                fmt::format("Callers still read from the promoted replica of {}, because only a "
+                            "write tells them of its new role; behind a proxy that checks roles, "
+                            "the other replicas would get these reads",
+                            name()));
+  }
 }
 
 /// With `sync`, a write waits for every replica.

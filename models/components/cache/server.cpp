@@ -74,8 +74,12 @@ void CacheServer::settle(const std::shared_ptr<const SettledCache>& cache,
                                   : static_cast<double>(keys.capacity);
   stated_.emplace(*options_.hit_ratio,
                   keys.ttl,
+                  options_.stale_for.value_or(Duration::zero()),
                   room,
                   RandomStream(host().region().seed(), host().name(), "stated hits"));
+  if (cache->objects == 0) {
+    stated_->clear();
+  }
   first_map_ = &first_map;
   unseen_.reply.bytes = first->bytes_each();
 }
@@ -152,7 +156,7 @@ const CachedObject* CacheServer::find_stale(std::uint64_t key) {
 
 void CacheServer::keep(std::uint64_t key, const CachedObject& object) {
   if (stated_) [[unlikely]] {
-    stated_->count_stored();
+    stated_->count_stored(now());
   }
   const bool has_jitter = options_.memory.ttl_jitter > 0;
   put_until(key, object, memory_.expiry_of(object, now(), has_jitter ? lives_.uniform() : 0.5));
@@ -192,7 +196,7 @@ Task<Reply> CacheServer::get(const Request& request) {
   if (outcome != ServiceOutcome::kServed) {
     co_return Reply::failed(Status::kOverloaded);
   }
-  if (stated_ && request.operation != ask_ && stated_->draws_miss()) [[unlikely]] {
+  if (stated_ && request.operation != ask_ && stated_->draws_miss(now())) [[unlikely]] {
     ++counts_.misses;
     co_return co_await get_missing(request, false);
   }

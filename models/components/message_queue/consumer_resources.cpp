@@ -5,6 +5,7 @@
 
 #include "models/components/message_queue/group_member.h"
 #include "models/components/message_queue/message_queue.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::components {
 
@@ -36,6 +37,20 @@ ConsumerHoldups::ConsumerHoldups(std::size_t consumer)
       partition_name_(consumer_resource("partition", consumer)),
       batch_time_name_(consumer_resource("batch_time", consumer)) {}
 
+ResourceState MessageQueue::Member::state_of_workers(ResourceState group, Time now) const {
+  const ResourceState own = state_of(workers_, {}, now);
+  std::int64_t owed = 0;
+  for (const auto& [partition, position] : positions_) {
+    owed += queue_.book_.owed(consumer_, partition);
+  }
+  group.capacity = own.capacity;
+  group.busy_ns = own.busy_ns;
+  group.served = own.served;
+  group.arrived = own.served + owed;
+  group.waiting = std::max<std::int64_t>(owed - workers_.in_use(), 0);
+  return group;
+}
+
 void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources) const {
   Component::add_resources(now, resources);
   for (Region* const region : regions()) {
@@ -51,7 +66,11 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
     for (const Members& members : members_) {
       for (std::size_t index = 0; members.consumer == consumer && index < members.list.size();
            ++index) {
-        pools.push_back(&members.list[index]->workers());
+        const Member& member = *members.list[index];
+        pools.push_back(&member.workers());
+        if (members.list.size() > 1 && member.is_crowded()) {
+          add_once(crowded_members_, &member);
+        }
       }
     }
     ResourceState state = workers_of(pools, now);
@@ -68,6 +87,11 @@ void MessageQueue::add_resources(Time now, std::vector<ResourceState>& resources
                                                   : keys.workers)};
     state.key.needed = keys.idles_in_batches() ? 1 : 0;
     resources.push_back(state);
+    for (const Member* const member : crowded_members_) {  // members cannot help each other
+      if (member->consumer() == consumer) {
+        resources.push_back(member->state_of_workers(state, now));
+      }
+    }
     if (const std::optional<Duration> limit = keys.batch_time()) {
       ResourceState& time =
           resources.emplace_back(late_batches_[consumer].state(now, owed, *limit));

@@ -62,6 +62,15 @@ class MessageQueue::Member final : private HostListener {
 
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
 
+  /// True if its partitions may have to wait for each other.
+  [[nodiscard]] bool is_crowded() const { return std::ssize(positions_) > keys().workers; }
+
+  [[nodiscard]] std::size_t consumer() const { return consumer_; }
+
+  /// Its workers, for which all messages of its partitions wait. `group` is the same for all
+  /// members.
+  [[nodiscard]] ResourceState state_of_workers(ResourceState group, Time now) const;
+
   [[nodiscard]] bool is_reading(std::uint32_t partition) const {
     return host().up() && !stops_ && positions_.contains(partition);
   }

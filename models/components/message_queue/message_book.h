@@ -112,6 +112,11 @@ class MessageBook {
     return removed_bytes_[partition];
   }
 
+  /// The messages of a partition with which a consumer group is not done.
+  [[nodiscard]] std::int64_t owed(std::size_t consumer, std::size_t partition) const {
+    return owed_[consumer][partition];
+  }
+
   /// The most messages of one partition with which a consumer group is not done.
   [[nodiscard]] std::int64_t most_owed(std::size_t consumer) const {
     return std::ranges::max(owed_[consumer]);

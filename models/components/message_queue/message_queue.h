@@ -311,7 +311,8 @@ class MessageQueue final : public WithMembers<WithClients<>>,
   std::optional<GroupOperations> group_operations_;       // nothing without consumer groups
   GroupRecord group_record_;
   std::vector<Members> members_;
-  std::vector<bool> has_members_;  // by consumer
+  mutable std::vector<const Member*> crowded_members_;  // for reports, which need a fixed order
+  std::vector<bool> has_members_;                       // by consumer
   // For reports, by consumer and partition: the time of deliveries, without the wait for a worker.
   std::vector<std::vector<Duration>> delivering_;
   std::deque<ConsumerHoldups> holdups_;             // by consumer

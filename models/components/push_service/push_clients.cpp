@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "models/algorithms/hash/mix.h"
 #include "models/components/push_service/push_server.h"
 
 namespace napkin::components {
@@ -102,9 +103,10 @@ class PushService::PushClient final : public Client {
     if (entry) {
       return servers[*entry & ~kBroken].get();
     }
+    const std::size_t first = algorithms::mix64(request.user) % servers.size();
     Server* second_best = nullptr;
     for (std::size_t turn = 0; turn < servers.size(); ++turn) {
-      const std::size_t index = (request.user + turn) % servers.size();
+      const std::size_t index = (first + turn) % servers.size();
       Server* const server = servers[index].get();
       if (service_.is_listed(index) && server != avoid && !health().avoids(index, now)) {
         if (server->connections > 0) {
@@ -113,7 +115,7 @@ class PushService::PushClient final : public Client {
         second_best = second_best == nullptr ? server : second_best;
       }
     }
-    return second_best == nullptr ? servers[request.user % servers.size()].get() : second_best;
+    return second_best == nullptr ? servers[first].get() : second_best;
   }
 
   [[nodiscard]] std::size_t choices(const Request&) const override {

@@ -21,7 +21,8 @@ std::vector<std::uint64_t>& PushService::Server::users() {
 }
 
 void PushService::Server::lose(const std::function<bool(std::uint64_t user)>& is_lost,
-                               Duration unnoticed) {
+                               Duration unnoticed,
+                               Duration least) {
   ConnectionMap& map = service_.connections_;
   std::vector<std::uint64_t> lost;
   for (const std::uint64_t user : users()) {
@@ -33,7 +34,7 @@ void PushService::Server::lose(const std::function<bool(std::uint64_t user)>& is
   std::erase_if(users_, is_lost);
   connections -= std::ssize(lost);
   half_closed += host().paused() ? std::ssize(lost) : 0;
-  service_.send_back(lost, unnoticed);
+  service_.send_back(lost, unnoticed, least);
 }
 
 void PushService::Server::drain(Duration time) {
@@ -89,6 +90,19 @@ void PushService::Server::host_restarted() {
   service_.connections_.for_each_on(
       number_ | kBroken, [this](std::uint64_t user) { service_.returning_.insert(user); });
   service_.connections_.disconnect_all(number_ | kBroken);
+}
+
+/// After a power failure, the devices wait until enough of their heartbeats have failed.
+void PushService::pass_through(Host& balancer) {
+  passages_.add(balancer, [this, &balancer] {
+    const bool is_silent = balancer.crash_manner() != CrashManner::kProcessDies;
+    const CheckRules beats = device_keys_->check.value_or(CheckRules{});
+    for (const auto& server : servers_) {
+      server->lose([&](std::uint64_t user) { return passages_.balancer_of(user) == &balancer; },
+                   is_silent ? beats.every : 0s,
+                   is_silent ? (beats.failures - 1) * beats.every + beats.timeout : 0s);
+    }
+  });
 }
 
 bool PushService::lacks_connection(std::uint64_t user, std::optional<std::uint32_t> entry) const {

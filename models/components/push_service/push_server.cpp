@@ -104,6 +104,7 @@ Task<Reply> PushService::Server::accept(const Request& request, const Packet& pa
   }
   ++connections;
   service_.returning_.erase(request.user);
+  service_.passages_.record(request.user, packet.caller());
   if (service_.announce(request.user, true)) {
     const Time since = host().kernel().now();
     co_await host().sleep(service_.news_delay_);

@@ -22,7 +22,9 @@ class PushService::Server final : public KeyedServer, private HostListener {
   void end_connection(std::uint64_t user);
 
   /// The devices of these users leave, although the connection map still names this server.
-  void lose(const std::function<bool(std::uint64_t user)>& is_lost, Duration unnoticed = {});
+  void lose(const std::function<bool(std::uint64_t user)>& is_lost,
+            Duration unnoticed = {},
+            Duration least = {});
 
   /// Closes its connections evenly over this time.
   void drain(Duration time);

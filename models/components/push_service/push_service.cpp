@@ -214,11 +214,13 @@ void PushService::forget(std::uint32_t entry) {
   }
 }
 
-void PushService::send_back(const std::vector<std::uint64_t>& users, Duration unnoticed) {
+void PushService::send_back(const std::vector<std::uint64_t>& users,
+                            Duration unnoticed,
+                            Duration least) {
   std::vector<std::vector<UserReturns::Return>> by_place(devices_.size());
   for (const std::uint64_t user : users) {
     const Duration noticed =
-        Law::to_duration(waits_.uniform() * static_cast<double>(unnoticed.count()));
+        least + Law::to_duration(waits_.uniform() * static_cast<double>(unnoticed.count()));
     const Duration wait = add_saturating(noticed, options_.reconnect_after.sample_duration(waits_));
     by_place[homes_->place_of(user)].push_back({add_checked(kernel().now(), wait), user});
   }

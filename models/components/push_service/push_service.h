@@ -11,6 +11,7 @@
 #include "models/common/servers/host_keys.h"
 #include "models/common/servers/life/replica_set.h"
 #include "models/components/push_service/connection_map.h"
+#include "models/components/push_service/passages.h"
 #include "models/components/push_service/user_homes.h"
 #include "models/components/push_service/user_returns.h"
 #include "sim/component/component_kind.h"
@@ -64,6 +65,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   }
 
   [[nodiscard]] std::int64_t connections_at(std::size_t instance) const override;
+  void pass_through(Host& balancer) override;
 
   void connect(const Directory& directory) override;
   void start() override;
@@ -125,8 +127,11 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   /// An entry has left the connection map.
   void forget(std::uint32_t entry);
 
-  /// The users connect again after `reconnect_after`. Each needs up to `unnoticed` to find out.
-  void send_back(const std::vector<std::uint64_t>& users, Duration unnoticed = {});
+  /// The users connect again after `reconnect_after`. Each needs `least`, and up to `unnoticed`
+  /// more, to find out.
+  void send_back(const std::vector<std::uint64_t>& users,
+                 Duration unnoticed = {},
+                 Duration least = {});
   /// In seconds; the first connections are older than the run.
   [[nodiscard]] ConnectionMap::Tick tick() const;
   void close_idle();
@@ -140,6 +145,7 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   std::optional<CallTarget> on_connect_;
   std::optional<CallTarget> through_;
   ConnectionMap connections_{0, 0};
+  Passages passages_;
   std::vector<std::unique_ptr<Server>> servers_;
   std::unique_ptr<IdleCheck> idle_check_;
   std::shared_ptr<const ClientKeys> device_keys_;

@@ -256,7 +256,7 @@ components:
   db: {kind: sql, replicas: 2, replication: async, fail_over_after: 1min}
 run: {duration: 5s, trace: false}
 timeline: [{at: 3s, pause: "db.shard[0].node[1]"}]
-expect: ['lag(db) < 1s', 'lag(db) < 3s']
+expect: ['lag(db) < 1s', 'lag(db, 0s..5s) < 3s', 'lag(db) < 3s']
 )";
   Diagnostics diagnostics;
   const ScenarioPlan plan = plan_of(text, diagnostics);
@@ -265,6 +265,7 @@ expect: ['lag(db) < 1s', 'lag(db) < 3s']
   EXPECT_EQ(result.replications, 1U);
   EXPECT_EQ(result.expectations[0].verdict, Verdict::kMissed);
   EXPECT_EQ(result.expectations[1].verdict, Verdict::kMet);
+  EXPECT_EQ(result.expectations[2].invalid, NoticeCode::kCutOff);  // a longer run misses it
   EXPECT_NEAR(*result.expectations[0].value, 2e9, 0.1e9);
 }
 

@@ -10,7 +10,7 @@
 #include "sim/scenario/product.h"
 #include "sim/spec/scenario_plan.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 struct TimelineMove {
   std::size_t entry = 0;
@@ -36,4 +36,4 @@ struct TimelineMove {
 /// By time. A move at a random time is left out.
 [[nodiscard]] std::vector<TimelineMove> moves_of(const ScenarioPlan& plan);
 
-}  // namespace napkin::planning
+}  // namespace napkin

@@ -1,4 +1,4 @@
-#include "planning/timeline_moves.h"
+#include "sim/model/timeline_moves.h"
 
 #include <algorithm>
 #include <map>
@@ -14,7 +14,7 @@
 #include "sim/model/component_model.h"
 #include "sim/model/part_product.h"
 
-namespace napkin::planning {
+namespace napkin {
 
 namespace {
 
@@ -155,4 +155,4 @@ std::vector<TimelineMove> moves_of(const ScenarioPlan& plan) {
   return moves;
 }
 
-}  // namespace napkin::planning
+}  // namespace napkin

@@ -1,0 +1,141 @@
+#include "sim/model/later_fleet.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "sim/base/ranges.h"
+#include "sim/model/autoscaling.h"
+#include "sim/model/system_model.h"
+#include "sim/model/timeline_moves.h"
+
+namespace napkin {
+
+namespace {
+
+/// The planned entries that happen once and stay, by time.
+std::multimap<Time, std::size_t> lasting_changes(const ScenarioPlan& plan, Time until) {
+  std::multimap<Time, std::size_t> entries;
+  for (std::size_t index = 0; index < plan.keys.timeline.size(); ++index) {
+    const TimelineEntry& entry = plan.keys.timeline[index];
+    if (entry.kind->traits.is_planned && entry.when.at && *entry.when.at <= until &&
+        !entry.when.lasting && !entry.when.every) {
+      entries.emplace(*entry.when.at, index);
+    }
+  }
+  return entries;
+}
+
+FleetSizes sizes_at(const SystemModel& model, Time until) {
+  const ScenarioPlan& plan = model.plan();
+  const std::multimap<Time, std::size_t> entries = lasting_changes(plan, until);
+  const std::vector<TimelineMove> moves =
+      entries.empty() ? std::vector<TimelineMove>() : moves_of(plan);
+  FleetSizes sizes;
+  for (const ComponentModel& component : model.components()) {
+    const auto address = parse_address(component.name());
+    if (entries.empty() || !address || autoscaler_of(plan, component.name()) != nullptr) {
+      continue;
+    }
+    const FleetSize first{.instances = component.instances, .copies = component.copies.value};
+    FleetSize size = first;
+    for (const auto& [time, index] : entries) {
+      const TimelineVerb& verb = *plan.keys.timeline[index].verb;
+      const auto move = std::ranges::find_if(moves, [&, entry = index](const TimelineMove& one) {
+        return one.entry == entry && one.component == component.name() &&
+               !one.plan.size_key.empty();
+      });
+      if (move != moves.end() && move->plan.servers == 0) {
+        continue;  // a split gives the same servers more shards
+      }
+      if (move != moves.end()) {
+        size.instances = size.instances * move->plan.size_after / move->plan.size_before;
+        size.copies = move->size_path == component.copies.key ? move->plan.size_after : size.copies;
+      } else if (const std::optional<MoveCause> cause = verb.move_at(*address)) {
+        const bool is_of_each_shard =
+            component.profile().addable_replicas > 0 && !cause->is_of_one_part;
+        const std::int64_t shards = is_of_each_shard ? size.instances / size.copies : 1;
+        size.instances = std::max(size.instances + shards * cause->added, shards);
+        size.copies = is_of_each_shard ? size.instances / shards : size.copies;
+      }
+      if (const std::int64_t cores = verb.parts_of(*address, "core"); cores > 0) {
+        size.cores = cores;
+      }
+    }
+    if (size != first) {
+      sizes[component.name()] = size;
+    }
+  }
+  return sizes;
+}
+
+bool stops_servers(const TimelineEntry& entry) {
+  return entry.kind->traits.harm == Harm::kStops && entry.when.at;
+}
+
+/// How many of a fleet these addresses name. Its servers go to the zones in turn.
+std::int64_t named_among(const ScenarioPlan& plan,
+                         const ScenarioPlan::Part& part,
+                         std::int64_t servers,
+                         const std::vector<std::string>& targets) {
+  const ScenarioPlan::Region& region = plan.regions[part.region];
+  std::int64_t named = 0;
+  for (std::int64_t index = 0; index < servers; ++index) {
+    const std::string zone = fmt::format("{}.zone[{}]", region.name, index % region.keys.zones);
+    const bool is_in_zone =
+        part.spread.empty() && part.machines.empty() && find_in(targets, zone) != nullptr;
+    named +=
+        is_in_zone || find_in(targets, fmt::format("{}[{}]", part.name, index)) != nullptr ? 1 : 0;
+  }
+  return named;
+}
+
+}  // namespace
+
+FleetSizes sizes_after_timeline(const SystemModel& model) {
+  return sizes_at(model, kTimeMax);
+}
+
+std::vector<Survivors> survivors_of_timeline(const SystemModel& model) {
+  constexpr std::size_t kFaultsMax = 16;
+  const ScenarioPlan& plan = model.plan();
+  std::set<Time> times;
+  for (const TimelineEntry& entry : plan.keys.timeline) {
+    if (stops_servers(entry) && times.size() < kFaultsMax) {
+      times.insert(entry.when.at.value_or(0s));
+    }
+  }
+  std::vector<Survivors> all;
+  for (const Time now : times) {
+    Survivors left{.sizes = sizes_at(model, now), .lasts = true};
+    for (const TimelineEntry& entry : plan.keys.timeline) {
+      const Duration age = now - entry.when.at.value_or(0s);
+      if (stops_servers(entry) && age >= 0s && age < entry.when.lasting.value_or(kTimeMax)) {
+        add_once(left.lost, entry.verb->target());
+        left.lasts = left.lasts && !entry.when.lasting && !entry.kind->traits.is_moment;
+      }
+    }
+    const FleetSizes whole = left.sizes;
+    for (const ComponentModel& fleet : model.components()) {
+      if (!fleet.profile().are_instances_interchangeable ||
+          autoscaler_of(plan, fleet.name()) != nullptr) {
+        continue;
+      }
+      FleetSize size = whole.contains(fleet.name()) ? whole.at(fleet.name())
+                                                    : FleetSize{.instances = fleet.instances};
+      if (const std::int64_t lost = named_among(plan, *fleet.part, size.instances, left.lost);
+          lost > 0 && lost < size.instances) {
+        size.instances -= lost;
+        left.sizes[fleet.name()] = size;
+      }
+    }
+    if (left.sizes != whole) {
+      all.push_back(std::move(left));
+    }
+  }
+  return all;
+}
+
+}  // namespace napkin
