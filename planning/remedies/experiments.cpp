@@ -7,6 +7,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
+#include "sim/stats/fullness.h"
 
 namespace napkin::planning {
 
@@ -356,7 +357,8 @@ bool Experiments::add_best_change(Remedy& remedy, const Goals& goals) {
         best->changes.back().candidate.key_class == KeyClass::kCapacity;
     if (left < least || is_as_good_and_free ||
         (!best && candidate.is_of_cause &&
-         (!present.run->overloads.empty() || (candidate.is_hardware && remedy.changes.empty())))) {
+         (!present.run->overloads.empty() || is_full(level_at(*present.run, candidate)) ||
+          (candidate.is_hardware && remedy.changes.empty())))) {
       least = std::min(least, left);
       best = std::move(larger);
     }

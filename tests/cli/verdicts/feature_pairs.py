@@ -177,6 +177,12 @@ class Caches(Pairs):
 
 
 class Queues(Pairs):
+    def test_a_spike_gets_more_partitions_together_with_more_workers(self):
+        answer = self.napkin(1, "why", JOBS, "jobs={partitions: 1, consumers: [{call: worker.run, workers: 1}]}",
+                             "users.arrivals={poisson: 10/s, spikes: [{at: 2s, for: 8s, times: 8}]}",
+                             "expect=[lag(jobs) < 3s]")
+        self.assertRegex(answer, r"Fix: --set \S+(partitions|workers)=\S+ --set \S+(partitions|workers)=")
+
     def test_the_first_allowance_of_a_limiter_proves_nothing(self):
         gate = "components.gate={kind: limiter, per: 1min, limit: %d, to: [worker.run]}"
         through = "jobs.consumers[0].call=gate.run"
