@@ -90,6 +90,19 @@ class LoadCheck {
     }
   }
 
+  /// A library may ask for a pool for each shard, whatever it calls.
+  void check_pool_scope() {
+    const Node per = part_.node.at("client").at("connections").at("per");
+    const std::vector<InstanceStep>& steps = part_.plan.profile.instance_steps;
+    if (per && per.text() != "component" && per.mark().origin() != Origin::kProduct &&
+        !part_.plan.profile.load && (steps.empty() || steps.front().name != "shard")) {
+      warn(NoticeCode::kNoEffect,
+           "client",
+           fmt::format("per has no effect, because {} has no shards", name_),
+           "remove it");
+    }
+  }
+
   /// The limits of a consumer hold for all of its replicas together.
   void check_workers(const Profile::Call& call, const ScenarioPlan::Part& callee) {
     const Profile& profile = callee.plan.profile;
@@ -146,6 +159,7 @@ void check_loads(ScenarioPlan& plan) {
   for (const ScenarioPlan::Part& part : plan.parts) {
     const Profile& profile = part.plan.profile;
     LoadCheck check(plan, part);
+    check.check_pool_scope();
     if (profile.load) {
       check.check_spikes(*profile.load);
       check.check_curve(*profile.load);

@@ -94,7 +94,7 @@ void declare(Declaration<PushService::Options>& keys) {
   keys.include(&Options::host);
   keys.check([](const Options& options, const KeyPlaces& places) {
     check_client(options.client, {}, places);
-    for (const std::string key : {"linger", "connections"}) {
+    for (const std::string key : {"linger", "connections", "within"}) {
       if (options.client && options.client->node.at(key)) {
         places.error_at(options.client->node.at(key),
                         key + " has no effect on the connections of devices",

@@ -33,6 +33,7 @@ REGIONS = {"regions": {"east": {}, "west": {}}, "links": [{"between": ["east", "
 def read_product(name: str) -> tuple[str, set[str]]:
     """The kind, and the path of each value and of each map around one."""
     text = (PRODUCTS / f"{name}.yaml").read_text(encoding="utf-8")
+    text = re.sub(r"^moves:\n( .*\n)+", "", text, flags=re.M)  # these are keys of an action, not of the component
     paths = {path for base in re.findall(r"^extends: (\w+)", text, re.M) for path in read_product(base)[1]}
     for key in re.findall(r'^ +- \{?key: "?([\w.?\[\]]+)', text, re.M):
         steps = key.replace("?", "").replace("[]", "[0]").split(".")

@@ -59,7 +59,7 @@ REFUSED = [
     r"^(?!service|clients|balancer|key_value)\w+\.client\.balance",
     r"^(?!clients|sql|counters)\w+\.client\.entry",
     r"^(?!(service|balancer|cache|sql)\.)\w+\.client\.like",
-    r"^channel_service\.client\.next_server", r"^push_service\.client\.(linger|connections)",
+    r"^channel_service\.client\.next_server", r"^push_service\.client\.(linger|connections|within)",
     r"^clients\.client\.cancels",
     r"^controller\.scale_down\.up_to", r"^queue\.publisher\.retry\.conflicts", r"^service\.liveness\.successes"]
 
@@ -106,6 +106,10 @@ CIRCUMSTANCES = {
     r"^balancer\.idle_timeout": ["components.web.idle_timeout=10ms"],
     r"^service\.idle_timeout": ["components.USERS.connections={idle_timeout: 1min}"],
     r"^cdn\.streams": [".timeout=500ms", "components.pictures.bandwidth=1Mbps"],
+    r"^balancer\.streams": [".timeout=500ms", "components.users.arrivals.poisson=2/s",
+                            "components.web={bandwidth: 1Mbps, on: {page: [{respond: ok, bytes: 100kB}]}}"],
+    r"^service\.client\.connections\.per": ["PARENT.max=1"],
+    r"\.connections\.per": ["components.stock={kind: sql, shards: 4}", "CALL=stock.write", "PARENT.max=1"],
     r"^push_service\.connection_bytes": [".users=1M", ".connected=1M", ".replicas=1"],
     r"^queue\.bytes_max": ["components.buyers.bytes=500kB"],
     r"^queue\.consumers\[0\]\.silent_for": ["PARENT.timeout=1min", 'timeline=[{at: 1s, pause: "workers[0]"}]'],
@@ -170,8 +174,11 @@ CIRCUMSTANCES = {
     r"\.tied": ["components.stock={kind: service, replicas: 2, cores: 1, on: {job: [{work: {exponential: 5ms}}]}}",
                 "CALL=stock.job", "PARENT.hedge_after=0s"],
     r"\.connections\.timeout": ["PARENT.max=1", "timeline=[{at: 1s, pause: TARGET, for: 1s}]"],
-    r"^key_value\.copy_rate": [".rows=10k", "timeline=[{at: 1s, add: {to: NAME, nodes: 1}}]"],
+    r"^key_value\.(copy|send)_rate": [".rows=10k", "timeline=[{at: 1s, add: {to: NAME, nodes: 1}}]"],
     r"^sql\.copy_rate": [".rows=100k", "timeline=[{at: 1s, add: {to: NAME, replicas: 1}}]"],
+    r"^counters\.copy_rate": [*REPLICATED, "planning.data.NAME.size=1GB",
+                              "timeline=[{at: 1s, add: {to: NAME, replicas: 1}}]"],
+    r"^queue\.copy_rate": ["planning.data.NAME.size=1GB", "timeline=[{at: 1s, add: {to: NAME, nodes: 1}}]"],
     # queues
     r"\.metadata_every": ["timeline=[{at: 1s, set: NAME.partitions, to: 64}]"],
     r"^queue\.(replicas|election_jitter)": [".brokers=3", ".replicas=3", ".replication=raft"],
