@@ -128,9 +128,8 @@ keeps:
     why: The callers of a proxy belong to the application. Most HTTP clients try the next address of a name.
 gaps:
   - what: >-
-      least_request avoids a host that loses power, whereas a real host that reboots attracts nearly all requests. The
-      former keeps its open requests, and the latter closes them first. For a reboot, kill it and isolate it a moment
-      later.
+      A real host that reboots attracts nearly all requests. It closes its open requests first, whereas one that loses
+      power keeps them, so least_request avoids it. For a reboot, kill it and isolate it a moment later.
     when: [callee_unreachable]
   - what: >-
       Unlike in Envoy, a successful check does not end an ejection by outlier detection, and no host is ejected by its
