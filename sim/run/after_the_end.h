@@ -1,4 +1,4 @@
-// What a run has begun, and only a longer one would show.
+// Finds overloads and lags that only a longer run would reach.
 #pragma once
 
 #include <span>

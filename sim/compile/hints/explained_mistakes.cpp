@@ -124,7 +124,7 @@ class MistakeExplainer {
       return (!corrected_.empty() && one.mark.file() == "correction") ||
              covered_.contains(name_of(one));
     });
-    // What the corrected kind lacks is told after that correction, on which it depends.
+    // Missing keys depend on the corrected kind, so their errors follow that correction.
     for (Diagnostic& mistake : all) {
       if (const auto kind = corrected_kinds_.find(spot_of(mistake.mark));
           kind != corrected_kinds_.end() && mistake.message.starts_with("missing")) {
