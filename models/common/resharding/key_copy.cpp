@@ -25,9 +25,11 @@ namespace {
 constexpr Duration kCopyTimeout = 1s;
 constexpr std::int64_t kPatienceMax = 4096;
 
-/// The patience after an answer that took this long.
-std::int64_t patience_after(Duration latency) {
-  return std::min<std::int64_t>(1 + 2 * latency / kCopyTimeout, kPatienceMax);
+/// The patience after a call that took this long. A call outlasts its timeout only if the caller
+/// was paused, which says nothing about the other side.
+std::int64_t patience_after(Duration latency, Duration timeout) {
+  return latency > timeout ? timeout / kCopyTimeout
+                           : std::min<std::int64_t>(1 + 2 * latency / kCopyTimeout, kPatienceMax);
 }
 
 /// How often a shard that has all changes asks for further ones.
@@ -204,7 +206,7 @@ Task<Reply> KeyMover::fetch(KeyFlow flow, BatchRoom room) {
     if (is_only_slow) {
       source.patience = std::min(2 * source.patience, kPatienceMax);
     } else if (reply.ok() || reply.status == Status::kTimeout) {
-      source.patience = reply.ok() ? patience_after(now - sent) : 1;
+      source.patience = reply.ok() ? patience_after(now - sent, request.deadline - sent) : 1;
     }
   }
   co_return reply;
@@ -367,7 +369,7 @@ Task<bool> KeyMover::import(std::size_t from,
                         .content = Content::of(
                             structures::Arguments{.moved = std::move(data), .moved_bytes = bytes})};
   const Reply reply = co_await Call(host(), member_, request);
-  import_patience_ = patience_after(host().kernel().now() - sent);
+  import_patience_ = patience_after(host().kernel().now() - sent, request.deadline - sent);
   co_return reply.ok();
 }
 

@@ -23,6 +23,13 @@ constexpr Duration kPause = 1s;
 /// On the wire, for each member of a ring.
 constexpr std::size_t kMemberBytes = 64;
 
+Duration patience_for(const Request& message,
+                      const KeyValueOperations& operations,
+                      const KeyValueOptions& options) {
+  return std::min(message.operation == operations.move ? kPatienceWithCopies : kPatience,
+                  options.dead_after);
+}
+
 /// Changes of the ring are rare and can wait, so the group needs few messages.
 algorithms::RaftOptions raft_options() {
   algorithms::RaftOptions options;
@@ -137,6 +144,7 @@ Task<bool> RingChanges::tell_all(Request message) {
       left.push_back(NodeId{number});
     }
   }
+  Time sent = control().host().kernel().now();
   left = co_await ask(std::move(left), message);
   while (!left.empty() && control().leads()) {
     // A node that copies its keys answers late. It is not down if it answers another message.
@@ -144,7 +152,12 @@ Task<bool> RingChanges::tell_all(Request message) {
     if (co_await go_on_without(co_await ask(left, adoption()), asked)) {
       co_return false;
     }
-    co_await control().host().sleep(kPause);
+    if (asked - sent < patience_for(message,
+                                    operations_,
+                                    rings_.options())) {  // after a timeout, it has waited enough
+      co_await control().host().sleep(kPause);
+    }
+    sent = control().host().kernel().now();
     left = co_await ask(std::move(left), message);
   }
   silent_since_.clear();
@@ -154,10 +167,8 @@ Task<bool> RingChanges::tell_all(Request message) {
 /// Returns the nodes that did not answer.
 Task<RingChanges::Nodes> RingChanges::ask(Nodes nodes, Request message) {
   Host& host = control().host();
-  const bool copies = message.operation == operations_.move;
   message.deadline =
-      add_checked(host.kernel().now(),
-                  std::min(copies ? kPatienceWithCopies : kPatience, rings_.options().dead_after));
+      add_checked(host.kernel().now(), patience_for(message, operations_, rings_.options()));
   Gather replies(host, nodes.size());
   for (const NodeId node : nodes) {
     replies.send(ring().member(node), message);
