@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "planning/faults/trial_window.h"
 #include "planning/judgement.h"
 #include "planning/moves/move_cost.h"
+#include "planning/moves/rate_search.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
@@ -79,7 +81,8 @@ class MovePlanning {
       written.overload.reset();
       report_.written = written;
     } else if (report_.bytes > 0 && !blame_cut_over(written)) {
-      find_fastest(written);
+      find_fastest_copy(
+          written, runs_, load_, std::bind_front(&MovePlanning::try_rate, this), report_);
     }
     report_.events_for_rates = trials_.effort().events;
     if (written.duration.copy > 2 * to_seconds(runs_.flowing() - runs_.start() + kLossAfter)) {
@@ -300,7 +303,7 @@ class MovePlanning {
   }
 
   /// Moves the bound of the search that this rate improves.
-  bool try_rate(double rate, std::uint64_t other_seed = 0) {
+  bool try_rate(double rate, std::uint64_t other_seed) {
     const double streams = report_.move.plan.streams;
     rate = streams * round_to_digits(rate / streams, 2);
     const std::string setting = report_.move.setting_for(rate);
@@ -311,58 +314,6 @@ class MovePlanning {
     trials_.tell(setting, trial.verdict);
     (trial.verdict == Verdict::kMet ? report_.fastest : report_.too_fast) = trial;
     return trial.verdict == Verdict::kMet;
-  }
-
-  /// Ends at a missed objective, at the rate that the servers reach, or when the copy is shorter
-  /// than a stretch. Another seed confirms the answer.
-  void find_fastest(const CopyTrial& written) {
-    constexpr double kLargeStep = 4;
-    constexpr double kResolution = 1.25;
-    constexpr int kStepsMax = 8;
-    constexpr double kSlowest = 1.0 / 50;
-    std::optional<CopyTrial>& good = report_.fastest;
-    std::optional<CopyTrial>& bad = report_.too_fast;
-    (written.verdict == Verdict::kMet ? good : bad) = written;
-    const double top = report_.bytes / to_seconds(runs_.stretch());
-    for (int step = 0; step < kStepsMax; ++step) {
-      if (good && bad && bad->reached() > kResolution * good->reached() && !good->is_held_back) {
-        try_rate(std::sqrt(good->reached() * bad->reached()));
-      } else if (good && !bad && !good->is_held_back && kResolution * good->wanted < top) {
-        try_rate(std::min(kLargeStep * good->wanted, top));
-      } else if (!good && bad && bad->reached() > kSlowest * written.reached()) {
-        try_rate(bad->reached() / kLargeStep);
-      } else if (good && bad && good->wanted != written.wanted &&
-                 good->reached() > kClearlyLower * bad->reached()) {
-        good = written.verdict == Verdict::kMet
-                   ? std::optional(written)
-                   : std::nullopt;  // chance has decided between the two
-        try_rate(bad->reached() / kResolution);
-      }
-    }
-    const double known = written.verdict == Verdict::kMet ? written.reached() : 0;
-    double rate = good && good->wanted != written.wanted ? good->wanted : 0;
-    for (int step = 0; step < kStepsMax / 2 && rate > known && !try_rate(rate, 1); ++step) {
-      rate = bad.value_or(written).reached() / kResolution;
-      good = known > 0 ? std::optional(written) : std::nullopt;
-    }
-    const bool is_too_late =
-        written.verdict == Verdict::kMet && report_.verdict() == Verdict::kMissed;
-    if (good && (bad || good->is_held_back) &&
-        !(is_too_late && kShareOfFastest * good->reached() <= written.rate)) {
-      // It is slower than a rate that holds, so it needs no run.
-      const double streams = report_.move.plan.streams;
-      const double slower =
-          streams * round_to_digits(kShareOfFastest * good->reached() / streams, 2);
-      std::vector<CopyStream> scaled = runs_.move_in(report_.stretches.copy)->streams;
-      for (CopyStream& stream : scaled) {
-        stream.rate *= slower / written.rate;
-        stream.write_load *=
-            report_.move.plan.kind == MoveKind::kReplicaCopy ? 1 : written.rate / slower;
-      }
-      report_.recommended =
-          CopyTrial{.wanted = slower, .rate = slower, .duration = load_.duration({{1, scaled}})};
-    }
-    report_.has_searched = true;
   }
 
   void add_transfer_cost(const PriceBook& prices, const CopyTrial& written) {

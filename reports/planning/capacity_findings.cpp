@@ -66,20 +66,6 @@ std::string headline_without_load(const CapacityReport& report) {
                      rounded_text(answer, answer.trials.begin()->first));
 }
 
-/// The largest load that leaves the reserve.
-std::optional<double> load_with_reserve(const CapacityReport& report) {
-  const std::optional<double> load = report.load();
-  if (!load) {
-    return std::nullopt;
-  }
-  const double most = *load / (1 + report.conditions.reserve);
-  double lower = most;
-  while (report.answer.parameter.round(lower) > most * (1 + 1e-9) && lower > most / 2) {
-    lower *= 0.999;
-  }
-  return report.answer.parameter.round(lower);
-}
-
 std::string capacity_headline(const CapacityReport& report) {
   const auto text = [&report](double load) { return rounded_text(report.answer, load); };
   const std::optional<double> load = report.load();
@@ -151,46 +137,6 @@ std::string arithmetic_text(const PartLimit::Arithmetic& forecast) {
                      cores == 1 ? "core" : "cores");
 }
 
-/// "p99(view) < 40ms breaks first: 52ms at 1.3k/s". Empty if no load was too high.
-std::string breaks_first_text(const CapacityReport& report) {
-  const auto* const missed = report.answer.first_missed();
-  // The whole system may carry a load that its slice has missed.
-  const bool is_refuted = missed != nullptr && report.confirmed >= missed->first;
-  const auto* const whole =
-      find_in(report.confirmations, Verdict::kMissed, &planning::Confirmation::verdict);
-  if (missed == nullptr || (is_refuted && whole == nullptr)) {
-    return "";
-  }
-  const std::string load = report.answer.text(is_refuted ? whole->load : missed->first);
-  const planning::Shortfall& shortfall = is_refuted ? whole->shortfall : missed->second.shortfall;
-  if (!shortfall.failure.empty()) {
-    return fmt::format("At {}, {}", load, trouble_text(shortfall));
-  }
-  if (const std::optional<ExpectationResult>& objective = shortfall.broken) {
-    if ((objective->measure.text.empty() || objective->invalid == NoticeCode::kLaterOverload) &&
-        !objective->reason.empty()) {
-      return fmt::format("{} is ruled out by {}: {}", load, objective->text, objective->reason);
-    }
-    const std::string value = objective->failed   ? "failed requests"
-                              : !objective->value ? "no value"
-                                                  : with_unit(*objective->value, objective->unit);
-    return fmt::format("{} breaks first: {} at {}", objective->text, value, load);
-  }
-  if (const std::optional<Overload>& overload = shortfall.overload) {
-    return fmt::format(
-        "{} breaks first: at {}, {} requests per second arrive there, of which it handles {}",
-        overload->component,
-        load,
-        with_prefix(overload->arrivals_per_second),
-        with_prefix(overload->capacity_per_second));
-  }
-  return shortfall.full ? fmt::format("{} breaks first: it is {} busy at {}",
-                                      shortfall.full->name,
-                                      whole_percent(shortfall.full->busy),
-                                      load)
-                        : "";
-}
-
 /// The bottleneck and the parts that limit the system after it.
 Table limits_table(const CapacityAnswer& answer) {
   constexpr std::size_t kRowsMax = 4;
@@ -247,12 +193,6 @@ std::string bottleneck_text(const CapacityAnswer& answer) {
                      bottleneck,
                      next->name(),
                      answer.parameter.text(answer.parameter.round(next->full_at)));
-}
-
-/// Nothing if the reserve asks for even less.
-std::optional<double> advised_load(const CapacityReport& report) {
-  const std::optional<double> advised = report.answer.advised_load();
-  return advised < load_with_reserve(report) ? advised : std::nullopt;
 }
 
 std::string advised_load_text(const CapacityReport& report) {
@@ -335,6 +275,63 @@ std::string check_text(const CapacityReport& report, const LoadRequest& scenario
 
 }  // namespace
 
+std::optional<double> load_with_reserve(const CapacityReport& report) {
+  const std::optional<double> load = report.load();
+  if (!load) {
+    return std::nullopt;
+  }
+  const double most = *load / (1 + report.conditions.reserve);
+  double lower = most;
+  while (report.answer.parameter.round(lower) > most * (1 + 1e-9) && lower > most / 2) {
+    lower *= 0.999;
+  }
+  return report.answer.parameter.round(lower);
+}
+
+std::optional<double> advised_load(const CapacityReport& report) {
+  const std::optional<double> advised = report.answer.advised_load();
+  return advised < load_with_reserve(report) ? advised : std::nullopt;
+}
+
+std::string breaks_first_text(const CapacityReport& report) {
+  const auto* const missed = report.answer.first_missed();
+  // The whole system may carry a load that its slice has missed.
+  const bool is_refuted = missed != nullptr && report.confirmed >= missed->first;
+  const auto* const whole =
+      find_in(report.confirmations, Verdict::kMissed, &planning::Confirmation::verdict);
+  if (missed == nullptr || (is_refuted && whole == nullptr)) {
+    return "";
+  }
+  const std::string load = report.answer.text(is_refuted ? whole->load : missed->first);
+  const planning::Shortfall& shortfall = is_refuted ? whole->shortfall : missed->second.shortfall;
+  if (!shortfall.failure.empty()) {
+    return fmt::format("At {}, {}", load, trouble_text(shortfall));
+  }
+  if (const std::optional<ExpectationResult>& objective = shortfall.broken) {
+    if ((objective->measure.text.empty() || objective->invalid == NoticeCode::kLaterOverload) &&
+        !objective->reason.empty()) {
+      return fmt::format("{} is ruled out by {}: {}", load, objective->text, objective->reason);
+    }
+    const std::string value = objective->failed   ? "failed requests"
+                              : !objective->value ? "no value"
+                                                  : with_unit(*objective->value, objective->unit);
+    return fmt::format("{} breaks first: {} at {}", objective->text, value, load);
+  }
+  if (const std::optional<Overload>& overload = shortfall.overload) {
+    return fmt::format(
+        "{} breaks first: at {}, {} requests per second arrive there, of which it handles {}",
+        overload->component,
+        load,
+        with_prefix(overload->arrivals_per_second),
+        with_prefix(overload->capacity_per_second));
+  }
+  return shortfall.full ? fmt::format("{} breaks first: it is {} busy at {}",
+                                      shortfall.full->name,
+                                      whole_percent(shortfall.full->busy),
+                                      load)
+                        : "";
+}
+
 Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) {
   const CapacityAnswer& found = report.answer;
   const std::string missed = breaks_first_text(report);
@@ -386,68 +383,6 @@ Findings findings_of(const CapacityReport& report, const LoadRequest& scenario) 
   answer.note(effort_text(report.effort) + ".");
   answer.add_command(report.load() ? check_text(report, scenario) : "");
   return answer;
-}
-
-Json json_of(const CapacityReport& report) {
-  const CapacityAnswer& answer = report.answer;
-  const Json::Array parts = collected(answer.limits(), [](const PartLimit& limit) -> Json {
-    return Json::Object{{"busy", limit.busy},
-                        {"forecast", limit.forecast},
-                        {"full_at", limit.full_at},
-                        {"name", limit.name()}};
-  });
-  Json::Object units{{"busy", "ratio"}, {"forecast", "ratio"}};
-  for (const char* const name : {"advised_load",
-                                 "asked",
-                                 "full_at",
-                                 "highest",
-                                 "holds",
-                                 "likely",
-                                 "load",
-                                 "load_with_reserve",
-                                 "lowest",
-                                 "recovers"}) {
-    units.emplace(name, answer.parameter.unit());
-  }
-  const Json::Array tried = collected(answer.trials, [&units](const auto& one) -> Json {
-    return Json::Object{{"load", one.first},
-                        {"measures", measures_json(one.second.point.row, units)},
-                        {"verdict", to_string(one.second.judged.verdict)}};
-  });
-  Json::Object document{{"advised_load", advised_load(report)},
-                        {"asked", report.wanted},
-                        {"breaks_first", breaks_first_text(report)},
-                        {"complete", report.stop_reason.empty()},
-                        {"empty_caches",
-                         collected(report.empty_caches,
-                                   [](const auto& one) -> Json {
-                                     return Json::Object{{"cache", one.cache},
-                                                         {"full_at", one.load},
-                                                         {"name", one.resource}};
-                                   })},
-                        {"highest", report.too_high()},
-                        {"holds", report.confirmed},
-                        {"incomplete_reason", report.stop_reason},
-                        {"likely", answer.capacity.load},
-                        {"load", report.load()},
-                        {"load_with_reserve", load_with_reserve(report)},
-                        {"lowest", report.load()},
-                        {"recovers", report.recovery ? report.recovery->load : std::nullopt},
-                        {"tried", tried},
-                        {"verdict", to_string(report.verdict())},
-                        {"parts", parts}};
-  if (report.uncertain) {
-    document["uncertain"] = json_of(*report.uncertain);
-  }
-  if (report.reduction) {
-    document["searched_on"] = report.reduction->text();
-  }
-  if (const planning::Confirmation* const full = report.confirmation()) {
-    document["full_run"] = Json::Object{{"load", full->load},
-                                        {"trouble", trouble_text(full->shortfall)},
-                                        {"verdict", to_string(full->verdict)}};
-  }
-  return versioned(std::move(document), "max", std::move(units));
 }
 
 }  // namespace napkin::reports

@@ -1,10 +1,22 @@
 #pragma once
 
+#include <optional>
+#include <string>
+
 #include "planning/capacity/capacity.h"
 #include "reports/files/json.h"
 #include "reports/planning/findings.h"
 
 namespace napkin::reports {
+
+/// The largest load that leaves the reserve.
+[[nodiscard]] std::optional<double> load_with_reserve(const planning::CapacityReport& report);
+
+/// Nothing if the reserve asks for even less.
+[[nodiscard]] std::optional<double> advised_load(const planning::CapacityReport& report);
+
+/// "p99(view) < 40ms breaks first: 52ms at 1.3k/s". Empty if no load was too high.
+[[nodiscard]] std::string breaks_first_text(const planning::CapacityReport& report);
 
 /// `scenario` is that of the search, for a command that checks the answer.
 [[nodiscard]] Findings findings_of(const planning::CapacityReport& report,
