@@ -9,6 +9,7 @@
 
 #include "planning/changing_load.h"
 #include "planning/judgement.h"
+#include "planning/later_servers.h"
 #include "planning/settled_start.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/slice.h"
@@ -269,6 +270,15 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
   RunResult result = saves_events_
                          ? run(scenario)
                          : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
+  if (judge_trial(result).verdict == Verdict::kMet && skip_to_later_servers(plan, result)) {
+    RunResult later = run(scenario);
+    for (ExpectationResult& objective : later.expectations) {
+      objective.text += " after the move";
+    }
+    if (judge_trial(later).verdict != Verdict::kMet) {
+      return later;
+    }
+  }
   keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
                                                        : result.notices);
   return result;

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planning/later_servers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
@@ -102,10 +103,6 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
     PartLimit limit{.component = component.name,
                     .resource = resource.name,
                     .busy = lasting_share(resource, change)};
-    const std::optional<double> times =
-        times_until_full(traffic, component.name, resource.name, limit.busy);
-    limit.full_at = load * times.value_or(1 / limit.busy);
-    limit.is_shielded = !times;
     const bool is_processor = resource.role == ResourceRole::kHardware && resource.name != "disk";
     for (const ResourceForecast& forecast : forecasts) {
       if (is_processor && forecast.servers && forecast.resource != kLog &&
@@ -117,6 +114,13 @@ std::vector<PartLimit> part_limits(const RunResult& result, const ScenarioPlan& 
         limit.forecast = std::max(limit.forecast, forecast.load);
       }
     }
+    if (is_still_changing(result, component.name)) {  // the run has not had its later servers
+      limit.busy = std::max(limit.busy, limit.forecast);
+    }
+    const std::optional<double> times =
+        times_until_full(traffic, component.name, resource.name, limit.busy);
+    limit.full_at = load * times.value_or(1 / limit.busy);
+    limit.is_shielded = !times;
     limits.push_back(std::move(limit));
   }
   for (const ResourceForecast& log : forecasts) {

@@ -12,12 +12,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "planning/later_servers.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
 #include "sim/base/text.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/autoscaling.h"
+#include "sim/model/later_fleet.h"
 #include "sim/model/system_model.h"
 #include "sim/spec/address_book.h"
 
@@ -118,13 +120,19 @@ std::vector<std::string> sample_of(const std::vector<Instance>& instances, std::
 /// The instances of all parts with this name; a component may have a part in each region or group.
 std::vector<Instance> instances_named(const ScenarioPlan& plan,
                                       const RunResult& healthy,
-                                      const std::string& name) {
+                                      const std::string& name,
+                                      const FleetSizes& later) {
   std::vector<Instance> instances;
   for (const ScenarioPlan::Part& part : plan.parts) {
     if (part.name == name || part.name.starts_with(name + ".") ||
         part.name.starts_with(name + "[")) {
       const std::size_t first = instances.size();
       add_instances(part.name, part.plan.profile.instance_steps, instances);
+      if (part.plan.profile.instance_steps.size() == 1 && later.contains(part.name) &&
+          !planning::is_still_changing(healthy, part.name)) {
+        instances.resize(std::min(instances.size(),
+                                  first + static_cast<std::size_t>(later.at(part.name).instances)));
+      }
       if (instances.size() > first) {
         mark_busiest(busiest_addresses(healthy, part.name), std::span(instances).subspan(first));
       }
@@ -307,14 +315,17 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
   const std::size_t mistakes_before = diagnostics.count();
   std::vector<Candidate> candidates;
   std::vector<InstanceSample> samples;
-  bool has_autoscaler = false;
+  // A trial's fault comes after the planned changes, so it cannot hit a server that they remove.
+  const FleetSizes later =
+      plan.keys.timeline.empty() ? FleetSizes() : sizes_after_timeline(SystemModel(plan));
+  bool may_shrink = false;
   while (count && !rest.empty()) {
     const std::string name(trimmed(take_until(rest, ",")));
-    const std::vector<Instance> instances = instances_named(plan, healthy, name);
+    const std::vector<Instance> instances = instances_named(plan, healthy, name, later);
     std::vector<std::string> addresses =
         instances.empty() ? addresses_of(plan, name, diagnostics) : sample_of(instances, most);
-    has_autoscaler = has_autoscaler ||
-                     (autoscaler_of(plan, name) != nullptr && addresses.size() == instances.size());
+    may_shrink = may_shrink || ((autoscaler_of(plan, name) != nullptr || !later.empty()) &&
+                                addresses.size() == instances.size());
     if (addresses.size() < instances.size()) {
       samples.push_back({name, addresses.size(), instances.size()});
     }
@@ -329,8 +340,9 @@ FailureCases read_failure_cases(const ScenarioPlan& plan,
     diagnostics.error(Mark{}, fmt::format("{} names no parts", quote(text)), kFailureExample);
     return {};
   }
-  // An autoscaled fleet may be smaller at this load than it is written. Then all of it fails.
-  if (*count > candidates.size() && !has_autoscaler) {
+  // An autoscaler or the timeline may make a fleet smaller than it is written. Then all of it
+  // fails.
+  if (*count > candidates.size() && !may_shrink) {
     diagnostics.error(
         Mark{},
         fmt::format(

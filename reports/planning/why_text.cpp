@@ -251,10 +251,16 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
       report.weaknesses.tried > 0 && std::ranges::none_of(report.explained, is_a_miss);
   if (text.empty() || has_cliffs) {
     const Answer answer = answer_of(report.result);
+    // The headline of an untested objective gives the reason itself.
+    const bool is_untested =
+        std::ranges::any_of(report.result.expectations,
+                            [](const ExpectationResult& one) { return one.invalid.has_value(); });
     const bool is_all = text.empty();
     text += is_all ? "" : "\n";
-    say(fmt::format(
-        "{} {}{}", answer.word, answer.headline, is_all ? " There is no cause to explain." : ""));
+    say(fmt::format("{} {}{}",
+                    answer.word,
+                    answer.headline,
+                    is_all && !is_untested ? " There is no cause to explain." : ""));
     list(has_cliffs ? cliffs_of(report.weaknesses) : std::vector<std::string>());
   }
   const Notices others = untold_notices(report.result).only([&report](const Notice& notice) {

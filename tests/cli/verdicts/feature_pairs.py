@@ -117,6 +117,26 @@ class Moves(Pairs):
         answer = self.napkin(1, "plan --move", MERGE, "load=100/s", "expect=[utilisation(db) < 60%]")  # 80% of two
         self.assertNotIn("keeps the objectives", answer)
 
+    def test_the_capacity_has_the_latency_of_the_later_servers(self):
+        # A mean of 32ms is twice the work, which a queue with constant work has when it is 2/3 busy: at 83/s.
+        answer = json.loads(self.napkin(1, "plan --max load --effort 0 --json", MERGE, "expect=[mean(write) < 32ms]"))
+        self.assertTrue(60 < answer["load"] < 84, answer["load"])
+        self.assertAlmostEqual(answer["parts"][0]["full_at"], 125, delta=1)
+        self.assertNotIn("no cause", self.napkin(None, "why", MERGE))
+
+    def test_a_trial_kills_no_removed_server(self):
+        fewer = "sockets.replicas=4", "timeline=[{at: 1s, remove: {from: sockets, replicas: 2}}]", "load=50/s"
+        answer = self.napkin(0, ["plan", "--survive", "any 1 of sockets"], SOCKETS, *fewer)
+        self.assertIn("sockets[1]", answer)
+        self.assertNotIn("sockets[2]", answer)
+        self.napkin(1, ["plan", "--survive", "any 3 of sockets"], SOCKETS, *fewer)
+
+    def test_a_short_spike_does_not_set_the_pace_of_a_long_copy(self):
+        self.assertRegex(self.napkin(  # 750MB at 5MB/s; during the spike, the copy has half that rate
+            1, "plan --move --effort 0", MERGE, "db={shards: 1, write: 4ms, rows: 100k, row_bytes: 10kB}",
+            "users.arrivals={poisson: 100/s, spikes: [{at: 100s, for: 20s, times: 4}]}", "run.duration=260s",
+            "timeline[0].with={shards: 4, copy: 5MB/s, step: 1s}"), r"takes about (2min [3-5]|3min 1?)\ds")
+
     def test_a_split_adds_no_capacity(self):
         self.assertNotIn("After the", self.napkin(
             0, "estimate", MERGE, "db.replicas=2", "timeline[0].with={shards: 8, by: splitting}"))
@@ -235,6 +255,10 @@ class PushServers(Pairs):
         failed, = self.values(SOCKETS, ["failed(deliver)"], "components.rooms=" + rooms, "phones.calls=rooms.publish",
                               "kill=rooms@2s..3s")
         self.assertAlmostEqual(failed / (200 * 2 * 10 / 2), 1, delta=0.1)
+
+    def test_the_story_tells_the_undelivered_pushes_before_a_few_failed_requests(self):
+        story = self.napkin(0, "run", SOCKETS, "kill=sockets@2s..2.2s")  # half of 200/s, for 4.2s
+        self.assertRegex(story, r"about (3[89]|4[0-6])0 deliver messages found no working connection")
 
     def test_all_servers_share_the_pushes_to_offline_users(self):
         busy = self.measured(SOCKETS, "utilisation(sockets) < 90%", "sockets.connected=500")
