@@ -46,6 +46,16 @@ def event(draw: random.Random) -> dict[str, Any]:
     return {"at": f"{draw.randrange(500, 6000)}ms", **draw.choice(kinds)}
 
 
+def operation(draw: random.Random) -> dict[str, Any]:
+    store, member = draw.choice([("texts", "texts[1]"), ("rows", "rows.shard[1].node[0]"), ("jobs", "jobs[2]")])
+    kinds: list[dict[str, Any]] = [
+        {"do": draw.choice(["rows", "jobs"]) + ".switch_over"}, {"do": f"{member}.replace"},
+        {"do": f"{store}.roll", "with": {"start_up": "500ms", "cores": 3}}, {"remove": {"from": member}},
+        {"add": {"to": "rows", "replicas": 1, "region": draw.choice(REGIONS)}},
+        {"set": f"{store}.copy_rate", "to": "1MB/s"}]
+    return {"at": f"{draw.randrange(500, 6000)}ms", **draw.choice(kinds)}
+
+
 def system(seed: int, rate: int) -> dict[str, Any]:
     draw = random.Random(seed)
     calls = ["texts.put", "texts.get", "rows.write", "rows.read", "jobs.publish", "files.put", "files.get"]
@@ -60,7 +70,8 @@ def system(seed: int, rate: int) -> dict[str, Any]:
                 for call in calls]}},
             "workers": {"kind": "service", "regions": REGIONS, "on": {"finish": [{"work": "200us"}]}},
             **stores(draw)},
-        "run": {"seed": seed, "duration": f"{SECONDS}s"}, "timeline": [event(draw) for _ in range(5)]}
+        "run": {"seed": seed, "duration": f"{SECONDS}s"},
+        "timeline": [event(draw) for _ in range(5)] + [operation(draw) for _ in range(3)]}
 
 
 def results(napkin: pathlib.Path, file: pathlib.Path, threads: int) -> list[bytes]:
