@@ -5,6 +5,7 @@
 #   group    three servers, which agree by Raft. Each step of the change waits until all nodes know the last one
 #   gossip   each node for itself. Once per second, it exchanges its list of members with one other node
 #
+# The stores start empty, so a new node need not wait for old rows from the other region.
 # With gossip, each region learns only of the two nodes that joined there. Now the regions have different rings. A key
 # can have most of its owners on either side, so both accept its writes, and reads on one side miss those of the other.
 # A quorum promises something only if all nodes agree on the owners.
@@ -31,8 +32,8 @@ components:
       - {call: gossip.get, as: read_gossip, share: 25%}
       - {call: gossip.put, as: write_gossip, share: 25%}
     key: {uniform: {low: 0, high: 999}}
-  group: {kind: key_value, regions: {east: 3, west: 3}, rows: 1k}
-  gossip: {kind: key_value, regions: {east: 3, west: 3}, rows: 1k, topology: gossip}
+  group: {kind: key_value, regions: {east: 3, west: 3}, rows: 0}
+  gossip: {kind: key_value, regions: {east: 3, west: 3}, rows: 0, topology: gossip}
 
 run: {seed: 1, duration: 90s}
 
@@ -48,7 +49,7 @@ expect:
 claims:
   - {says: reads see the last write as r + w > n, from: rule of thumb, measure: current(group), value: 100%}
   - {says: this holds only while all nodes agree on the owners, from: our claim, measure: violations(gossip),
-     is: at_least, value: 1}
+     is: at_least, value: 100}
 
 fails_without:
   the control group: [components.group.topology=gossip]
