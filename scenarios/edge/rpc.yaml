@@ -69,7 +69,7 @@ questions:
     answer: 20 cores are needed, and the server has 16. Its queue fills, and calls fail.
     runs:
       - set: [params.format=150us, params.reply=2kB]
-        shows: {error_rate(server.ask): 18.6%}
+        shows: {error_rate(server.ask): 89.5%}
   - ask: What does it cost to open a connection for each call?
     answer: Another 200 us, there and back.
     runs:

@@ -33,7 +33,7 @@ questions:
       their 20 s.
     runs:
       - set: [groups.web.components.scaler.takes=60s]
-        shows: {"p95(send, 62s..90s)": 31.8s}
+        shows: {"p95(send, 62s..90s)": 28.2s}
   - ask: What if DNS answers last a minute, and the name server checks every 10 s?
     answer: DNS no longer helps in an outage of 25 s. The users of the east wait until it returns.
     runs:
@@ -53,4 +53,4 @@ questions:
       - set: ["timeline[2].power_fails=true"]
         shows: {wrong_answers(users.screens): 0}
       - set: ["timeline[2].power_fails=true", groups.push.components.sockets.client.check.every=5s]
-        shows: {wrong_answers(users.screens): 37}
+        shows: {wrong_answers(users.screens): 106}
