@@ -87,6 +87,25 @@ class CacheAudit {
            hit_percent(1 - cache.miss_share);
   }
 
+  /// In an overload, a cache may never fill. After a fault of the cache, its start does not matter.
+  [[nodiscard]] std::string filling_text(const Traffic::Cache& cache,
+                                         const std::string& hits) const {
+    const bool will_fill = result_.overloads.empty();
+    const bool was_stopped =
+        std::ranges::any_of(result_.timeline, [&cache](const TimelineEvent& event) {
+          return event.is_fault() && event.verb.harm == Harm::kStops &&
+                 event.components.contains(cache.part->name);
+        });
+    const char* const outlook = will_fill ? ", and will reach " : ", instead of ";
+    return fmt::format(
+        "{} {}: it answers {} of the reads{}{}",
+        cache.common_name(plan_),
+        will_fill ? "is still filling" : "has not settled",
+        hits,
+        cache.is_known() ? outlook + steady_text(cache) : "",
+        cache.contents && (will_fill || !was_stopped) ? "; warm: settled starts there" : "");
+  }
+
   void note_start(const Traffic::Cache& cache, const CacheFill& fill) {
     constexpr double kGrowthMin = 0.25;  // of the misses
     const std::string name = cache.common_name(plan_);
@@ -127,13 +146,7 @@ class CacheAudit {
                       obstacle_text(cache.obstacle),
                       hits));
     } else if (misses_more && grows) {
-      add(NoticeCode::kFillingCache,
-          cache,
-          fmt::format("{} is still filling: it answers {} of the reads{}{}",
-                      name,
-                      hits,
-                      cache.is_known() ? ", and will reach " + steady_text(cache) : "",
-                      cache.contents ? "; warm: settled starts there" : ""));
+      add(NoticeCode::kFillingCache, cache, filling_text(cache, hits));
     } else if (cache.profile->first_objects > 0 && cache.bound.is_exact() &&
                cache.has_exact_reads && cache.contents &&
                exceeds(cache.miss_share, fill.miss_share, fill) && keeps_its_load(cache, fill)) {

@@ -168,6 +168,12 @@ class Moves(Pairs):
 
 
 class Caches(Pairs):
+    def test_no_hit_ratio_is_promised_in_a_collapse(self):
+        answer = self.napkin(1, "run -v", OUTAGE, "memo={ttl: 1h, behind: {timeout: 200ms}}",
+                             "db={cores: 1, read: 50ms}", "timeline=[]")  # 100 misses a second, for 20 reads
+        self.assertIn("memo has not settled", answer)
+        self.assertNotIn("will reach", answer)
+
     def test_a_standby_region_begins_without_its_stated_hits(self):
         self.check(1, STANDBY)  # 200 misses a second, for a store that serves 100
         self.check(0, STANDBY, "db.cores=4")
