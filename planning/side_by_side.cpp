@@ -29,8 +29,7 @@ void Trials::run_side_by_side(std::size_t count,
       is_decided = true;
     }
   };
-  run_in_parallel(
-      count, options_.runner.threads, run_one, [&](std::size_t) { return !is_decided; });
+  run_in_parallel(count, runner_.threads, run_one, [&](std::size_t) { return !is_decided; });
   for (const Branch& one : branches) {
     add_runs(one.trials.effort_, one.trials.highest_load_);
     notices_.merge(one.trials.notices_);

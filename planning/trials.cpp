@@ -5,41 +5,15 @@
 #include <limits>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "planning/changing_load.h"
 #include "planning/judgement.h"
-#include "planning/later_servers.h"
-#include "planning/settled_start.h"
 #include "sim/base/ranges.h"
-#include "sim/compile/slice.h"
 #include "sim/measure/pooled_evidence.h"
 #include "sim/model/system_model.h"
-#include "sim/spec/evidence_keys.h"
 
 namespace napkin::planning {
 
 namespace {
-
-/// Enough to use two cores. A fixed number, so that the answer is the same on every machine.
-constexpr std::uint32_t kReplicationsFirst = 2;
-
-/// "expect=[error_rate(view) < 1%, ...]", for all operations that users call.
-std::string usual_objectives(const ScenarioPlan& plan) {
-  std::string list;
-  for (const ScenarioPlan::Part& part : plan.parts) {
-    for (const Profile::Source& source : part.plan.profile.sources) {
-      const std::string& name = source.to.operation;
-      const std::vector<std::string>& measured = part.plan.profile.measured;
-      const std::string objective = "error_rate(" + name + ") < 1%";
-      if (std::ranges::find(measured, name) != measured.end() &&
-          list.find(objective) == std::string::npos) {
-        list += (list.empty() ? "" : ", ") + objective;
-      }
-    }
-  }
-  return "expect=[" + list + "]";
-}
 
 /// Makes the run of a variant up to ten times as long. A run with faults or changes gets
 /// replications instead, because more time would thin them out.
@@ -121,174 +95,28 @@ RunSize size_of(const RunResult& result) {
   return {result.steady, seconds > 0 ? static_cast<double>(result.events) / seconds : 0};
 }
 
-Trials::Trials(Options options) : options_(std::move(options)) {
-  options_.scenario.evaluates_ranges = true;
-  const CompiledScenario scenario = options_.runner.load(options_.scenario);
-  if (!options_.scenario.slice.empty()) {
-    Diagnostics diagnostics;
-    for (Diagnostic& popular : popular_keys(whole_plan())) {
-      diagnostics.add(std::move(popular));
-    }
-    diagnostics.throw_if_any();
-  }
-  ranges_ = scenario.tree.ranges;
-  // The growth and the faults of a month change no run.
-  std::erase_if(ranges_, [](const ValueRange& one) { return one.path.starts_with("planning."); });
-  // Unknown places make the answer an upper bound instead.
-  for (const auto& wait : evidence_keys(scenario.plan).waits) {
-    std::erase_if(ranges_,
-                  [&wait](const ValueRange& one) { return one.path == "params." + wait.first; });
-  }
-  written_duration_ = scenario.plan.keys.run.duration;
-  if (scenario.plan.expectations.empty()) {
-    own_objectives_ = false;
-    default_objectives_ = usual_objectives(scenario.plan);
-  }
-  if (options_.may_reduce) {
-    reduction_ = reduction_for(scenario.plan, options_.scenario.slice.empty());
-  }
-  moves_peaks_ = !peak_settings(scenario.plan, {.until = scenario.plan.keys.run.duration}).empty();
-}
-
-std::string Trials::slice() const {
-  return reduction_ && !reduction_->slice.empty() ? reduction_->slice : options_.scenario.slice;
-}
-
-CompiledScenario Trials::load_as_written(const std::vector<std::string>& settings,
-                                         const std::string& slice,
-                                         const std::optional<Experiment>& experiment) const {
-  LoadRequest arguments = options_.scenario;
-  arguments.settings = joined(std::move(arguments.settings), settings);
-  if (!default_objectives_.empty()) {
-    arguments.settings.push_back(default_objectives_);
-  }
-  arguments.slice = slice;
-  arguments.experiment = experiment;
-  CompiledScenario scenario = options_.runner.load(arguments);
-  RunKeys& run = scenario.plan.keys.run;
-  run.trace = true;  // for the causes
-
-  run.replications = std::max(run.replications, kReplicationsFirst);
-  return scenario;
-}
-
-/// Without a window, the peaks must be in the run as it is written.
-CompiledScenario Trials::load_with_peaks(const std::vector<std::string>& settings,
-                                         const std::string& slice,
-                                         const std::optional<PeakWindow>& window,
-                                         const std::optional<Experiment>& experiment) const {
-  CompiledScenario scenario = load_as_written(settings, slice, experiment);
-  const PeakWindow wanted = window.value_or(PeakWindow{.until = scenario.plan.keys.run.duration});
-  std::vector<std::string> peaks = peak_settings(scenario.plan, wanted);
-  if (!peaks.empty() && !slice.empty()) {  // settings are those of the whole system
-    peaks = peak_settings(load_as_written(settings, "", experiment).plan, wanted);
-  }
-  if (!peaks.empty()) {
-    scenario = load_as_written(joined(settings, peaks), slice, experiment);
-  }
-  const std::vector<std::string> sizes = settled_sizes(scenario.plan);
-  if (!sizes.empty() && slice.empty()) {
-    try {
-      scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
-    } catch (const ScenarioError& error) {  // another key may need the written size
-      const Diagnostic& obstacle = error.diagnostics().front();
-      scenario.plan.warnings.push_back(
-          {obstacle.mark,
-           1,
-           fmt::format("the fleets begin as written, because {} fails: {}",
-                       fmt::join(sizes, ", "),
-                       obstacle.message),
-           {},
-           NoticeCode::kUnjudged,
-           "the settled fleet"});
-    }
-  }
-  scenario.plan.starts_settled = settles_caches_;
-  // A search places the peaks itself, and an experiment chooses its own length.
-  std::erase_if(scenario.plan.warnings, [&experiment](const Diagnostic& one) {
-    return one.code == NoticeCode::kLoadNotReached || one.code == NoticeCode::kLaterPeak ||
-           (experiment && one.code == NoticeCode::kEventNotReached);
-  });
-  return scenario;
-}
-
-CompiledScenario Trials::load(const std::vector<std::string>& settings) const {
-  if (!reduction_) {
-    return load_with_peaks(settings, slice(), std::nullopt);
-  }
-  CompiledScenario scenario =
-      load_with_peaks(settings, slice(), PeakWindow{.until = reduction_->duration});
-  reduction_->shorten(scenario.plan);
-  return scenario;
-}
-
-CompiledScenario Trials::load_at_peak(const std::vector<std::string>& settings) const {
-  CompiledScenario scenario = load(settings);
-  if (has_daily_load(scenario.plan)) {
-    const Time since = scenario.plan.keys.run.warm_up.length;
-    scenario = load_for(
-        settings, {}, since, std::min<Time>(since + 2min, scenario.plan.keys.run.duration));
-    for (Expectation& objective : scenario.plan.expectations) {
-      objective.measure.window = {};
-    }
-  }
-  return scenario;
-}
-
-CompiledScenario Trials::load_for(std::vector<std::string> settings,
-                                  const Experiment& experiment,
-                                  Time since,
-                                  Time until) const {
-  // The windows of objectives and the events of the timeline must be within the run that is read.
-  const Time readable = std::max(until, written_duration_);
-  settings.push_back(fmt::format("run.duration={}ns", readable.count()));
-  CompiledScenario scenario =
-      load_with_peaks(settings,
-                      slice(),
-                      PeakWindow{.since = since, .until = until, .holds_curves = true},
-                      experiment);
-  ScenarioPlan& plan = scenario.plan;
-  plan.keys.run.warm_up = {.length = since};
-  plan.keys.run.duration = until;
-  plan.keys.run.replications = kReplicationsFirst;
-  plan.claims.clear();
-  plan.until.reset();
-  return scenario;
-}
+Trials::Trials(Options options)
+    : Variants(std::move(options.scenario), options.runner.load, options.may_reduce),
+      runner_(std::move(options.runner)),
+      further_events_(options.effort) {}
 
 std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
                                          const RunSize& size) {
-  CompiledScenario scenario = load_with_peaks(settings, "", std::nullopt);
+  CompiledScenario scenario = load_whole(settings);
   ScenarioPlan& plan = scenario.plan;
   plan.claims.clear();
   ++plan.keys.run.seed;
-  if (!reduction_ && slice().empty()) {
+  if (!reduction() && slice().empty()) {
     lengthen(plan, size);
   } else if (!fit_whole_run(plan)) {
     return std::nullopt;
   }
   RunResult result = saves_events_
                          ? run(scenario)
-                         : completed(run(scenario, options_.effort, {.is_decided = is_overloaded}));
-  if (judge_trial(result).verdict == Verdict::kMet && skip_to_later_servers(plan, result)) {
-    RunResult later = run(scenario);
-    for (ExpectationResult& objective : later.expectations) {
-      objective.text += " after the move";
-    }
-    if (judge_trial(later).verdict != Verdict::kMet) {
-      return later;
-    }
-  }
+                         : completed(run(scenario, further_events_, {.is_decided = is_overloaded}));
   keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
                                                        : result.notices);
   return result;
-}
-
-ScenarioPlan Trials::whole_plan(const std::vector<std::string>& settings) const {
-  LoadRequest arguments = options_.scenario;
-  arguments.slice.clear();
-  arguments.settings = joined(std::move(arguments.settings), settings);
-  return options_.runner.load(arguments).plan;
 }
 
 std::optional<RunResult> Trials::early_miss(CompiledScenario scenario) {
@@ -321,12 +149,12 @@ RunResult Trials::run(CompiledScenario& scenario) {
   // The run at the peak of a costly day decides more than a second day would.
   const auto is_decided = [&](const RunResult& first) {
     return is_overloaded(first) ||
-           (saves_events_ && has_daily_load(plan) && first.events > options_.effort);
+           (saves_events_ && has_daily_load(plan) && first.events > further_events_);
   };
   const bool may_run_once = (saves_events_ || plan.keys.timeline.empty()) &&
                             plan.keys.run.replications == kReplicationsFirst && is_large_run(plan);
   return completed(
-      run(scenario, options_.effort, {.is_decided = is_decided, .may_run_once = may_run_once}));
+      run(scenario, further_events_, {.is_decided = is_decided, .may_run_once = may_run_once}));
 }
 
 RunResult Trials::follow(const CompiledScenario& scenario,
@@ -334,14 +162,14 @@ RunResult Trials::follow(const CompiledScenario& scenario,
                          const std::function<bool()>& is_decided) {
   return completed(run(
       scenario,
-      options_.effort,
+      further_events_,
       {.is_decided = [&](const RunResult& first) { return is_overloaded(first) || is_decided(); },
        .may_run_once = true,
        .pacing = &pacing}));
 }
 
 RunResult Trials::measure(const CompiledScenario& scenario) {
-  return completed(run(scenario, 0, {}));
+  return completed(run(scenario, 0, {.ends_with_run = true}));
 }
 
 void Trials::keep(const Notices& notices) {
@@ -355,7 +183,7 @@ RunResult Trials::run_once(CompiledScenario& scenario,
   RunKeys& keys = scenario.plan.keys.run;
   keys.replications = 1;
   keys.budget.events = std::min(keys.budget.events.value_or(events_max), events_max);
-  RunResult result = run(scenario, 0, {.pacing = pacing});
+  RunResult result = run(scenario, 0, {.pacing = pacing, .ends_with_run = true});
   if (!result.complete && std::cmp_less(result.events, events_max)) {
     throw SearchStopped(result);
   }
@@ -368,7 +196,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
   if (!go_on()) {
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
-  RunResult result = options_.runner.run(scenario, effort, steering);
+  RunResult result = runner_.run(scenario, effort, steering);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||
            one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||

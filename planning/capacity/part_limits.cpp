@@ -5,12 +5,12 @@
 #include <tuple>
 #include <utility>
 
-#include "planning/later_servers.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/result_queries.h"
 #include "sim/model/forecast.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
+#include "sim/run/later_servers.h"
 
 namespace napkin::planning {
 

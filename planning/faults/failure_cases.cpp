@@ -12,7 +12,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "planning/later_servers.h"
 #include "sim/base/printable.h"
 #include "sim/base/quantity.h"
 #include "sim/base/ranges.h"
@@ -21,6 +20,7 @@
 #include "sim/model/autoscaling.h"
 #include "sim/model/later_fleet.h"
 #include "sim/model/system_model.h"
+#include "sim/run/later_servers.h"
 #include "sim/spec/address_book.h"
 
 namespace napkin {
@@ -129,7 +129,7 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
       const std::size_t first = instances.size();
       add_instances(part.name, part.plan.profile.instance_steps, instances);
       if (part.plan.profile.instance_steps.size() == 1 && later.contains(part.name) &&
-          !planning::is_still_changing(healthy, part.name)) {
+          !is_still_changing(healthy, part.name)) {
         instances.resize(std::min(instances.size(),
                                   first + static_cast<std::size_t>(later.at(part.name).instances)));
       }

@@ -295,11 +295,16 @@ std::optional<double> advised_load(const CapacityReport& report) {
 
 std::string breaks_first_text(const CapacityReport& report) {
   const auto* const missed = report.answer.first_missed();
-  // The whole system may carry a load that its slice has missed.
-  const bool is_refuted = missed != nullptr && report.confirmed >= missed->first;
-  const auto* const whole =
-      find_in(report.confirmations, Verdict::kMissed, &planning::Confirmation::verdict);
-  if (missed == nullptr || (is_refuted && whole == nullptr)) {
+  const planning::Confirmation* whole = nullptr;
+  for (const planning::Confirmation& one : report.confirmations) {
+    if (one.verdict == Verdict::kMissed && (whole == nullptr || one.load < whole->load)) {
+      whole = &one;
+    }
+  }
+  // The whole system may carry a load that the search has missed, or miss a lower one.
+  const bool is_refuted = missed == nullptr || report.confirmed >= missed->first ||
+                          (whole != nullptr && whole->load < missed->first);
+  if (is_refuted && whole == nullptr) {
     return "";
   }
   const std::string load = report.answer.text(is_refuted ? whole->load : missed->first);

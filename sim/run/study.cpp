@@ -11,6 +11,7 @@
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
+#include "sim/run/later_servers.h"
 #include "sim/run/simulation.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/analysis/warm_up.h"
@@ -185,22 +186,10 @@ void decide(const ScenarioPlan& plan,
   }
 }
 
-}  // namespace
-
-void note_spent_time(std::size_t runs, RunResult& result) {
-  result.notices.add(
-      NoticeCode::kFewRuns,
-      "",
-      fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
-                  "--max-wall allows more",
-                  runs,
-                  runs == 1 ? "" : "s"));
-}
-
-RunResult run_study(const ScenarioPlan& plan,
-                    const Replications::Options& options,
-                    std::uint64_t effort,
-                    const Steering& steering) {
+RunResult run_replications(const ScenarioPlan& plan,
+                           const Replications::Options& options,
+                           std::uint64_t effort,
+                           const Steering& steering) {
   const RunKeys& keys = plan.keys.run;
   Replications::Options chosen = options;
   chosen.pacing = steering.pacing;
@@ -247,6 +236,40 @@ RunResult run_study(const ScenarioPlan& plan,
     }
   }
   return conclude(plan, usable);
+}
+
+}  // namespace
+
+void note_spent_time(std::size_t runs, RunResult& result) {
+  result.notices.add(
+      NoticeCode::kFewRuns,
+      "",
+      fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
+                  "--max-wall allows more",
+                  runs,
+                  runs == 1 ? "" : "s"));
+}
+
+RunResult run_study(const ScenarioPlan& plan,
+                    const Replications::Options& options,
+                    std::uint64_t effort,
+                    const Steering& steering) {
+  RunResult result = run_replications(plan, options, effort, steering);
+  if (!steering.ends_with_run && steering.pacing == nullptr) {
+    Replications::Options plain = options;
+    plain.history = nullptr;
+    plain.all_traces = false;
+    plain.replay = false;
+    Steering until_decided = steering;
+    until_decided.fault_runs = FaultRuns::kAsNeeded;
+    test_later_servers(
+        plan,
+        [&](const ScenarioPlan& later) {
+          return run_replications(later, plain, effort, until_decided);
+        },
+        result);
+  }
+  return result;
 }
 
 }  // namespace napkin

@@ -30,6 +30,9 @@ struct Steering {
   /// The result is complete if the real time ends after the replications that the scenario asks
   /// for.
   bool keeps_verdict_at_wall = false;
+  /// The caller asks only about the simulated time, not about the servers that a move leaves later.
+  /// That is also true of each run with pauses.
+  bool ends_with_run = false;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <memory>  // unique_ptr
+#include <memory>  // shared_ptr
 #include <string>  // string
 
 #include "sim/spec/timeline_verb.h"
@@ -11,8 +11,8 @@ namespace napkin {
 struct TimelineEntry {
   OccurrenceKeys when;
   const VerbKind* kind = nullptr;
-  std::unique_ptr<TimelineVerb> verb{};
-  Node node{};  ///< its place in the scenario
+  std::shared_ptr<TimelineVerb> verb{};  ///< the copies of a plan share it
+  Node node{};                           ///< its place in the scenario
 
   [[nodiscard]] const Mark& mark() const { return node.mark(); }
 

@@ -124,6 +124,26 @@ class Moves(Pairs):
         self.assertAlmostEqual(answer["parts"][0]["full_at"], 125, delta=1)
         self.assertNotIn("no cause", self.napkin(None, "why", MERGE))
 
+    def test_each_verdict_has_the_latency_of_the_later_servers(self):
+        # Four shards are 40% busy, with a mean of 21ms. Two are 80% busy: 16ms * (1 + 0.8 / 0.4) is 48ms.
+        slow = "load=100/s", "expect=[mean(write) < 32ms]", "run.duration=200s"
+        for command, status in ("check", 3), ("why", 3), ("run", None):
+            self.assertRegex(self.napkin(status, command, MERGE, *slow), r"cut-over, mean\(write\) is (4[4-9]|5[0-3])")
+        self.assertIn("undecided", self.napkin(3, "check --effort 0", MERGE, *slow, "expect=[mean(write) < 60ms]"))
+        self.napkin(0, "check", MERGE, *slow, "expect=[mean(write) < 60ms]")
+        self.check(0, MERGE, *slow, 'expect=["mean(write, before 100s) < 32ms"]')
+
+    def test_the_cheapest_fleet_has_the_cores_for_the_later_servers(self):
+        self.assertIn("db.cores=2", self.napkin(
+            0, "plan --min cost --vary db.cores=1..4 --effort 0", MERGE, "load=100/s", "expect=[mean(write) < 32ms]"))
+
+    def test_a_lag_is_tested_with_the_later_servers(self):
+        # One worker waits 16ms for a write while four shards are idle, and far longer behind the other users of two.
+        self.assertIn("after its cut-over, lag(jobs)", self.napkin(
+            3, "check", MERGE, "users.arrivals.poisson=70/s", "run.duration=60s", "expect=[lag(jobs) < 3s]",
+            "components.senders={kind: clients, arrivals: {poisson: 38/s}, calls: jobs.publish}",
+            "components.jobs={kind: queue, partitions: 1, consumers: [{call: db.write, workers: 1}]}"))
+
     def test_a_trial_kills_no_removed_server(self):
         fewer = "sockets.replicas=4", "timeline=[{at: 1s, remove: {from: sockets, replicas: 2}}]", "load=50/s"
         answer = self.napkin(0, ["plan", "--survive", "any 1 of sockets"], SOCKETS, *fewer)

@@ -1,0 +1,181 @@
+#include "planning/variants.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "planning/changing_load.h"
+#include "planning/settled_start.h"
+#include "sim/base/ranges.h"
+#include "sim/compile/slice.h"
+#include "sim/spec/evidence_keys.h"
+
+namespace napkin::planning {
+
+namespace {
+
+/// "expect=[error_rate(view) < 1%, ...]", for all operations that users call.
+std::string usual_objectives(const ScenarioPlan& plan) {
+  std::string list;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Profile::Source& source : part.plan.profile.sources) {
+      const std::string& name = source.to.operation;
+      const std::vector<std::string>& measured = part.plan.profile.measured;
+      const std::string objective = "error_rate(" + name + ") < 1%";
+      if (std::ranges::find(measured, name) != measured.end() &&
+          list.find(objective) == std::string::npos) {
+        list += (list.empty() ? "" : ", ") + objective;
+      }
+    }
+  }
+  return "expect=[" + list + "]";
+}
+
+}  // namespace
+
+Variants::Variants(LoadRequest request, Reader read, bool may_reduce)
+    : request_(std::move(request)), read_(std::move(read)) {
+  request_.evaluates_ranges = true;
+  const CompiledScenario scenario = read_(request_);
+  if (!request_.slice.empty()) {
+    Diagnostics diagnostics;
+    for (Diagnostic& popular : popular_keys(whole_plan())) {
+      diagnostics.add(std::move(popular));
+    }
+    diagnostics.throw_if_any();
+  }
+  ranges_ = scenario.tree.ranges;
+  // The growth and the faults of a month change no run.
+  std::erase_if(ranges_, [](const ValueRange& one) { return one.path.starts_with("planning."); });
+  // Unknown places make the answer an upper bound instead.
+  for (const auto& wait : evidence_keys(scenario.plan).waits) {
+    std::erase_if(ranges_,
+                  [&wait](const ValueRange& one) { return one.path == "params." + wait.first; });
+  }
+  written_duration_ = scenario.plan.keys.run.duration;
+  if (scenario.plan.expectations.empty()) {
+    own_objectives_ = false;
+    default_objectives_ = usual_objectives(scenario.plan);
+  }
+  if (may_reduce) {
+    reduction_ = reduction_for(scenario.plan, request_.slice.empty());
+  }
+  moves_peaks_ = !peak_settings(scenario.plan, {.until = scenario.plan.keys.run.duration}).empty();
+}
+
+std::string Variants::slice() const {
+  return reduction_ && !reduction_->slice.empty() ? reduction_->slice : request_.slice;
+}
+
+CompiledScenario Variants::load_as_written(const std::vector<std::string>& settings,
+                                           const std::string& slice,
+                                           const std::optional<Experiment>& experiment) const {
+  LoadRequest arguments = request_;
+  arguments.settings = joined(std::move(arguments.settings), settings);
+  if (!default_objectives_.empty()) {
+    arguments.settings.push_back(default_objectives_);
+  }
+  arguments.slice = slice;
+  arguments.experiment = experiment;
+  CompiledScenario scenario = read_(arguments);
+  RunKeys& run = scenario.plan.keys.run;
+  run.trace = true;  // for the causes
+
+  run.replications = std::max(run.replications, kReplicationsFirst);
+  return scenario;
+}
+
+/// Without a window, the peaks must be in the run as it is written.
+CompiledScenario Variants::load_with_peaks(const std::vector<std::string>& settings,
+                                           const std::string& slice,
+                                           const std::optional<PeakWindow>& window,
+                                           const std::optional<Experiment>& experiment) const {
+  CompiledScenario scenario = load_as_written(settings, slice, experiment);
+  const PeakWindow wanted = window.value_or(PeakWindow{.until = scenario.plan.keys.run.duration});
+  std::vector<std::string> peaks = peak_settings(scenario.plan, wanted);
+  if (!peaks.empty() && !slice.empty()) {  // settings are those of the whole system
+    peaks = peak_settings(load_as_written(settings, "", experiment).plan, wanted);
+  }
+  if (!peaks.empty()) {
+    scenario = load_as_written(joined(settings, peaks), slice, experiment);
+  }
+  const std::vector<std::string> sizes = settled_sizes(scenario.plan);
+  if (!sizes.empty() && slice.empty()) {
+    try {
+      scenario = load_as_written(joined(joined(settings, peaks), sizes), slice, experiment);
+    } catch (const ScenarioError& error) {  // another key may need the written size
+      const Diagnostic& obstacle = error.diagnostics().front();
+      scenario.plan.warnings.push_back(
+          {obstacle.mark,
+           1,
+           fmt::format("the fleets begin as written, because {} fails: {}",
+                       fmt::join(sizes, ", "),
+                       obstacle.message),
+           {},
+           NoticeCode::kUnjudged,
+           "the settled fleet"});
+    }
+  }
+  scenario.plan.starts_settled = settles_caches_;
+  // A search places the peaks itself, and an experiment chooses its own length.
+  std::erase_if(scenario.plan.warnings, [&experiment](const Diagnostic& one) {
+    return one.code == NoticeCode::kLoadNotReached || one.code == NoticeCode::kLaterPeak ||
+           (experiment && one.code == NoticeCode::kEventNotReached);
+  });
+  return scenario;
+}
+
+CompiledScenario Variants::load(const std::vector<std::string>& settings) const {
+  if (!reduction_) {
+    return load_with_peaks(settings, slice(), std::nullopt);
+  }
+  CompiledScenario scenario =
+      load_with_peaks(settings, slice(), PeakWindow{.until = reduction_->duration});
+  reduction_->shorten(scenario.plan);
+  return scenario;
+}
+
+CompiledScenario Variants::load_at_peak(const std::vector<std::string>& settings) const {
+  CompiledScenario scenario = load(settings);
+  if (has_daily_load(scenario.plan)) {
+    const Time since = scenario.plan.keys.run.warm_up.length;
+    scenario = load_for(
+        settings, {}, since, std::min<Time>(since + 2min, scenario.plan.keys.run.duration));
+    for (Expectation& objective : scenario.plan.expectations) {
+      objective.measure.window = {};
+    }
+  }
+  return scenario;
+}
+
+CompiledScenario Variants::load_for(std::vector<std::string> settings,
+                                    const Experiment& experiment,
+                                    Time since,
+                                    Time until) const {
+  // The windows of objectives and the events of the timeline must be within the run that is read.
+  const Time readable = std::max(until, written_duration_);
+  settings.push_back(fmt::format("run.duration={}ns", readable.count()));
+  CompiledScenario scenario =
+      load_with_peaks(settings,
+                      slice(),
+                      PeakWindow{.since = since, .until = until, .holds_curves = true},
+                      experiment);
+  ScenarioPlan& plan = scenario.plan;
+  plan.keys.run.warm_up = {.length = since};
+  plan.keys.run.duration = until;
+  plan.keys.run.replications = kReplicationsFirst;
+  plan.claims.clear();
+  plan.until.reset();
+  return scenario;
+}
+
+ScenarioPlan Variants::whole_plan(const std::vector<std::string>& settings) const {
+  LoadRequest arguments = request_;
+  arguments.slice.clear();
+  arguments.settings = joined(std::move(arguments.settings), settings);
+  return read_(arguments).plan;
+}
+
+}  // namespace napkin::planning
