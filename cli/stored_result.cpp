@@ -151,6 +151,12 @@ ComparedSide read_stored_result(const std::filesystem::path& folder) {
                       .run = run_of(document),
                       .counts_failures = document.contains("warnings")};
     add_operations(document, side.values);
+    for (const json& notice : document.value("notices", json::array())) {
+      if (notice.at("code").get<std::string>() == to_string(NoticeCode::kLaterOverload)) {
+        side.later_overload = notice.at("text").get<std::string>();
+        break;
+      }
+    }
     if (!side.counts_failures) {
       side.without_failures = percentiles_without_failures(document);
     }

@@ -21,6 +21,7 @@ struct ComparedSide {
   /// If they do not: the percentiles that the failures would change, such as "p99(send)".
   std::set<std::string> without_failures{};
   std::shared_ptr<const RunResult> result{};  ///< null for a stored result
+  std::string later_overload{};               ///< the text of that notice, if it has one
 };
 
 /// Reads result.json in a result folder. Values get their present names. Throws FileError.

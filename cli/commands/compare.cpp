@@ -161,7 +161,10 @@ int compare(const CompareArguments& arguments) {
     return refuse(mistake.what());
   }
   text.gone = gone_operations(sides);
-  if (!text.gone.empty() && limits.empty() && text.gate.verdict == Verdict::kMet) {
+  text.later_overload = sides.after.later_overload;
+  const bool has_new_overload = !text.later_overload.empty() && sides.before.later_overload.empty();
+  if ((has_new_overload || (!text.gone.empty() && limits.empty())) &&
+      text.gate.verdict == Verdict::kMet) {
     text.gate.verdict = Verdict::kInconclusive;
   }
   const auto& [before, after, changes, incomparable] = sides;

@@ -53,10 +53,12 @@ ComparedSide simulate_side(const std::string& file,
       run = std::move(longer);
     }
   }
+  const Notice* const later = run.result.notices.find(NoticeCode::kLaterOverload);
   return {.values = compared_result(run.result),
           .run = reports::html::compared_run(run.result),
           .status = run.result.complete ? int{kMet} : exit_status_of(run.result),
-          .result = planning::summary_of(run.result)};
+          .result = planning::summary_of(run.result),
+          .later_overload = later == nullptr ? "" : later->text};
 }
 
 const std::string& second_of(const CompareArguments& arguments) {

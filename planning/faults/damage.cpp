@@ -73,6 +73,7 @@ DamageTrials::DamageTrials(Trials& trials, std::vector<std::string> settings)
   for (Duration length = kFirstHold;; length *= 8) {
     CompiledScenario scenario = trials.load_for(settings_, {}, first_fault_, first_fault_ + length);
     scenario.plan.expectations.clear();
+    scenario.plan.skips_copies_before = time_for_shrinking(plan_);
     healthy_ = trials.run(scenario);
     double requests = 0;
     for (const OperationResult& operation : healthy_.operations) {
@@ -143,6 +144,7 @@ Damage DamageTrials::observe(Trials& trials, const Schedule& schedule) const {
   CompiledScenario scenario =
       trials.load_for(settings_, experiment, first_fault_, last + schedule.afterwards);
   scenario.plan.expectations.clear();
+  scenario.plan.skips_copies_before = time_for_shrinking(plan_);
   // Only the lasting harm of a single fault gets a cause.
   scenario.plan.keys.run.trace =
       schedule.faults.size() == 1 && schedule.held > kFirstHold && schedule.repetition == 0;

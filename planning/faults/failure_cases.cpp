@@ -127,12 +127,16 @@ std::vector<Instance> instances_named(const ScenarioPlan& plan,
     if (part.name == name || part.name.starts_with(name + ".") ||
         part.name.starts_with(name + "[")) {
       const std::size_t first = instances.size();
-      add_instances(part.name, part.plan.profile.instance_steps, instances);
-      if (part.plan.profile.instance_steps.size() == 1 && later.contains(part.name) &&
-          !is_still_changing(healthy, part.name)) {
-        instances.resize(std::min(instances.size(),
-                                  first + static_cast<std::size_t>(later.at(part.name).instances)));
+      std::vector<InstanceStep> steps = part.plan.profile.instance_steps;
+      if (later.contains(part.name) && !steps.empty() && !is_still_changing(healthy, part.name)) {
+        const FleetSize& size = later.at(part.name);
+        const std::int64_t copies = steps.size() > 1 ? size.copies : 1;
+        steps.front().count = std::min(steps.front().count, size.instances / copies);
+        if (steps.size() > 1) {
+          steps.back().count = std::min(steps.back().count, copies);
+        }
       }
+      add_instances(part.name, steps, instances);
       if (instances.size() > first) {
         mark_busiest(busiest_addresses(healthy, part.name), std::span(instances).subspan(first));
       }

@@ -16,6 +16,7 @@
 #include "sim/base/ranges.h"
 #include "sim/model/load_parameter.h"
 #include "sim/model/system_model.h"
+#include "sim/model/timeline_moves.h"
 #include "sim/spec/address_book.h"
 #include "sim/stats/usual_service.h"
 
@@ -101,8 +102,16 @@ bool is_silent(const Experiment& experiment) {
   return find_in(experiment.faults, HostFault::kPowerFailure, &Fault::manner) != nullptr;
 }
 
+Time time_for_shrinking(const ScenarioPlan& plan) {
+  std::vector<TimelineMove> moves = moves_of(plan);
+  std::erase_if(moves, [&plan](const TimelineMove& one) {
+    return plan.keys.timeline[one.entry].when.lasting.has_value();
+  });
+  return end_of_shrinking(moves);
+}
+
 Time time_of_failure(const ScenarioPlan& plan) {
-  Time last = plan.keys.run.warm_up.length;
+  Time last = std::max(plan.keys.run.warm_up.length, time_for_shrinking(plan));
   for (const TimelineEntry& entry : plan.keys.timeline) {
     if (entry.kind->traits.is_planned && entry.when.at && !entry.when.lasting) {
       last = std::max(last, *entry.when.at);
@@ -128,6 +137,7 @@ CompiledScenario FaultTrials::load(const std::vector<std::string>& settings,
                                    Time until) const {
   CompiledScenario scenario =
       trials_->load_for(joined(settings_, settings), experiment, since, until);
+  scenario.plan.skips_copies_before = time_for_shrinking(plan_);
   select_objectives(scenario.plan);
   if (depth_ == Depth::kServiceOnly || experiment.faults.empty()) {
     scenario.plan.expectations.clear();

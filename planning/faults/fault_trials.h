@@ -29,6 +29,10 @@ struct FaultTrial {
   Shortfall shortfall{};
 };
 
+/// Until this time a trial skips the copies of planned moves, so that its failure hits the smaller
+/// fleet that they leave. 0 if no fleet becomes smaller.
+[[nodiscard]] Time time_for_shrinking(const ScenarioPlan& plan);
+
 /// A failure comes after the warm-up, and after the planned changes that stay.
 [[nodiscard]] Time time_of_failure(const ScenarioPlan& plan);
 

@@ -145,14 +145,19 @@ std::string gate_text(const ComparisonText& text, const SummaryOptions& options)
     lines.push_back(fmt::format("PASSED: no mean, p50, p99, rate or error rate is worse by {}.",
                                 whole_percent(kExcludedChange)));
   } else if (gate.verdict == Verdict::kInconclusive && gate.undecided.empty()) {
-    lines.emplace_back(text.gone.empty() ? "UNDECIDED: the results have no value in common."
-                                         : "UNDECIDED: an operation has gone.");
+    lines.emplace_back(!text.gone.empty() ? "UNDECIDED: an operation has gone."
+                       : !text.later_overload.empty()
+                           ? "UNDECIDED: the runs end too early."
+                           : "UNDECIDED: the results have no value in common.");
   } else if (gate.verdict == Verdict::kInconclusive) {
     const std::string what = text.limits.empty() ? fmt::format(" {} may be worse by {}.",
                                                                fmt::join(gate.undecided, ", "),
                                                                whole_percent(kExcludedChange))
                                                  : "";
     lines.push_back(fmt::format("UNDECIDED:{} {}", what, deciding_text(text)));
+  }
+  if (!text.later_overload.empty()) {
+    lines.push_back(fmt::format("On the second side, {}.", text.later_overload));
   }
   if (!text.gone.empty()) {
     lines.push_back(fmt::format("Not compared, because only the first side has it: {}.",

@@ -20,6 +20,7 @@ struct ComparisonText {
   std::vector<std::string> limits{};  ///< `--fail-if`; empty: the default gate
   GateVerdict gate{};
   std::vector<std::string> gone{};  ///< operations that only the first one has
+  std::string later_overload{};     ///< what the second one meets only after its run
 };
 
 /// One line per value with difference, interval and verdict. No line is wider than requested.

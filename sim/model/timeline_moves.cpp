@@ -124,6 +124,19 @@ std::optional<TimelineMove> move_of(const ScenarioPlan& plan,
   return move;
 }
 
+/// Takes back the last resharding of the component.
+void roll_back_last(const std::string& component,
+                    std::vector<TimelineMove>& moves,
+                    MovedSizes& sizes) {
+  const auto last = std::find_if(moves.rbegin(), moves.rend(), [&](const TimelineMove& one) {
+    return one.component == component && one.plan.kind == MoveKind::kResharding;
+  });
+  if (last != moves.rend()) {
+    last->is_rolled_back = true;
+    sizes[last->plan.size_key] = last->plan.size_before;
+  }
+}
+
 }  // namespace
 
 std::string TimelineMove::setting_for(double rate) const {
@@ -149,10 +162,28 @@ std::vector<TimelineMove> moves_of(const ScenarioPlan& plan) {
         move->at = time;
         sizes[part.name][move->plan.size_key] = move->plan.size_after;
         moves.push_back(std::move(*move));
+      } else if (plan.keys.timeline[index].describe() == "do " + part.name + ".roll_back") {
+        roll_back_last(part.name, moves, sizes[part.name]);
       }
     }
   }
   return moves;
+}
+
+Time end_of_shrinking(const std::vector<TimelineMove>& moves) {
+  constexpr Duration kForCutOver = 15s;
+  Time switched{0};
+  Time shrunk{0};
+  for (const TimelineMove& move : moves) {
+    if (move.is_rolled_back) {
+      return Time{0};
+    }
+    if (move.copies()) {
+      switched = add_saturating(std::max(switched, move.at), move.plan.discovery + kForCutOver);
+      shrunk = move.plan.servers < 0 || shrunk > 0s ? switched : shrunk;
+    }
+  }
+  return shrunk;
 }
 
 }  // namespace napkin

@@ -26,6 +26,7 @@ struct TimelineMove {
   const Product* product = nullptr;
   const ProductMove* method = nullptr;  ///< null if no product's file states it
   std::string assumed{};                ///< the values without a measurement that limit its rate
+  bool is_rolled_back = false;          ///< by a later entry
 
   [[nodiscard]] bool copies() const { return operation.empty(); }
 
@@ -35,5 +36,9 @@ struct TimelineMove {
 
 /// By time. A move at a random time is left out.
 [[nodiscard]] std::vector<TimelineMove> moves_of(const ScenarioPlan& plan);
+
+/// The time by which these moves have ended if they skip their copies and pauses. It is 0 if none
+/// of them copies its data to fewer servers, or if one is rolled back and so needs its pauses.
+[[nodiscard]] Time end_of_shrinking(const std::vector<TimelineMove>& moves);
 
 }  // namespace napkin

@@ -1,7 +1,7 @@
 #include "sim/run/later_servers.h"
 
 #include <algorithm>
-#include <optional>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -13,25 +13,12 @@ namespace napkin {
 
 namespace {
 
-struct LaterCutOver {
-  std::size_t entry = 0;  ///< of the last move to fewer servers
-  Time over_at{0};        ///< if no move has to copy
-};
-
-std::optional<LaterCutOver> later_cut_over(const ScenarioPlan& plan, const RunResult& result) {
-  constexpr Duration kForCutOver = 15s;
-  if (plan.keys.timeline.empty()) {
-    return std::nullopt;
-  }
-  std::optional<std::size_t> entry;
-  Time switched{0};
-  for (const TimelineMove& move : moves_of(plan)) {
-    if (move.copies() && move.at < result.duration && is_still_changing(result, move.component)) {
-      entry = move.plan.servers < 0 ? move.entry : entry;
-      switched = std::max(switched, move.at) + move.plan.discovery + kForCutOver;
-    }
-  }
-  return entry ? std::optional(LaterCutOver{*entry, switched}) : std::nullopt;
+std::vector<TimelineMove> unfinished_moves(const ScenarioPlan& plan, const RunResult& result) {
+  std::vector<TimelineMove> moves = moves_of(plan);
+  std::erase_if(moves, [&result](const TimelineMove& one) {
+    return !one.copies() || one.at >= result.duration || !is_still_changing(result, one.component);
+  });
+  return moves;
 }
 
 /// False for counts of events and for the figures of the move itself.
@@ -43,7 +30,7 @@ bool is_about_lasting_state(const Measure& measure) {
            source != MeasureSource::kValue));
 }
 
-/// "p95(get) is 83ms, and db is 80% busy".
+/// "p95(get) is 83ms, and db is the busiest part".
 std::string later_state_text(const Measure& measure,
                              const ExpectationResult& objective,
                              const RunResult& later) {
@@ -52,8 +39,7 @@ std::string later_state_text(const Measure& measure,
           ? fmt::format("{} is {}", to_text(measure), value_text(measure.kind, *objective.value))
           : objective.reason;
   if (later.bottleneck && measure.info.source != MeasureSource::kResource) {
-    text += fmt::format(
-        ", and {} is {:.0f}% busy", later.bottleneck->component, 100 * later.bottleneck->level);
+    text += fmt::format(", and {} is the busiest part", later.bottleneck->component);
   }
   return text;
 }
@@ -69,8 +55,9 @@ bool is_still_changing(const RunResult& result, const std::string& component) {
 void test_later_servers(const ScenarioPlan& plan,
                         const std::function<RunResult(const ScenarioPlan&)>& run,
                         RunResult& result) {
-  const std::optional<LaterCutOver> cut_over = later_cut_over(plan, result);
-  if (!cut_over || !result.complete || !result.overloads.empty()) {
+  const std::vector<TimelineMove> moves = unfinished_moves(plan, result);
+  const Time switched = end_of_shrinking(moves);
+  if (switched == 0s || !result.complete || !result.overloads.empty()) {
     return;
   }
   ScenarioPlan skipping = plan;
@@ -91,10 +78,12 @@ void test_later_servers(const ScenarioPlan& plan,
   skipping.until.reset();
   skipping.skips_copies_before = kTimeMax;
   RunKeys& keys = skipping.keys.run;
-  keys.warm_up = {.length = std::max(cut_over->over_at, result.warm_up)};
+  keys.warm_up = {.length = std::max(switched, result.warm_up)};
   keys.duration = keys.warm_up.length + result.measured();
   const RunResult later = run(skipping);
-  const TimelineEntry& move = plan.keys.timeline.at(cut_over->entry);
+  const auto added = [](const TimelineMove& one) { return one.plan.servers; };
+  const TimelineEntry& move =
+      plan.keys.timeline.at(std::ranges::min_element(moves, {}, added)->entry);
   for (std::size_t index = 0; index < tested.size(); ++index) {
     const ExpectationResult& then = later.expectations.at(index);
     const bool is_missed =

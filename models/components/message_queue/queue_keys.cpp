@@ -291,7 +291,7 @@ void declare(Declaration<MessageQueue::Options>& keys) {
   declare_disk(keys, &Options::disk);
   keys.law("deliver", &Options::deliver)
       .otherwise("20us")
-      .help("CPU time to deliver a message")
+      .help("CPU time to send a message to a consumer or a replica")
       .given();
   keys.list_of("consumers", &Options::consumers, values::object<ConsumerKeys>())
       .help("consumer groups; each gets every message");

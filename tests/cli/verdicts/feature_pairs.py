@@ -144,6 +144,27 @@ class Moves(Pairs):
             "components.senders={kind: clients, arrivals: {poisson: 38/s}, calls: jobs.publish}",
             "components.jobs={kind: queue, partitions: 1, consumers: [{call: db.write, workers: 1}]}"))
 
+    def test_a_failure_hits_the_shards_that_a_long_merge_leaves(self):
+        # The last replica of a shard gets 75/s of 16ms. Before the merge, it would get half of that.
+        reads = ("users.calls=db.read", "db={replicas: 3, read_from: replicas, read: 16ms}",
+                 "expect=[p95(read) < 300ms]")
+        survive = ["plan", "--survive", "any 1 of db"]
+        self.assertIn("2 of 6 cases recover", self.napkin(1, survive, MERGE, *reads))
+        self.assertIn("all 6 cases", self.napkin(0, survive, MERGE, *reads, "load=60/s"))
+
+    def test_a_merge_that_is_rolled_back_leaves_all_shards(self):
+        back = "timeline[+]={at: 4s, do: db.roll_back}"
+        self.assertNotIn("timeline, db is full", self.napkin(0, "estimate", MERGE, back))
+        self.napkin(0, "check", MERGE, back)
+
+    def test_a_comparison_does_not_pass_a_later_overload(self):
+        limit = "--fail-if", "p50(write) > +50%"
+        three = MERGE.replace("shards: 2", "shards: 3")  # 80% busy
+        self.assertIn("too little capacity", self.napkin(3, ["compare", *limit], three, "timeline[0].with.shards=2"))
+        self.napkin(0, ["compare", *limit], MERGE, "timeline[0].with.shards=3")
+        self.napkin(None, "run --out stored", MERGE, "run.replications=10")
+        self.assertIn("too little capacity", self.napkin(3, ["compare", "stored", *limit], three))
+
     def test_a_trial_kills_no_removed_server(self):
         fewer = "sockets.replicas=4", "timeline=[{at: 1s, remove: {from: sockets, replicas: 2}}]", "load=50/s"
         answer = self.napkin(0, ["plan", "--survive", "any 1 of sockets"], SOCKETS, *fewer)
