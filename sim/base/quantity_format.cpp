@@ -85,6 +85,10 @@ std::vector<std::string> number_texts(double value) {
                       std::chars_format::general,
                       precision));
   }
+  // The last digits may be only the rounding error of the unit, as in 0.234 * 100.
+  if (texts[1].size() < texts[0].size() && texts[1].find('e') == std::string::npos) {
+    texts[0].swap(texts[1]);
+  }
   return texts;
 }
 

@@ -189,6 +189,10 @@ TEST(Quantity, IsFormattedInTheUsualUnit) {
   EXPECT_EQ(formatted("4000kB", QuantityKind::kBytes), "4MB");
   EXPECT_EQ(formatted("10000Mbps", QuantityKind::kBandwidth), "10Gbps");
   EXPECT_EQ(formatted("20%", QuantityKind::kRatio), "20%");
+  for (int tenths = 1; tenths < 1000; tenths += tenths % 10 == 9 ? 2 : 1) {
+    const std::string text = std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + "%";
+    EXPECT_EQ(formatted(text, QuantityKind::kRatio), text);
+  }
   EXPECT_EQ(formatted("0.07%", QuantityKind::kRatio), "0.07%");
   EXPECT_EQ(formatted("100000000", QuantityKind::kCount), "100M");
   EXPECT_EQ(formatted("1234567", QuantityKind::kCount), "1234567");
