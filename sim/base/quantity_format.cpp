@@ -69,7 +69,7 @@ std::string with_unit(const Quantity& quantity, const std::string& number, const
 }
 
 // Try the shortest decimal first, then more digits, because dividing by the unit may have rounded.
-std::vector<std::string> number_texts(double value) {
+std::vector<std::string> number_texts(double value, QuantityKind kind) {
   std::vector<std::string> texts;
   std::array<char, 64> buffer{};
   const auto add = [&](std::to_chars_result end) { texts.emplace_back(buffer.data(), end.ptr); };
@@ -85,8 +85,9 @@ std::vector<std::string> number_texts(double value) {
                       std::chars_format::general,
                       precision));
   }
-  // The last digits may be only the rounding error of the unit, as in 0.234 * 100.
-  if (texts[1].size() < texts[0].size() && texts[1].find('e') == std::string::npos) {
+  // The last digits of a percentage may be only a rounding error, as in 0.234 * 100.
+  if (kind == QuantityKind::kRatio && texts[1].size() < texts[0].size() &&
+      texts[1].find('e') == std::string::npos) {
     texts[0].swap(texts[1]);
   }
   return texts;
@@ -96,7 +97,7 @@ std::vector<std::string> number_texts(double value) {
 std::string faithful_text(const Quantity& quantity, const Unit& unit) {
   const double value =
       quantity.value * static_cast<double>(unit.denominator) / static_cast<double>(unit.numerator);
-  for (const std::string& number : number_texts(value)) {
+  for (const std::string& number : number_texts(value, quantity.kind)) {
     const std::string text = with_unit(quantity, number, unit);
     const Parsed<Quantity> read = parse_quantity(text, quantity.kind);
     if (read && read->value == quantity.value) {
