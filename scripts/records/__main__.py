@@ -39,7 +39,7 @@ PARTS = {
     "transcripts": Part("the output of commands in the pages of scenarios", transcripts.records, True,
                         transcripts.pages),
     "plans": Part("the output in the guides on planning and calibration", manual.slow_records, True, manual.slow_pages),
-    "faults": Part("the table of drills in docs/accuracy.md", faults.records, True),
+    "faults": Part("the table in docs/reference/drills.md", faults.records, True),
     "availability": Part("the table of availability in docs/accuracy.md", availability.records, True),
     "verdicts": Part("the coverage of objectives in docs/method.md", coverage.of_objectives, True),
     "coverage": Part("the coverage of reported values in docs/method.md", coverage.of_values, True),

@@ -1,4 +1,4 @@
-"""The table of docs/accuracy.md that compares the present program with the real counts of all drills."""
+"""The table of docs/reference/drills.md that compares the present program with the real counts of all drills."""
 
 import csv
 import json
@@ -10,7 +10,8 @@ from pathlib import Path
 from real_drills.ledger import MEASURES, Ledger
 from real_drills.simulation import SEEDS
 
-from .figures import BLIND, Count, RecordedDrill, drills_table, link_to, read_ledger, read_recorded_drills, title_of
+from .figures import (BLIND, DRILLS_PAGE, Count, RecordedDrill, drills_table, link_to, read_ledger,
+                      read_recorded_drills, title_of)
 from .job import ROOT, SCENARIOS, Job, RenewError
 from .record import Record, marked_record
 
@@ -58,4 +59,4 @@ def drills(job: Job) -> Iterator[RecordedDrill]:
 
 def records(job: Job) -> Iterator[Record]:
     table = drills_table(sorted(drills(job), key=lambda drill: (drill.agrees(), drill.title.lower())))
-    yield marked_record(ROOT / "docs/accuracy.md", {"drills": table})
+    yield marked_record(DRILLS_PAGE, {"drills": table})

@@ -16,6 +16,7 @@ from .job import ROOT, Job, RenewError
 from .record import Record, marked_record, read
 
 TRUST = ROOT / "scenarios/TRUST.md"
+DRILLS_PAGE = ROOT / "docs/reference/drills.md"
 UNITS = {"/s": 1.0, "k/s": 1e3, "us": 1e-6, "ms": 1e-3, "s": 1.0}
 GROUPS = {"theory": "queueing theory", "published": "publications", "field": "measured systems",
           "drills": "drills"}
@@ -80,7 +81,7 @@ def title_of(scenario: Path) -> str:
 
 
 def link_to(scenario: Path) -> str:
-    return f"[{title_of(scenario)}]({os.path.relpath(scenario, ROOT / 'docs')})"
+    return f"[{title_of(scenario)}]({os.path.relpath(scenario, DRILLS_PAGE.parent)})"
 
 
 def read_ledger(ledger: Ledger) -> list[RecordedDrill]:
@@ -159,9 +160,8 @@ def agreeing(drills: list[RecordedDrill]) -> int:
     return sum(drill.agrees() for drill in drills)
 
 
-def score(earlier: list[RecordedDrill], latest: list[RecordedDrill]) -> str:
-    return (f"{agreeing(earlier + latest)} of {len(earlier + latest)} first predictions agree with real servers: "
-            f"{agreeing(earlier)} of {len(earlier)} by napkin 0.2.0, and {agreeing(latest)} of {len(latest)} since.")
+def score(blind: list[RecordedDrill]) -> str:
+    return f"{agreeing(blind)} of {len(blind)} blind predictions agree with real servers."
 
 
 def drills_headline(blind: list[RecordedDrill]) -> str:
@@ -207,9 +207,8 @@ def errors_table(systems: list[System]) -> str:
 def records(_: Job) -> Iterator[Record]:
     rows = read_rows(read(TRUST))
     systems = read_systems(rows)
-    blind = [drill for drill in read_recorded_drills() if drill.is_blind]
-    latest = read_ledger(Ledger(ROOT / BLIND))
+    blind = [drill for drill in read_recorded_drills() if drill.is_blind] + read_ledger(Ledger(ROOT / BLIND))
     yield marked_record(TRUST, {"counts": counts_table(rows)})
-    yield marked_record(ROOT / "README.md", {"headline": headline(systems) + "\n" + drills_headline(blind + latest)})
-    yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind, latest)}**",
+    yield marked_record(ROOT / "README.md", {"headline": headline(systems) + "\n" + drills_headline(blind)})
+    yield marked_record(ROOT / "docs/accuracy.md", {"score": f"**{score(blind)}**",
                                                     "errors": f"{errors_table(systems)}\n\n{headline(systems)}"})
