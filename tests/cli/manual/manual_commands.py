@@ -48,7 +48,6 @@ def commands_of(page):
         if span and len(span.split()) == 1 and span.isalpha():
             yield f"{span} --help", {0}  # only the name of a command
         elif span:
-            span = span.replace("FILE --move", "scenarios/help/reshard.yaml --move")  # the usual file has no move
             yield " ".join(PLACEHOLDERS.get(word, word) for word in span.split()), VERDICTS
         else:
             command, _, comment = line.partition(" # ")
