@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planning/changing_load.h"
+#include "planning/full_limiters.h"
 #include "planning/judgement.h"
 #include "sim/base/ranges.h"
 #include "sim/measure/pooled_evidence.h"
@@ -98,7 +99,8 @@ RunSize size_of(const RunResult& result) {
 Trials::Trials(Options options)
     : Variants(std::move(options.scenario), options.runner.load, options.may_reduce),
       runner_(std::move(options.runner)),
-      further_events_(options.effort) {}
+      further_events_(options.effort),
+      full_limiters_(full_limiters(whole_plan())) {}
 
 std::optional<RunResult> Trials::confirm(const std::vector<std::string>& settings,
                                          const RunSize& size) {
@@ -111,9 +113,10 @@ std::optional<RunResult> Trials::confirm(const std::vector<std::string>& setting
   } else if (!fit_whole_run(plan)) {
     return std::nullopt;
   }
-  RunResult result = saves_events_
-                         ? run(scenario)
-                         : completed(run(scenario, further_events_, {.is_decided = is_overloaded}));
+  Steering steering = saves_events_ ? steering_for(plan) : Steering{.is_decided = is_overloaded};
+  steering.effort_to_run_on =
+      further_events_ == 0 ? 0 : std::max<std::uint64_t>(further_events_, kCheckEffort);
+  RunResult result = completed(run(scenario, further_events_, steering));
   keep(judge_trial(result).verdict == Verdict::kMissed ? result.notices.only(&Notice::hides_limit)
                                                        : result.notices);
   return result;
@@ -144,17 +147,19 @@ std::optional<RunResult> Trials::early_miss(CompiledScenario scenario) {
              : std::nullopt;
 }
 
-RunResult Trials::run(CompiledScenario& scenario) {
-  const ScenarioPlan& plan = scenario.plan;
+Steering Trials::steering_for(const ScenarioPlan& plan) const {
   // The run at the peak of a costly day decides more than a second day would.
-  const auto is_decided = [&](const RunResult& first) {
+  const auto is_decided = [this, &plan](const RunResult& first) {
     return is_overloaded(first) ||
            (saves_events_ && has_daily_load(plan) && first.events > further_events_);
   };
   const bool may_run_once = (saves_events_ || plan.keys.timeline.empty()) &&
                             plan.keys.run.replications == kReplicationsFirst && is_large_run(plan);
-  return completed(
-      run(scenario, further_events_, {.is_decided = is_decided, .may_run_once = may_run_once}));
+  return {.is_decided = is_decided, .may_run_once = may_run_once};
+}
+
+RunResult Trials::run(CompiledScenario& scenario) {
+  return completed(run(scenario, further_events_, steering_for(scenario.plan)));
 }
 
 RunResult Trials::follow(const CompiledScenario& scenario,
@@ -197,6 +202,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
     throw SearchStopped({.complete = false, .incomplete_reason = "interrupted"});
   }
   RunResult result = runner_.run(scenario, effort, steering);
+  set_aside_limiters(full_limiters_, scenario.plan, result);
   notices_.merge(result.notices.only([](const Notice& one) {  // these hold for each variant
     return (one.code == NoticeCode::kAdvice && one.position.file == "--kill") ||
            one.code == NoticeCode::kAssumedClient || one.code == NoticeCode::kIgnoredSetting ||
@@ -223,7 +229,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   ++effort_.variants;
   effort_.runs += result.replications;
-  effort_.events += result.events;
+  effort_.events += result.events + result.later_run.events;
   return result;
 }
 

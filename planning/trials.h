@@ -132,12 +132,14 @@ class Trials : public Variants {
   [[nodiscard]] const std::string& stop_reason() const { return stop_reason_; }
 
  private:
+  [[nodiscard]] Steering steering_for(const ScenarioPlan& plan) const;
   [[nodiscard]] RunResult run(const CompiledScenario& scenario,
                               std::uint64_t effort,
                               const Steering& steering);
 
   Runner runner_;
   std::uint64_t further_events_;
+  std::vector<std::string> full_limiters_;
   bool saves_events_ = false;
   std::optional<double> failed_load_;
   std::map<std::string, double> failed_sizes_;

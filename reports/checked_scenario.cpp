@@ -37,9 +37,10 @@ Notices range_notices(const CheckedScenario& scenario) {
   for (const RangeEnd& end : scenario.range_ends) {
     const std::string setting = fmt::format("{}={}", end.key, end.value);
     if (!end.verdict) {
-      notices.add(NoticeCode::kRangeEnd,
-                  end.key,
-                  fmt::format("There is no verdict for {}, an end of its range", setting));
+      notices.add(
+          NoticeCode::kRangeEnd,
+          end.key,
+          worded("There is no verdict for {setting}, an end of its range", {{"setting", setting}}));
     } else if (!end.turned.empty()) {
       const JudgedLine& first = end.turned.front();
       notices.add(NoticeCode::kRangeEnd,

@@ -34,6 +34,8 @@ constexpr DoubtClause kDoubtClauses[] = {
     {NoticeCode::kFewRuns, "the time allowed only a few runs"},
     {NoticeCode::kUnjudged, "{0} was not judged in full"},
     {NoticeCode::kUnfinished, "the change of {0} has not ended"},
+    {NoticeCode::kLaterPhase, "the run ends before {0} has settled"},
+    {NoticeCode::kBestCaseLog, "{0} is a best case"},
     {NoticeCode::kGivenUp, "{0} gave up messages"},
     {NoticeCode::kEmptyReads, "most reads of {0} found nothing"},
     {NoticeCode::kLimitGap, "the model of {0} lacks a limit"},
@@ -115,12 +117,17 @@ std::vector<std::string> all_notices(const Notices& notices) {
 
 Json notices_json(const Notices& notices) {
   return collected(notices.ranked(), [](const Notice& one) -> Json {
+    Json::Object values;
+    for (const NoticeValue& fact : one.values) {
+      values[fact.name] = std::visit([](const auto& value) { return Json(value); }, fact.value);
+    }
     return Json::Object{{"code", to_string(one.code)},
                         {"consequence", to_string(one.consequence())},
                         {"file", one.position.file},
                         {"line", one.position.line},
                         {"subject", one.subject},
-                        {"text", one.text}};
+                        {"text", one.text},
+                        {"values", std::move(values)}};
   });
 }
 

@@ -208,9 +208,9 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     const bool is_thorough = arguments.is_thorough && (!lesson || !rows.empty());
     const bool tries_ranges = is_thorough && rows.empty() && !loaded.tree.ranges.empty() &&
                               (!loaded.plan.expectations.empty() || !loaded.plan.claims.empty());
-    const bool is_preliminary = is_thorough && earlier.empty() && Deadline::elapsed() &&
-                                (!is_alone || !rows.empty()) &&
-                                (tries_ranges || !loaded.plan.keys.timeline.empty());
+    const bool shares_time =
+        is_thorough && earlier.empty() && Deadline::elapsed() && (!is_alone || !rows.empty());
+    const bool is_preliminary = shares_time && (tries_ranges || !loaded.plan.keys.timeline.empty());
     std::erase_if(loaded.plan.warnings, [&](const Diagnostic& warning) {
       return tries_ranges && warning.code == NoticeCode::kRange;
     });
@@ -221,8 +221,12 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     how.steering.fault_runs =
         is_thorough && !is_preliminary ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
     how.steering.keeps_verdict_at_wall = true;
-    const auto mark = [is_preliminary](Checked& one) {
-      one.is_preliminary |= is_preliminary && one.status != kStopped && one.status != kBadInput;
+    how.steering.effort_to_run_on =
+        arguments.is_thorough && !shares_time ? static_cast<std::uint64_t>(how.effort) : 0;
+    const auto mark = [&](Checked& one) {
+      const bool goes_on = shares_time && !one.scenario.result.slow_processes.empty();
+      one.is_preliminary |=
+          (is_preliminary || goes_on) && one.status != kStopped && one.status != kBadInput;
     };
     if (rows.empty()) {
       Checked checked = check_scenario(

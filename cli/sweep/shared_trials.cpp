@@ -29,8 +29,8 @@ auto fields_of(FailureCase& one) {
 }
 
 auto fields_of(Notice& one) {
-  auto& [a, b, c, position] = one;
-  return std::tie(a, b, c, position.file, position.line, position.column);
+  auto& [a, b, c, position, values] = one;
+  return std::tie(a, b, c, position.file, position.line, position.column, values);
 }
 
 auto fields_of(planning::SearchEffort& one) {
@@ -58,6 +58,25 @@ auto fields_of(planning::Survival& one) {
 auto fields_of(planning::JudgedCase& one) {
   auto& [a, b, c, d] = one;
   return std::tie(a, b, c, d);
+}
+
+/// The JSON has pairs of a name and a value, whose type it keeps.
+void transfer(std::vector<NoticeValue>& values, nlohmann::json& json, bool is_reading) {
+  if (!is_reading) {
+    for (const NoticeValue& one : values) {
+      std::visit(
+          [&](const auto& value) { json.push_back(nlohmann::json::array({one.name, value})); },
+          one.value);
+    }
+    return;
+  }
+  for (const nlohmann::json& pair : json) {
+    const auto name = pair.at(0).get<std::string>();
+    const nlohmann::json& value = pair.at(1);
+    values.push_back(value.is_string()         ? NoticeValue(name, value.get<std::string>())
+                     : value.is_number_float() ? NoticeValue(name, value.get<double>())
+                                               : NoticeValue(name, value.get<std::int64_t>()));
+  }
 }
 
 /// Copies the value to the JSON, or back.

@@ -81,6 +81,7 @@ void declare_instance_limits(Declaration<Balancer::Options>& keys) {
       .help("the last so many instances get requests only while all others are out; default: 0")
       .design();
   keys.duration("idle_timeout", &Options::idle_timeout)
+      .role(KeyRole::kPeriod)
       .help(
           "it closes a connection to an instance that is idle for this long; matters if the "
           "service has an idle_timeout too; default: never")
@@ -144,32 +145,30 @@ void warn_of_unused_choices(const std::string& name,
                   options.connect_timeout &&
                       options.connect_timeout->node.mark().origin() != Origin::kProduct)}) {
     if (is_set) {
-      notices.add(NoticeCode::kNoEffect,
-                  name,
-                  fmt::format("{}.{} has no effect; write it in the section client of {}",
-                              name,
-                              key,
-                              behind.name()));
+      notices.add(
+          NoticeCode::kNoEffect,
+          name,
+          worded("{balancer}.{key} has no effect; write it in the section client of {callee}",
+                 {{"balancer", name}, {"key", std::string(key)}, {"callee", behind.name()}}));
     }
   }
   if (options.max_requests || options.backups) {
-    notices.add(
-        NoticeCode::kNoEffect,
-        name,
-        fmt::format("max_requests and backups of {} have no effect, because it does not choose "
-                    "the instance of {}",
-                    name,
-                    behind.name()));
+    notices.add(NoticeCode::kNoEffect,
+                name,
+                worded("max_requests and backups of {balancer} have no effect, because it does not "
+                       "choose the instance of {callee}",
+                       {{"balancer", name}, {"callee", behind.name()}}));
   }
   if (options.retry || options.eject || options.check || !options.fleet.weights.empty()) {
     notices.add(
         NoticeCode::kNoEffect,
         name,
-        fmt::format("retry, eject, check and weights of {} have no effect, because {} decides "
-                    "which instance of {} gets it",
-                    name,
-                    behind.places_requests() ? "the key of a request" : "the user of a request",
-                    behind.name()));
+        worded("retry, eject, check and weights of {balancer} have no effect, because {placed_by} "
+               "decides which instance of {callee} gets it",
+               {{"balancer", name},
+                {"placed_by",
+                 behind.places_requests() ? "the key of a request" : "the user of a request"},
+                {"callee", behind.name()}}));
   }
 }
 
@@ -288,11 +287,11 @@ void Balancer::report_notices(Notices& notices) const {
   const std::vector<std::int64_t>& weights = options_.fleet.weights;
   if (options_.learns_after &&
       (chooses_its_server(*behind_, options_) || dynamic_cast<const Roster*>(behind_) == nullptr)) {
-    notices.add(NoticeCode::kNoEffect,
-                name(),
-                fmt::format("{}.learns_after has no effect, because {} announces no replicas",
-                            name(),
-                            behind_->name()));
+    notices.add(
+        NoticeCode::kNoEffect,
+        name(),
+        worded("{balancer}.learns_after has no effect, because {callee} announces no replicas",
+               {{"balancer", name()}, {"callee", behind_->name()}}));
   }
   if (chooses_its_server(*behind_, options_)) {
     warn_of_unused_choices(name(), options_, *behind_, notices);
@@ -301,33 +300,32 @@ void Balancer::report_notices(Notices& notices) const {
   if (behind_->places_requests() && &behind_->region() != &region() &&
       (!std::ranges::all_of(hosts(), &Host::up) ||
        region().decisions().has_path(this, "came_back"))) {
-    notices.add(
-        NoticeCode::kGap,
-        name(),
-        fmt::format("The open connections to {} have outlived a server of {}; in reality, their "
-                    "devices must connect again",
-                    behind_->name(),
-                    name()));
+    notices.add(NoticeCode::kGap,
+                name(),
+                worded("The open connections to {callee} have outlived a server of {balancer}; in "
+                       "reality, their devices must connect again",
+                       {{"callee", behind_->name()}, {"balancer", name()}}));
   }
   if (options_.check && !options_.eject && !options_.retry && !options_.next_server &&
       region().decisions().has_path(this, std::string(kRefusingServer.of_caller))) {
     notices.add(
         NoticeCode::kInput,
         name(),
-        fmt::format("{} has not waited for its check: by default, one refused connection ejects an "
-                    "instance, and the request goes to another; see eject and next_server",
-                    name()));
+        worded("{balancer} has not waited for its check: by default, one refused connection ejects "
+               "an instance, and the request goes to another; see eject and next_server",
+               {{"balancer", name()}}));
   }
   warn_of_unused_weights(options_.fleet, name(), notices);
   const std::size_t instances = behind_->endpoints().size();
   if (!weights.empty() && weights.size() != instances) {
-    notices.add(NoticeCode::kAdvice,
-                name(),
-                fmt::format("{}.weights has {} weights for the {} instances of {}",
-                            name(),
-                            weights.size(),
-                            instances,
-                            behind_->name()));
+    notices.add(
+        NoticeCode::kAdvice,
+        name(),
+        worded("{balancer}.weights has {weights} weights for the {instances} instances of {callee}",
+               {{"balancer", name()},
+                {"weights", weights.size()},
+                {"instances", instances},
+                {"callee", behind_->name()}}));
   }
 }
 

@@ -305,20 +305,19 @@ void ChannelService::report_notices(Notices& notices) const {
   if (share > kStrayShare) {
     notices.add(share > 0.5 ? NoticeCode::kMissingChannels : NoticeCode::kMissingRecipients,
                 name(),
-                fmt::format("{:.1f}% of the messages to {} are for channels that do not exist; "
-                            "give the senders a key below {}",
-                            100 * share,
-                            name(),
-                            options_.channels));
+                worded("{missing_percent:.1f}% of the messages to {service} are for channels that "
+                       "do not exist; give the senders a key below {channels}",
+                       {{"missing_percent", 100 * share},
+                        {"service", name()},
+                        {"channels", options_.channels}}));
   }
   if (const std::int64_t online = std::min(options_.users_online, options_.users);
       options_.members.mean() > static_cast<double>(online)) {
-    notices.add(
-        NoticeCode::kMissingRecipients,
-        name(),
-        fmt::format("the channels of {} have at most {} members; raise users and users_online",
-                    name(),
-                    online));
+    notices.add(NoticeCode::kMissingRecipients,
+                name(),
+                worded("the channels of {service} have at most {members} members; raise users and "
+                       "users_online",
+                       {{"service", name()}, {"members", online}}));
   }
 }
 

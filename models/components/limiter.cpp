@@ -27,6 +27,11 @@ std::unique_ptr<algorithms::Limiter> make(const RateLimiter::Options& options) {
                                   {.rate = rate, .burst = options.burst.value_or(0)});
 }
 
+structures::AllowanceWatch watch_of(const RateLimiter::Options& options, Time since) {
+  return structures::AllowanceWatch({options.algorithm, options.limit, options.per, options.burst},
+                                    since);
+}
+
 void declare_allowance(Declaration<RateLimiter::Options>& keys) {
   using Options = RateLimiter::Options;
   keys.count("limit", &Options::limit)
@@ -170,7 +175,10 @@ class RateLimiter::Gate final : public Endpoint {
 };
 
 RateLimiter::RateLimiter(const ComponentContext& context, const Options& options)
-    : Component(context), options_(options), limiter_(make(options)) {
+    : Component(context),
+      options_(options),
+      limiter_(make(options)),
+      allowance_(watch_of(options, Time{0})) {
   Host& host = add_host(options_.host.host(name(), region(), 0));
   gate_ = std::make_unique<Gate>(*this, host);
   options_.host.limit(*gate_);
@@ -193,6 +201,7 @@ Endpoint* RateLimiter::route(const Request&, Host&, const Endpoint*) {
 bool RateLimiter::admit(Time now, Duration& delay) {
   const algorithms::Decision decision = limiter_->take(now);
   delay = decision.delay;
+  allowance_.note(now, limiter_->remaining(now));
   ++arrived_ever_;
   admitted_ever_ += decision.admitted ? 1 : 0;
   admitted_ += decision.admitted ? 1 : 0;
@@ -233,7 +242,13 @@ std::optional<double> RateLimiter::set(std::string_view key, double value) {
   const bool has_tokens = options_.algorithm == "token_bucket" || options_.algorithm == "gcra";
   const std::int64_t used = (has_tokens ? limiter_->limit() : old->limit()) - left;
   static_cast<void>(limiter_->take(now, std::min(used, limiter_->remaining(now))));
+  allowance_ = watch_of(options_, now);
+  allowance_.begin_with(limiter_->remaining(now));
   return static_cast<double>(before);
+}
+
+void RateLimiter::report_slow_processes(SlowProcesses& processes) const {
+  allowance_.report_slow_processes(processes);
 }
 
 /// Each admitted request uses an equal share of the interval.

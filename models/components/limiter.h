@@ -10,6 +10,7 @@
 #include "models/algorithms/limiters/limiter.h"
 #include "models/common/calls/call_keys.h"
 #include "models/common/servers/host_keys.h"
+#include "models/structures/allowance_watch.h"
 #include "sim/component/component_kind.h"
 
 namespace napkin::components {
@@ -42,6 +43,7 @@ class RateLimiter final : public Component {
   Endpoint* route(const Request& request, Host& caller, const Endpoint* avoid) override;
   std::optional<double> set(std::string_view key, double value) override;
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
   void restart_statistics() override;
   void restart_peaks() override;
 
@@ -55,6 +57,7 @@ class RateLimiter final : public Component {
 
   Options options_;
   std::unique_ptr<algorithms::Limiter> limiter_;
+  structures::AllowanceWatch allowance_;
   Component* behind_ = nullptr;
   std::unique_ptr<Gate> gate_;
   std::deque<Time> recent_;        // admissions of the last `per`

@@ -172,15 +172,13 @@ void Service::report_notices(Notices& notices) const {
   if (std::ranges::any_of(region().world().regions(), [this](const auto& one) {
         return one->decisions().has_path(this, kClosedUnderWay);
       })) {
-    notices.add(
-        NoticeCode::kStaleConnections,
-        name(),
-        fmt::format("{} closed idle connections just as requests were sent on them, which got a "
-                    "reset: make its idle_timeout longer than that of its callers",
-                    name()));
+    notices.add(NoticeCode::kStaleConnections,
+                name(),
+                worded("{service} closed idle connections just as requests were sent on them, "
+                       "which got a reset: make its idle_timeout longer than that of its callers",
+                       {{"service", name()}}));
   }
   const FleetKeys& keys = options_.fleet;
-  warn_of_leak(notices);
   const auto is_idle = [](const Endpoint* replica) { return replica->counts().empty(); };
   if (has_direct_callers_ || std::ranges::all_of(endpoints(), is_idle)) {
     warn_of_unused_weights(keys, name(), notices);
@@ -222,19 +220,14 @@ void Service::warn_of_unused_client(Notices& notices) const {
   }
 }
 
-void Service::warn_of_leak(Notices& notices) const {
-  Duration shortest = kTimeMax;
+void Service::report_slow_processes(SlowProcesses& processes) const {
   for (const auto& replica : replicas_) {
     if (const MemoryLimit* const memory = replica->memory()) {
-      shortest = std::min(shortest, memory->leak_lasts().value_or(kTimeMax));
+      memory->report_slow_processes(processes);  // it is a resource only if requests take memory
     }
-  }
-  if (shortest != kTimeMax) {
-    notices.add(NoticeCode::kLeak,
-                name(),
-                "At this load, the leak of " + name() + " fills its memory about " +
-                    reports::rough_duration(static_cast<double>(shortest.count())) +
-                    " after each start");
+    if (!options_.holds.empty()) {
+      replica->held().report_slow_processes(processes);
+    }
   }
 }
 

@@ -67,6 +67,7 @@ class Service final : public ReplicaSet {
   void settle(const std::shared_ptr<const SettledCache>& cache) override;
   void report(ComponentResult& result) const override;
   void report_notices(Notices& notices) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:
@@ -79,7 +80,6 @@ class Service final : public ReplicaSet {
   void on_added(std::size_t index) override;
   void on_listed(std::size_t index, bool is_listed) override;
   void warn_of_unused_client(Notices& notices) const;
-  void warn_of_leak(Notices& notices) const;
 
   Options options_;
   OnKeys operations_;  // the programs refer to these steps

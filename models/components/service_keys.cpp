@@ -71,6 +71,7 @@ void declare(Declaration<Service::Options>& keys) {
   keys.include(&Service::Options::fleet);
   keys.include(&Service::Options::life);
   keys.duration("idle_timeout", &Service::Options::idle_timeout)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .help(
           "a replica closes a connection of a balancer or a pool that is idle for this long; "

@@ -104,6 +104,7 @@ class Servers final : public ShardedStore {
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] Reading violations() const override;
   void report_notices(Notices& notices) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
 
   [[nodiscard]] bool writes(OperationId) const override { return false; }
 
@@ -186,9 +187,19 @@ void Servers::report_notices(Notices& notices) const {
     }
   }
   if (all.count > 0) {
-    notices.add(NoticeCode::kRejections,
-                name(),
-                fmt::format("{} refused {} {}", name(), all.count, all.what));
+    notices.add(
+        NoticeCode::kRejections,
+        name(),
+        worded("{component} refused {refusals} {what}",
+               {{"component", name()}, {"refusals", all.count}, {"what", std::string(all.what)}}));
+  }
+}
+
+void Servers::report_slow_processes(SlowProcesses& processes) const {
+  for (std::size_t server = 0; server < members().size(); ++server) {
+    if (is_primary(server)) {
+      structure(server).report_slow_processes(processes);
+    }
   }
 }
 

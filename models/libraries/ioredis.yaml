@@ -89,8 +89,8 @@ values:
     note: Without failoverDetector, the client stays with a silent primary until TCP on Linux gives up.
 settings:
   - {name: commandTimeout, key: client.deadline, unit: ms, example: 500}
-  - {name: socketTimeout, key: client.timeout, unit: ms, means: {"0": ignore, "-*": ignore, "#": value, "*": ignore},
-     example: 2000}
+  - {name: socketTimeout, key: client.timeout, unit: ms, example: 2000,
+     means: {"0": ignore, "-*": ignore, "*%": ignore, "*b": ignore, "*k": ignore, "#": value, "*": ignore}}
   - {name: socketTimeout, key: client.retry.after, implied: true,
      means: {"0": keep, "-*": keep, "#": [refused, reset, time_out, unavailable], "*": keep}, example: 2000}
   - {name: socketTimeout, key: client.silent_for, implied: true, unit: ms, for: [redis_sentinel],

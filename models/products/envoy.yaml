@@ -156,7 +156,8 @@ settings:
   - {name: retry_host_predicate, aliases: [retry_policy.retry_host_predicate], key: "retry?.to",
      means: {"*previous_hosts*": other, "*": ignore}, example: previous_hosts}
   - {name: max_retries, aliases: [circuit_breakers.max_retries], key: "retry?.at_once",
-     means: {"0": keep, "-*": ignore, "0.*": ignore, "#": value, "*": ignore}, at_most: "1000000", example: 10}
+     means: {"0": keep, "-*": ignore, "0.*": ignore, "*%": ignore, "*b": ignore, "#": value, "*": ignore},
+     at_most: "1000000", example: 10}
   - {name: max_retries, key: "retry?.retries", means: {"0": "0", "*": keep}, example: 0}
   - {name: RouteAction.timeout, key: timeout, unit: s, means: {"0": 1d}, example: 5s}
   - {name: RouteAction.timeout, key: "retry?.within", unit: s, means: {"0": 1d}, example: 5s}

@@ -133,11 +133,13 @@ settings:
      means: {http_503: [refused, reset, time_out, overloaded, unavailable],
              "http_50*": [refused, reset, time_out, unavailable],
              http_429: [refused, reset, time_out, rate_limited], "*": keep}}
-  - {name: max_conns, key: max_requests, means: {"0": keep, "-*": ignore, "0.*": ignore, "#": value, "*": ignore},
+  - {name: max_conns, key: max_requests,
+     means: {"0": keep, "-*": ignore, "0.*": ignore, "*%": ignore, "*b": ignore, "#": value, "*": ignore},
      at_most: "1000000", example: 8}
   - {name: max_conns, key: queue_timeout, implied: true, means: {"0": keep, "#": 0s, "*": keep}, example: 8}
   - {name: worker_connections, key: requests, unless: worker_processes, example: 1024,
-     means: {"0": ignore, "-*": ignore, "0.*": ignore, "#": "{4 * value / 2}", "*": ignore}, at_most: "1000000"}
+     means: {"0": ignore, "-*": ignore, "0.*": ignore, "*b": ignore, "#": "{4 * value / 2}", "*": ignore},
+     at_most: "1000000"}
   - {name: worker_connections, means: {"#": keep}, example: 1024}
   - {name: worker_processes, key: requests, at_most: "1000000", example: 2,
      means: {auto: "{(cores * each + 1) / 2}", "0": ignore, "-*": ignore, "0.*": ignore,

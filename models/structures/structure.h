@@ -9,6 +9,10 @@
 #include "models/structures/operations.h"
 #include "sim/net/request.h"
 
+namespace napkin {
+class SlowProcesses;
+}  // namespace napkin
+
 namespace napkin::structures {
 
 /// A request to a structure. The time and the random bits are part of it, so that all copies of a
@@ -44,6 +48,9 @@ class Structure {
 
   /// Called at the end of the warm-up: sets counts of past events to 0, and keeps the state.
   virtual void restart_statistics() {}
+
+  /// See Component::report_slow_processes.
+  virtual void report_slow_processes(SlowProcesses& /*processes*/) const {}
 
   /// A limit of the simulator that has changed the result of a command; empty if there is none.
   /// The owner of the structure passes it to `report_limit`.

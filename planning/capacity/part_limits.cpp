@@ -10,7 +10,7 @@
 #include "sim/model/forecast.h"
 #include "sim/model/steady_loads.h"
 #include "sim/model/system_model.h"
-#include "sim/run/later_servers.h"
+#include "sim/run/later/later_servers.h"
 
 namespace napkin::planning {
 

@@ -20,7 +20,7 @@
 #include "sim/model/autoscaling.h"
 #include "sim/model/later_fleet.h"
 #include "sim/model/system_model.h"
-#include "sim/run/later_servers.h"
+#include "sim/run/later/later_servers.h"
 #include "sim/spec/address_book.h"
 
 namespace napkin {

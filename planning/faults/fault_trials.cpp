@@ -14,6 +14,7 @@
 #include "planning/judgement.h"
 #include "sim/base/numbers.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/load_parameter.h"
 #include "sim/model/system_model.h"
 #include "sim/model/timeline_moves.h"
@@ -46,9 +47,9 @@ Notices notices_on(const FaultTrial& trial, const TrialCourse& course) {
     notices.add(
         NoticeCode::kUnjudged,
         "the outage",
-        fmt::format("Not judged: callers may try the dead part again after {}, when the trial has "
-                    "ended. If they probe it with requests, its outage repeats each time",
-                    reports::exact_duration(course.timers().late_probes.count())));
+        worded("Not judged: callers may try the dead part again after {after}, when the trial has "
+               "ended. If they probe it with requests, its outage repeats each time",
+               {{"after", reports::exact_duration(course.timers().late_probes.count())}}));
   }
   if (trial.sustained == Verdict::kMet && outage.drains_in > 0s) {
     notices.add(
@@ -240,6 +241,11 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
       (outage.still_harmed < 2 * kStrayShare || !further.empty())) {
     outage = course.outage(trial.result, calm_run(settings, trial.result.measured()));
   }
+  // A failure that needs no failover has no time for it.
+  std::erase_if(trial.result.expectations, [](const ExpectationResult& one) {
+    return is_among(one.measure.function, "fail_over_time restore_time") && !one.value &&
+           !one.invalid;
+  });
   outage.hits_nothing = excuse_empty_places(plan_, trial.result);
   trial.sustained = outage.is_lasting ? Verdict::kMissed : course.verdict(trial.result);
   if (outage.lacks_effort ||
@@ -260,8 +266,8 @@ FaultTrial FaultTrials::kill(const FailureCase& failure,
     trial.result.notices.add(
         NoticeCode::kFailsAnyway,
         outage.operation,
-        fmt::format("In a run of this length, {} also fails without any fault; mend that first",
-                    outage.operation));
+        worded("In a run of this length, {operation} also fails without any fault; mend that first",
+               {{"operation", outage.operation}}));
   }
   return trial;
 }

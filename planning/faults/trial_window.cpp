@@ -2,14 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
-#include <set>
 #include <string>
+#include <utility>
 
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
+#include "sim/base/units.h"
 #include "sim/model/forecast.h"
-#include "sim/model/system_model.h"
-#include "sim/run/causes/resource_chain.h"
 
 namespace napkin::planning {
 
@@ -59,14 +58,24 @@ bool describes_phase(const Expectation& objective) {
 
 bool covers_outage(const Measure& measure) {
   const MeasureInfo& info = measure.info;
-  return info.source != MeasureSource::kRequests && info.source != MeasureSource::kResource &&
-         info.kind == QuantityKind::kCount && info.direction == Direction::kLowerIsBetter;
+  if (info.source == MeasureSource::kRequests && !measure.window.is_whole()) {
+    return false;
+  }
+  return is_among(measure.function, "fail_over_time restore_time") ||
+         (info.source != MeasureSource::kResource && info.kind == QuantityKind::kCount &&
+          info.direction == Direction::kLowerIsBetter);
 }
 
 void select_objectives(ScenarioPlan& plan) {
   std::erase_if(plan.expectations, describes_phase);
   for (Expectation& objective : plan.expectations) {
-    objective.measure.window = {};
+    // A count of requests whose window leaves out a fault keeps leaving out the outage.
+    Measure& measure = objective.measure;
+    const TimeWindow written = std::exchange(measure.window, {});
+    if (!written.is_whole() && covers_outage(measure) &&
+        measure.info.source == MeasureSource::kRequests) {
+      measure.window.start = Time{0};
+    }
   }
 }
 
@@ -88,48 +97,6 @@ Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy) {
     }
   }
   return in_whole_seconds(Law::to_duration(1e9 * std::min(seconds, 3600.0)));
-}
-
-SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
-  // A longer time of a caller, such as the age of a connection, is no answer to a fault.
-  constexpr Duration kOfCallerMax = 5min;
-  constexpr Duration kOfStoreMax = 2h;
-  const auto is_hit = [&trial](const std::string& name) {
-    return std::ranges::any_of(trial.timeline, [&name](const TimelineEvent& event) {
-      return event.is_fault() && event.components.contains(name);
-    });
-  };
-  const SystemModel model(plan);
-  SystemTimers timers;
-  for (const ComponentModel& component : model.components()) {
-    const bool fails_over =
-        is_hit(component.name()) && !component.profile().are_instances_interchangeable;
-    Duration longest = std::min(component.detection, kOfStoreMax);
-    for (const Fact<Duration>& delay : component.delays) {
-      longest =
-          delay.value <= (fails_over && !component.load &&
-                                  !delay.key.starts_with(component.key + ".client.connections.")
-                              ? kOfStoreMax
-                              : kOfCallerMax)
-              ? std::max(longest, delay.value)
-              : longest;
-    }
-    std::set<std::string> reached{component.name()};
-    add_callees(trial, component.name(), reached);
-    if (find_in(plan.controls, component.name(), &Control::name) != nullptr) {
-      timers.scaling = std::max(timers.scaling, longest);
-    } else if (std::ranges::any_of(reached, is_hit)) {
-      timers.reaction = std::max(timers.reaction, longest);
-      for (const CallModel& call : component.calls) {
-        if (call.timeout && call.timeout->value <= kOfStoreMax) {
-          timers.timeout = std::max(timers.timeout, call.timeout->value);
-        }
-      }
-      Duration& probes = component.avoidance <= kOfCallerMax ? timers.probes : timers.late_probes;
-      probes = std::max(probes, in_whole_seconds(component.avoidance));
-    }
-  }
-  return timers;
 }
 
 bool lacks_cores_for_good(const ScenarioPlan& plan, const RunResult& stretch) {

@@ -2,6 +2,7 @@
 
 #pragma once
 
+#include "sim/run/later/system_timers.h"
 #include "sim/spec/scenario_plan.h"
 #include "sim/stats/run_result.h"
 
@@ -22,7 +23,8 @@ namespace napkin::planning {
 /// has a window, and it demands a bad value or an amount.
 [[nodiscard]] bool describes_phase(const Expectation& objective);
 
-/// True for a count that a component keeps, such as lost writes. It includes the outage.
+/// True for a count of harm, such as failed requests or lost writes, and for the figures of the
+/// failover itself. They include the outage.
 [[nodiscard]] bool covers_outage(const Measure& measure);
 
 /// Keeps the objectives on the quality of the service, without their windows.
@@ -30,17 +32,6 @@ void select_objectives(ScenarioPlan& plan);
 
 /// Long enough to prove each objective on failed or slow requests, if it holds with ease.
 [[nodiscard]] Duration time_for_proof(const ScenarioPlan& plan, const RunResult& healthy);
-
-/// The times after which a system acts on the faults of a trial.
-struct SystemTimers {
-  Duration reaction{0};     ///< the longest timeout, health check or failover that they can start
-  Duration scaling{0};      ///< the longest time of a controller
-  Duration probes{0};       ///< until callers send requests to a dead part again
-  Duration late_probes{0};  ///< the same, if no trial waits that long
-  Duration timeout{0};      ///< the longest one of a call, after which a queue delivers again
-};
-
-[[nodiscard]] SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial);
 
 /// True if the cores of a component are overloaded, by arithmetic its remaining instances have too
 /// few, and nothing adds any.

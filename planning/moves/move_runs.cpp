@@ -53,9 +53,11 @@ MoveRuns::MoveRuns(Trials& trials, TimelineMove move, std::vector<std::string> s
   const ScenarioPlan written = trials_.written(settings_).plan;
   const TimelineEntry& own = written.keys.timeline.at(move_.entry);
   absence_ = std::min(move_.at - own.when.at.value_or(move_.at), kAbsenceMost);
+  const std::set<std::size_t> undone = undone_entries(written);
   std::multimap<Time, std::size_t> earlier;
   for (std::size_t index = 0; index < written.keys.timeline.size(); ++index) {
-    if (is_earlier_change(written.keys.timeline[index], index, move_) ||
+    if ((is_earlier_change(written.keys.timeline[index], index, move_) &&
+         !undone.contains(index)) ||
         raises_peak(written, written.keys.timeline[index], move_)) {
       earlier.emplace(written.keys.timeline[index].when.at.value_or(0s), index);
     }

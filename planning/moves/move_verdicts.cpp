@@ -107,10 +107,14 @@ ExpectationResult judge_over_move(const Expectation& objective,
       worst.verdict = Verdict::kInconclusive;
       worst.reason = "the simulated cut-over did not end";
     }
-    return end >= calendar.ended && stretches.after ? stretches.after->expectations.at(index)
-           : end >= calendar.switched && !stretches.cut_over.empty()
-               ? stretches.cut_over.back().expectations.at(index)
-               : worst;
+    const ExpectationResult& at_end = end >= calendar.ended && stretches.after
+                                          ? stretches.after->expectations.at(index)
+                                      : end >= calendar.switched && !stretches.cut_over.empty()
+                                          ? stretches.cut_over.back().expectations.at(index)
+                                          : worst;
+    // A total also includes the part of the copy that was skipped.
+    const bool is_total = covers_outage(measure) && measure.info.pooling == Pooling::kTotal;
+    return is_total && urgency_of(worst) > urgency_of(at_end) ? worst : at_end;
   }
   if (!calendar.meets_copy(measure) && stretches.after) {
     return stretches.after->expectations.at(index);

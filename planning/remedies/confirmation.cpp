@@ -9,6 +9,7 @@
 #include "planning/trials.h"
 #include "sim/base/ranges.h"
 #include "sim/compile/timeline_rewrite.h"
+#include "sim/run/stability.h"
 
 namespace napkin::planning {
 
@@ -144,8 +145,9 @@ void try_settled_start(LoadRequest scenario,
 
 WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   const CompiledScenario written = runner.load(scenario);
-  WhyReport report{.result = runner.run(written, kCheckEffort, {})};
+  WhyReport report{.result = runner.run(written, kCheckEffort, {.effort_to_run_on = kCheckEffort})};
   const RunResult& result = report.result;
+  const std::size_t objectives = result.expectations.size();
   report.stop_reason = result.incomplete_reason;
   std::map<std::pair<std::size_t, std::string>, std::optional<RunResult>> runs;
   for (const Cause& cause : result.causes) {
@@ -183,7 +185,9 @@ WhyReport explain_causes(const LoadRequest& scenario, const Runner& runner) {
   if (report.stop_reason.empty()) {
     try_settled_start(scenario, written.plan, runner, report);
   }
-  if (report.stop_reason.empty()) {
+  // An overload leaves no verdict whose weaknesses could be tested.
+  judge_stability(written.plan, report.result);
+  if (report.stop_reason.empty() && result.expectations.size() == objectives) {
     add_weaknesses(scenario, runner, report);
   }
   return report;

@@ -37,11 +37,14 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings, bool 
       keys.replications = replications_;
       variant.plan.until.reset();
     }
-    run = runner_.run(variant, confirms ? kVariantEffort : 0, {});
+    const std::uint64_t effort = confirms ? kVariantEffort : 0;
+    run = runner_.run(variant, effort, {.effort_to_run_on = effort});
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
   }
-  effort_ += {.variants = confirms ? 0U : 1U, .runs = run.replications, .events = run.events};
+  effort_ += {.variants = confirms ? 0U : 1U,
+              .runs = run.replications,
+              .events = run.events + run.later_run.events};
   if (!run.complete && std::cmp_less(run.events, most)) {
     throw SearchStopped(run);
   }

@@ -18,7 +18,9 @@
 #include "sim/compile/written_component.h"
 #include "sim/component/component_kind.h"
 #include "sim/component/part_names.h"
+#include "sim/scenario/library.h"
 #include "sim/scenario/parameters.h"
+#include "sim/scenario/places.h"
 #include "sim/scenario/with_products.h"
 #include "sim/yaml/yaml_text.h"
 
@@ -30,6 +32,60 @@ constexpr std::size_t kPartsMax = 2000;
 // Limits for untrusted scenarios: a step takes more than a kilobyte of memory.
 constexpr std::size_t kNodesMax = 500'000;
 constexpr std::int64_t kInstancesMax = 1000;  // of one store in one region
+
+/// The component with the product's own values in the place of those that `implied` rows wrote.
+/// The source of such a value has the name of its setting.
+Node without_side_effects(const Node& component) {
+  const Product product = product_with_library(component);
+  std::vector<NodeEntry> entries = component.entries();
+  for (NodeEntry& entry : entries) {
+    const std::string source(entry.value.mark().file());
+    const ProductValue* const own = find_in(product.values, entry.key, &ProductValue::key);
+    if (own != nullptr && entry.value.mark().origin() == Origin::kProduct &&
+        find_in(product.settings, source, &OwnSetting::name) != nullptr) {
+      entry.value = own->value;
+    }
+  }
+  return Node::map(std::move(entries), component.mark());
+}
+
+/// The mistake that calls this written value too large or too small; null if there is none.
+const Diagnostic* broken_bound(const Node& value, const std::vector<Diagnostic>& mistakes) {
+  for (const Diagnostic& mistake : mistakes) {
+    if (mistake.is_out_of_bounds && value.mark().origin() != Origin::kProduct &&
+        is_same_position(mistake.mark, value.mark())) {
+      return &mistake;
+    }
+  }
+  return nullptr;
+}
+
+/// Leaves out each written key that is out of bounds only because of a side effect of a setting,
+/// with a warning. Releases that ignored the setting accepted the key. `mistakes_in` reads a
+/// component.
+template <class Read>
+Node without_displaced_keys(const Node& component,
+                            const std::vector<Diagnostic>& mistakes,
+                            const Read& mistakes_in,
+                            Diagnostics& diagnostics) {
+  std::vector<NodeEntry> kept;
+  for (const NodeEntry& entry : component.entries()) {
+    const Diagnostic* const bound = broken_bound(entry.value, mistakes);
+    if (bound == nullptr ||
+        broken_bound(entry.value, mistakes_in(without_side_effects(component))) != nullptr) {
+      kept.push_back(entry);
+      continue;
+    }
+    diagnostics.warn(entry,
+                     fmt::format("{}: {} conflicts with your other settings ({}), so the run uses "
+                                 "the default in napkin help {} instead; write values that fit",
+                                 entry.key,
+                                 entry.value.text(),
+                                 bound->message,
+                                 component.at("kind").text()));
+  }
+  return Node::map(std::move(kept), component.mark());
+}
 
 /// Reads the entries of `components` and their references.
 class PartReader {
@@ -195,17 +251,22 @@ class PartReader {
     const bool grows = std::ranges::any_of(plan_.keys.timeline, [&](const TimelineEntry& entry) {
       return address && entry.verb && entry.verb->added_to(*address) > 0;
     });
-    const auto read = [&](ReadContext context) {
+    const auto read = [&](const Node& node, ReadContext context) {
       part.laws_without_variance.clear();
       context.laws_without_variance = &part.laws_without_variance;
-      part.plan = kind.read(with_machine(part.node, kind, plan_, diagnostics()),
+      part.plan = kind.read(with_machine(node, kind, plan_, diagnostics()),
                             context,
                             {"kind", "like", "region", "regions", "machine", "belongs_to"});
-      for (const NodeEntry& key : part.node.entries()) {
+      for (const NodeEntry& key : node.entries()) {
         if (grows) {
           context.diagnostics.withdraw(key, key.key + " has no effect with replicas: 1");
         }
       }
+    };
+    const auto mistakes_in = [&](const Node& node) {
+      Diagnostics mistakes;
+      read(node, ReadContext(mistakes, context_.names));
+      return joined(mistakes.sorted(), mistakes.warnings());
     };
     // A value of a product is left out if it cannot act with the keys of the scenario.
     const auto has_like = [](const Node& one) {
@@ -217,15 +278,14 @@ class PartReader {
     for (bool has_shrunk = has_like(part.node) ||
                            std::ranges::any_of(part.node.entries(), is_of_product);
          has_shrunk;) {
-      Diagnostics mistakes;
-      read(ReadContext(mistakes, context_.names));
       const std::size_t before = extent_of(part.node).nodes;
-      const std::vector<Diagnostic> refusals = joined(mistakes.sorted(), mistakes.warnings());
+      const std::vector<Diagnostic> refusals = mistakes_in(part.node);
       warn_of_replaced_times(part.node, refusals, diagnostics());
+      part.node = without_displaced_keys(part.node, refusals, mistakes_in, diagnostics());
       part.node = without_refused_values(part.node, refusals);
       has_shrunk = extent_of(part.node).nodes < before;
     }
-    read(context_);
+    read(part.node, context_);
     if (Profile& profile = part.plan.profile;
         grows && profile.addable_replicas > 0 && profile.instance_steps.size() == 1) {
       profile.instance_steps.push_back({"node", 1, {"primary"}});

@@ -42,6 +42,7 @@ struct ComponentContext {
   const Population* population = nullptr;  ///< set if it has the users of one place
   std::int64_t added = 0;                  ///< the instances that the timeline will add
   double stated_bytes = 0;                 ///< see Profile
+  Time load_stays_from = kTimeMax;         ///< see ScenarioPlan
   /// The largest number of parts of this name that the timeline will give it; 0 without one.
   std::function<std::int64_t(const std::string&)> parts_later = [](const std::string&) {
     return 0;
@@ -184,6 +185,9 @@ class Component : public Target {
 
   /// Adds probable mistakes of the scenario, and other facts that qualify the result.
   virtual void report_notices(Notices& notices) const;
+
+  /// Adds whatever may act only after the present time. The resources of its hosts add their own.
+  virtual void report_slow_processes(SlowProcesses& /*processes*/) const {}
 
   /// Changes of its keys that the advice may name. Called at the end of the run.
   [[nodiscard]] virtual std::vector<Safeguard> safeguards() const { return {}; }

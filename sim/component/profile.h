@@ -93,6 +93,7 @@ struct Profile {
     bool in_order = false;    ///< an instance does one piece after the other, on one core
     std::size_t lane = 0;     ///< an index of `Operation::lanes`
     Chance chance{};
+    bool is_batched = false;  ///< pieces that wait for a core together cost only one of them
   };
 
   /// The time for which a request takes one unit of a limit.
@@ -230,6 +231,7 @@ struct Profile {
     std::optional<Law> users{};     ///< likewise
     bool has_default_keys = false;  ///< the scenario says nothing about their popularity
     double think_ns = 0;            ///< of a closed loop: the mean pause after a reply
+    bool is_regular = false;        ///< its requests are evenly spaced
   };
 
   /// The items of the price list that a provider charges.

@@ -66,6 +66,9 @@ class HostResource {
 
   /// Adds what the run has shown about it.
   virtual void report_notices(Notices&) const {}
+
+  /// See Component::report_slow_processes.
+  virtual void report_slow_processes(SlowProcesses&) const {}
 };
 
 /// Without a key and an address.

@@ -51,6 +51,7 @@ struct ComponentModel {
   /// The written lifetimes of data and pauses of steps; without a value if they are no constants.
   std::vector<Fact<std::optional<Duration>>> lifetimes{};
   std::vector<Fact<std::optional<Duration>>> pauses{};
+  std::vector<Fact<Duration>> periods{};  ///< the timers that act without a fault, also by default
   std::vector<Fact<DrawnRange>> draws{};  ///< the plain numbers that it draws; the key is of `high`
   /// The longest time after which it sends requests to a failed server again, or its callers do so
   /// to one of its own.

@@ -87,7 +87,7 @@ class FactReader {
         add_all(call.callees, read_value(key.written, info.value, key.path));
       }
     }
-    add_timers(by_role);
+    add_timers(by_role, map);
     if (call.timeout || !call.retries.key.empty()) {
       model_.calls.insert(model_.calls.begin() + static_cast<std::ptrdiff_t>(place), call);
     }
@@ -211,7 +211,7 @@ class FactReader {
   }
 
   /// The times that follow from several keys of one map.
-  void add_timers(const std::multimap<KeyRole, KeyInMap>& keys) {
+  void add_timers(const std::multimap<KeyRole, KeyInMap>& keys, const Node& map) {
     const auto largest = [&keys](KeyRole role) {
       double most = 0;
       for (auto [key, end] = keys.equal_range(role); key != end; ++key) {
@@ -224,14 +224,35 @@ class FactReader {
       model_.avoidance = std::max(model_.avoidance, Law::to_duration(largest(KeyRole::kAvoidance)));
     }
     const double check = largest(KeyRole::kCheckPeriod) + largest(KeyRole::kTimeout);
-    model_.detection =
-        std::max(model_.detection, Law::to_duration(check * largest(KeyRole::kChecksToFail)));
+    const Duration detection = Law::to_duration(check * largest(KeyRole::kChecksToFail));
+    model_.detection = std::max(model_.detection, detection);
+    // A probe that calls an operation may fail without any fault.
+    if (const auto period = keys.find(KeyRole::kCheckPeriod);
+        period != keys.end() && map.at("call")) {
+      model_.periods.push_back(period->second.fact(detection));
+    }
   }
 
   static void add_time(const KeyInMap& key, std::vector<Fact<std::optional<Duration>>>& times) {
     if (key.written) {
       const Parsed<Quantity> time = key.quantity();
       times.push_back(key.fact(time ? std::optional(Duration{time->whole}) : std::nullopt));
+    }
+  }
+
+  /// The timers of a product are those with which its real systems run, so they are left out. The
+  /// longest parameter of a distribution stands for it.
+  void add_period(const KeyInMap& key) {
+    if (key.written && key.written.mark().origin() == Origin::kProduct) {
+      return;
+    }
+    std::int64_t longest = key.quantity().value_or(Quantity{}).whole;
+    for (const NodeEntry& parameter : key.written.entries()) {
+      const Parsed<Quantity> time = parse_quantity(parameter.value.text(), QuantityKind::kDuration);
+      longest = std::max(longest, time ? time->whole : 0);
+    }
+    if (longest > 0) {
+      model_.periods.push_back(key.fact(Duration{longest}));
     }
   }
 
@@ -243,6 +264,9 @@ class FactReader {
         break;
       case KeyRole::kPause:
         add_time(key, model_.pauses);
+        break;
+      case KeyRole::kPeriod:
+        add_period(key);
         break;
       case KeyRole::kMemory:
         if (number) {

@@ -144,6 +144,7 @@ ForecastLoad load_of(const Traffic& traffic,
   ForecastLoad load{
       .part = &part, .servers = &part.plan.profile.servers[servers], .in_order = in_order};
   double work_ns = 0;
+  double batched_ns = 0;
   double squares = 0;
   for (const Traffic::Operation& operation : traffic.operations_of(part)) {
     bool is_concerned = !in_order;
@@ -157,6 +158,7 @@ ForecastLoad load_of(const Traffic& traffic,
       }
       if (work.servers == servers && pieces > 0 && (work.in_order || !in_order)) {
         work_ns += pieces * work.time.mean();
+        batched_ns += work.is_batched ? pieces * work.time.mean() : 0;
         squares += pieces * (work.time.variance() + work.time.mean() * work.time.mean());
         is_concerned = true;
       }
@@ -170,6 +172,12 @@ ForecastLoad load_of(const Traffic& traffic,
   const FleetSize* const size = traffic.given_size(part);
   load.each = size != nullptr && size->cores > 0 ? size->cores : load.servers->each;
   load.bound = load.work_bound | instances.bound.opposite();
+  // Batches grow with the queue, so they take only a part of the time that other work leaves idle.
+  constexpr double kIdleShareOfBatches = 0.6;  // measured on brokers with six partitions
+  const double idle_ns =
+      1e9 * load.servers->speed * static_cast<double>(load.cores()) - (work_ns - batched_ns);
+  load.work_seconds_per_second -=
+      (batched_ns - std::clamp(kIdleShareOfBatches * idle_ns, 0.0, batched_ns)) / 1e9;
   return load;
 }
 

@@ -47,7 +47,7 @@ FleetSizes sizes_at(const SystemModel& model, Time until) {
         return one.entry == entry && one.component == component.name() &&
                !one.plan.size_key.empty();
       });
-      if (move != moves.end() && (move->is_rolled_back || move->plan.servers == 0)) {
+      if (move != moves.end() && (move->rolled_back_by || move->plan.servers == 0)) {
         continue;  // a split gives the same servers more shards
       }
       if (move != moves.end()) {

@@ -36,13 +36,21 @@ std::optional<ResourceForecast> busiest_besides(const Traffic& traffic,
   return busiest;
 }
 
+/// False if caches or batches make the work grow more slowly than the load.
+bool has_proportional_work(const Traffic& traffic) {
+  return traffic.caches().empty() &&
+         std::ranges::none_of(traffic.operations(), [](const Traffic::Operation& one) {
+           return find_in(one.profile->works, true, &Profile::Work::is_batched) != nullptr;
+         });
+}
+
 /// Most loads grow in proportion, so the first step is usually the last one.
 std::optional<FullResource> next_full(const Traffic& traffic,
                                       const std::vector<FullResource>& known) {
   constexpr int kStepsMax = 40;
   constexpr double kPrecision = 0.003;
   constexpr double kTimesMax = 1e6;
-  const bool is_linear = traffic.caches().empty() && traffic.plan().controls.empty();
+  const bool is_linear = has_proportional_work(traffic) && traffic.plan().controls.empty();
   double low = 0;
   double high = HUGE_VAL;
   double times = 1;
@@ -120,7 +128,7 @@ std::optional<double> times_until_full(const Traffic& traffic,
     }
     return work;
   };
-  const double now = traffic.caches().empty() || busy >= 1 ? 0 : work_at(traffic);
+  const double now = has_proportional_work(traffic) || busy >= 1 ? 0 : work_at(traffic);
   double times = 1 / busy;
   double low = 1;
   double high = HUGE_VAL;

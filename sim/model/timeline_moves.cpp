@@ -126,13 +126,14 @@ std::optional<TimelineMove> move_of(const ScenarioPlan& plan,
 
 /// Takes back the last resharding of the component.
 void roll_back_last(const std::string& component,
+                    std::size_t entry,
                     std::vector<TimelineMove>& moves,
                     MovedSizes& sizes) {
   const auto last = std::find_if(moves.rbegin(), moves.rend(), [&](const TimelineMove& one) {
     return one.component == component && one.plan.kind == MoveKind::kResharding;
   });
   if (last != moves.rend()) {
-    last->is_rolled_back = true;
+    last->rolled_back_by = entry;
     sizes[last->plan.size_key] = last->plan.size_before;
   }
 }
@@ -163,11 +164,21 @@ std::vector<TimelineMove> moves_of(const ScenarioPlan& plan) {
         sizes[part.name][move->plan.size_key] = move->plan.size_after;
         moves.push_back(std::move(*move));
       } else if (plan.keys.timeline[index].describe() == "do " + part.name + ".roll_back") {
-        roll_back_last(part.name, moves, sizes[part.name]);
+        roll_back_last(part.name, index, moves, sizes[part.name]);
       }
     }
   }
   return moves;
+}
+
+std::set<std::size_t> undone_entries(const ScenarioPlan& plan) {
+  std::set<std::size_t> entries;
+  for (const TimelineMove& move : moves_of(plan)) {
+    if (move.rolled_back_by) {
+      entries.insert({move.entry, *move.rolled_back_by});
+    }
+  }
+  return entries;
 }
 
 Time end_of_shrinking(const std::vector<TimelineMove>& moves) {
@@ -175,7 +186,7 @@ Time end_of_shrinking(const std::vector<TimelineMove>& moves) {
   Time switched{0};
   Time shrunk{0};
   for (const TimelineMove& move : moves) {
-    if (move.is_rolled_back) {
+    if (move.rolled_back_by) {
       return Time{0};
     }
     if (move.copies()) {

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,7 +28,7 @@ struct TimelineMove {
   const Product* product = nullptr;
   const ProductMove* method = nullptr;  ///< null if no product's file states it
   std::string assumed{};                ///< the values without a measurement that limit its rate
-  bool is_rolled_back = false;          ///< by a later entry
+  std::optional<std::size_t> rolled_back_by{};  ///< a later entry
 
   [[nodiscard]] bool copies() const { return operation.empty(); }
 
@@ -36,6 +38,10 @@ struct TimelineMove {
 
 /// By time. A move at a random time is left out.
 [[nodiscard]] std::vector<TimelineMove> moves_of(const ScenarioPlan& plan);
+
+/// The entries of the moves that are rolled back, and those that roll them back. The system is the
+/// same without them, once they have happened.
+[[nodiscard]] std::set<std::size_t> undone_entries(const ScenarioPlan& plan);
 
 /// The time by which these moves have ended if they skip their copies and pauses. It is 0 if none
 /// of them copies its data to fewer servers, or if one is rolled back and so needs its pauses.

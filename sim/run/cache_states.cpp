@@ -7,6 +7,7 @@
 
 #include "sim/base/hit_percent.h"
 #include "sim/base/numbers.h"
+#include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/first_traffic.h"
 
@@ -44,6 +45,46 @@ bool is_standby(const Traffic& traffic, const Traffic::Cache& cache) {
          });
 }
 
+/// With fewer reads, a run says too little about the misses of a cache.
+constexpr double kCacheReadsMin = 50;
+
+/// True if `more` exceeds `less` by more than the errors of the run and of the arithmetic.
+bool exceeds(double more, double less, const CacheFill& fill) {
+  constexpr double kTimes = 1.2;
+  constexpr double kPoints = 0.05;
+  constexpr double kPointsMin = 0.005;
+  return more > std::min(kTimes * less, less + kPoints) &&
+         more - less > std::max(kPointsMin, 3 * std::sqrt(more / fill.reads));
+}
+
+/// A cache that has not started in its steady state may have more hits than it can keep. Objects
+/// that were stored together also expire together, once in each time to live.
+void add_fading(const Traffic::Cache& cache,
+                const CacheFill& fill,
+                const RunResult& result,
+                SlowProcess process,
+                SlowProcesses& all) {
+  constexpr double kReadsTimesMax = 1.15;  // more reads than at the start would explain more hits
+  constexpr double kRequestsForEachMiss = 10;  // that may wait behind a wave of misses
+  const bool is_exact = cache.bound.is_exact() && cache.has_exact_reads && cache.contents;
+  const bool fades = is_exact && exceeds(cache.miss_share, fill.miss_share, fill) &&
+                     fill.reads < kReadsTimesMax * cache.reads * to_seconds(result.measured());
+  const Duration ttl = time_after(Time{0}, cache.profile->rules.ttl_seconds);
+  process.type = PhaseType::kCacheFades;
+  process.next_phase = ttl;
+  process.period = ttl;
+  process.is_likely_harmless = !fades;
+  if (fades && all.has_measured(ttl)) {
+    process.next_phase = 2 * result.duration;
+    process.period = 0s;
+    process.is_open_ended = true;
+  } else if (!fades && cache.is_known()) {
+    process.harm_most =
+        std::clamp(kRequestsForEachMiss * (cache.miss_share - fill.miss_share), 0.0, 1.0);
+  }
+  all.add(std::move(process));
+}
+
 class CacheAudit {
  public:
   CacheAudit(const ScenarioPlan& plan, RunResult& result)
@@ -56,10 +97,9 @@ class CacheAudit {
   }
 
   void run() {
-    constexpr double kReadsMin = 50;
     for (const Traffic::Cache& cache : traffic_.caches()) {
       const auto fill = fills_.find(cache.name());
-      if (fill != fills_.end() && fill->second->reads >= kReadsMin) {
+      if (fill != fills_.end() && fill->second->reads >= kCacheReadsMin) {
         note_start(cache, *fill->second);
         note_misses(cache, *fill->second);
       }
@@ -71,15 +111,6 @@ class CacheAudit {
   void add(NoticeCode code, const Traffic::Cache& cache, const std::string& text) {
     result_.notices.merge(
         {{{code, cache.common_name(plan_), text, position_of(cache.part->mark())}}});
-  }
-
-  /// True if `more` exceeds `less` by more than the errors of the run and of the arithmetic.
-  [[nodiscard]] static bool exceeds(double more, double less, const CacheFill& fill) {
-    constexpr double kTimes = 1.2;
-    constexpr double kPoints = 0.05;
-    constexpr double kPointsMin = 0.005;
-    return more > std::min(kTimes * less, less + kPoints) &&
-           more - less > std::max(kPointsMin, 3 * std::sqrt(more / fill.reads));
   }
 
   [[nodiscard]] static std::string steady_text(const Traffic::Cache& cache) {
@@ -147,16 +178,6 @@ class CacheAudit {
                       hits));
     } else if (misses_more && grows) {
       add(NoticeCode::kFillingCache, cache, filling_text(cache, hits));
-    } else if (cache.profile->first_objects > 0 && cache.bound.is_exact() &&
-               cache.has_exact_reads && cache.contents &&
-               exceeds(cache.miss_share, fill.miss_share, fill) && keeps_its_load(cache, fill)) {
-      add(NoticeCode::kFadingCache,
-          cache,
-          fmt::format("{} answers {} of the reads only because of its warm objects, and will fall "
-                      "to {}; warm: settled starts there",
-                      name,
-                      hits,
-                      steady_text(cache)));
     }
   }
 
@@ -184,12 +205,6 @@ class CacheAudit {
                       "warm: settled instead",
                       cache.common_name(plan_)));
     }
-  }
-
-  /// More reads than at the start would explain more hits.
-  [[nodiscard]] bool keeps_its_load(const Traffic::Cache& cache, const CacheFill& fill) const {
-    constexpr double kTimesMax = 1.15;
-    return fill.reads < kTimesMax * cache.reads * to_seconds(result_.measured());
   }
 
   /// The misses are the cause if they are most of the requests, and the others alone would fit.
@@ -260,6 +275,28 @@ void settle_first_caches(const ScenarioPlan& plan,
           cache.profile->hit_ratio && is_standby(traffic, cache)
               ? std::make_shared<SettledCache>(SettledCache{.object_bytes = cache.object_bytes})
               : cache.contents);
+    }
+  }
+}
+
+void add_cache_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all) {
+  if (std::ranges::all_of(plan.parts,
+                          [](const auto& one) { return one.plan.profile.caches.empty(); })) {
+    return;
+  }
+  const Traffic traffic = first_traffic(plan);
+  for (const Traffic::Cache& cache : traffic.caches()) {
+    const CacheProfile& profile = *cache.profile;
+    const SlowProcess writes{.type = PhaseType::kWriteBack,
+                             .subject = cache.common_name(plan),
+                             .next_phase = time_after(Time{0}, profile.write_back_seconds)};
+    all.add(writes);
+    const auto* const owner = find_in(result.components, cache.part->name, &ComponentResult::name);
+    const CacheFill* const fill =
+        owner == nullptr ? nullptr : find_in(owner->caches, cache.name(), &CacheFill::name);
+    if (fill != nullptr && fill->reads >= kCacheReadsMin && !profile.hit_ratio &&
+        !(starts_settled(plan, profile) && cache.contents)) {
+      add_fading(cache, *fill, result, {.subject = writes.subject}, all);
     }
   }
 }

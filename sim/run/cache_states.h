@@ -18,4 +18,7 @@ void settle_first_caches(const ScenarioPlan& plan,
 /// component. Requires: the result has its bottleneck.
 void note_cache_states(const ScenarioPlan& plan, RunResult& result);
 
+/// Adds the caches that will lose hits, and those that have not yet written back to their stores.
+void add_cache_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all);
+
 }  // namespace napkin

@@ -206,9 +206,9 @@ void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
     result.notices.add(
         NoticeCode::kEvidence,
         "",
-        fmt::format("{} is unknown, so this wait may be the limit from {} on",
-                    evidence.waits.front().first,
-                    format_quantity(QuantityKind::kRate, evidence.waits.front().second)));
+        worded("{wait} is unknown, so this wait may be the limit from {load} on",
+               {{"wait", evidence.waits.front().first},
+                {"load", format_quantity(QuantityKind::kRate, evidence.waits.front().second)}}));
   }
   if (!unknown.empty()) {
     result.notices.add(NoticeCode::kEvidence, "", unknown);
@@ -229,10 +229,9 @@ void limit_headroom(const ScenarioPlan& plan, RunResult& result) {
     result.notices.add(
         NoticeCode::kLowLoadCpu,
         low->component,
-        fmt::format("The CPU time of {} was measured at {:.0f}% utilisation, so it may be full "
-                    "only at a higher load",
-                    low->component,
-                    100 * low->utilisation));
+        worded("The CPU time of {component} was measured at {busy_percent:.0f}% utilisation, so it "
+               "may be full only at a higher load",
+               {{"component", low->component}, {"busy_percent", 100 * low->utilisation}}));
   }
 }
 

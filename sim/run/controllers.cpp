@@ -15,6 +15,7 @@
 #include "sim/run/counters.h"
 #include "sim/run/damping.h"
 #include "sim/run/instances.h"
+#include "sim/run/later/control_course.h"
 #include "sim/run/watch/interval_reader.h"
 
 namespace napkin {
@@ -61,6 +62,7 @@ class Controllers::Loop {
                   : control.from),
         up_(Damping::Way::kUp, rules_of(control, components).up, size_),
         down_(Damping::Way::kDown, rules_of(control, components).down, size_),
+        course_(control, rules_of(control, components).down),
         due_(control.every),
         has_own_bound_(control.has_own_bound) {
     if (control.add && !control.is_size) {
@@ -114,6 +116,10 @@ class Controllers::Loop {
                             "{} makes {} more changes", control_.name, times_ - events_.size())});
     }
     return events;
+  }
+
+  void report_slow_processes(SlowProcesses& processes) const {
+    course_.report_slow_processes(size_, due_, processes);
   }
 
  private:
@@ -180,6 +186,7 @@ class Controllers::Loop {
     } else if (wanted < size_) {
       wanted = std::min(wanted + static_cast<double>(health.starting), size_);
     }
+    course_.recommended(now, measured, size_, wanted);
     const double higher = up_.allow(now, size_, wanted);
     const double lower = down_.allow(now, size_, wanted);
     const double next = higher > size_ || now < cool_until_ ? higher : lower;
@@ -191,6 +198,7 @@ class Controllers::Loop {
   }
 
   void judge(double measured, Time now) {
+    course_.recommended(now, measured, size_, size_);
     const bool holds = control_.below ? measured < *control_.below : measured > *control_.above;
     if (!holds) {
       due_ = control_.resumes ? due_ : kTimeMax;
@@ -214,6 +222,7 @@ class Controllers::Loop {
       report_limit(*changed_.front().component().hosts().front(),
                    "a controller starts at most 10,000 instances; write to in the controller");
     }
+    course_.changed(when, by);
     size_ = value;
     cool_until_ = add_checked(when, control_.cool_down);
     for (InstanceKeeper& keeper : changed_) {
@@ -267,6 +276,7 @@ class Controllers::Loop {
   double size_ = 0;        // with the instances that are starting
   Damping up_;
   Damping down_;
+  ControlCourse course_;
   Time due_;
   bool has_own_bound_;  // the scenario gives the highest value
   Time cool_until_{0};
@@ -318,6 +328,12 @@ void Controllers::decide() {
     if (loop->due() == now) {
       loop->decide();
     }
+  }
+}
+
+void Controllers::report_slow_processes(SlowProcesses& processes) const {
+  for (const auto& loop : loops_) {
+    loop->report_slow_processes(processes);
   }
 }
 

@@ -38,6 +38,9 @@ class Controllers {
   /// The changes so far, in the order of the controllers: "set web.replicas to 6 (fleet)".
   [[nodiscard]] std::vector<TimelineEvent> events() const;
 
+  /// Adds the changes that the controllers are still going to make.
+  void report_slow_processes(SlowProcesses& processes) const;
+
  private:
   class Loop;
 

@@ -76,6 +76,7 @@ class Measurement::Question {
     readings_ = 0;
     read_at_ = Duration{0};
     previous_.clear();
+    course_ = {.name = to_text(measure_)};
     const Duration width = measure_.info.interval;
     if (width > Duration::zero()) {
       since_ = (since_ + width - Duration{1}) / width * width;
@@ -132,7 +133,14 @@ class Measurement::Question {
               .lowest = level_ ? std::min(level_->lowest, value) : value,
               .highest = level_ ? std::max(level_->highest, value) : value,
               .step_ns = static_cast<double>(step_.count())};
+    if (course_.values.empty() || now == until_ ||
+        now - Time{course_.times_ns.back()} >= (until_ - since_) / kIntervals) {
+      course_.times_ns.push_back(now.count());
+      course_.values.push_back(value);
+    }
   }
+
+  [[nodiscard]] const NamedSeries& course() const { return course_; }
 
   /// True if requests were overdue at the end of a window that has closed, and a later answer would
   /// settle them. It would not for the longest or the mean latency.
@@ -303,6 +311,7 @@ class Measurement::Question {
   Duration step_{0};  // between the samples of a level; zero: it has none
   Time sample_due_ = kTimeMax;
   std::optional<LevelRange> level_;
+  NamedSeries course_;  // of the level
   std::int64_t unjudged_ = 0;
   bool was_down_ = false;
   Fraction down_;  // the calls and the seconds of the intervals in which the target was down
@@ -394,6 +403,16 @@ std::vector<MeasureRecord> Measurement::records() const {
     records.push_back(question->record());
   }
   return records;
+}
+
+std::vector<NamedSeries> Measurement::courses() const {
+  std::vector<NamedSeries> courses;
+  for (const auto& question : questions_) {
+    if (question->watches_level()) {
+      courses.push_back(question->course());
+    }
+  }
+  return courses;
 }
 
 void Measurement::read_at(Time now, bool at_end) {

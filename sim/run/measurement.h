@@ -48,6 +48,9 @@ class Measurement {
   /// Call it after `finish`. A window that has not begun leaves no evidence.
   [[nodiscard]] std::vector<MeasureRecord> records() const;
 
+  /// Some dozens of samples of each level in the present stretch, by the text of its measure.
+  [[nodiscard]] std::vector<NamedSeries> courses() const;
+
  private:
   class Question;
 

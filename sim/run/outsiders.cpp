@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "sim/spec/part_owner.h"
 
 namespace napkin {
@@ -28,12 +26,11 @@ void remove_outsiders(const ScenarioPlan& plan, RunResult& result) {
     const ComponentResult outsider = std::move(*found);
     result.components.erase(found);
     if (std::ranges::any_of(outsider.instances, is_nearly_full)) {
-      result.notices.add(
-          NoticeCode::kBusyOutsider,
-          part.name,
-          fmt::format(
-              "{} is outside of the system, but so busy that it delays requests; raise its cores",
-              part.name));
+      result.notices.add(NoticeCode::kBusyOutsider,
+                         part.name,
+                         worded("{component} is outside of the system, but so busy that it delays "
+                                "requests; raise its cores",
+                                {{"component", part.name}}));
     }
     for (ComponentResult& caller : result.components) {
       const auto is_to_outsider = [&part](const auto& call) { return call.first == part.name; };

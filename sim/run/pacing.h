@@ -13,7 +13,7 @@
 namespace napkin {
 
 /// Takes the place of `run.duration`. The result of the run is that of its last stretch.
-/// Requires: no measure of the scenario has a window.
+/// Requires: no window of a measure has an end.
 struct Pacing {
   /// Gives the result of the stretch that has just ended, with its verdicts.
   using Look = std::function<RunResult()>;

@@ -91,13 +91,14 @@ void withhold_latencies(const Gap& gap,
     };
     if ((measure.quantile || measure.function == "mean") &&
         std::ranges::any_of(moves_of_part(result, name), overlaps)) {
-      result.notices.add({NoticeCode::kNoValue,
-                          to_text(measure),
-                          fmt::format("{} is unknown while {} moves data. {}",
-                                      objective.name.text,
-                                      name,
-                                      gap.what.substr(0, gap.what.find_last_not_of(".\n ") + 1)),
-                          position_of(objective.mark)});
+      result.notices.add(
+          NoticeCode::kNoValue,
+          to_text(measure),
+          worded("{measure} is unknown while {component} moves data. {gap}",
+                 {{"measure", objective.name.text},
+                  {"component", name},
+                  {"gap", gap.what.substr(0, gap.what.find_last_not_of(".\n ") + 1)}}),
+          position_of(objective.mark));
     }
   }
 }
@@ -311,10 +312,10 @@ void warn_of_gaps(const ScenarioPlan& plan,
       }
       if (model->checked_by.empty() && paths.depend_on(part)) {
         result.notices.add(
-            {NoticeCode::kUnmeasuredModel,
-             model->name,
-             fmt::format("No measurement checks the model of {}, on which this result depends",
-                         model->name)});
+            NoticeCode::kUnmeasuredModel,
+            model->name,
+            worded("No measurement checks the model of {product}, on which this result depends",
+                   {{"product", model->name}}));
       }
       for (const Gap& gap : model->gaps) {
         check(gap, model->name);
@@ -328,7 +329,8 @@ void warn_of_gaps(const ScenarioPlan& plan,
       result.notices.add(NoticeCode::kAssumedClient, name, "Assumed client: " + name);
       result.notices.add(NoticeCode::kAssumption,
                          own.name,
-                         fmt::format("callers of {} use {}", plan.common_name(own), client));
+                         worded("callers of {component} use {client}",
+                                {{"component", plan.common_name(own)}, {"client", client}}));
     }
   }
   result.notices.merge(of_load);

@@ -20,6 +20,8 @@
 #include "sim/run/causes/causes.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
+#include "sim/run/later/afterwards.h"
+#include "sim/run/later/pending_phases.h"
 #include "sim/run/one_way_messages.h"
 #include "sim/run/parties.h"
 #include "sim/run/reached_gaps.h"
@@ -131,6 +133,7 @@ void Simulation::build_component(std::size_t index) {
   ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
   context.is_outside = owner_of(part) != PartOwner::kSystem;
   context.stated_bytes = part.plan.profile.stated_bytes;
+  context.load_stays_from = plan_.load_stays_from;
   context.population = part.population.get();
   const Address address = *parse_address(part.name);
   for (const TimelineEntry& entry : plan_.keys.timeline) {
@@ -200,7 +203,9 @@ void Simulation::use_threads() {
 }
 
 RunResult Simulation::run() {
-  return conclude(plan_, std::vector{simulate()});
+  RunResult result = conclude(plan_, std::vector{simulate()});
+  judge_afterwards(plan_, {}, result);
+  return result;
 }
 
 RunResult Simulation::simulate() {
@@ -289,7 +294,26 @@ RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm
   result.events_pending_maximum = pending_max_;
   result.overloads = load_watch_.overloads(result.timeline);
   audit_components(components_, world_, warm_up, result.audit);
+  if (complete && options_.replication == 0) {
+    result.slow_processes = slow_processes(result);
+  }
   return result;
+}
+
+std::vector<SlowProcess> Simulation::slow_processes(const RunResult& stretch) const {
+  SlowProcesses all(stretch.warm_up, stretch.duration);
+  for (const auto& component : components_) {
+    all.set_owner(component->name());
+    component->report_slow_processes(all);
+    for (Host* const host : component->hosts()) {
+      for (const auto& resource : host->resources()) {
+        resource->report_slow_processes(all);
+      }
+    }
+  }
+  controllers_->report_slow_processes(all);
+  add_growing_levels(plan_, stretch, measurement_->courses(), all);
+  return all.all();
 }
 
 std::optional<Time> Simulation::next_pause(const RunResult& stretch) const {

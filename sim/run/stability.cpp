@@ -11,16 +11,6 @@ namespace napkin {
 
 namespace {
 
-/// True for an objective such as `p99(page) > 5s` or `rate(page) < 100/s`.
-bool demands_bad_value(const Expectation& objective) {
-  const Direction direction = objective.measure.info.rule == LevelRule::kBacklog
-                                  ? Direction::kLowerIsBetter
-                                  : objective.measure.info.direction;
-  const char sign = symbol_of(objective.comparison).front();
-  return (sign == '>' && direction == Direction::kLowerIsBetter) ||
-         (sign == '<' && direction == Direction::kHigherIsBetter);
-}
-
 /// True for an objective that says how many requests may be rejected.
 bool limits_rejections(const Expectation& objective) {
   return is_among(objective.measure.function,
@@ -41,9 +31,22 @@ bool sees_rejections(const ScenarioPlan& plan, const RunResult& result, const Ov
 
 }  // namespace
 
+bool demands_bad_value(const Expectation& objective) {
+  const Direction direction = objective.measure.info.rule == LevelRule::kBacklog
+                                  ? Direction::kLowerIsBetter
+                                  : objective.measure.info.direction;
+  const char sign = symbol_of(objective.comparison).front();
+  return (sign == '>' && direction == Direction::kLowerIsBetter) ||
+         (sign == '<' && direction == Direction::kHigherIsBetter);
+}
+
+bool expects_overload(const ScenarioPlan& plan) {
+  return !plan.claims.empty() || std::ranges::any_of(plan.expectations, demands_bad_value);
+}
+
 /// An overload that sheds its excess has the same verdicts in a longer run.
 bool is_described(const ScenarioPlan& plan, const RunResult& result, const Overload& overload) {
-  return !plan.claims.empty() || std::ranges::any_of(plan.expectations, demands_bad_value) ||
+  return expects_overload(plan) ||
          (overload.is_shedding() && sees_rejections(plan, result, overload));
 }
 

@@ -5,6 +5,12 @@
 
 namespace napkin {
 
+/// True for an objective such as `p99(page) > 5s` or `rate(page) < 100/s`.
+[[nodiscard]] bool demands_bad_value(const Expectation& objective);
+
+/// True if the scenario has claims, or objectives that demand a bad value.
+[[nodiscard]] bool expects_overload(const ScenarioPlan& plan);
+
 /// True if the objectives or claims of the scenario are about this overload.
 [[nodiscard]] bool is_described(const ScenarioPlan& plan,
                                 const RunResult& result,

@@ -11,7 +11,7 @@
 #include "sim/measure/result_queries.h"
 #include "sim/measure/verdicts.h"
 #include "sim/run/conclude.h"
-#include "sim/run/later_servers.h"
+#include "sim/run/later/afterwards.h"
 #include "sim/run/simulation.h"
 #include "sim/stats/analysis/clusters.h"
 #include "sim/stats/analysis/warm_up.h"
@@ -140,15 +140,18 @@ bool is_too_close(const ScenarioPlan& plan, std::span<const RunResult> replicati
   });
 }
 
-/// The replications that a verdict on the timeline needs, if each has this many events.
-std::size_t runs_for_faults(const ScenarioPlan& plan, std::uint64_t events_each) {
+/// The replications that a verdict needs if a run is only one sample of a fault, or of a value that
+/// is drawn once, such as the servers with which the connections stay.
+std::size_t runs_for_samples(const ScenarioPlan& plan, const RunResult& first) {
   constexpr std::uint64_t kRunsMax = 20;  // harm that a fifth of the seeds show is then seen in 99%
   constexpr std::uint64_t kCheapEvents = 2'000'000;  // about a second
-  if (plan.keys.timeline.empty() || (plan.expectations.empty() && plan.claims.empty())) {
+  const bool is_one_sample =
+      !plan.keys.timeline.empty() || first.notices.find(NoticeCode::kLastingDraw) != nullptr;
+  if (!is_one_sample || (plan.expectations.empty() && plan.claims.empty())) {
     return 1;
   }
-  return static_cast<std::size_t>(
-      std::clamp<std::uint64_t>(kCheapEvents / events_each, kReplicationsMin, kRunsMax));
+  return static_cast<std::size_t>(std::clamp<std::uint64_t>(
+      kCheapEvents / std::max<std::uint64_t>(first.events, 1), kReplicationsMin, kRunsMax));
 }
 
 /// Adds replications until everything is decided, or until they have executed `effort` events. Each
@@ -160,10 +163,9 @@ void decide(const ScenarioPlan& plan,
             Replications& replications) {
   constexpr std::size_t kMost = 200;  // a short run costs more than its events
   const std::uint64_t first = events_of(replications.results());
-  const std::size_t least =
-      steering.fault_runs == FaultRuns::kSeveral
-          ? runs_for_faults(plan, std::max<std::uint64_t>(first / replications.results().size(), 1))
-          : 1;
+  const std::size_t least = steering.fault_runs == FaultRuns::kSeveral
+                                ? runs_for_samples(plan, replications.results().front())
+                                : 1;
   while (!replications.stopped() && replications.results().size() < kMost) {
     const std::size_t present = replications.results().size();
     const std::uint64_t events = events_of(replications.results());
@@ -238,16 +240,23 @@ RunResult run_replications(const ScenarioPlan& plan,
   return conclude(plan, usable);
 }
 
+/// The events of the replications beyond those that the scenario asks for.
+std::uint64_t further_events(const ScenarioPlan& plan, const RunResult& result) {
+  std::uint64_t events = 0;
+  for (std::size_t run = plan.keys.run.replications; run < result.replicated.size(); ++run) {
+    events += result.replicated[run].events;
+  }
+  return events;
+}
+
 }  // namespace
 
 void note_spent_time(std::size_t runs, RunResult& result) {
-  result.notices.add(
-      NoticeCode::kFewRuns,
-      "",
-      fmt::format("The verdict rests on {} run{}, because the real time was spent; a larger "
-                  "--max-wall allows more",
-                  runs,
-                  runs == 1 ? "" : "s"));
+  result.notices.add(NoticeCode::kFewRuns,
+                     "",
+                     worded("The verdict rests on {runs} run{plural}, because the real time was "
+                            "spent; a larger --max-wall allows more",
+                            {{"runs", runs}, {"plural", runs == 1 ? "" : "s"}}));
 }
 
 RunResult run_study(const ScenarioPlan& plan,
@@ -255,20 +264,21 @@ RunResult run_study(const ScenarioPlan& plan,
                     std::uint64_t effort,
                     const Steering& steering) {
   RunResult result = run_replications(plan, options, effort, steering);
-  if (!steering.ends_with_run && steering.pacing == nullptr) {
-    Replications::Options plain = options;
-    plain.history = nullptr;
-    plain.all_traces = false;
-    plain.replay = false;
-    Steering until_decided = steering;
-    until_decided.fault_runs = FaultRuns::kAsNeeded;
-    test_later_servers(
-        plan,
-        [&](const ScenarioPlan& later) {
-          return run_replications(later, plain, effort, until_decided);
-        },
-        result);
+  AfterwardsOptions afterwards{
+      .runs = options, .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr};
+  afterwards.runs.history = nullptr;
+  afterwards.runs.all_traces = false;
+  afterwards.runs.replay = false;
+  if (afterwards.includes_timeline) {
+    const std::uint64_t spent = further_events(plan, result);
+    afterwards.effort = steering.effort_to_run_on - std::min(steering.effort_to_run_on, spent);
+    afterwards.run_later_servers = [&](const ScenarioPlan& later) {
+      Steering until_decided = steering;
+      until_decided.fault_runs = FaultRuns::kAsNeeded;
+      return run_replications(later, afterwards.runs, effort, until_decided);
+    };
   }
+  judge_afterwards(plan, afterwards, result);
   return result;
 }
 

@@ -13,7 +13,8 @@ namespace napkin {
 /// A fault happens once in a run, so a run is one sample of it, however many requests it has.
 enum class FaultRuns : std::uint8_t {
   kAsNeeded,  ///< only an undecided objective adds replications
-  /// A scenario with a timeline gets 5 replications, or up to 20 cheap ones, if the effort allows.
+  /// A scenario with a timeline, or with a value that is drawn once for each run, gets 5
+  /// replications, or up to 20 cheap ones, if the effort allows.
   kSeveral,
 };
 
@@ -30,9 +31,12 @@ struct Steering {
   /// The result is complete if the real time ends after the replications that the scenario asks
   /// for.
   bool keeps_verdict_at_wall = false;
-  /// The caller asks only about the simulated time, not about the servers that a move leaves later.
+  /// The caller asks only about the simulated time, not about what its timeline does later.
   /// That is also true of each run with pauses.
   bool ends_with_run = false;
+  /// The events for running on past the end, less those of the further replications. With 0, only
+  /// arithmetic judges the later time.
+  std::uint64_t effort_to_run_on = 0;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

@@ -13,7 +13,6 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/traffic.h"
-#include "sim/run/after_the_end.h"
 #include "sim/run/stability.h"
 #include "sim/spec/timeline_entry.h"
 #include "sim/timeline/timeline.h"
@@ -79,11 +78,10 @@ void judge_timeline(const std::vector<TimelineEntry>& timeline, RunResult& resul
   }
 }
 
-/// A random fault may not have come, and a change may not have ended. A copy has a
-/// forecast, but that says nothing about the harm of a cut-over.
-void note_open_events(const std::vector<TimelineEntry>& timeline,
-                      std::span<const RunResult> replications,
-                      RunResult& result) {
+/// A random fault may not have come.
+void note_absent_faults(const std::vector<TimelineEntry>& timeline,
+                        std::span<const RunResult> replications,
+                        RunResult& result) {
   std::set<std::size_t> begun;
   for (const RunResult& one : replications) {
     for (const TimelineEvent& event : one.timeline) {
@@ -104,29 +102,6 @@ void note_open_events(const std::vector<TimelineEntry>& timeline,
            position_of(entry.mark())});
     }
   }
-  for (const TimelineEvent& event : result.timeline) {
-    for (const ComponentResult& part : result.components) {
-      const bool lacks_cut_over = std::ranges::any_of(part.moves, [](const DataMove& one) {
-        return one.kind != MoveKind::kReplicaCopy && !one.switched_at && !one.ended_at;
-      });
-      const std::string reason =
-          event.outcome.reason.empty() && lacks_cut_over
-              ? "its cut-over comes after the run; napkin plan --move tests it"
-              : event.outcome.reason;
-      const bool has_forecast =
-          reason.empty() &&
-          std::ranges::any_of(part.moves, [](const DataMove& one) { return !one.ended_at; });
-      if (event.outcome.state == EventState::kUnderWay && event.components.contains(part.name) &&
-          !has_forecast && result.notices.find(NoticeCode::kUnfinished) == nullptr) {
-        result.notices.add(
-            {NoticeCode::kUnfinished,
-             part.name,
-             event.text + (reason.empty() ? " was still under way at the end of the run"
-                                          : " has not ended: " + reason),
-             position_of(timeline.at(event.entry).mark())});
-      }
-    }
-  }
 }
 
 /// The pooled requests of the healthy runs can hide those of a run that has collapsed.
@@ -140,11 +115,11 @@ void note_collapses(const ScenarioPlan& plan,
       result.notices.add(
           NoticeCode::kCollapsed,
           overload.component,
-          fmt::format("the system is not stable: {} of {} runs end in an overload, such as that of "
-                      "{}; lower the load, or add capacity",
-                      collapsed,
-                      replications.size(),
-                      overload.component));
+          worded("the system is not stable: {overloaded_runs} of {runs} runs end in an overload, "
+                 "such as that of {component}; lower the load, or add capacity",
+                 {{"overloaded_runs", collapsed},
+                  {"runs", replications.size()},
+                  {"component", overload.component}}));
       return;
     }
   }
@@ -162,14 +137,14 @@ void note_uncalled(const Expectation& objective,
   }
   if (share > 0) {
     result.notices.add(
-        {NoticeCode::kUncalled,
-         to_text(objective.measure),
-         fmt::format("{} was down and got hardly any calls for {:.0f}% of the window of {}; judge "
-                     "an operation of users, or a window without that time",
-                     objective.name.target,
-                     100 * share,
-                     objective.name.text),
-         position_of(objective.mark)});
+        NoticeCode::kUncalled,
+        to_text(objective.measure),
+        worded("{target} was down and got hardly any calls for {window_percent:.0f}% of the window "
+               "of {measure}; judge an operation of users, or a window without that time",
+               {{"target", objective.name.target},
+                {"window_percent", 100 * share},
+                {"measure", objective.name.text}}),
+        position_of(objective.mark));
   }
 }
 
@@ -199,13 +174,13 @@ void note_unconnected_targets(const ScenarioPlan& plan, RunResult& result) {
     if (targets.contains(part.name) && !called.contains(part.path) &&
         (profile.are_instances_interchangeable || profile.connection_bytes > 0) &&
         !profile.operations.empty()) {
-      result.notices.add({NoticeCode::kAdvice,
-                          part.name,
-                          fmt::format("Nothing calls {0}, so no request meets its fault; call an "
-                                      "operation such as {0}.{1}",
-                                      plan.common_name(part),
-                                      profile.operations.front().name),
-                          position_of(part.mark())});
+      result.notices.add(NoticeCode::kAdvice,
+                         part.name,
+                         worded("Nothing calls {component}, so no request meets its fault; call an "
+                                "operation such as {component}.{operation}",
+                                {{"component", plan.common_name(part)},
+                                 {"operation", profile.operations.front().name}}),
+                         position_of(part.mark()));
     }
   }
 }
@@ -222,27 +197,46 @@ void note_given_up(const ScenarioPlan& plan, RunResult& result) {
         std::ranges::none_of(plan.measures(), sees_them)) {
       result.notices.add(NoticeCode::kGivenUp,
                          queue.name,
-                         fmt::format("{} gave up {} messages after their last attempt, and no "
-                                     "objective counts them; add {} == 0",
-                                     queue.name,
-                                     value_text(QuantityKind::kCount, dead->value),
-                                     measure));
+                         worded("{queue} gave up {messages} messages after their last attempt, and "
+                                "no objective counts them; add {measure} == 0",
+                                {{"queue", queue.name},
+                                 {"messages", value_text(QuantityKind::kCount, dead->value)},
+                                 {"measure", measure}}));
     }
   }
 }
 
+bool is_about_measure(const Notice& notice, const Measure& measure) {
+  return notice.subject == fmt::format("{}({})", measure.function, measure.target.text());
+}
+
+/// A store qualifies some of its measures, which matters only if an objective relies on them.
+void forget_notices_without_objective(const ScenarioPlan& plan, RunResult& result) {
+  std::erase_if(result.notices.all, [&](const Notice& one) {
+    if (one.code != NoticeCode::kCutOff && one.code != NoticeCode::kBestCaseLog) {
+      return false;
+    }
+    for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+      const ExpectationResult& own = result.expectations[index];
+      const bool relies = one.code == NoticeCode::kCutOff
+                              ? own.invalid == one.code
+                              : own.verdict == Verdict::kMet && own.limit <= 1 && own.value == 0;
+      if (relies && is_about_measure(one, plan.expectations[index].measure)) {
+        return false;
+      }
+    }
+    return true;
+  });
+}
+
 bool invalidates(const Notice& notice, const Measure& measure, const RunResult& result) {
   if (notice.code == NoticeCode::kCutOff) {
-    return !measure.window.end &&
-           (notice.subject == to_text(measure) ||
-            notice.subject == fmt::format("{}({})", measure.function, measure.target.text()));
+    return !measure.window.end && is_about_measure(notice, measure);
   }
-
   if (notice.code == NoticeCode::kNoValue || notice.code == NoticeCode::kUncalled) {
     return notice.subject == to_text(measure);
   }
-  if (notice.code == NoticeCode::kLoadNotReached || notice.code == NoticeCode::kEventNotReached ||
-      notice.code == NoticeCode::kLaterOverload) {
+  if (notice.code == NoticeCode::kLoadNotReached || notice.code == NoticeCode::kEventNotReached) {
     return measure.window.end.value_or(kTimeMax) > result.duration;
   }
   return notice.consequence() == Consequence::kInvalid;
@@ -267,7 +261,6 @@ void judge_validity(const ScenarioPlan& plan,
          position_of(warning.mark)});
   }
   note_collapses(plan, replications, result);
-  note_later_overloads(plan, result);
   note_given_up(plan, result);
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     ExpectationResult& objective = result.expectations[index];
@@ -279,7 +272,6 @@ void judge_validity(const ScenarioPlan& plan,
       continue;
     }
     note_uncalled(plan.expectations[index], replications, result);
-    note_rising_lag(plan.expectations[index], replications, result);
     const auto notice = std::ranges::find_if(result.notices.all, [&](const Notice& one) {
       return invalidates(one, plan.expectations[index].measure, result);
     });
@@ -290,13 +282,10 @@ void judge_validity(const ScenarioPlan& plan,
       objective.invalid = notice->code;
     }
   }
-  std::erase_if(result.notices.all, [&result](const Notice& one) {
-    return one.code == NoticeCode::kCutOff &&
-           find_in(result.expectations, one.text, &ExpectationResult::reason) == nullptr;
-  });
+  forget_notices_without_objective(plan, result);
   result.timeline = events_of_all(replications);
   judge_timeline(plan.keys.timeline, result);
-  note_open_events(plan.keys.timeline, replications, result);
+  note_absent_faults(plan.keys.timeline, replications, result);
   note_unconnected_targets(plan, result);
 }
 

@@ -113,7 +113,10 @@ SettingValue calculated(const OwnSetting& setting,
   if (!result || !most) {
     return {.ignored = value.text()};
   }
-  const Quantity least = most->value < result->value ? *most : *result;
+  Quantity least = most->value < result->value ? *most : *result;
+  if (setting.unit == "%" && least.kind == QuantityKind::kNumber) {
+    least.kind = QuantityKind::kRatio;  // a formula returns a ratio as a plain number
+  }
   return {Node::scalar(least.kind == QuantityKind::kNumber
                            ? fmt::format("{:.0f}", std::floor(least.value))
                            : format_quantity(least),

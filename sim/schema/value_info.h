@@ -90,6 +90,7 @@ enum class KeyRole : std::uint8_t {
   kRetryBudget,  ///< the most retries, as a share of the first attempts
   kLifetime,     ///< how long data is kept; it delays no recovery
   kPause,        ///< a time for which the steps of a request rest by their own choice
+  kPeriod,       ///< a timer that first acts after this time, without any fault
   kMemory,       ///< bytes that a cache or a buffer takes in each instance
   kMemoryLimit,  ///< bytes of a whole instance, with its caches and buffers
   kCopies,       ///< instances that have each piece of data: a number, or one for each region

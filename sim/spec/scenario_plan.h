@@ -68,6 +68,8 @@ struct ScenarioPlan {
   Time skips_copies_from = kTimeMax;
   /// Before this time, moves have no pauses either. They only prepare the store for a later one.
   Time skips_copies_before{0};
+  /// From this time on, the curves of the load keep their values.
+  Time load_stays_from = kTimeMax;
   /// All caches begin in their steady state, whatever their keys say.
   bool starts_settled = false;
 

@@ -5,6 +5,9 @@
 #include <iterator>
 #include <utility>
 
+#include <fmt/args.h>
+#include <fmt/format.h>
+
 #include "sim/base/ranges.h"
 
 namespace napkin {
@@ -45,6 +48,8 @@ constexpr NoticeType kNoticeTypes[] = {
     {NoticeCode::kFewRuns, "few_runs", NoticeWeight::kDoubt},
     {NoticeCode::kUnjudged, "unjudged", NoticeWeight::kDoubt},
     {NoticeCode::kUnfinished, "unfinished", NoticeWeight::kDoubt},
+    {NoticeCode::kLaterPhase, "later_phase", NoticeWeight::kDoubt},
+    {NoticeCode::kBestCaseLog, "best_case_log", NoticeWeight::kDoubt},
     {NoticeCode::kGivenUp, "given_up", NoticeWeight::kDoubt},
     {NoticeCode::kEmptyReads, "empty_reads", NoticeWeight::kDoubt},
     {NoticeCode::kLimitGap, "limit_gap", NoticeWeight::kDoubt},
@@ -109,6 +114,24 @@ std::string_view to_string(NoticeCode code) {
   return type_of(code).name;
 }
 
+Wording worded(std::string_view pattern, std::vector<NoticeValue> values) {
+  fmt::dynamic_format_arg_store<fmt::format_context> named;
+  for (const NoticeValue& one : values) {
+    std::visit([&](const auto& value) { named.push_back(fmt::arg(one.name.c_str(), value)); },
+               one.value);
+  }
+  std::string text = fmt::vformat(pattern, named);
+  return {std::move(text), std::move(values)};
+}
+
+Notice notice_of(NoticeCode code, std::string subject, Wording wording, SourcePosition position) {
+  return {code,
+          std::move(subject),
+          std::move(wording.text),
+          std::move(position),
+          std::move(wording.values)};
+}
+
 Consequence Notice::consequence() const {
   const NoticeWeight weight = type_of(code).weight;
   return weight == NoticeWeight::kInvalid ? Consequence::kInvalid
@@ -149,6 +172,10 @@ void Notices::add(Notice notice) {
 
 void Notices::add(NoticeCode code, std::string subject, std::string text) {
   add({code, std::move(subject), std::move(text)});
+}
+
+void Notices::add(NoticeCode code, std::string subject, Wording wording, SourcePosition position) {
+  add(notice_of(code, std::move(subject), std::move(wording), std::move(position)));
 }
 
 void Notices::merge(const Notices& other) {

@@ -3,10 +3,13 @@
 // the code of a notice, and never to its text.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "sim/stats/notice_code.h"
@@ -23,11 +26,37 @@ enum class Consequence : std::uint8_t {
 [[nodiscard]] std::string_view to_string(Consequence consequence);
 [[nodiscard]] std::string_view to_string(NoticeCode code);
 
+/// A fact of a notice. Code reads it by its name, and the sentence of the notice may show it.
+struct NoticeValue {
+  NoticeValue(std::string key, std::string text) : name(std::move(key)), value(std::move(text)) {}
+
+  NoticeValue(std::string key, double number) : name(std::move(key)), value(number) {}
+
+  template <std::integral Count>
+  NoticeValue(std::string key, Count count)
+      : name(std::move(key)), value(static_cast<std::int64_t>(count)) {}
+
+  std::string name;
+  std::variant<std::int64_t, double, std::string> value;
+
+  friend bool operator==(const NoticeValue&, const NoticeValue&) = default;
+};
+
+/// The values of a notice, and the sentence that they give.
+struct Wording {
+  std::string text;
+  std::vector<NoticeValue> values;
+};
+
+/// Fills a pattern that names its values, such as "{store} refused {count} connections".
+[[nodiscard]] Wording worded(std::string_view pattern, std::vector<NoticeValue> values);
+
 struct Notice {
   NoticeCode code = NoticeCode::kInput;
   std::string subject{};  ///< a component, a product, a key or a measure; may be empty
   std::string text{};     ///< a sentence without its full stop
   SourcePosition position{};
+  std::vector<NoticeValue> values{};  ///< empty if it has no facts besides its subject
 
   [[nodiscard]] Consequence consequence() const;
 
@@ -49,6 +78,11 @@ struct Notice {
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 
+[[nodiscard]] Notice notice_of(NoticeCode code,
+                               std::string subject,
+                               Wording wording,
+                               SourcePosition position = {});
+
 struct Notices {
   using Filter = std::function<bool(const Notice&)>;
 
@@ -57,6 +91,7 @@ struct Notices {
   /// Without effect if the list has this code with this text.
   void add(Notice notice);
   void add(NoticeCode code, std::string subject, std::string text);
+  void add(NoticeCode code, std::string subject, Wording wording, SourcePosition position = {});
 
   /// Adds the notices of another run, except those that differ from a known one only in figures.
   void merge(const Notices& other);

@@ -30,6 +30,8 @@ enum class NoticeCode : std::uint8_t {
   kFewRuns,
   kUnjudged,
   kUnfinished,
+  kLaterPhase,
+  kBestCaseLog,
   kGivenUp,
   kEmptyReads,
   kLimitGap,

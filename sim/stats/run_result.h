@@ -25,6 +25,7 @@
 #include "sim/stats/replay.h"
 #include "sim/stats/resource_result.h"
 #include "sim/stats/series.h"
+#include "sim/stats/slow_process.h"
 #include "sim/stats/time_cause.h"
 #include "sim/stats/timeline_event.h"
 #include "sim/stats/transfers.h"
@@ -342,6 +343,9 @@ struct RunResult {
   std::vector<MeasureRecord> evidence{};  // for the measures in the scenario; in no report
   std::vector<NamedValue> values{};       // "lost(messages)"
   std::vector<Overload> overloads{};
+  /// The phases that are pending at the end of the first replication; in no result file.
+  std::vector<SlowProcess> slow_processes{};
+  LaterRun later_run{};  // its events are not among `events`
   std::optional<Bottleneck> bottleneck{};
   std::vector<Victim> victims{};  // of the first replication; in no result file
   std::vector<Cause> causes{};    // by the urgency of their objectives

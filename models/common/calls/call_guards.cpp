@@ -84,15 +84,14 @@ class RetryBudgets::FloorWatch final : public SharedState {
   void report_notices(Notices& notices) const override {
     constexpr std::int64_t kNotable = 200;
     if (owner_ != nullptr && by_floor_ >= kNotable && 2 * by_floor_ > retries_) {
-      notices.add(
-          NoticeCode::kLooseBudget,
-          owner_->name(),
-          fmt::format("The retry budget of {} hardly limits its {}: most retries passed only "
-                      "because each budget allows {:g}/s on top of its share; lower "
-                      "retry.budget_floor",
-                      owner_->name(),
-                      purpose_,
-                      floor_));
+      notices.add(NoticeCode::kLooseBudget,
+                  owner_->name(),
+                  worded("The retry budget of {component} hardly limits its {purpose}: most "
+                         "retries passed only because each budget allows {floor_per_second:g}/s on "
+                         "top of its share; lower retry.budget_floor",
+                         {{"component", owner_->name()},
+                          {"purpose", std::string(purpose_)},
+                          {"floor_per_second", floor_}}));
     }
   }
 

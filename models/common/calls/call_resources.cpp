@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "models/common/calls/open_connections.h"
 #include "sim/base/ranges.h"
 #include "sim/component/roster.h"
@@ -109,13 +107,12 @@ void ConnectionPool::report_notices(Notices& notices) const {
   const auto& owner = *static_cast<const Component*>(host_.owner());
   for (const auto& connections : connections_) {
     if (connections->misdirected() > 0) {
-      notices.add(
-          NoticeCode::kStaleConnections,
-          owner.name(),
-          fmt::format("calls from {0} failed at a former primary of {1}, because their connections "
-                      "stayed with it; shorten their max_age, or set {1}.client.next_server",
-                      owner.name(),
-                      connections->callee().name()));
+      notices.add(NoticeCode::kStaleConnections,
+                  owner.name(),
+                  worded("calls from {caller} failed at a former primary of {store}, because their "
+                         "connections stayed with it; shorten their max_age, or set "
+                         "{store}.client.next_server",
+                         {{"caller", owner.name()}, {"store", connections->callee().name()}}));
     }
     if (&host_ != owner.hosts().front() || !connections->stays_for_ever()) {
       continue;
@@ -134,12 +131,13 @@ void ConnectionPool::report_notices(Notices& notices) const {
       notices.add(
           NoticeCode::kStaleConnections,
           callee.name(),
-          fmt::format("{} of the {} instances of {} get no calls from {}, whose connections "
-                      "stay with their instances; give them a max_age, or open more of them",
-                      unused,
-                      live,
-                      callee.name(),
-                      owner.name()));
+          worded(
+              "{unused} of the {instances} instances of {callee} get no calls from {caller}, whose "
+              "connections stay with their instances; give them a max_age, or open more of them",
+              {{"unused", unused},
+               {"instances", live},
+               {"callee", callee.name()},
+               {"caller", owner.name()}}));
     }
   }
 }

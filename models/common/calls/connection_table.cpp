@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "sim/component/component.h"
 
 namespace napkin::components {
@@ -142,12 +140,12 @@ void ConnectionTable::report_notices(Notices& notices) const {
     notices.add(
         NoticeCode::kRejections,
         host_.name(),
-        fmt::format("{} refused {} connections, although {} of its {} max_connections were idle in "
-                    "pools; make the pools smaller",
-                    host_.name(),
-                    refused(),
-                    idle_at_refusal_,
-                    limit_));
+        worded("{server} refused {refused} connections, although {idle} of its {max_connections} "
+               "max_connections were idle in pools; make the pools smaller",
+               {{"server", host_.name()},
+                {"refused", refused()},
+                {"idle", idle_at_refusal_},
+                {"max_connections", limit_}}));
   }
 }
 

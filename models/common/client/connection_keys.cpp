@@ -29,6 +29,7 @@ void declare_connection_reuse(Declaration<ConnectionKeys>& keys) {
           "none")
       .given();
   keys.duration("idle_timeout", &ConnectionKeys::idle_timeout)
+      .role(KeyRole::kPeriod)
       .help("how long an idle connection beyond min stays open; default: it closes at once")
       .setting()
       .more();
@@ -38,6 +39,7 @@ void declare_connection_reuse(Declaration<ConnectionKeys>& keys) {
           "instance; default: false")
       .design();
   keys.duration("max_age", &ConnectionKeys::max_age)
+      .role(KeyRole::kPeriod)
       .at_least("1ms")
       .help(
           "age at which a connection is replaced, give or take 10%; its calls finish; default: "

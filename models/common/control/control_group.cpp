@@ -137,27 +137,25 @@ void ControlGroup::report_notices(Notices& notices) const {
     notices.add(NoticeCode::kProvider, store_.name(), assumption());
   }
   if (std::ranges::any_of(record_, &PrimaryRecord::lacked_votes)) {
-    notices.add(
-        NoticeCode::kNoMajority,
-        store_.name(),
-        fmt::format(
-            "{} could not fail over, because that needs the votes of {} of its {} primaries",
-            store_.name(),
-            record_.size() / 2 + 1,
-            record_.size()));
+    notices.add(NoticeCode::kNoMajority,
+                store_.name(),
+                worded("{store} could not fail over, because that needs the votes of {votes} of "
+                       "its {primaries} primaries",
+                       {{"store", store_.name()},
+                        {"votes", record_.size() / 2 + 1},
+                        {"primaries", record_.size()}}));
   }
   const auto voters = std::ranges::count_if(
       hosts_, [](const auto& host) { return host->host().up() && host->has_vote(); });
   if (2 * voters <= size()) {
-    notices.add(
-        NoticeCode::kNoPrimary,
-        store_.name(),
-        fmt::format("{0} has no primary at the end of the run, because only {1} of the {2} hosts "
-                    "of {0}.{3} is up and has kept its disk",
-                    store_.name(),
-                    voters,
-                    size(),
-                    kName));
+    notices.add(NoticeCode::kNoPrimary,
+                store_.name(),
+                worded("{store} has no primary at the end of the run, because only {voters} of the "
+                       "{hosts} hosts of {store}.{control} is up and has kept its disk",
+                       {{"store", store_.name()},
+                        {"voters", voters},
+                        {"hosts", size()},
+                        {"control", std::string(kName)}}));
   }
 }
 

@@ -175,6 +175,12 @@ void Held::restart_statistics() {
   }
 }
 
+void Held::report_slow_processes(SlowProcesses& processes) const {
+  for (std::size_t index = 0; index < holds_.size(); ++index) {
+    for_each_copy(index, [&](const Structure& copy) { copy.report_slow_processes(processes); });
+  }
+}
+
 void Held::settle(const std::shared_ptr<const SettledCache>& cache) {
   const std::uint64_t seed =
       RandomStream(host_.region().seed(), host_.name(), "objects of " + cache->name).next();

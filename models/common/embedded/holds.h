@@ -63,6 +63,8 @@ class Held : protected HostListener {
   [[nodiscard]] CacheCounts counts(std::size_t structure) const;
   void restart_statistics();
 
+  void report_slow_processes(SlowProcesses& processes) const;
+
   /// See Component::settle.
   void settle(const std::shared_ptr<const SettledCache>& cache);
 

@@ -73,6 +73,10 @@ BTreeEngine::BTreeEngine(Host& host,
       leaves_({.rows = table.rows_here(), .rows_per_leaf = layout.rows_per_leaf, .ids = keys.ids}),
       pool_(std::max(keys.pool / keys.page, layout.inner_pages + 1) - layout.inner_pages,
             leaves_.pages()) {
+  defer_writes({.after_changes = kWriteFrom * static_cast<double>(keys.log) /
+                                 static_cast<double>(record_bytes()),
+                .accesses = 1,
+                .bytes = 2 * static_cast<double>(keys.page)});
   for (int writer = 0; writer < kWriters; ++writer) {
     host.run_in_background([this] { return write_pages(); });
   }

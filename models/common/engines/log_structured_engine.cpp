@@ -62,6 +62,12 @@ LogStructuredEngine::LogStructuredEngine(Host& host,
              .has_filters = keys.filters,
              .compaction = {.level_1_bytes_max = kMemtablesInLevel1 * keys.memtable}}),
       pool_(keys.pool / kBlockBytes, runs_.first_blocks()) {
+  constexpr double kRewritesOfRow = 10;
+  const auto row_bytes = static_cast<double>(table.row_bytes);
+  defer_writes(
+      {.after_changes = static_cast<double>((kMemtablesInLevel1 + 1) * keys.memtable) / row_bytes,
+       .bytes = kRewritesOfRow * row_bytes,
+       .in_bursts = true});
   host.run_in_background([this] { return flush(); });
   host.run_in_background([this] { return compact(); });
 }

@@ -6,13 +6,16 @@ namespace napkin::components {
 
 namespace {
 
+const std::optional<DiskOptions>& disk_options_of(const Host& host) {
+  return host.options().disk || host.machine() == nullptr ? host.options().disk
+                                                          : host.machine()->options().disk;
+}
+
 /// The size of one part of a long transfer. The disk spends four fifths of the time on transferring
 /// a part, and the rest on its access latency.
 std::uint64_t part_bytes_of(const Host& host) {
   constexpr double kLeast = 65'536;
-  const std::optional<DiskOptions>& disk = host.options().disk || host.machine() == nullptr
-                                               ? host.options().disk
-                                               : host.machine()->options().disk;
+  const std::optional<DiskOptions>& disk = disk_options_of(host);
   const double in_latency = disk ? to_seconds(disk->latency) * disk->bytes_per_second : 0;
   return static_cast<std::uint64_t>(std::max(kLeast, 4 * in_latency));
 }
@@ -35,7 +38,21 @@ StorageEngine::StorageEngine(Host& host, const StoredTable& table, algorithms::R
   host.add_listener(*this);
 }
 
+void StorageEngine::defer_writes(const Rewriting& rewriting) {
+  const DiskOptions disk = disk_options_of(host_).value_or(DiskOptions::memory());
+  // A disk with credits makes only the accesses of its baseline in the long run.
+  const double access =
+      std::max(to_seconds(disk.latency), disk.credits ? 1 / disk.credits->baseline : 0);
+  const double seconds = rewriting.accesses * access +
+                         (disk.bytes_per_second > 0 ? rewriting.bytes / disk.bytes_per_second : 0);
+  deferred_ = std::make_shared<DeferredWrites>(
+      DeferredWrites::Options{rewriting.after_changes, seconds, rewriting.in_bursts},
+      host_.kernel().now());
+  host_.resources().push_back(deferred_);
+}
+
 void StorageEngine::count_change() {
+  deferred_->count_change();
   counts_.bytes_changed += static_cast<std::int64_t>(table_.row_bytes);
   counts_.bytes_written += static_cast<std::int64_t>(record_bytes());
 }

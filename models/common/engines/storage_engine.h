@@ -2,8 +2,10 @@
 
 #include <algorithm>  // min
 #include <cstdint>    // int64_t, uint64_t
+#include <memory>
 
 #include "models/algorithms/storage/row_order.h"
+#include "models/common/engines/deferred_writes.h"
 #include "sim/net/host.h"
 #include "sim/station/signal.h"
 
@@ -77,6 +79,18 @@ class StorageEngine : private HostListener {
 
   [[nodiscard]] std::uint64_t record_bytes() const { return table_.row_bytes + kRecordOverhead; }
 
+  /// The engine begins to rewrite its data after so many changes. Each change then needs these
+  /// accesses and bytes of the disk.
+  struct Rewriting {
+    double after_changes = 1;
+    double accesses = 0;
+    double bytes = 0;
+    bool in_bursts = false;
+  };
+
+  /// Each engine calls it once, before its first change.
+  void defer_writes(const Rewriting& rewriting);
+
   void count_change();
 
   /// Moves `bytes` from or to neighbouring blocks. Other accesses take turns with the parts.
@@ -102,6 +116,7 @@ class StorageEngine : private HostListener {
   StoredTable table_;
   algorithms::RowOrder order_;
   std::uint64_t part_bytes_;  // of a transfer
+  std::shared_ptr<DeferredWrites> deferred_;
   bool is_ready_ = true;
   Signal ready_;
 };

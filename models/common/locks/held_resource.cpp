@@ -4,8 +4,6 @@
 #include <stdexcept>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "sim/base/ranges.h"
 
 namespace napkin::components {
@@ -47,12 +45,11 @@ ResourceState HeldResource::state(Time now) const {
 
 void HeldResource::report_notices(Notices& notices) const {
   if (was_too_small_) {
-    notices.add(
-        NoticeCode::kRejections,
-        deadlocks_->name(),
-        fmt::format("Requests to {} failed because their amount exceeds the whole capacity of {}",
-                    deadlocks_->name(),
-                    name()));
+    notices.add(NoticeCode::kRejections,
+                deadlocks_->name(),
+                worded("Requests to {component} failed because their amount exceeds the whole "
+                       "capacity of {resource}",
+                       {{"component", deadlocks_->name()}, {"resource", name()}}));
   }
 }
 

@@ -34,11 +34,10 @@ void note_open_loss(const char* measure,
                     Notices& notices) {
   for (const auto& [shard, since] : losses.without_since) {
     if (losses.count == 0 || now - since > losses.total / losses.count) {
-      notices.add(
-          NoticeCode::kCutOff,
-          fmt::format("{}({})", measure, store),
-          fmt::format(
-              "at the end of the run, {} has had no primary for {}", store, text_of(now - since)));
+      notices.add(NoticeCode::kCutOff,
+                  fmt::format("{}({})", measure, store),
+                  worded("at the end of the run, {store} has had no primary for {length}",
+                         {{"store", store}, {"length", text_of(now - since)}}));
       return;
     }
   }
@@ -49,6 +48,17 @@ void note_open_loss(const char* measure,
 void ShardedStore::report_notices(Notices& notices) const {
   note_open_loss("fail_over_time", name(), observer_.losses(), kernel().now(), notices);
   note_open_loss("restore_time", name(), observer_.restores(), kernel().now(), notices);
+  const ReplicationKeys& keys = options_.rules.replication;
+  if (keys.is_replicated() && keys.fails_over() &&
+      keys.replication == algorithms::ReplicationMode::kAsynchronous &&
+      (observer_.losses().count > 0 || !observer_.losses().without_since.empty())) {
+    notices.add(NoticeCode::kBestCaseLog,
+                "lost(" + name() + ")",
+                worded("{store} copies its writes asynchronously, so a real crash of its primary "
+                       "can lose the last ones. The simulated log leaves before the reply, and "
+                       "always arrives",
+                       {{"store", name()}}));
+  }
   if (control_) {
     control_->report_notices(notices);
   }
@@ -62,14 +72,12 @@ void ShardedStore::report_notices(Notices& notices) const {
     }
     const auto all = static_cast<std::size_t>(std::popcount(addresses_[shard].listed));
     if (!has_leader && 2 * voters <= all) {
-      notices.add(NoticeCode::kNoMajority,
-                  name(),
-                  fmt::format("{} could not fail over, because that needs the votes of {} of the "
-                              "{} members of a shard, and a member that has lost its "
-                              "disk has no vote",
-                              name(),
-                              all / 2 + 1,
-                              all));
+      notices.add(
+          NoticeCode::kNoMajority,
+          name(),
+          worded("{store} could not fail over, because that needs the votes of {votes} of the "
+                 "{members} members of a shard, and a member that has lost its disk has no vote",
+                 {{"store", name()}, {"votes", all / 2 + 1}, {"members", all}}));
     }
   }
   for (std::size_t shard = 0; shard < shards(); ++shard) {
@@ -82,8 +90,8 @@ void ShardedStore::report_notices(Notices& notices) const {
     notices.add(
         NoticeCode::kRecopied,
         name(),
-        fmt::format("{} has copied rows again, because digests showed differences between shards",
-                    name()));
+        worded("{store} has copied rows again, because digests showed differences between shards",
+               {{"store", name()}}));
   }
   for (std::size_t shard = 0; !options_.regions.members.empty() && shard < shards(); ++shard) {
     if (const Region& now = primary(shard).host().region(); &now != &region()) {
@@ -95,23 +103,25 @@ void ShardedStore::report_notices(Notices& notices) const {
       notices.add(
           NoticeCode::kDistantPrimary,
           name(),
-          fmt::format(
-              "The primary of {} has moved from {} to {}, so each of its calls from {} "
-              "crosses regions and takes {} longer{}",
-              name(),
-              region().name(),
-              now.name(),
-              region().name(),
-              text_of(Law::to_duration(2 * region().line_to(now.id()).options.latency.mean())),
-              uses_raft() || at_home == 0 || addresses_[shard].name.was_handed_over()
-                  ? ""
-                  : "; promote: same_region prevents this"));
+          worded(
+              "The primary of {store} has moved from {from} to {to}, so each of its calls from "
+              "{from} crosses regions and takes {added_time} longer{hint}",
+              {{"store", name()},
+               {"from", region().name()},
+               {"to", now.name()},
+               {"added_time",
+                text_of(Law::to_duration(2 * region().line_to(now.id()).options.latency.mean()))},
+               {"hint",
+                uses_raft() || at_home == 0 || addresses_[shard].name.was_handed_over()
+                    ? ""
+                    : "; promote: same_region prevents this"}}));
     }
   }
   if (const std::string stall = moves_ ? moves_->stall() : ""; !stall.empty()) {
     notices.add(NoticeCode::kUnfinished,
                 name(),
-                fmt::format("The resharding of {} is stuck: {}", name(), stall));
+                worded("The resharding of {store} is stuck: {reason}",
+                       {{"store", name()}, {"reason", stall}}));
   }
 }
 

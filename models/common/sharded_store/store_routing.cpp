@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "models/algorithms/hash/mix.h"
 #include "models/common/control/control_group.h"
 #include "models/common/replication/caller_view.h"
@@ -250,10 +248,10 @@ void ShardedStore::note_outdated_readers(Notices& notices) const {
   if (std::ranges::any_of(readers_, &ShardClient::reads_from_promoted)) {
     notices.add(NoticeCode::kGap,
                 name(),
-                fmt::format("Callers still read from the promoted replica of {}, because only a "
-                            "write tells them of its new role; behind a proxy that checks roles, "
-                            "the other replicas would get these reads",
-                            name()));
+                worded("Callers still read from the promoted replica of {store}, because only a "
+                       "write tells them of its new role; behind a proxy that checks roles, the "
+                       "other replicas would get these reads",
+                       {{"store", name()}}));
   }
 }
 

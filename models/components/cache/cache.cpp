@@ -280,34 +280,33 @@ void Cache::report_notices(Notices& notices) const {
       !options_.hit_ratio && std::ranges::all_of(endpoints(), is_only_read)) {
     notices.add(NoticeCode::kUnfilledCache,
                 name(),
-                fmt::format("nothing fills {0}, so {1:.0f}% of its reads miss; call {0}.put after "
-                            "a miss, or write behind",
-                            name(),
-                            100 * static_cast<double>(sum.misses) /
-                                static_cast<double>(sum.hits + sum.misses)));
+                worded("nothing fills {cache}, so {miss_percent:.0f}% of its reads miss; call "
+                       "{cache}.put after a miss, or write behind",
+                       {{"cache", name()},
+                        {"miss_percent",
+                         100 * static_cast<double>(sum.misses) /
+                             static_cast<double>(sum.hits + sum.misses)}}));
   }
   if (options_.copies == 1 && servers_.size() > 1 &&
       std::ranges::any_of(servers_, [](const auto& one) { return !one->host().up(); })) {
-    notices.add(
-        NoticeCode::kAdvice,
-        name(),
-        fmt::format("The replicas of {} are shards, so only one of them has each key; copies: 2 "
-                    "would keep a second copy",
-                    name()));
+    notices.add(NoticeCode::kAdvice,
+                name(),
+                worded("The replicas of {cache} are shards, so only one of them has each key; "
+                       "copies: 2 would keep a second copy",
+                       {{"cache", name()}}));
   }
   std::int64_t unanswered = 0;
   for (const auto& server : servers_) {
     unanswered += server->counts().unanswered;
   }
   if (unanswered > 0) {
-    notices.add(
-        NoticeCode::kRejections,
-        name(),
-        fmt::format(
-            "The servers of {} gave up {} requests to each other after a fixed timeout of {:.0f}s",
-            name(),
-            unanswered,
-            to_seconds(CacheServer::kAskTimeout)));
+    notices.add(NoticeCode::kRejections,
+                name(),
+                worded("The servers of {cache} gave up {requests} requests to each other after a "
+                       "fixed timeout of {timeout_seconds:.0f}s",
+                       {{"cache", name()},
+                        {"requests", unanswered},
+                        {"timeout_seconds", to_seconds(CacheServer::kAskTimeout)}}));
   }
 }
 

@@ -4,8 +4,6 @@
 #include <numeric>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "models/common/calls/operation_watcher.h"
 #include "models/structures/structure_kind.h"
 #include "sim/base/ranges.h"
@@ -295,25 +293,24 @@ std::int64_t Checker::open_checks() const {
 void Checker::report_notices(Notices& notices) const {
   const checking::AnswerTally& all = tally();
   if (all.checked == 0) {
-    notices.add(
-        NoticeCode::kUnjudged,
-        name(),
-        fmt::format("{} checked nothing: no answer had to show an acknowledged write", name()));
+    notices.add(NoticeCode::kUnjudged,
+                name(),
+                worded("{checker} checked nothing: no answer had to show an acknowledged write",
+                       {{"checker", name()}}));
   } else if (wrong_in(all) > 0) {
     notices.add(NoticeCode::kWrongAnswers,
                 name(),
-                fmt::format("{} found wrong answers, first at {}: {}",
-                            name(),
-                            checking::moment_text(all.first_at),
-                            all.first));
+                worded("{checker} found wrong answers, first at {first_at}: {first}",
+                       {{"checker", name()},
+                        {"first_at", checking::moment_text(all.first_at)},
+                        {"first", all.first}}));
   }
   if (const std::int64_t open = open_checks(); open > 0) {
     notices.add(NoticeCode::kUnjudged,
                 name(),
-                fmt::format("{} could not judge {} of its messages: they were not shown, but "
-                            "stale_for was not over",
-                            name(),
-                            open));
+                worded("{checker} could not judge {messages} of its messages: they were not shown, "
+                       "but stale_for was not over",
+                       {{"checker", name()}, {"messages", open}}));
   }
 }
 

@@ -140,6 +140,7 @@ void declare_terms(Declaration<Checker::Options>& keys) {
       .help("there is data from before the run, so an unknown value is an old one")
       .design();
   keys.duration("lasts", &Options::lasts)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .at_most("10y")
       .acts_with("promise", {"latest", "items"})
@@ -191,6 +192,7 @@ void declare_refusals(Declaration<Checker::Options>& keys) {
       .help("with rate: writes of a key that may succeed at once, and again in each interval")
       .design();
   keys.duration("per", &Options::per)
+      .role(KeyRole::kPeriod)
       .at_least("1ms")
       .otherwise("1s")
       .acts_with("promise", {"rate"})
@@ -267,6 +269,7 @@ void declare(Declaration<Checker::Options>& keys) {
       .at_least(1)
       .help("likewise, such as [readers.view] or [phones.deliver]; a failed read is not judged");
   keys.duration("stale_for", &Options::stale_for)
+      .role(KeyRole::kPeriod)
       .at_least("0s")
       .at_most("10y")
       .otherwise("0s")

@@ -362,7 +362,7 @@ double Arrivals::curve_rate_at(Time now) const {
     return *keys_.poisson;
   }
   const auto& curve = keys_.curve.points;
-  now = within_period(now);
+  now = within_period(std::min(now, keys_.stays_from));
   const auto after = point_after(now);
   if (after == curve.begin() || after == curve.end()) {
     return after == curve.end() ? curve.back().rate : after->rate;
@@ -375,12 +375,14 @@ double Arrivals::curve_rate_at(Time now) const {
 
 /// The time of the next point of the curve; kTimeMax after the last.
 Time Arrivals::next_point_after(Time now) const {
-  if (peak_ == 0) {
+  if (peak_ == 0 || now >= keys_.stays_from) {
     return kTimeMax;
   }
   const Duration within = within_period(now);
   const auto next = point_after(within);  // a repeating curve has a point at the end of its period
-  return next == keys_.curve.points.end() ? kTimeMax : add_checked(now, next->at - within);
+  return next == keys_.curve.points.end()
+             ? kTimeMax
+             : std::min(add_checked(now, next->at - within), keys_.stays_from);
 }
 
 /// When the next spike begins or ends; kTimeMax after the last.

@@ -74,7 +74,8 @@ struct ArrivalKeys {
   std::optional<DailyKeys> daily;          ///< the same, by the time of day
   std::shared_ptr<const LoadTrace> trace;  ///< from a file
   std::vector<Spike> spikes;
-  double times = 1;  ///< multiplies every rate
+  double times = 1;            ///< multiplies every rate
+  Time stays_from = kTimeMax;  ///< a curve keeps its rate from then on; no key sets it
 
   /// The end of the load from a file, rounded up to a millisecond; 0 without a file.
   [[nodiscard]] Time recorded_until() const {

@@ -122,6 +122,7 @@ Clients::Clients(const ComponentContext& context, const Options& options)
     }
   }
   if (options_.arrivals) {
+    options_.arrivals->stays_from = context.load_stays_from;
     source_ = std::make_unique<Source>(*this, *options_.arrivals);
   }
 }
@@ -207,24 +208,30 @@ void Clients::report_assumptions(std::vector<std::string>& assumptions) const {
   }
 }
 
+void Clients::report_slow_processes(SlowProcesses& processes) const {
+  if (!options_.holds.empty()) {
+    devices_->held().report_slow_processes(processes);
+  }
+}
+
 void Clients::report_notices(Notices& notices) const {
   if (const Duration ramp = options_.ramp_up; ramp > kernel().now()) {
     notices.add(NoticeCode::kLaterPeak,
                 name(),
-                fmt::format("the run ends at {}, before all of {} have begun; to include them: "
-                            "--set run.duration={}",
-                            format_quantity(kernel().now()),
-                            name(),
-                            format_quantity(ramp)));
+                worded("the run ends at {end}, before all of {clients} have begun; to include "
+                       "them: --set run.duration={ramp_up}",
+                       {{"end", format_quantity(kernel().now())},
+                        {"clients", name()},
+                        {"ramp_up", format_quantity(ramp)}}));
   }
   if (const auto& load = options_.arrivals; load && load->recorded_until() > kernel().now()) {
-    notices.add(
-        NoticeCode::kLaterPeak,
-        name(),
-        fmt::format("{}: the run ends at {}, but the recorded load lasts {}; raise run.duration",
-                    name(),
-                    format_quantity(kernel().now()),
-                    format_quantity(load->recorded_until())));
+    notices.add(NoticeCode::kLaterPeak,
+                name(),
+                worded("{clients}: the run ends at {end}, but the recorded load lasts "
+                       "{recorded_until}; raise run.duration",
+                       {{"clients", name()},
+                        {"end", format_quantity(kernel().now())},
+                        {"recorded_until", format_quantity(load->recorded_until())}}));
   }
 }
 

@@ -82,6 +82,7 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   [[nodiscard]] bool varies() const override;
   void report_assumptions(std::vector<std::string>& assumptions) const override;
   void report_notices(Notices& notices) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
   void on_failed(Region& here, const FailedRequest& request) const override;
   [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
 

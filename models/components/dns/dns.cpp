@@ -310,19 +310,23 @@ bool Dns::has_healthy_address(int aliases_left) const {
   });
 }
 
-void Dns::report_notices(Notices& notices) const {
-  const auto has_answer = [this](const auto& record) {
-    return std::ranges::any_of(record.second.resolvers, [this](const Resolver& one) {
-      return one.expires > kernel().now();
-    });
-  };
-  if (!hosts().front()->up() && std::ranges::any_of(records_, has_answer)) {
-    notices.add(NoticeCode::kEventNotReached,
-                name(),
-                name() +
-                    " is dead, but the run ends before its cached answers expire; make the run "
-                    "longer than its ttl");
+/// The calls fail once the answers of a dead name server have expired.
+void Dns::report_slow_processes(SlowProcesses& processes) const {
+  Time last{0};
+  for (const auto& [name, record] : records_) {
+    for (const Resolver& resolver : record.resolvers) {
+      last = std::max(last, resolver.expires);
+    }
   }
+  if (!hosts().front()->up()) {
+    processes.add({.type = PhaseType::kAnswersExpire,
+                   .next_phase = last,
+                   .harm_least = last > processes.now() ? 1.0 : 0.0,
+                   .is_likely_harmless = last <= processes.now()});
+  }
+}
+
+void Dns::report_notices(Notices& notices) const {
   if (has_loop_) {
     notices.add(NoticeCode::kUnreachable,
                 name(),

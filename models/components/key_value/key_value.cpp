@@ -277,15 +277,6 @@ std::string KeyValue::layout() const {
 
 void KeyValue::report_notices(Notices& notices) const {
   constexpr std::int64_t kReadsMin = 100;
-  if (!is_settled() && std::ranges::all_of(all_moves(), [](const DataMove& one) {
-        return one.ended_at || one.is_interrupted;
-      })) {
-    notices.add(
-        NoticeCode::kUnfinished,
-        name(),
-        fmt::format("the added or removed nodes of {} have not taken over by the end of the run",
-                    name()));
-  }
   std::int64_t reads = 0;
   std::int64_t not_found = 0;
   for (const auto& node : nodes_) {
@@ -298,14 +289,13 @@ void KeyValue::report_notices(Notices& notices) const {
   }
   reads += not_found;
   if (reads >= kReadsMin && 2 * not_found > reads) {
-    notices.add(
-        NoticeCode::kEmptyReads,
-        name(),
-        fmt::format("{:.0f}% of the reads of {} found nothing: only written keys and those below "
-                    "{}.rows exist",
-                    100 * static_cast<double>(not_found) / static_cast<double>(reads),
-                    name(),
-                    name()));
+    notices.add(NoticeCode::kEmptyReads,
+                name(),
+                worded("{empty_percent:.0f}% of the reads of {store} found nothing: only written "
+                       "keys and those below {store}.rows exist",
+                       {{"empty_percent",
+                         100 * static_cast<double>(not_found) / static_cast<double>(reads)},
+                        {"store", name()}}));
   }
   report_siblings(notices);
 }
@@ -325,15 +315,13 @@ void KeyValue::report_siblings(Notices& notices) const {
     notices.add(
         NoticeCode::kSiblings,
         name(),
-        fmt::format(
-            "a key of {0} has {1} conflicting versions, because {2:.0f}% of the writes do not say "
-            "which "
-            "ones they replace; read first, and pass the reply on: {{call: {0}.get, as: old}}, "
-            "{{call: "
-            "{0}.put, value: old}}",
-            name(),
-            most,
-            100 * static_cast<double>(writes.blind) / static_cast<double>(writes.all)));
+        worded("a key of {store} has {versions} conflicting versions, because {blind_percent:.0f}% "
+               "of the writes do not say which ones they replace; read first, and pass the reply "
+               "on: {{call: {store}.get, as: old}}, {{call: {store}.put, value: old}}",
+               {{"store", name()},
+                {"versions", most},
+                {"blind_percent",
+                 100 * static_cast<double>(writes.blind) / static_cast<double>(writes.all)}}));
   }
 }
 

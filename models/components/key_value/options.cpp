@@ -240,6 +240,7 @@ void declare_hints(Declaration<Options>& keys) {
 void declare_background(Declaration<Options>& keys) {
   declare_hints(keys);
   keys.duration("compare_every", &Options::compare_every)
+      .role(KeyRole::kPeriod)
       .otherwise("0s")
       .help(
           "how often each node compares its copies with another one, by Merkle trees, and repairs "

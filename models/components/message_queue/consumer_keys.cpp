@@ -43,6 +43,7 @@ void declare_redelivery(Declaration<ConsumerKeys>& keys) {
   keys.key("dead_letters", &ConsumerKeys::dead_letters, values::call_reference())
       .help("the queue that then gets it, such as failed.publish; default: it is only counted");
   keys.key("retry_delay", &ConsumerKeys::retry_delay, duration_or("timeout"))
+      .role(KeyRole::kPeriod)
       .otherwise("1s")
       .help(
           "pause before a failed message is delivered again; timeout: it returns when the timeout "

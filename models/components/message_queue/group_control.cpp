@@ -31,6 +31,7 @@ void declare(Declaration<GroupKeys>& keys) {
       .more("", "a dead member is noticed later")
       .usual("500ms", "30min");
   keys.duration("commit_every", &GroupKeys::commit_every)
+      .role(KeyRole::kPeriod)
       .otherwise("0s")
       .help(
           "how often a member commits its offsets; its successor reads again what was not "

@@ -73,9 +73,16 @@ Profile MessageQueue::profile(const Options& options) {
   profile.settings.push_back(copy_rate_setting());
   profile.settings.push_back(
       {"partitions", QuantityKind::kCount, static_cast<double>(options.partitions), 100'000});
-  Profile::Operation publish{.name = "publish",
-                             .works = {{options.publish}, {options.deliver, consumers + copies}}};
+  Profile::Operation publish{
+      .name = "publish",
+      .works = {{options.publish}, {options.deliver, consumers + (options.by_raft ? copies : 0)}}};
   publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
+  if (copies > 0 && !options.by_raft) {  // a follower fetches all new messages at once
+    publish.works.push_back({.time = options.deliver,
+                             .times = copies,
+                             .lane = publish.works.back().lane,
+                             .is_batched = true});
+  }
   publish.copies_sent = copies;
   for (const ConsumerKeys& consumer : options.consumers) {
     const std::size_t number = publish.calls.size();

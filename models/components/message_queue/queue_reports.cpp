@@ -140,50 +140,40 @@ void MessageQueue::report_notices(Notices& notices) const {
   }
   if (layout_.replicas > 1 &&
       std::ranges::any_of(is_kept, [](const auto& one) { return !one.second; })) {
-    notices.add(NoticeCode::kUnjudged,
-                name(),
-                fmt::format("All copies of a partition of {0} have lost their disks; lost({0}) may "
-                            "be too low, because "
-                            "it counts the messages only when the partition has a leader again",
-                            name()));
+    notices.add(
+        NoticeCode::kUnjudged,
+        name(),
+        worded("All copies of a partition of {queue} have lost their disks; lost({queue}) may be "
+               "too low, because it counts the messages only when the partition has a leader again",
+               {{"queue", name()}}));
   }
   if (unreplicated > 0) {
-    notices.add(
-        NoticeCode::kRejections,
-        name(),
-        fmt::format("{} rejected a message {} times, because fewer copies of its partition were in "
-                    "sync than in_sync_min ({})",
-                    name(),
-                    unreplicated,
-                    options_.in_sync_min));
+    notices.add(NoticeCode::kRejections,
+                name(),
+                worded("{queue} rejected a message {rejections} times, because fewer copies of its "
+                       "partition were in sync than in_sync_min ({in_sync_min})",
+                       {{"queue", name()},
+                        {"rejections", unreplicated},
+                        {"in_sync_min", options_.in_sync_min}}));
   }
   if (std::ranges::any_of(raft_groups_, &Broker::lacks_majority)) {
     notices.add(
         NoticeCode::kNoMajority,
         name(),
-        fmt::format("{} could not fail over, because that needs the votes of {} of the {} copies "
-                    "of a partition, and a broker that has lost its disk has no vote",
-                    name(),
-                    layout_.replicas / 2 + 1,
-                    layout_.replicas));
-  }
-  const auto has_stopped = [](const DataMove& one) { return one.ended_at || one.is_interrupted; };
-  if (!order_.is_done && std::ranges::all_of(copies_.moves(false), has_stopped)) {
-    notices.add(
-        NoticeCode::kUnfinished,
-        name(),
-        fmt::format("the added or removed brokers of {} have not taken over by the end of the run",
-                    name()));
+        worded("{queue} could not fail over, because that needs the votes of {votes} of the "
+               "{copies} copies of a partition, and a broker that has lost its disk has no vote",
+               {{"queue", name()},
+                {"votes", layout_.replicas / 2 + 1},
+                {"copies", layout_.replicas}}));
   }
   for (std::size_t consumer = 0; consumer < has_members_.size(); ++consumer) {
     const ConsumerKeys& keys = options_.consumers[consumer];
     if (keys.has_group() && !has_members(consumer)) {
-      notices.add(
-          NoticeCode::kNoEffect,
-          name(),
-          fmt::format("{}: group has no effect, because {} is not a service of the same region",
-                      name(),
-                      keys.call.component));
+      notices.add(NoticeCode::kNoEffect,
+                  name(),
+                  worded("{queue}: group has no effect, because {consumer} is not a service of the "
+                         "same region",
+                         {{"queue", name()}, {"consumer", keys.call.component}}));
     }
     if (const auto late =
             late_batches_[consumer].warning(keys.call.text(),

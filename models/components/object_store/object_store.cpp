@@ -52,6 +52,7 @@ void declare(Declaration<ObjectStore::Options>& keys) {
       .given()
       .more();
   keys.law("copy_takes", &Options::copy_takes)
+      .role(KeyRole::kPeriod)
       .help(
           "with several regions: time until a change is copied; the others answer with what they "
           "have meanwhile; default: it is copied at once, and a missing object is fetched")

@@ -69,6 +69,7 @@ void declare(Declaration<PushService::Options>& keys) {
           "message, and the user connects again at once")
       .design();
   keys.duration("idle_after", &Options::idle_after)
+      .role(KeyRole::kPeriod)
       .at_least("1s")
       .at_most("1d")
       .help(

@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "models/components/push_service/push_server.h"
 #include "sim/base/ranges.h"
 
@@ -127,13 +125,12 @@ void PushService::report_notices(Notices& notices) const {
   if (const double share =
           static_cast<double>(pushes_to_nobody_) / std::max(static_cast<double>(pushes_), 1.0);
       share > kStrayShare) {
-    notices.add(NoticeCode::kMissingRecipients,
-                name(),
-                fmt::format("{:.0f}% of the pushes are for users beyond the {} of {}.users, and "
-                            "reach no device; give the senders the same users",
-                            100 * share,
-                            options_.users,
-                            name()));
+    notices.add(
+        NoticeCode::kMissingRecipients,
+        name(),
+        worded("{missing_percent:.0f}% of the pushes are for users beyond the {users} of "
+               "{service}.users, and reach no device; give the senders the same users",
+               {{"missing_percent", 100 * share}, {"users", options_.users}, {"service", name()}}));
   }
   if (has_strangers_) {
     notices.add(NoticeCode::kUnreachable,

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include <fmt/format.h>
-
 #include "models/algorithms/placement/balance.h"
 #include "models/common/control/control_group.h"
 #include "models/common/replication/shard_member.h"
@@ -282,13 +280,11 @@ void Sql::report_notices(Notices& notices) const {
     scattered += one->scattered();
   }
   if (scattered > 0) {
-    notices.add(
-        NoticeCode::kRejections,
-        name(),
-        fmt::format("{} refused {} transactions with rows in several shards: change only rows of "
-                    "one key, or write shards: 1",
-                    name(),
-                    scattered));
+    notices.add(NoticeCode::kRejections,
+                name(),
+                worded("{store} refused {transactions} transactions with rows in several shards: "
+                       "change only rows of one key, or write shards: 1",
+                       {{"store", name()}, {"transactions", scattered}}));
   }
   if (!is_replicated() || rules().replicas_answer) {
     return;
@@ -323,10 +319,9 @@ void Sql::report_notices(Notices& notices) const {
       notices.add(
           NoticeCode::kAdvice,
           name(),
-          fmt::format("{} is {:.0f}% busy and answers all reads, while its copies are idle: write "
-                      "read_from: replicas",
-                      server->name(),
-                      100 * utilisation(server)));
+          worded("{server} is {busy_percent:.0f}% busy and answers all reads, while its copies are "
+                 "idle: write read_from: replicas",
+                 {{"server", server->name()}, {"busy_percent", 100 * utilisation(server)}}));
       return;
     }
   }

@@ -10,6 +10,7 @@ namespace napkin::components {
 void declare(Declaration<BackupKeys>& keys) {
   keys.about("The backups of a database");
   keys.duration("every", &BackupKeys::every)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("1d")
       .help(

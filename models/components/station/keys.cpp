@@ -106,6 +106,7 @@ void declare_rest(Declaration<Options>& keys) {
           "empty")
       .given();
   keys.law("up", &Options::up)
+      .role(KeyRole::kPeriod)
       .help("time between a repair and the next failure of a station")
       .given()
       .more();

@@ -208,6 +208,7 @@ void declare(Declaration<Frontier::Options>& keys) {
   keys.about(
       "The pages that a crawler still has to fetch: important ones first, no host too often");
   keys.duration("delay", &Options::delay)
+      .role(KeyRole::kPeriod)
       .otherwise("1s")
       .help("minimum time between two requests to a host")
       .setting()
@@ -222,6 +223,7 @@ void declare(Declaration<Frontier::Options>& keys) {
       .less("", "more pages are ignored")
       .weakens();
   keys.duration("timeout", &Options::timeout)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("30s")
       .help("a page that was taken and is not done after this time is given out again")
@@ -245,6 +247,7 @@ void declare(Declaration<Frontier::Options>& keys) {
           "found")
       .design();
   keys.duration("revisit_after", &Options::revisit_after)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("1d")
       .help("time from the first call of revisit until the page is given out again")

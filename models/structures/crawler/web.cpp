@@ -176,6 +176,7 @@ void declare(Declaration<Web::Options>& keys) {
       .help("pages whose text changes")
       .given();
   keys.duration("change_every", &Options::change_every)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("1d")
       .acts_unless("changing", {"0%"})

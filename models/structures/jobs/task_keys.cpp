@@ -65,6 +65,7 @@ void declare(Declaration<TaskKeys>& keys) {
       .at_most(100)
       .help("the tasks of each job; stages count from 0; default: a single task");
   keys.duration("timeout", &TaskKeys::timeout)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("1min")
       .help("a task that is not finished after this time goes to another worker")

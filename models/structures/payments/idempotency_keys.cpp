@@ -83,6 +83,7 @@ void declare(Declaration<IdempotencyKeys::Options>& keys) {
   using Options = IdempotencyKeys::Options;
   keys.about("The keys of requests that run or are done, so that a retry takes effect once");
   keys.duration("lease", &Options::lease)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("30s")
       .help("time after which a retry may run, although the first attempt has not completed")

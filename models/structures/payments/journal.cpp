@@ -122,6 +122,7 @@ class Journal final : public StructureOf<Journal> {
 void declare(Declaration<Journal::Options>& keys) {
   keys.about("Bookings in their order, also repeated ones: a provider's charges, a log of sales");
   keys.duration("grace", &Journal::Options::grace)
+      .role(KeyRole::kPeriod)
       .otherwise("0s")
       .help("reconcile leaves out younger bookings that the other books lack")
       .setting()

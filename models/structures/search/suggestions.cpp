@@ -159,6 +159,7 @@ void declare(Declaration<Suggestions::Options>& keys) {
   keys.about("Suggestions while typing: the most frequent search queries for the first letters");
   keys.include(&Options::log);
   keys.duration("rebuild_every", &Options::rebuild_every)
+      .role(KeyRole::kPeriod)
       .otherwise("7d")
       .help("how often new searches change the suggestions; 0s: each one at once")
       .setting()

@@ -100,6 +100,7 @@ void declare(Declaration<Feeds::Options>& keys) {
       .help("maximum number of active followers of a celebrity; the longest silent one leaves")
       .setting();
   keys.duration("active_for", &Options::active_for)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .at_most("10y")
       .otherwise("3d")

@@ -60,6 +60,7 @@ void declare(Declaration<Merger::Options>& keys) {
   using Options = Merger::Options;
   keys.about("Collects increments, and hands them on as one sum for each key");
   keys.duration("hold", &Options::hold)
+      .role(KeyRole::kPeriod)
       .at_least("0s")
       .at_most("10y")
       .otherwise("1s")

@@ -85,6 +85,7 @@ class Presence final : public StructureOf<Presence> {
 void declare(Declaration<Presence::Options>& keys) {
   keys.about("The users who are online, by their heartbeats");
   keys.duration("timeout", &Presence::Options::timeout)
+      .role(KeyRole::kPeriod)
       .at_least("1s")
       .at_most("1y")
       .otherwise("60s")

@@ -118,6 +118,7 @@ void declare(Declaration<Frequencies::Options>& keys) {
       .more("", "estimates are less exact")
       .weakens();
   keys.duration("per", &Options::per)
+      .role(KeyRole::kPeriod)
       .at_least("1ms")
       .help("interval after which all counts start from 0 again; default: never")
       .design();

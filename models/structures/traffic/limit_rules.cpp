@@ -13,6 +13,7 @@
 
 #include "models/algorithms/hash/mix.h"
 #include "models/algorithms/limiters/rate_limit_rules.h"
+#include "models/structures/allowance_watch.h"
 #include "models/structures/structure_kind.h"
 
 namespace napkin::structures {
@@ -127,6 +128,8 @@ class LimitRules final : public StructureOf<LimitRules> {
       : rules_(rules_of(options), {.limiters_max = options.remembers}) {
     for (const LimitRuleKeys& rule : options.rules) {
       groups_.insert(rule.fields());
+      allowances_.emplace_back(
+          AllowanceWatch::Options{rule.algorithm, rule.limit, rule.per, rule.burst});
     }
   }
 
@@ -142,6 +145,9 @@ class LimitRules final : public StructureOf<LimitRules> {
     }
     const std::vector<Rules::Descriptor> descriptors(entries.begin(), entries.end());
     const Rules::Verdict verdict = rules_.take(kAll, descriptors, command.now);
+    if (verdict.rule) {
+      allowances_[*verdict.rule].note(command.now, verdict.remaining);
+    }
     const auto number = static_cast<std::uint64_t>(
         verdict.admitted
             ? verdict.remaining
@@ -153,6 +159,17 @@ class LimitRules final : public StructureOf<LimitRules> {
   }
 
   [[nodiscard]] std::uint64_t digest() const override { return digest_; }
+
+  /// A request shows only the rule with the least allowance left, so another rule may be hidden
+  /// behind it. Each interval that the run has not covered is therefore a phase too.
+  void report_slow_processes(SlowProcesses& processes) const override {
+    for (const AllowanceWatch& allowance : allowances_) {
+      allowance.report_slow_processes(processes);
+      if (allowances_.size() > 1) {
+        allowance.report_interval(processes);
+      }
+    }
+  }
 
  private:
   using Rules = algorithms::RateLimitRules;
@@ -178,6 +195,7 @@ class LimitRules final : public StructureOf<LimitRules> {
   }
 
   Rules rules_;
+  std::vector<AllowanceWatch> allowances_;     // by rule
   std::set<std::vector<std::size_t>> groups_;  // the fields of each group of rules
   std::uint64_t digest_ = 0;                   // of all decisions
 };

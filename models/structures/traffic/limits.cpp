@@ -5,6 +5,7 @@
 #include "models/algorithms/base/id_slots.h"
 #include "models/algorithms/hash/mix.h"
 #include "models/algorithms/limiters/limiter_registry.h"
+#include "models/structures/allowance_watch.h"
 #include "models/structures/structure_kind.h"
 
 namespace napkin::structures {
@@ -27,11 +28,13 @@ class Limits final : public StructureOf<Limits> {
   Limits(const Options& options, const CopyInfo& /*info*/)
       : fresh_(algorithms::make_limiter(
             options.algorithm,
-            {.rate = {options.limit, options.per}, .burst = options.burst.value_or(0)})) {}
+            {.rate = {options.limit, options.per}, .burst = options.burst.value_or(0)})),
+        allowance_({options.algorithm, options.limit, options.per, options.burst}) {}
 
   Limits(const Limits& other)
       : StructureOf(other),
         fresh_(other.fresh_->copy()),
+        allowance_(other.allowance_),
         keys_(other.keys_),
         digest_(other.digest_) {
     for (const auto& limiter : other.limiters_) {
@@ -48,14 +51,20 @@ class Limits final : public StructureOf<Limits> {
     }
     const bool admitted = limiters_[slot]->take(command.now).admitted;
     const auto left = static_cast<std::uint64_t>(limiters_[slot]->remaining(command.now));
+    allowance_.note(command.now, static_cast<std::int64_t>(left));
     digest_ = algorithms::mix64(digest_, algorithms::mix64(command.key, left));
     return {.status = admitted ? Status::kOk : Status::kRateLimited, .value = left};
   }
 
   [[nodiscard]] std::uint64_t digest() const override { return digest_; }
 
+  void report_slow_processes(SlowProcesses& processes) const override {
+    allowance_.report_slow_processes(processes);
+  }
+
  private:
   std::unique_ptr<algorithms::Limiter> fresh_;
+  AllowanceWatch allowance_;
   algorithms::IdSlots keys_;
   std::vector<std::unique_ptr<algorithms::Limiter>> limiters_;  // by slot
   std::uint64_t digest_ = 0;                                    // of all decisions

@@ -80,6 +80,7 @@ void declare(Declaration<Registry::Options>& keys) {
   using Options = Registry::Options;
   keys.about("A service registry: the instances whose heartbeats arrive");
   keys.duration("timeout", &Options::timeout)
+      .role(KeyRole::kPeriod)
       .more_than("0s")
       .otherwise("30s")
       .help("an instance is removed after one to two times this time without a heartbeat")

@@ -1,5 +1,6 @@
 #include "models/common/servers/life/heap.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/component/component.h"
@@ -33,7 +34,10 @@ void MemoryLimit::take() {
     return;
   }
   kill_.set(Duration::zero(), [this, requests = held > leaked_ ? requests_.level() : 0] {
-    ++kills_;
+    if (requests == 0 && leaked_ > 0 && !first_filling_) {
+      first_filling_ = filling(host_.kernel().now());
+      first_filling_->is_likely_harmless = true;
+    }
     load_kills_ += requests > 0 ? 1 : 0;
     record_decision(host_.region(), DecisionType::kOutOfMemory, host_, requests);
     host_.crash();
@@ -50,12 +54,19 @@ void MemoryLimit::host_restarted() {
   started_ = host_.kernel().now();
 }
 
-std::optional<Duration> MemoryLimit::leak_lasts() const {
-  if (leaked_ == 0 || kills_ > 0) {
-    return std::nullopt;
+/// Requires: something has leaked.
+SlowProcess MemoryLimit::filling(Time now) const {
+  const double seconds =
+      to_seconds(now - started_) * static_cast<double>(keys_.limit - keys_.base) / leaked_;
+  return {.type = PhaseType::kMemoryFills,
+          .next_phase = time_after(started_, seconds),
+          .period = time_after(Time{0}, seconds)};
+}
+
+void MemoryLimit::report_slow_processes(SlowProcesses& processes) const {
+  if (first_filling_ || leaked_ > 0) {
+    processes.add(first_filling_ ? *first_filling_ : filling(processes.now()));
   }
-  const auto age_ns = static_cast<double>((host_.kernel().now() - started_).count());
-  return Law::to_duration(age_ns * static_cast<double>(keys_.limit - keys_.base) / leaked_);
 }
 
 ResourceState MemoryLimit::state(Time now) const {
@@ -78,11 +89,13 @@ GarbageCollector::GarbageCollector(Host& host, CollectorKeys keys)
     : host_(host),
       keys_(std::move(keys)),
       random_(host.region().seed(), host.name(), "gc"),
-      timer_(host.kernel()) {
+      timer_(host.kernel()),
+      created_(host.kernel().now()) {
   host.add_listener(*this);
 }
 
 void GarbageCollector::allocate() {
+  ++requests_;
   allocated_ += static_cast<double>(keys_.per_request);
   collect_if_due();
 }
@@ -110,6 +123,22 @@ void GarbageCollector::host_crashed(DiskFate) {
   timer_.clear();
   allocated_ = 0;
   pausing_.set(host_.kernel().now(), 0);
+}
+
+/// A run needs two pauses to have a whole period.
+void GarbageCollector::report_slow_processes(SlowProcesses& processes) const {
+  constexpr double kAftermath = 10;  // the backlog of a pause outlasts it
+  const double pauses = static_cast<double>(requests_) * static_cast<double>(keys_.per_request) /
+                        static_cast<double>(keys_.every);
+  if (pauses == 0 || pauses >= 2) {
+    return;
+  }
+  const double seconds = to_seconds(processes.now() - created_) / pauses;
+  processes.add({.type = PhaseType::kCollection,
+                 .next_phase = time_after(created_, pauses < 1 ? seconds : 2 * seconds),
+                 .period = time_after(Time{0}, seconds),
+                 .harm_most = std::min(kAftermath * keys_.pause.mean() / 1e9 / seconds, 1.0),
+                 .is_likely_harmless = pauses >= 1});
 }
 
 ResourceState GarbageCollector::state(Time now) const {

@@ -30,13 +30,13 @@ class MemoryLimit final : public HostResource, private HostListener {
   /// As a limit of requests in progress. Requires: requests need memory.
   [[nodiscard]] ResourceState state(Time now) const override;
 
-  /// The age at which the leak fills the memory; nothing without a leak, or after a kill.
-  [[nodiscard]] std::optional<Duration> leak_lasts() const;
+  void report_slow_processes(SlowProcesses& processes) const override;
 
  private:
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;
   void take();
+  [[nodiscard]] SlowProcess filling(Time now) const;
 
   Host& host_;
   MemoryKeys keys_;
@@ -44,8 +44,8 @@ class MemoryLimit final : public HostResource, private HostListener {
   TimeAverage requests_;  // in progress
   double leaked_ = 0;     // bytes
   Time started_;
+  std::optional<SlowProcess> first_filling_;  // set once the leak has killed the process
   std::int64_t arrived_ = 0;
-  std::int64_t kills_ = 0;       // of any cause
   std::int64_t load_kills_ = 0;  // by requests in progress
 };
 
@@ -58,6 +58,7 @@ class GarbageCollector final : public HostResource, private HostListener {
   void allocate();
 
   [[nodiscard]] ResourceState state(Time now) const override;
+  void report_slow_processes(SlowProcesses& processes) const override;
 
  private:
   void host_crashed(DiskFate disk) override;
@@ -72,6 +73,8 @@ class GarbageCollector final : public HostResource, private HostListener {
   RandomStream random_;
   Timer timer_;  // the beginning or the end of a pause
   double allocated_ = 0;
+  std::int64_t requests_ = 0;  // since `created_`
+  Time created_;
   TimeAverage pausing_;  // 0 or 1
 };
 

@@ -214,6 +214,7 @@ void declare(Declaration<OnDemandKeys>& keys) {
       .setting()
       .more("busy", "requests share an instance");
   keys.duration("idle", &OnDemandKeys::idle)
+      .role(KeyRole::kPeriod)
       .otherwise("10min")
       .help("time without requests that ends a replica")
       .setting()

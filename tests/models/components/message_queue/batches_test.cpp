@@ -96,7 +96,7 @@ TEST(Batch, RepeatsOnlyWhatAnotherWorkerFetchesBeforeTheLateAcknowledgement) {
   EXPECT_THAT(outcome.result.warnings(), Contains(HasSubstr("so the work was repeated")));
 }
 
-// The limits are those of the drills with NATS JetStream in docs/accuracy.md.
+// The limits are those of the drills with NATS JetStream in docs/reference/drills.md.
 TEST(Batch, HasTheDuplicatesOfARealBroker) {
   const auto duplicates = [](int workers, const std::string& timeout) {
     return run(fmt::format(R"(

@@ -1,4 +1,4 @@
-#include "sim/run/later_servers.h"
+#include "sim/run/later/later_servers.h"
 
 #include <algorithm>
 #include <vector>
@@ -8,6 +8,7 @@
 #include "sim/base/ranges.h"
 #include "sim/measure/verdicts.h"
 #include "sim/model/timeline_moves.h"
+#include "sim/run/later/later_objectives.h"
 
 namespace napkin {
 
@@ -16,18 +17,19 @@ namespace {
 std::vector<TimelineMove> unfinished_moves(const ScenarioPlan& plan, const RunResult& result) {
   std::vector<TimelineMove> moves = moves_of(plan);
   std::erase_if(moves, [&result](const TimelineMove& one) {
-    return !one.copies() || one.at >= result.duration || !is_still_changing(result, one.component);
+    return !one.copies() || one.rolled_back_by || one.at >= result.duration ||
+           !is_still_changing(result, one.component);
   });
   return moves;
 }
 
-/// False for counts of events and for the figures of the move itself.
-bool is_about_lasting_state(const Measure& measure) {
-  const MeasureSource source = measure.info.source;
-  return !measure.window.end &&
-         (measure.function == "lag" || measure.info.rule == LevelRule::kBacklog ||
-          (measure.kind != QuantityKind::kCount && source != MeasureSource::kComponent &&
-           source != MeasureSource::kValue));
+/// False for counts, because the run that skips the copy does not have all of their events.
+bool is_about_lasting_state(const Expectation& objective, const RunResult& result) {
+  const LaterUse use = later_use_of(objective, result.steady);
+  const Measure& measure = objective.measure;
+  return use == LaterUse::kLevel ||
+         (use == LaterUse::kShare && measure.info.source != MeasureSource::kComponent) ||
+         (measure.kind == QuantityKind::kRate && !measure.window.end);
 }
 
 /// "p95(get) is 83ms, and db is the busiest part".
@@ -66,13 +68,20 @@ void test_later_servers(const ScenarioPlan& plan,
   for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
     if (ExpectationResult& own = result.expectations[index];
         own.verdict != Verdict::kMissed && !own.invalid &&
-        is_about_lasting_state(plan.expectations[index].measure)) {
+        is_about_lasting_state(plan.expectations[index], result)) {
       skipping.expectations.push_back(plan.expectations[index]);
       tested.push_back(&own);
     }
   }
   if (tested.empty()) {
     return;
+  }
+  const std::set<std::size_t> undone = undone_entries(plan);
+  skipping.keys.timeline.clear();
+  for (std::size_t entry = 0; entry < plan.keys.timeline.size(); ++entry) {
+    if (!undone.contains(entry)) {
+      skipping.keys.timeline.push_back(plan.keys.timeline[entry]);
+    }
   }
   skipping.claims.clear();
   skipping.until.reset();
@@ -82,6 +91,7 @@ void test_later_servers(const ScenarioPlan& plan,
   keys.duration = keys.warm_up.length + result.measured();
   const RunResult later = run(skipping);
   const auto added = [](const TimelineMove& one) { return one.plan.servers; };
+  result.later_run.events += later.events;
   const TimelineEntry& move =
       plan.keys.timeline.at(std::ranges::min_element(moves, {}, added)->entry);
   for (std::size_t index = 0; index < tested.size(); ++index) {

@@ -1,0 +1,85 @@
+#include "models/structures/allowance_watch.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace napkin::structures {
+
+namespace {
+
+/// The bounds of a count are so many standard deviations away from it.
+constexpr double kCountDeviations = 2;
+
+}  // namespace
+
+AllowanceWatch::AllowanceWatch(const Options& options, Time since)
+    : is_window_(options.algorithm.find("window") != std::string_view::npos),
+      size_(is_window_ ? options.limit : options.burst.value_or(options.limit)),
+      rate_(static_cast<double>(options.limit) / to_seconds(options.per)),
+      per_(options.per),
+      since_(since),
+      least_(size_),
+      least_at_(since) {}
+
+void AllowanceWatch::report_slow_processes(SlowProcesses& processes) const {
+  const double seconds = to_seconds((least_ == 0 ? least_at_ : processes.now()) - since_);
+  if (least_ == size_ || seconds <= 0) {
+    return;
+  }
+  SlowProcess process{.type = PhaseType::kAllowanceEnds, .next_phase = least_at_};
+  if (is_window_) {
+    report_window(seconds, process, processes);
+  } else {
+    report_bucket(seconds, process, processes);
+  }
+}
+
+void AllowanceWatch::report_interval(SlowProcesses& processes) const {
+  processes.add({.type = PhaseType::kTimer,
+                 .next_phase = add_saturating(since_, per_),
+                 .is_likely_harmless = true,
+                 .detail = "a rule with a long interval"});
+}
+
+/// A window is a cycle: its allowance ends, and comes back after `per`.
+void AllowanceWatch::report_window(double seconds,
+                                   SlowProcess& process,
+                                   SlowProcesses& processes) const {
+  const auto used = static_cast<double>(size_ - least_);
+  const double noise = kCountDeviations * std::sqrt(used);
+  const double span = std::min(seconds, to_seconds(per_));
+  if (processes.has_measured(since_ + per_) || (used + noise) / span <= rate_) {
+    return;
+  }
+  const double excess = (used - noise) / span - rate_;
+  const double all = static_cast<double>(requests_) / to_seconds(processes.now() - since_);
+  const Time end_of_window = add_saturating(since_, per_);
+  const Time spent = time_after(since_, span * static_cast<double>(size_) / used);
+  process.next_phase = least_ == 0 ? end_of_window : std::min(spent, end_of_window);
+  process.period = per_;
+  process.harm_least = processes.now() < end_of_window ? std::clamp(excess / all, 0.0, 1.0) : 0;
+  process.is_likely_harmless = process.harm_least == 0;
+  processes.add(process);
+}
+
+/// The tokens of a bucket that can keep up wander by less than the square root of those it earns.
+void AllowanceWatch::report_bucket(double seconds,
+                                   SlowProcess& process,
+                                   SlowProcesses& processes) const {
+  const auto used = static_cast<double>(size_ - least_);
+  const double earned = rate_ * seconds;
+  const bool still_sinks = least_ == 0 || least_at_ - since_ > (processes.now() - since_) / 2;
+  if (!still_sinks || used <= std::sqrt(earned)) {
+    return;
+  }
+  const double excess = (used - kCountDeviations * std::sqrt(earned + used)) / seconds;
+  const double all = static_cast<double>(requests_) / to_seconds(processes.now() - since_);
+  process.next_phase = time_after(since_, seconds * static_cast<double>(size_) / used);
+  // An allowance that has ended may have met only a spike, and the run has counted its harm.
+  process.harm_least = least_ > 0 ? std::clamp(excess / all, 0.0, 1.0) : 0;
+  process.is_likely_harmless = process.harm_least == 0;
+  process.is_open_ended = process.is_likely_harmless;
+  processes.add(process);
+}
+
+}  // namespace napkin::structures

@@ -1,0 +1,131 @@
+#include "sim/run/later/afterwards.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "sim/base/ranges.h"
+#include "sim/run/later/later_objectives.h"
+#include "sim/run/later/later_servers.h"
+#include "sim/run/later/pending_phases.h"
+#include "sim/run/later/phase_notices.h"
+#include "sim/run/later/run_on.h"
+#include "sim/run/stability.h"
+
+namespace napkin {
+
+namespace {
+
+/// The indices of the objectives that speak of the later time, and that may hold. A scenario whose
+/// objectives demand a lasting failure keeps its verdicts.
+std::vector<std::size_t> lasting_objectives(const ScenarioPlan& plan, const RunResult& result) {
+  std::vector<std::size_t> indices;
+  for (std::size_t index = 0; index < plan.expectations.size(); ++index) {
+    const Expectation& objective = plan.expectations[index];
+    const ExpectationResult& own = result.expectations[index];
+    if (demands_bad_value(objective) && !objective.measure.window.end) {
+      return {};
+    }
+    if (own.verdict != Verdict::kMissed && !own.invalid &&
+        later_use_of(objective, result.steady) != LaterUse::kNone) {
+      indices.push_back(index);
+    }
+  }
+  return indices;
+}
+
+/// A miss or a growing backlog has decided the status already.
+bool is_worth_running_on(const RunResult& result) {
+  return find_in(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) == nullptr &&
+         find_in(result.expectations, Verdict::kMet, &ExpectationResult::verdict) != nullptr &&
+         std::ranges::all_of(result.overloads, &Overload::is_shedding);
+}
+
+bool is_of_timeline(const SlowProcess& process) {
+  return is_of_fault(process) || process.type == PhaseType::kChangeEnds ||
+         process.type == PhaseType::kRepeatedEvent;
+}
+
+void withhold(const Notice& notice, ExpectationResult& objective, RunResult& result) {
+  objective.verdict = Verdict::kInconclusive;
+  objective.reason = notice.text;
+  objective.times_longer = 0;
+  objective.invalid = notice.code;
+  result.notices.add(notice);
+}
+
+/// The utilisation of the written run says nothing about the load that fills the later system.
+void forget_headroom(RunResult& result) {
+  if (result.bottleneck) {
+    result.bottleneck->full_at.reset();
+    result.bottleneck->times_the_load = 0;
+  }
+}
+
+/// The arithmetic of the end states decides between inconclusive, a doubt, and nothing.
+void judge_unreached(const ScenarioPlan& plan,
+                     const std::vector<std::size_t>& tested,
+                     const std::vector<SlowProcess>& unreached,
+                     RunResult& result) {
+  std::optional<Notice> doubt;
+  for (const SlowProcess& process : unreached) {
+    bool matters = plan.expectations.empty() && process.harm_most > 0.01;
+    for (const std::size_t index : tested) {
+      const Expectation& objective = plan.expectations[index];
+      ExpectationResult& own = result.expectations[index];
+      if (own.invalid || !may_turn(process, objective, later_use_of(objective, result.steady))) {
+        continue;
+      }
+      if (process.harm_least > allowance_of(objective)) {
+        withhold(notice_of_unreached(plan, result, process, true), own, result);
+      } else {
+        matters = true;
+      }
+    }
+    if (matters && !process.is_likely_harmless && !doubt) {
+      doubt = notice_of_unreached(plan, result, process, false);
+    }
+  }
+  if (doubt) {
+    result.notices.add(std::move(*doubt));
+  }
+}
+
+}  // namespace
+
+void judge_afterwards(const ScenarioPlan& plan,
+                      const AfterwardsOptions& options,
+                      RunResult& result) {
+  if (!result.complete || result.measured() == 0s ||
+      !std::ranges::all_of(result.audit, &AuditLine::ok)) {
+    return;
+  }
+  const std::vector<std::size_t> tested = lasting_objectives(plan, result);
+  LaterCourse course{.unreached = pending_phases(plan, result)};
+  if (!options.includes_timeline) {
+    std::erase_if(course.unreached, is_of_timeline);
+  }
+  result.slow_processes = course.unreached;
+  if (options.effort > 0 && !tested.empty() && is_worth_running_on(result)) {
+    course =
+        run_on(plan, result, tested, std::move(course.unreached), options.runs, options.effort);
+  }
+  result.later_run = course.run;
+  if (const AuditLine* const failed = find_in(course.audit, false, &AuditLine::ok)) {
+    result.audit.push_back({"after the written end, " + failed->name, false, failed->detail});
+  }
+  for (const LaterMiss& miss : course.misses) {
+    withhold(notice_of_miss(plan, result, miss), result.expectations[miss.objective], result);
+  }
+  if (options.run_later_servers &&
+      find_in(course.unreached, PhaseType::kChangeEnds, &SlowProcess::type) != nullptr) {
+    test_later_servers(plan, options.run_later_servers, result);
+  }
+  judge_unreached(plan, tested, course.unreached, result);
+  if (result.notices.find(NoticeCode::kLaterOverload) != nullptr ||
+      result.notices.find(NoticeCode::kFadingCache) != nullptr) {
+    forget_headroom(result);
+  }
+}
+
+}  // namespace napkin

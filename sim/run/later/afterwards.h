@@ -1,0 +1,31 @@
+// An objective without an end to its window speaks of the system, and not of one minute. So MET
+// must also hold after the phases that are pending when the run ends.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "sim/run/replications.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+struct AfterwardsOptions {
+  Replications::Options runs{};
+  std::uint64_t effort = 0;  ///< The events for running on. With 0, the arithmetic decides alone.
+  /// False if the caller follows the events of the timeline itself, and asks only about the other
+  /// slow processes.
+  bool includes_timeline = true;
+  /// Runs a plan with the servers that an unfinished move leaves. It may be empty.
+  std::function<RunResult(const ScenarioPlan&)> run_later_servers{};
+};
+
+/// Makes each objective inconclusive that is missed later, or that the arithmetic of an unreached
+/// phase rules out. Adds a doubt for the first other unreached phase that could matter. The figures
+/// of `result` stay as they are.
+void judge_afterwards(const ScenarioPlan& plan,
+                      const AfterwardsOptions& options,
+                      RunResult& result);
+
+}  // namespace napkin

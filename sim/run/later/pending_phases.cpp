@@ -1,0 +1,178 @@
+#include "sim/run/later/pending_phases.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/ranges.h"
+#include "sim/model/steady_loads.h"
+#include "sim/model/system_model.h"
+#include "sim/run/cache_states.h"
+#include "sim/stats/fullness.h"
+
+namespace napkin {
+
+namespace {
+
+/// With an empty balance, the owner serves only its baseline.
+void add_credits(const RunResult& result, SlowProcesses& all) {
+  for (const ComponentResult& component : result.components) {
+    for (const InstanceResult& instance : component.instances) {
+      for (const ResourceResult& resource : instance.resources) {
+        if (resource.credits_end) {
+          all.add({.type = PhaseType::kCreditsEnd,
+                   .subject = component.name,
+                   .next_phase = *resource.credits_end,
+                   .harm_least = resource.demand > 1 ? 1 - 1 / resource.demand : 0,
+                   .detail = resource.name});
+        }
+      }
+    }
+  }
+}
+
+/// The time after which nearly all requests have ended their waits.
+Time end_of_waits(const Profile::Operation& operation) {
+  constexpr double kDeviations = 3;
+  constexpr double kMeansMax = 5;  // for a distribution without a variance
+  double sum_ns = 0;
+  for (const Profile::Work& delay : operation.delays) {
+    const double mean = delay.time.mean();
+    sum_ns += std::max(delay.times, 1.0) * mean +
+              std::min(kDeviations * std::sqrt(delay.time.variance()), kMeansMax * mean);
+  }
+  return time_after(Time{0}, sum_ns / 1e9);
+}
+
+/// Requests that wait for long fill their pools slowly, and their later steps have not yet run.
+void add_long_waits(const ScenarioPlan& plan, SlowProcesses& all) {
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    Time end{0};
+    for (const Profile::Operation& operation : part.plan.profile.operations) {
+      end = std::max(end, end_of_waits(operation));
+    }
+    if (all.has_measured(end)) {
+      continue;
+    }
+    const auto fills_slowly = [&all](const ResourceForecast& one) {
+      return one.load > kAdvisedUse && !one.rejects && !one.servers &&
+             !all.has_measured(time_after(Time{0}, one.hold_ns / 1e9));
+    };
+    all.add({.type = PhaseType::kWaitsEnd,
+             .subject = part.name,
+             .next_phase = end,
+             .is_likely_harmless =
+                 std::ranges::none_of(steady_loads(Traffic(plan)).known, fills_slowly)});
+  }
+}
+
+/// Bounds the share of the time in which the requests of a source fill a resource.
+void bound_harm(const ScenarioPlan& plan, const Profile::Source& source, SlowProcess& process) {
+  // The backlog of a job outlasts it. At a utilisation of 90%, it needs ten times as long.
+  constexpr double kAftermath = 10;
+  const Traffic alone(plan, [&source](const LoadShape&, const Profile::Source& one) {
+    return &one == &source ? source.per_second : 0;
+  });
+  const ResourceForecasts loads = steady_loads(alone);
+  double share = 0;
+  for (const ResourceForecast& one : loads.known) {
+    share = std::max(share, one.load);
+  }
+  const bool is_known = std::ranges::none_of(alone.operations(), [](const Traffic::Operation& one) {
+    return one.bound.may_be_more || (one.requests > 0 && one.profile->may_do_more);
+  });
+  process.harm_most = is_known ? std::min(kAftermath * share, 1.0) : 1;
+  process.is_likely_harmless = process.is_likely_harmless || kAftermath * share < 0.01;
+}
+
+/// A source of regular requests is a cycle. Random ones need several gaps to show their share.
+void add_rare_requests(const ScenarioPlan& plan, SlowProcesses& all) {
+  constexpr double kRandomGaps = 10;
+  constexpr double kRequestsEnough = 5;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    for (const Profile::Source& source : part.plan.profile.sources) {
+      SlowProcess process{.type = PhaseType::kRareRequest,
+                          .subject = plan.common_name(part),
+                          .next_phase = time_after(Time{0}, source.think_ns / 1e9),
+                          .is_likely_harmless = true,
+                          .detail = source.to.text()};
+      if (source.per_second > 0) {
+        const double expected = source.per_second * to_seconds(all.now());
+        if (expected >= kRequestsEnough) {
+          continue;
+        }
+        process.period =
+            time_after(Time{0}, (source.is_regular ? 1 : kRandomGaps) / source.per_second);
+        process.is_likely_harmless = process.period < all.now();
+        process.next_phase = process.is_likely_harmless ? 2 * process.period : process.period;
+        bound_harm(plan, source, process);
+      }
+      all.add(std::move(process));
+    }
+  }
+}
+
+/// A timer is pending until it has acted twice. The time to live of a cache has its own arithmetic.
+void add_timers(const SystemModel& model, SlowProcesses& all) {
+  for (const ComponentModel& component : model.components()) {
+    std::vector<Fact<Duration>> timers = component.periods;
+    for (const auto& lifetime : component.lifetimes) {
+      const auto has_it = [&lifetime](const auto& cache) {
+        return cache->rules.ttl_seconds == to_seconds(lifetime.value.value_or(0s));
+      };
+      if (lifetime.value && std::ranges::none_of(component.profile().caches, has_it)) {
+        timers.push_back({*lifetime.value, lifetime.key});
+      }
+    }
+    for (const Fact<Duration>& timer : timers) {
+      const Time second = add_saturating(timer.value, timer.value);
+      if (second > all.now()) {
+        all.add({.type = PhaseType::kTimer,
+                 .subject = component.name(),
+                 .next_phase = timer.value < all.now() ? second : timer.value,
+                 .period = timer.value,
+                 .is_likely_harmless = true,
+                 .detail = timer.key});
+      }
+    }
+  }
+}
+
+/// If requests may take as long as the whole run, the slowest ones are missing among its answers.
+void add_slow_requests(const RunResult& result, SlowProcesses& all) {
+  const std::int64_t length_ns = result.duration.count();
+  for (const OperationResult& operation : result.operations) {
+    const Histogram& open = operation.open;
+    if (open.empty() || open.max() < length_ns / 5 * 3 || operation.latency.max() < length_ns / 3 ||
+        operation.overdue() > 0 || !result.steady || !result.overloads.empty()) {
+      continue;
+    }
+    const auto old = static_cast<double>(open.count() - open.count_at_or_below(length_ns / 4));
+    const double share = old / (old + static_cast<double>(operation.tally.finished()));
+    all.add({.type = PhaseType::kSlowRequests,
+             .subject = operation.name,
+             .next_phase = 2 * result.duration,
+             .harm_least = share,
+             .harm_most = share,
+             .is_open_ended = true});
+  }
+}
+
+}  // namespace
+
+std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResult& result) {
+  SlowProcesses all(result.warm_up, result.duration);
+  for (const SlowProcess& declared : result.slow_processes) {
+    all.add(declared);
+  }
+  add_credits(result, all);
+  add_long_waits(plan, all);
+  add_rare_requests(plan, all);
+  add_timers(SystemModel(plan), all);
+  add_cache_phases(plan, result, all);
+  add_slow_requests(result, all);
+  add_timeline_phases(plan, result, all);
+  add_calculated_overloads(plan, result, all);
+  return all.all();
+}
+
+}  // namespace napkin

@@ -1,0 +1,34 @@
+// The slow processes of a run. Components and controllers declare their own; this file adds those
+// that follow from the timeline, the system model and the measurements.
+#pragma once
+
+#include <vector>
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+#include "sim/stats/slow_process.h"
+
+namespace napkin {
+
+/// The phases that are pending at the end of a result, in the order of their times.
+/// Requires: the result is complete and concluded.
+[[nodiscard]] std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan,
+                                                      const RunResult& result);
+
+/// Adds the ends of the events of the timeline, their repetitions, and the reactions to them.
+void add_timeline_phases(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all);
+
+/// Adds the levels that grow towards the limits of their objectives. `courses` has the samples of
+/// each level, by the text of its measure.
+void add_growing_levels(const ScenarioPlan& plan,
+                        const RunResult& result,
+                        const std::vector<NamedSeries>& courses,
+                        SlowProcesses& all);
+
+/// Adds the overloads that the arithmetic finds and the result does not refute. Call it last,
+/// because a run refutes nothing while other phases may still bring the overload about.
+void add_calculated_overloads(const ScenarioPlan& plan,
+                              const RunResult& result,
+                              SlowProcesses& all);
+
+}  // namespace napkin

@@ -1,0 +1,22 @@
+// The notices about the time after a run, from the values of its phases.
+#pragma once
+
+#include "sim/run/later/run_on.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/notice.h"
+
+namespace napkin {
+
+/// Gives the time, the value and the cause of a miss, and the options that show it.
+[[nodiscard]] Notice notice_of_miss(const ScenarioPlan& plan,
+                                    const RunResult& written,
+                                    const LaterMiss& miss);
+
+/// Names a phase that no run has reached. If it `is_harmful`, the notice withholds MET; otherwise
+/// it is a doubt.
+[[nodiscard]] Notice notice_of_unreached(const ScenarioPlan& plan,
+                                         const RunResult& written,
+                                         const SlowProcess& process,
+                                         bool is_harmful);
+
+}  // namespace napkin

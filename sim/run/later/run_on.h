@@ -1,0 +1,46 @@
+// Runs on past the written end, through the pending phases, as far as the effort allows.
+//
+// The later run repeats the first replication with pauses. Each stretch between two pauses is
+// judged by the same code as the written run. An objective is missed later if some longer run would
+// miss it: either the whole run until a pause misses it, or the state in which the system stays
+// does.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "sim/run/replications.h"
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// An objective that holds in the written run, and not afterwards.
+struct LaterMiss {
+  std::size_t objective = 0;    ///< An index into the objectives of the plan.
+  ExpectationResult then{};     ///< The figure that misses the limit.
+  Time until{0};                ///< A run of this duration shows the miss,
+  std::optional<Time> since{};  ///< with this warm-up if the earlier time would dilute it.
+  std::optional<SlowProcess> cause{};
+  std::optional<Overload> overload{};  ///< Set if the figure holds, but a backlog keeps growing.
+};
+
+struct LaterCourse {
+  LaterRun run{};
+  std::vector<LaterMiss> misses{};
+  std::vector<SlowProcess> unreached{};  ///< The phases whose end state no stretch has measured.
+  std::vector<AuditLine> audit{};        ///< That of the last stretch.
+};
+
+/// `tested` are the indices of the objectives to judge, and `pending` the phases at the written
+/// end. Runs nothing if `effort` events reach none of them.
+[[nodiscard]] LaterCourse run_on(const ScenarioPlan& plan,
+                                 const RunResult& written,
+                                 const std::vector<std::size_t>& tested,
+                                 std::vector<SlowProcess> pending,
+                                 const Replications::Options& options,
+                                 std::uint64_t effort);
+
+}  // namespace napkin

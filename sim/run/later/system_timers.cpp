@@ -1,0 +1,57 @@
+#include "sim/run/later/system_timers.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <string>
+
+#include "sim/base/ranges.h"
+#include "sim/model/system_model.h"
+#include "sim/run/causes/resource_chain.h"
+
+namespace napkin {
+
+SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial) {
+  // A longer time of a caller, such as the age of a connection, is no answer to a fault.
+  constexpr Duration kOfCallerMax = 5min;
+  constexpr Duration kOfStoreMax = 2h;
+  const auto is_hit = [&trial](const std::string& name) {
+    return std::ranges::any_of(trial.timeline, [&name](const TimelineEvent& event) {
+      return event.is_fault() && event.components.contains(name);
+    });
+  };
+  const SystemModel model(plan);
+  SystemTimers timers;
+  for (const ComponentModel& component : model.components()) {
+    const bool fails_over =
+        is_hit(component.name()) && !component.profile().are_instances_interchangeable;
+    Duration longest = std::min(component.detection, kOfStoreMax);
+    for (const Fact<Duration>& delay : component.delays) {
+      longest =
+          delay.value <= (fails_over && !component.load &&
+                                  !delay.key.starts_with(component.key + ".client.connections.")
+                              ? kOfStoreMax
+                              : kOfCallerMax)
+              ? std::max(longest, delay.value)
+              : longest;
+    }
+    std::set<std::string> reached{component.name()};
+    add_callees(trial, component.name(), reached);
+    if (find_in(plan.controls, component.name(), &Control::name) != nullptr) {
+      timers.scaling = std::max(timers.scaling, longest);
+    } else if (std::ranges::any_of(reached, is_hit)) {
+      timers.reaction = std::max(timers.reaction, longest);
+      for (const CallModel& call : component.calls) {
+        if (call.timeout && call.timeout->value <= kOfStoreMax) {
+          timers.timeout = std::max(timers.timeout, call.timeout->value);
+        }
+      }
+      Duration& probes = component.avoidance <= kOfCallerMax ? timers.probes : timers.late_probes;
+      probes =
+          std::max(probes, Duration{std::chrono::ceil<std::chrono::seconds>(component.avoidance)});
+    }
+  }
+  return timers;
+}
+
+}  // namespace napkin

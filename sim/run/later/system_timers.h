@@ -1,0 +1,19 @@
+#pragma once
+
+#include "sim/spec/scenario_plan.h"
+#include "sim/stats/run_result.h"
+
+namespace napkin {
+
+/// The times after which a system acts on the faults of a run.
+struct SystemTimers {
+  Duration reaction{0};     ///< the longest timeout, health check or failover that they can start
+  Duration scaling{0};      ///< the longest time of a controller
+  Duration probes{0};       ///< until callers send requests to a dead part again
+  Duration late_probes{0};  ///< the same, if no trial waits that long
+  Duration timeout{0};      ///< the longest one of a call, after which a queue delivers again
+};
+
+[[nodiscard]] SystemTimers timers_of(const ScenarioPlan& plan, const RunResult& trial);
+
+}  // namespace napkin

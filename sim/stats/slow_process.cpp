@@ -1,0 +1,67 @@
+#include "sim/stats/slow_process.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <utility>
+
+#include "sim/base/assert.h"
+
+namespace napkin {
+
+std::string_view to_string(PhaseType type) {
+  constexpr std::string_view kTexts[] = {"credits_end",
+                                         "allowance_ends",
+                                         "memory_fills",
+                                         "waits_end",
+                                         "collection",
+                                         "engine_writes",
+                                         "cache_fades",
+                                         "write_back",
+                                         "rare_request",
+                                         "timer",
+                                         "scaling",
+                                         "repeated_event",
+                                         "change_ends",
+                                         "fault_ends",
+                                         "reaction",
+                                         "answers_expire",
+                                         "level_grows",
+                                         "slow_requests",
+                                         "overload"};
+  static_assert(std::size(kTexts) == static_cast<std::size_t>(PhaseType::kOverload) + 1);
+  return kTexts[static_cast<std::size_t>(type)];
+}
+
+void SlowProcesses::add(SlowProcess process) {
+  NAPKIN_ASSERT(process.harm_least <= process.harm_most);
+  if (has_measured(process.next_phase)) {
+    return;
+  }
+  if (process.subject.empty()) {
+    process.subject = owner_;
+  }
+  const auto same = std::ranges::find_if(all_, [&process](const SlowProcess& one) {
+    return one.type == process.type && one.subject == process.subject &&
+           one.detail == process.detail && one.objective == process.objective;
+  });
+  if (same != all_.end()) {
+    process.next_phase = std::min(process.next_phase, same->next_phase);
+    process.period = std::max(process.period, same->period);
+    process.harm_least = std::max(process.harm_least, same->harm_least);
+    process.harm_most = std::max(process.harm_most, same->harm_most);
+    process.is_likely_harmless = process.is_likely_harmless && same->is_likely_harmless;
+    all_.erase(same);
+  }
+  const auto place =
+      std::ranges::upper_bound(all_, process.next_phase, {}, &SlowProcess::next_phase);
+  all_.insert(place, std::move(process));
+}
+
+Time time_after(Time since, double seconds) {
+  constexpr double kSecondsMax = 1e9;  // about 30 years
+  const double bounded = seconds < kSecondsMax ? std::max(seconds, 0.0) : kSecondsMax;
+  return add_saturating(since, Duration{static_cast<std::int64_t>(1e9 * bounded)});
+}
+
+}  // namespace napkin

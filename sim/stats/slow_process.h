@@ -1,0 +1,101 @@
+// A slow process is anything whose effect can come later than a run ends: a balance that is spent,
+// a copy, a periodic job, a lag that grows. Whatever has such an effect declares it with the time
+// of its next phase, and sim/run/later decides what that means for the objectives.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/kernel/time.h"
+
+namespace napkin {
+
+/// What happens in the next phase of a slow process.
+enum class PhaseType : std::uint8_t {
+  kCreditsEnd,
+  kAllowanceEnds,  ///< A limiter begins to reject requests.
+  kMemoryFills,
+  kWaitsEnd,  ///< The first requests end a long wait, so the pools that they hold are at their
+              ///< size.
+  kCollection,
+  kEngineWrites,  ///< A storage engine merges its runs, or writes its changed pages.
+  kCacheFades,
+  kWriteBack,
+  kRareRequest,
+  kTimer,  ///< A key with the role kPeriod acts.
+  kScaling,
+  kRepeatedEvent,
+  kChangeEnds,
+  kFaultEnds,
+  kReaction,  ///< The timers that an event has started run out.
+  kAnswersExpire,
+  kLevelGrows,
+  kSlowRequests,
+  kOverload,  ///< The arithmetic finds too little capacity.
+};
+
+[[nodiscard]] std::string_view to_string(PhaseType type);
+
+struct SlowProcess {
+  PhaseType type = PhaseType::kTimer;
+  std::string subject{};  ///< A component or a cache. If it is empty, the owner's name is used.
+  /// The time of the phase at the measured rate. It may have passed, see SlowProcesses::add.
+  Time next_phase{0};
+  Duration period{0};  ///< A cycle is judged in whole periods. Other processes have 0.
+  /// The arithmetic's bounds on the share of the requests that the end state harms.
+  double harm_least = 0;
+  double harm_most = 1;
+  /// True if nothing speaks for harm, so that it is no doubt if no run reaches the phase.
+  bool is_likely_harmless = false;
+  /// True if the phase is only a time to look again, and the process may never end.
+  bool is_open_ended = false;
+  std::string detail{};     ///< The key, the event or the resource, as the type needs it.
+  std::string objective{};  ///< The text of the only objective that it concerns; empty for all.
+
+  friend bool operator==(const SlowProcess&, const SlowProcess&) = default;
+};
+
+/// Collects the pending phases at the end of a measured stretch.
+class SlowProcesses {
+ public:
+  /// The stretch was measured from `since` to `now`.
+  SlowProcesses(Time since, Time now) : seen_until_(since + (now - since) / 5), now_(now) {}
+
+  [[nodiscard]] Time now() const { return now_; }
+
+  /// True if most of the stretch came after this time, so that it has measured the state that
+  /// follows a phase then.
+  [[nodiscard]] bool has_measured(Time phase) const { return phase <= seen_until_; }
+
+  /// Names the subject of the next processes that have none.
+  void set_owner(std::string name) { owner_ = std::move(name); }
+
+  /// Leaves out a phase whose effect the stretch has measured. Equal processes of several instances
+  /// become one, with the first phase and the largest harm.
+  void add(SlowProcess process);
+
+  /// In the order of their phases.
+  [[nodiscard]] const std::vector<SlowProcess>& all() const { return all_; }
+
+ private:
+  Time seen_until_;
+  Time now_;
+  std::string owner_;
+  std::vector<SlowProcess> all_;
+};
+
+/// Converts seconds to a time that saturates, so that a tiny rate gives a phase that no run
+/// reaches.
+[[nodiscard]] Time time_after(Time since, double seconds);
+
+/// What it cost to run on past the written end.
+struct LaterRun {
+  Time until{0};  ///< The end of the last stretch; 0 if there was no such run.
+  std::uint64_t events = 0;
+
+  friend bool operator==(const LaterRun&, const LaterRun&) = default;
+};
+
+}  // namespace napkin
