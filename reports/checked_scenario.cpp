@@ -28,6 +28,9 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.warm_up_refused = result.warm_up_refused;
   checked.result.warm_up_rule = result.warm_up_rule;
   checked.result.overloads = result.overloads;
+  checked.result.events = result.events;
+  checked.result.slow_processes = result.slow_processes;
+  checked.result.later_run = result.later_run;
   checked.result.notices = result.notices;
   return checked;
 }

@@ -123,7 +123,7 @@ Command check_command() {
   add_simulate_options(command, arguments->how);
   command.add("--effort",
               &arguments->how.effort,
-              "Further events for faults, open verdicts and later phases (20M)",
+              "Events for further runs, and to run on (20M)",
               {.type = "EVENTS", .range = {0, 2'000'000'000}});
   add_colour_option(command, arguments->colour);
   return command;

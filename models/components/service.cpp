@@ -221,9 +221,13 @@ void Service::warn_of_unused_client(Notices& notices) const {
 }
 
 void Service::report_slow_processes(SlowProcesses& processes) const {
-  for (const auto& replica : replicas_) {
+  for (std::size_t index = 0; index < replicas_.size(); ++index) {
+    const auto& replica = replicas_[index];
+    if (!has_member(index)) {
+      continue;
+    }
     if (const MemoryLimit* const memory = replica->memory()) {
-      memory->report_slow_processes(processes);  // it is a resource only if requests take memory
+      memory->report_slow_processes(processes);
     }
     if (!options_.holds.empty()) {
       replica->held().report_slow_processes(processes);

@@ -112,8 +112,8 @@ ExpectationResult judge_over_move(const Expectation& objective,
                                       : end >= calendar.switched && !stretches.cut_over.empty()
                                           ? stretches.cut_over.back().expectations.at(index)
                                           : worst;
-    // A total also includes the part of the copy that was skipped.
-    const bool is_total = covers_outage(measure) && measure.info.pooling == Pooling::kTotal;
+    // A count of requests also includes the part of the copy that was skipped.
+    const bool is_total = measure.info.source == MeasureSource::kRequests;
     return is_total && urgency_of(worst) > urgency_of(at_end) ? worst : at_end;
   }
   if (!calendar.meets_copy(measure) && stretches.after) {

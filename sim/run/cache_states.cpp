@@ -74,11 +74,19 @@ void add_fading(const Traffic::Cache& cache,
   process.next_phase = ttl;
   process.period = ttl;
   process.is_likely_harmless = !fades;
-  if (fades && all.has_measured(ttl)) {
-    process.next_phase = 2 * result.duration;
-    process.period = 0s;
-    process.is_open_ended = true;
-  } else if (!fades && cache.is_known()) {
+  // Other keys may evict the warm objects, also where the arithmetic has only a bound.
+  const bool may_fade =
+      fades || (cache.profile->first_objects > 0 &&
+                (!cache.is_known() || exceeds(cache.miss_share, fill.miss_share, fill)));
+  if (may_fade && (all.has_measured(ttl) || cache.is_full)) {
+    SlowProcess eviction = process;
+    eviction.next_phase = 2 * result.duration;
+    eviction.period = 0s;
+    eviction.is_open_ended = true;
+    eviction.detail = "evictions";
+    all.add(std::move(eviction));
+  }
+  if (!may_fade && cache.is_known()) {
     process.harm_most =
         std::clamp(kRequestsForEachMiss * (cache.miss_share - fill.miss_share), 0.0, 1.0);
   }
@@ -289,7 +297,8 @@ void add_cache_phases(const ScenarioPlan& plan, const RunResult& result, SlowPro
     const CacheProfile& profile = *cache.profile;
     const SlowProcess writes{.type = PhaseType::kWriteBack,
                              .subject = cache.common_name(plan),
-                             .next_phase = time_after(Time{0}, profile.write_back_seconds)};
+                             .next_phase = time_after(Time{0}, profile.write_back_seconds),
+                             .harm_least = 1};  // nothing has tested its store yet
     all.add(writes);
     const auto* const owner = find_in(result.components, cache.part->name, &ComponentResult::name);
     const CacheFill* const fill =

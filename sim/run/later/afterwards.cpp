@@ -1,6 +1,7 @@
 #include "sim/run/later/afterwards.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -65,8 +66,13 @@ void forget_headroom(RunResult& result) {
 /// The arithmetic of the end states decides between inconclusive, a doubt, and nothing.
 void judge_unreached(const ScenarioPlan& plan,
                      const std::vector<std::size_t>& tested,
-                     const std::vector<SlowProcess>& unreached,
+                     std::vector<SlowProcess> unreached,
                      RunResult& result) {
+  // That a store is overloaded says more than that it has had no writes yet.
+  std::ranges::sort(unreached, {}, [](const SlowProcess& one) {
+    return std::tuple(
+        one.type == PhaseType::kWriteBack, one.next_phase, one.type, one.subject, one.detail);
+  });
   std::optional<Notice> doubt;
   for (const SlowProcess& process : unreached) {
     bool matters = plan.expectations.empty() && process.harm_most > 0.01;
@@ -121,7 +127,7 @@ void judge_afterwards(const ScenarioPlan& plan,
       find_in(course.unreached, PhaseType::kChangeEnds, &SlowProcess::type) != nullptr) {
     test_later_servers(plan, options.run_later_servers, result);
   }
-  judge_unreached(plan, tested, course.unreached, result);
+  judge_unreached(plan, tested, std::move(course.unreached), result);
   if (result.notices.find(NoticeCode::kLaterOverload) != nullptr ||
       result.notices.find(NoticeCode::kFadingCache) != nullptr) {
     forget_headroom(result);

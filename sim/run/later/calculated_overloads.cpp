@@ -41,17 +41,20 @@ bool leads_to_steady_state(const SlowProcess& process) {
   using enum PhaseType;
   return process.type == kCreditsEnd || process.type == kWaitsEnd || process.type == kCacheFades ||
          process.type == kWriteBack || process.type == kRareRequest ||
-         (process.type == kScaling && !process.is_likely_harmless);
+         (process.type == kScaling && !process.is_open_ended);
 }
 
-/// True if the run has had room, has had no queue, or has rejected the excess.
+/// True if the run has had room, or has rejected the excess. Evenly spaced requests may also fill a
+/// resource exactly, without any queue.
 bool refutes(const RunResult& result, const ResourceForecast& full, bool has_settled) {
   const ResourceResult* const used = measured_resource(full, result);
   if (used == nullptr) {
     return !result.steady;
   }
+  constexpr double kExactlyFull = 1.001;
   const bool is_short = is_full(taken_share(*used));
-  return is_short ? used->refused > 0 || (has_settled && used->queue_maximum <= used->capacity)
+  return is_short ? used->refused > 0 ||
+                        (full.load < kExactlyFull && used->queue_maximum <= used->capacity)
                   : has_settled;
 }
 

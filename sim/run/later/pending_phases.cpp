@@ -157,6 +157,20 @@ void add_slow_requests(const RunResult& result, SlowProcesses& all) {
   }
 }
 
+/// False if the run may have drawn on a stock faster than the system will later, so that the end of
+/// the stock is not certain.
+bool has_lasting_rates(const ScenarioPlan& plan, const RunResult& result) {
+  const auto varies = [](const ScenarioPlan::Part& part) {
+    const std::optional<LoadShape>& load = part.plan.profile.load;
+    return load && (load->is_recorded || !load->curve.empty() || !load->spikes.empty());
+  };
+  const auto passes = [](const TimelineEvent& one) { return one.verb.is_planned || one.until; };
+  return std::ranges::none_of(plan.parts, varies) &&
+         std::ranges::none_of(result.timeline, passes) &&
+         result.notices.find(NoticeCode::kFillingCache) == nullptr &&
+         result.notices.find(NoticeCode::kUnsettledCache) == nullptr;
+}
+
 }  // namespace
 
 std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResult& result) {
@@ -172,7 +186,13 @@ std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResul
   add_slow_requests(result, all);
   add_timeline_phases(plan, result, all);
   add_calculated_overloads(plan, result, all);
-  return all.all();
+  std::vector<SlowProcess> pending = all.all();
+  for (SlowProcess& one : pending) {
+    const bool is_stock =
+        one.type == PhaseType::kCreditsEnd || one.type == PhaseType::kAllowanceEnds;
+    one.harm_least = is_stock && !has_lasting_rates(plan, result) ? 0 : one.harm_least;
+  }
+  return pending;
 }
 
 }  // namespace napkin

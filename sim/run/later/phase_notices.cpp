@@ -34,7 +34,10 @@ constexpr PhaseWords kPhaseWords[] = {
     {PhaseType::kCacheFades,
      "{subject} loses the objects of its start within {time}",
      NoticeCode::kFadingCache},
-    {PhaseType::kWriteBack, "{subject} writes to its store only after {time}"},
+    {PhaseType::kWriteBack,
+     "{subject} writes to its store only after {time}",
+     NoticeCode::kLaterPhase,
+     NoticeCode::kLoadNotReached},
     {PhaseType::kRareRequest, "{subject} calls {detail} within {time}"},
     {PhaseType::kTimer, "{detail} acts after {time}"},
     {PhaseType::kScaling, "{subject} changes {detail} after {time}"},
@@ -147,6 +150,10 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
   values.emplace_back("until", option_text((enough / unit + 1) * unit));
   std::string clause(words.clause);
   std::string hint = ". To include it: --duration {until}";
+  if (process.type == PhaseType::kCacheFades && process.is_open_ended) {
+    clause = "{subject} is still losing the objects of its start";
+    hint = "; warm: settled starts in its steady state";
+  }
   if (process.type == PhaseType::kChangeEnds) {
     const auto* const event = find_in(written.timeline, process.detail, &TimelineEvent::text);
     clause = process.is_open_ended ? "{detail} has not ended" : clause;

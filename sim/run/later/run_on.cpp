@@ -211,7 +211,11 @@ class PhaseFollower {
     if (whole.verdict == Verdict::kMissed) {
       return miss_of(stretch, watched, watched.whole);
     }
-    if (!watched.stretch || !is_beyond_limit(stretch.expectations.at(*watched.stretch))) {
+    if (!watched.stretch || has_part_of_period_ ||
+        !is_beyond_limit(stretch.expectations.at(*watched.stretch))) {
+      if (is_beyond_limit(whole) && period_ > 0s) {  // a few cycles give too wide an interval
+        watched.suspect = miss_of(stretch, watched, watched.whole);
+      }
       return std::nullopt;
     }
     LaterMiss miss = miss_of(stretch, watched, *watched.stretch);
@@ -278,10 +282,21 @@ class PhaseFollower {
     }
   }
 
+  /// True for a leak that has not filled the memory long after it was due, because the replicas
+  /// restart in time, for example with each deployment.
+  [[nodiscard]] bool is_always_reset(const SlowProcess& process, Time now) const {
+    return process.type == PhaseType::kMemoryFills && process.next_phase > now &&
+           std::ranges::any_of(followed_, [&](const SlowProcess& first) {
+             return first.type == process.type && first.subject == process.subject &&
+                    first.next_phase < now - first.period / 2;
+           });
+  }
+
   /// A stretch leads to the next phase, or measures the state after the last one. With a cycle, it
   /// has whole periods, so that the cycle counts with its share of the time.
   std::optional<Time> next_pause(std::vector<SlowProcess> pending, const Pace& pace, bool is_open) {
     const Time now = pace.now;
+    std::erase_if(pending, [&](const SlowProcess& one) { return is_always_reset(one, now); });
     const std::optional<Time> phase = next_phase(pending, pace);
     // The process that has just had its phase may no longer declare it.
     const bool has_passed = awaits_state_;
@@ -308,15 +323,24 @@ class PhaseFollower {
     Duration length = leads ? std::max(*phase - now, now / 8) : length_;
     length = period_ > 0s ? (length + period_ - Duration{1}) / period_ * period_
                           : in_round_units(now + length) - now;
-    if (!is_affordable(now + length, pace)) {
+    // If the effort ends within a period, a part of it still shows the rest of the cycle's harm.
+    has_part_of_period_ = !is_affordable(now + length, pace) && has_passed && period_ > 0s;
+    if (has_part_of_period_) {
+      constexpr double kShareOfEffort = 0.97;  // the events of a second vary
+      const double most =
+          kShareOfEffort * static_cast<double>(effort_) / static_cast<double>(pace.events);
+      length =
+          std::chrono::floor<std::chrono::seconds>(time_after(Time{0}, most * to_seconds(now))) -
+          now;
+    }
+    if ((has_part_of_period_ && length < length_) || !is_affordable(now + length, pace)) {
       return std::nullopt;
     }
     awaits_state_ = false;
     for (const SlowProcess& one : pending) {
       if (matters(one) && one.next_phase <= now + length) {
         note_followed(one);
-        const bool has_whole_periods = one.period > 0s && one.period <= period_;
-        awaits_state_ = awaits_state_ || (!has_whole_periods && one.next_phase > now);
+        awaits_state_ = awaits_state_ || one.next_phase > now;
       }
     }
     return now + length;
@@ -333,6 +357,7 @@ class PhaseFollower {
   Duration period_{0};         // of the slowest cycle in reach
   Time faults_end_{0};         // stretches that begin later have no harm of a fault
   bool awaits_state_ = false;  // the last stretch had a phase, so the next one measures its state
+  bool has_part_of_period_ = false;  // the last stretch misstates the share of a cycle
   int doublings_ = 0;
 };
 

@@ -111,7 +111,7 @@ class FormerlyIgnored(unittest.TestCase):
                 ("etcd", {"election-timeout": 300}, {"heartbeat-interval": 200})):
             with self.subTest(name, heartbeat=heartbeat):
                 result = result_of(scenario_of(name, name, timeout | heartbeat))
-                self.assertRegex(" ".join(result["warnings"]), "heartbeat_every: .* conflicts")
+                self.assertRegex(" ".join(one["text"] for one in result["notices"]), "heartbeat_every: .* conflicts")
                 self.assertTrue(result["complete"])
 
     def test_a_heartbeat_that_never_fitted_is_refused(self):

@@ -66,7 +66,7 @@ class BlindDrills(unittest.TestCase):
         self.assertEqual((self.ledger.folder / "predictions.csv").read_text(), first)
         self.assertIn("the scenario has changed since", self.output.getvalue())
         recorded = figures.read_ledger(self.ledger)
-        self.assertRegex(figures.score([], recorded), "^0 of 1 first predictions")
+        self.assertRegex(figures.score(recorded), "^0 of 1 blind predictions")
         self.assertRegex(figures.drills_table(recorded), r"edited after the prediction\) \| 200, 200 .*\*\*no")
 
     def test_nothing_is_measured_without_a_prediction(self) -> None:

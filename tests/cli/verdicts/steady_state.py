@@ -162,10 +162,10 @@ class Fleets(Steady):
         self.assertRegex(fixes[0][0], r"^hpa\.to=[56]$")
         self.assertNotIn("app.replicas", str(fixes))
 
-    def test_a_fleet_that_will_shrink_into_an_overload_is_a_doubt(self):
-        notices = self.notices(0, PODS, "app.replicas=8", "hpa.to=8", "app.resources={slots: {capacity: 2}}",
+    def test_a_fleet_that_will_shrink_into_an_overload_is_not_met(self):
+        notices = self.notices(3, PODS, "app.replicas=8", "hpa.to=8", "app.resources={slots: {capacity: 2}}",
                                "app.on.slots=[{work: 5ms}, {hold: slots, steps: [{wait: 250ms}]}]")
-        self.assertEqual(notices["unfinished"], "doubt")
+        self.assertEqual(notices["later_overload"], "invalid")
 
     def test_a_question_may_name_more_pods_than_the_settled_fleet_has(self):
         for question in ("app[3]", "any 3 of app"):

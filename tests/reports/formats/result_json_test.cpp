@@ -28,7 +28,7 @@ nlohmann::json parsed(const RunResult& result) {
 void collect_fields(const nlohmann::json& node,
                     const std::string& path,
                     std::set<std::string>& fields) {
-  if (node.is_object()) {
+  if (node.is_object() && path != "notices[].values") {  // each notice names its own values
     for (const auto& [name, member] : node.items()) {
       collect_fields(member, path.empty() ? name : path + "." + name, fields);
     }
@@ -67,7 +67,9 @@ RunResult full_result() {
   for (ExpectationResult& objective : result.expectations) {
     objective.spread = RunSpread{.highest = 1, .runs = 5, .missed = 4};
   }
-  result.notices.add(NoticeCode::kEmptyReads, "store", "90% of the reads of store found nothing");
+  result.notices.add(NoticeCode::kEmptyReads,
+                     "store",
+                     worded("{percent}% of the reads of store found nothing", {{"percent", 90}}));
   for (ComponentResult& component : result.components) {
     component.moves = {DataMove{}};
     component.series = {{"lag", "ns", {0}, {1.5}}};

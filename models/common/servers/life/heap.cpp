@@ -64,7 +64,7 @@ SlowProcess MemoryLimit::filling(Time now) const {
 }
 
 void MemoryLimit::report_slow_processes(SlowProcesses& processes) const {
-  if (first_filling_ || leaked_ > 0) {
+  if (first_filling_ || (leaked_ > 0 && host_.up())) {
     processes.add(first_filling_ ? *first_filling_ : filling(processes.now()));
   }
 }

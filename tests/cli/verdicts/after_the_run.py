@@ -1,0 +1,171 @@
+"""after_the_run.py NAPKIN [TEST...]: MET also holds after the written end, and all commands judge alike.
+
+Each file in the folder `later` meets its objectives in its own short run. With NAPKIN_SAMPLE, the test leaves out the
+long runs that show the misses, and the slower searches.
+"""
+
+import json
+import os
+import pathlib
+import re
+import unittest
+
+from scenario_case import Case
+
+IS_SAMPLE = "NAPKIN_SAMPLE" in os.environ
+
+# The phase that breaks each system, and its time in seconds by arithmetic; None if only a run shows that time.
+LATER_MISSES = {
+    "cloud_disk": ("credits_end", 50_000 / (195 - 100)),
+    "cpu_credits": ("credits_end", 0.01 * 24 * 3600 * 0.8 / (2 - 0.8)),
+    "cron": ("rare_request", 300),
+    "dead_standby": ("fault_ends", 70),
+    "disk_credits": ("credits_end", 40_000 / (400 - 300)),
+    "fade": ("cache_fades", 300),
+    "fewer_cores": ("change_ends", None),
+    "hpa": ("scaling", 300),
+    "leak": ("memory_fills", 1e9 / 50e3 / 50),
+    "licences": ("waits_end", 600),
+    "merges": ("engine_writes", 5 * 64 * 2**20 / (500 * 4000)),
+    "quota": ("allowance_ends", 5000 / (0.17 * 30)),
+    "roll": ("change_ends", None),
+    "scaler": ("scaling", 300),
+    "split_brain": ("fault_ends", 95),
+}
+WEB = """
+components:
+  users: {kind: clients, arrivals: {poisson: 50/s}, calls: web.view, timeout: 2s}
+  web: {kind: service, replicas: 2, cores: 1, on: {view: [{work: 10ms}]}}
+run: {duration: 30s, replications: 1}
+expect: [error_rate(view) < 5%]
+"""
+
+
+def system(name):
+    text = (pathlib.Path(__file__).parent / "later" / f"{name}.yaml").read_text(encoding="utf-8")
+    return re.sub(r"(?m)^(napkin|name):.*\n", "", text)
+
+
+class Later(Case):
+    def checked(self, status, scenario, *settings, effort="20M"):
+        return json.loads(self.napkin(status, f"check --json --effort {effort}", scenario, *settings))["scenarios"][0]
+
+    def facts(self, checked, code="later_overload"):
+        return next(one["values"] for one in checked["notices"] if one["code"] == code)
+
+
+class RunningOn(Later):
+    def test_a_later_miss_has_its_cause_and_its_time_and_the_settings_that_show_it(self):
+        for name, (phase, seconds) in LATER_MISSES.items():
+            with self.subTest(name):
+                facts = self.facts(self.checked(3, system(name), "run.replications=1" if seconds else "run.seed=1"))
+                self.assertEqual(facts["phase"], phase)
+                if seconds:
+                    self.assertAlmostEqual(facts["time_ns"] / 1e9, seconds, delta=0.15 * seconds)
+                if not IS_SAMPLE:
+                    self.checked(1, system(name), *facts["settings"].split())
+
+    def test_the_written_run_keeps_its_figures(self):
+        short, long = (self.checked(3, system("disk_credits"), effort=effort) for effort in ("0", "20M"))
+        self.assertEqual((short["later_events"], short["later_until_ns"]), (0, 0))
+        self.assertGreater(long["later_until_ns"], 400e9)
+        for field in ("fingerprint", "events"):
+            self.assertEqual(short[field], long[field])
+        self.assertEqual(short["objectives"][0]["value"], long["objectives"][0]["value"])
+
+    def test_a_system_without_a_pending_phase_needs_no_further_events(self):
+        checked = self.checked(0, WEB)
+        self.assertGreater(checked["events"], 0)
+        self.assertEqual(checked["later_events"], 0)
+
+    def test_an_objective_whose_window_ends_speaks_of_the_written_run(self):
+        self.assertEqual(self.checked(0, system("disk_credits"), 'expect=["p99(read, before 30s) < 50ms"]')["notices"], [])
+
+    def test_a_cycle_counts_with_its_share_of_the_time(self):  # 20 s in every hour are 0.6%
+        checked = self.checked(0, system("cron"), "cron.arrivals.every=1h", "users.arrivals.poisson=20/s")
+        self.assertGreater(checked["later_until_ns"], 3600e9)
+        self.assertEqual(checked["warnings"], [])
+
+    def test_a_count_includes_the_rest_of_a_fault(self):  # 50/s fail, for 1 s within the run and for 20 s in all
+        fault = "timeline=[{at: 29s, kill: web, for: 20s}]"
+        self.assertAlmostEqual(self.facts(self.checked(3, WEB, fault, "expect=[failed(view) < 500]"))["value"], 1000, delta=150)
+        self.checked(0, WEB, fault, "expect=[failed(view) < 1500]")
+
+    def test_a_lasting_change_near_the_end_is_judged_in_its_own_state(self):
+        self.checked(3, WEB, "timeline=[{at: 29.5s, kill: web}]")
+        self.checked(0, WEB, "timeline=[{at: 29.5s, kill: web, for: 1s}]")
+
+    def test_a_load_keeps_its_last_value(self):  # the ramp would pass the capacity of 200/s after 75 s
+        checked = self.checked(0, WEB, "users.arrivals={ramp: {from: 50/s, to: 650/s, over: 5min}}",
+                               "timeline=[{at: 20s, slow: 'web[0]', speed: 90%, for: 2min}]")
+        self.assertGreater(checked["later_until_ns"], 140e9)
+
+    def test_a_rollback_does_not_hide_a_later_merge(self):  # 190/s x 5 ms
+        self.assertRegex(self.checked(3, system("merge"), "run.replications=1")["objectives"][0]["reason"], r"is 9[3-6]")
+
+    def test_a_run_must_be_longer_than_its_slowest_requests(self):
+        for effort, code in (("0", "cut_off"), ("20M", "later_overload")):
+            checked = self.checked(3, system("long_tail"), "run={duration: 400ms, warm_up: 100ms}", effort=effort)
+            self.assertEqual(self.facts(checked, code)["phase"], "slow_requests")
+
+
+class OutOfReach(Later):
+    def test_the_arithmetic_decides_between_inconclusive_a_doubt_and_nothing(self):
+        self.assertEqual(self.facts(self.checked(3, system("quota"), effort="0"))["phase"], "allowance_ends")
+        self.assertEqual(self.notices(0, system("cron")), {"later_phase": "doubt"})
+        self.assertEqual(self.notices(0, system("quota"), "quota.limit=50k"), {})
+
+    def test_a_budget_for_the_written_run_still_gives_a_verdict(self):
+        events = self.checked(0, system("cron"), effort="0")["events"]
+        checked = self.checked(0, system("cron"), f"run.budget.events={2 * events}")
+        self.assertEqual(self.facts(checked, "later_phase")["phase"], "rare_request")
+
+    def test_run_names_the_phase_that_it_did_not_reach(self):
+        self.assertIn("cron calls web.report within 5min", self.napkin(0, "run", system("cron")))
+
+
+class WhatNapkinKnows(Later):
+    def test_a_calculated_overload_withholds_met_with_any_seed(self):  # 45/s x 300 ms need 13.5 of 12 cores
+        for seed in range(1, 9):
+            for effort in ("0", "20M"):
+                self.checked(3, system("backlog"), "load=45/s", f"run.seed={seed}", effort=effort)
+        self.napkin(3, "why", system("backlog"))
+
+    def test_the_arithmetic_of_a_replicated_log_agrees_with_its_run(self):
+        self.checked(0, system("replicated_log"), effort="0")
+        self.assertRegex(self.napkin(0, "estimate", system("replicated_log")), r"full at (5\d{3}|6000|[56](\.\d+)?k)/s")
+
+    def test_one_lucky_placement_is_no_pass(self):
+        self.assertGreaterEqual(self.checked(1, system("grpc"), "run.seed=4", effort="500k")["runs"], 5)
+
+    def test_an_asynchronous_copy_promises_no_zero_after_a_crash(self):
+        lost = "expect=[lost(db) == 0]"
+        self.assertEqual(self.notices(0, system("async"), lost, "kill=db@10s")["best_case_log"], "doubt")
+        self.assertNotIn("best_case_log", self.notices(0, system("async"), lost))
+        self.assertNotIn("best_case_log", self.notices(0, system("async"), "expect=[lost(db) < 99]", "kill=db@10s"))
+
+
+class OneJudge(Later):
+    def test_the_counts_and_the_failover_of_a_trial_include_its_outage(self):  # 100/s fail for about 30 s
+        for objective, status in (("failed(write) < 100", 1), ("failed(write) < 5000", 0), ("fail_over_time(db) < 10s", 1),
+                                  ("fail_over_time(db) < 45s", 0), ("failed(write, after 50s) < 100", 0)):
+            with self.subTest(objective):
+                self.napkin(status, ["plan", "--survive", "any 1 of db"], system("async"), "expect=" + json.dumps([objective]))
+
+    def largest_load(self, status, name):
+        return float(re.match(r"Handles ([\d.]+)/s", self.napkin(status, "plan --max load", system(name)))[1])
+
+    def test_the_largest_load_fits_a_quota(self):  # 5,000 an hour for a key with 17% of the requests, and 1% may fail
+        self.assertAlmostEqual(self.largest_load(1, "quota"), 8.2, delta=1)
+
+    @unittest.skipIf(IS_SAMPLE, "a slow search")
+    def test_a_limiter_may_be_meant_to_be_full(self):
+        self.assertGreater(self.largest_load(0, "weather"), 600)
+
+    @unittest.skipIf(IS_SAMPLE, "a slow search")
+    def test_the_plan_of_a_move_judges_the_servers_after_a_rollback(self):
+        self.assertIn("75GB", self.napkin(1, "plan --move", system("merge")))
+
+
+if __name__ == "__main__":
+    unittest.main()
