@@ -19,7 +19,9 @@ AllowanceWatch::AllowanceWatch(const Options& options, Time since)
       per_(options.per),
       since_(since),
       least_(size_),
-      least_at_(since) {}
+      least_at_(since),
+      mark_{since},
+      earlier_mark_{since} {}
 
 void AllowanceWatch::report_slow_processes(SlowProcesses& processes) const {
   const double seconds = to_seconds((least_ == 0 ? least_at_ : processes.now()) - since_);
@@ -45,16 +47,21 @@ void AllowanceWatch::report_interval(SlowProcesses& processes) const {
 void AllowanceWatch::report_window(double seconds,
                                    SlowProcess& process,
                                    SlowProcesses& processes) const {
-  const auto used = static_cast<double>(size_ - least_);
+  const Time end_of_window = add_saturating(since_, per_);
+  // The start of a run may have used more than the later time, for example to fill a cache.
+  const bool is_open = least_ > 0 && processes.now() < end_of_window;
+  const Mark from = is_open ? earlier_mark_ : Mark{since_};
+  const auto used = static_cast<double>(size_ - least_ - from.used);
   const double noise = kCountDeviations * std::sqrt(used);
-  const double span = std::min(seconds, to_seconds(per_));
-  if (processes.has_measured(since_ + per_) || (used + noise) / span <= rate_) {
+  const double span = std::min(seconds - to_seconds(from.time - since_), to_seconds(per_));
+  const double allowed =
+      static_cast<double>(size_ - from.used) / to_seconds(end_of_window - from.time);
+  if (processes.has_measured(end_of_window) || span <= 0 || (used + noise) / span <= allowed) {
     return;
   }
   const double excess = (used - noise) / span - rate_;
   const double all = static_cast<double>(requests_) / to_seconds(processes.now() - since_);
-  const Time end_of_window = add_saturating(since_, per_);
-  const Time spent = time_after(since_, span * static_cast<double>(size_) / used);
+  const Time spent = time_after(from.time, span * static_cast<double>(size_ - from.used) / used);
   process.next_phase = least_ == 0 ? end_of_window : std::min(spent, end_of_window);
   process.period = per_;
   process.harm_least = processes.now() < end_of_window ? std::clamp(excess / all, 0.0, 1.0) : 0;

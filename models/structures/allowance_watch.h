@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "sim/stats/slow_process.h"
 
@@ -29,6 +30,9 @@ class AllowanceWatch {
   /// A request has left this much of the allowance of its key.
   void note(Time now, std::int64_t remaining) {
     ++requests_;
+    if (now - since_ >= 2 * (mark_.time - since_)) {
+      earlier_mark_ = std::exchange(mark_, {now, size_ - least_});
+    }
     if (remaining < least_) {
       least_ = remaining;
       least_at_ = now;
@@ -41,6 +45,12 @@ class AllowanceWatch {
   void report_interval(SlowProcesses& processes) const;
 
  private:
+  /// The allowance that was used until a time.
+  struct Mark {
+    Time time{0};
+    std::int64_t used = 0;
+  };
+
   void report_window(double seconds, SlowProcess& process, SlowProcesses& processes) const;
   void report_bucket(double seconds, SlowProcess& process, SlowProcesses& processes) const;
 
@@ -52,6 +62,9 @@ class AllowanceWatch {
   std::int64_t requests_ = 0;
   std::int64_t least_;  // the lowest allowance that a request has left
   Time least_at_;
+  // The marks double their age, so the earlier one lies in the first half of the time so far.
+  Mark mark_;
+  Mark earlier_mark_;
 };
 
 }  // namespace napkin::structures

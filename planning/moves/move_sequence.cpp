@@ -53,7 +53,8 @@ void add_up_counts(const ScenarioPlan& plan, std::vector<MoveReport>& steps) {
   for (const Expectation& objective : plan.expectations) {
     const bool adds_up = objective.measure.kind == QuantityKind::kCount &&
                          objective.measure.info.pooling == Pooling::kTotal &&
-                         (objective.measure.info.source == MeasureSource::kRequests || !covers_outage(objective.measure)) &&
+                         (objective.measure.info.source == MeasureSource::kRequests ||
+                          !covers_outage(objective.measure)) &&
                          symbol_of(objective.comparison).front() == '<';
     double sum = 0;
     for (MoveReport& step : steps) {
@@ -116,8 +117,9 @@ MoveSequence plan_moves(Trials& trials, const std::string& target, const PriceBo
         return belongs_to_step(one, moves, index, step.calendar);
       };
       entries.merge(plan_step(trials, settings, sizes, judges, prices, step));
-      free_from[move.component] =
-          std::isfinite(step.calendar.switched) ? step.calendar.switched : step.calendar.start;
+      free_from[move.component] = std::isfinite(step.calendar.switched) && !move.rolled_back_by
+                                      ? step.calendar.switched
+                                      : step.calendar.start;
       if (!move.size_path.empty() && !move.rolled_back_by) {
         sizes.push_back(fmt::format("{}={}", move.size_path, move.plan.size_after));
       }

@@ -96,7 +96,8 @@ ExpectationResult judge_over_move(const Expectation& objective,
       (std::isfinite(calendar.switched) ? calendar.switched : end) - calendar.start;
   ExpectationResult worst =
       with_growth(measure, stretches.copy.expectations.at(index), stretches.copy, seconds);
-  if (end <= calendar.start) {
+  // An objective without an end also speaks of a change that begins after the written run.
+  if (end <= calendar.start && (measure.window.end || is_on_end_state(objective))) {
     return stretches.before.expectations.at(index);
   }
   if (is_on_end_state(objective)) {

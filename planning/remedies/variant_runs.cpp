@@ -42,9 +42,8 @@ Observation VariantRuns::observe(const std::vector<std::string>& settings, bool 
   } catch (const ScenarioError&) {
     return {};  // another key limits this one
   }
-  effort_ += {.variants = confirms ? 0U : 1U,
-              .runs = run.replications,
-              .events = run.events + run.later_run.events};
+  effort_ += {.variants = confirms ? 0U : 1U, .runs = run.replications, .events = run.events};
+  later_events_ += run.later_run.events;
   if (!run.complete && std::cmp_less(run.events, most)) {
     throw SearchStopped(run);
   }

@@ -29,6 +29,10 @@ class VariantRuns {
 
   [[nodiscard]] const SearchEffort& effort() const { return effort_; }
 
+  /// The events of running on past the written end. They do not count against the patience of the
+  /// search, which would otherwise try fewer changes in a system with slow processes.
+  [[nodiscard]] std::uint64_t later_events() const { return later_events_; }
+
  private:
   [[nodiscard]] Observation observe(const std::vector<std::string>& settings, bool confirms);
 
@@ -36,6 +40,7 @@ class VariantRuns {
   const Runner& runner_;
   const RunResult& result_;
   std::uint32_t replications_ = 1;
+  std::uint64_t later_events_ = 0;
   SearchEffort effort_;
 };
 

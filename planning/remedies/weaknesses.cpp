@@ -132,6 +132,7 @@ Weaknesses find_weaknesses(const LoadRequest& scenario,
     found.stop_reason = stop.what();
   }
   found.effort = runs.effort();
+  found.effort.events += runs.later_events();
   return found;
 }
 

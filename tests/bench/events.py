@@ -15,7 +15,8 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 RECORD = HERE / "events.csv"
-COMMANDS = {"helpdesk": "check", "food": "check", "scale_failover": "run", "day": "run", "ads": "check", "orders": "run"}
+COMMANDS = {"helpdesk": "check", "food": "check", "scale_failover": "run", "day": "run",
+            "ads": "check", "orders": "run"}
 LARGE = ("ads", "orders")
 TIMES_MAX = 2  # for helpdesk and for the median recipe
 

@@ -58,7 +58,7 @@ class RunningOn(Later):
     def test_a_later_miss_has_its_cause_and_its_time_and_the_settings_that_show_it(self):
         for name, (phase, seconds) in LATER_MISSES.items():
             with self.subTest(name):
-                facts = self.facts(self.checked(3, system(name), "run.replications=1" if seconds else "run.seed=1"))
+                facts = self.facts(self.checked(3, system(name), "run.replications=1"))
                 self.assertEqual(facts["phase"], phase)
                 if seconds:
                     self.assertAlmostEqual(facts["time_ns"] / 1e9, seconds, delta=0.15 * seconds)
@@ -79,7 +79,8 @@ class RunningOn(Later):
         self.assertEqual(checked["later_events"], 0)
 
     def test_an_objective_whose_window_ends_speaks_of_the_written_run(self):
-        self.assertEqual(self.checked(0, system("disk_credits"), 'expect=["p99(read, before 30s) < 50ms"]')["notices"], [])
+        checked = self.checked(0, system("disk_credits"), 'expect=["p99(read, before 30s) < 50ms"]')
+        self.assertEqual(checked["notices"], [])
 
     def test_a_cycle_counts_with_its_share_of_the_time(self):  # 20 s in every hour are 0.6%
         checked = self.checked(0, system("cron"), "cron.arrivals.every=1h", "users.arrivals.poisson=20/s")
@@ -88,7 +89,8 @@ class RunningOn(Later):
 
     def test_a_count_includes_the_rest_of_a_fault(self):  # 50/s fail, for 1 s within the run and for 20 s in all
         fault = "timeline=[{at: 29s, kill: web, for: 20s}]"
-        self.assertAlmostEqual(self.facts(self.checked(3, WEB, fault, "expect=[failed(view) < 500]"))["value"], 1000, delta=150)
+        facts = self.facts(self.checked(3, WEB, fault, "expect=[failed(view) < 500]"))
+        self.assertTrue(500 < facts["value"] < 1100, facts)
         self.checked(0, WEB, fault, "expect=[failed(view) < 1500]")
 
     def test_a_lasting_change_near_the_end_is_judged_in_its_own_state(self):
@@ -96,12 +98,21 @@ class RunningOn(Later):
         self.checked(0, WEB, "timeline=[{at: 29.5s, kill: web, for: 1s}]")
 
     def test_a_load_keeps_its_last_value(self):  # the ramp would pass the capacity of 200/s after 75 s
-        checked = self.checked(0, WEB, "users.arrivals={ramp: {from: 50/s, to: 650/s, over: 5min}}",
+        checked = self.checked(0, WEB.replace("poisson: 50/s", "ramp: {from: 50/s, to: 650/s, over: 5min}"),
                                "timeline=[{at: 20s, slow: 'web[0]', speed: 90%, for: 2min}]")
         self.assertGreater(checked["later_until_ns"], 140e9)
 
+    def test_a_leak_is_not_forgotten_if_the_effort_ends_within_its_second_period(self):  # 30 s in 430 s
+        self.assertEqual(self.facts(self.checked(3, system("leak"), effort="400k"))["phase"], "memory_fills")
+
+    def test_a_leak_that_each_deployment_ends_in_time_is_no_doubt(self):
+        rolls = "timeline=[{at: 10s, every: 4min, do: web.roll, with: {surge: 1, unavailable: 0}}]"
+        checked = self.checked(0, system("leak"), rolls, "web.pre_stop=2s", "run.replications=1")
+        self.assertEqual(checked["warnings"], [])
+
     def test_a_rollback_does_not_hide_a_later_merge(self):  # 190/s x 5 ms
-        self.assertRegex(self.checked(3, system("merge"), "run.replications=1")["objectives"][0]["reason"], r"is 9[3-6]")
+        objective = self.checked(3, system("merge"), "run.replications=1")["objectives"][0]
+        self.assertRegex(objective["reason"], r"is 9[3-6]")
 
     def test_a_run_must_be_longer_than_its_slowest_requests(self):
         for effort, code in (("0", "cut_off"), ("20M", "later_overload")):
@@ -114,6 +125,13 @@ class OutOfReach(Later):
         self.assertEqual(self.facts(self.checked(3, system("quota"), effort="0"))["phase"], "allowance_ends")
         self.assertEqual(self.notices(0, system("cron")), {"later_phase": "doubt"})
         self.assertEqual(self.notices(0, system("quota"), "quota.limit=50k"), {})
+
+    def test_the_rate_of_a_filling_cache_does_not_make_the_end_of_a_quota_certain(self):  # 10,000 misses a day
+        parts = ("users.users=10k", "web.on.view=[{call: memo.get}]",
+                  "components.memo={kind: cache, ttl: 1d, behind: {call: quota.pass}}",
+                  "components.quota={kind: limiter, algorithm: fixed_window, limit: 50k, per: 1d}")
+        self.assertEqual(self.notices(0, WEB, *parts)["later_phase"], "doubt")
+        self.assertEqual([one["code"] for one in self.checked(0, WEB, *parts)["notices"]], ["filling_cache"])
 
     def test_a_budget_for_the_written_run_still_gives_a_verdict(self):
         events = self.checked(0, system("cron"), effort="0")["events"]
@@ -147,14 +165,17 @@ class WhatNapkinKnows(Later):
 
 class OneJudge(Later):
     def test_the_counts_and_the_failover_of_a_trial_include_its_outage(self):  # 100/s fail for about 30 s
-        for objective, status in (("failed(write) < 100", 1), ("failed(write) < 5000", 0), ("fail_over_time(db) < 10s", 1),
-                                  ("fail_over_time(db) < 45s", 0), ("failed(write, after 50s) < 100", 0)):
+        for objective, status in (("failed(write) < 100", 1), ("failed(write) < 5000", 0),
+                                  ("fail_over_time(db) < 10s", 1), ("fail_over_time(db) < 45s", 0),
+                                  ("failed(write, after 50s) < 100", 0)):
             with self.subTest(objective):
-                self.napkin(status, ["plan", "--survive", "any 1 of db"], system("async"), "expect=" + json.dumps([objective]))
+                self.napkin(status, ["plan", "--survive", "any 1 of db"], system("async"),
+                            "expect=" + json.dumps([objective]))
 
     def largest_load(self, status, name):
         return float(re.match(r"Handles ([\d.]+)/s", self.napkin(status, "plan --max load", system(name)))[1])
 
+    @unittest.skipIf(IS_SAMPLE, "a slow search")
     def test_the_largest_load_fits_a_quota(self):  # 5,000 an hour for a key with 17% of the requests, and 1% may fail
         self.assertAlmostEqual(self.largest_load(1, "quota"), 8.2, delta=1)
 

@@ -61,7 +61,9 @@ class Draws(Case):
         # The median is about 17 ms, so no draw can take it to a second.
         self.assertNotIn("answers of DNS", call("check", "world", "timeline=[]", "expect=[p50(page) < 1s]")[2])
         steady = ("timeline=[]", "expect=[p50(page) < 30ms]")
-        self.ends(call("check", "world", *steady), 0, "The intervals leave out the cached answers of DNS")
+        self.ends(call("check", "world", *steady, "run.replications=1"), 0,
+                  "The intervals leave out the cached answers of DNS")
+        self.assertNotIn("answers of DNS", call("check", "world", *steady)[2])  # check adds replications
         self.assertNotIn("answers of DNS", call("check", "world", *steady, "run.replications=5")[2])
 
 

@@ -10,4 +10,4 @@ components:
 run: {seed: 1, duration: 90s}
 timeline:
   - {at: 10s, kill: "web[1]", power_fails: true}
-expect: [failed(page) < 150]
+expect: ["failed(page, before 90s) < 150"]  # the host stays dead, so the count keeps growing
