@@ -209,6 +209,13 @@ std::string credits_text(const RunResult& result) {
                                  : "about " + rough_duration(static_cast<double>(end.count()));
     return fmt::format("The {} of {} end at {}.", name, first.address, when);
   }
+  const NoticeValue phase("phase", std::string(to_string(PhaseType::kCreditsEnd)));
+  if (std::ranges::any_of(result.notices.all, [&phase](const Notice& one) {
+        return one.consequence() == Consequence::kInvalid &&
+               std::ranges::count(one.values, phase) > 0;
+      })) {
+    return "";  // the verdict says so
+  }
   return fmt::format(
       "After this run, at about {}, the {} of {} end: it uses {} times its baseline.",
       rough_duration(static_cast<double>(end.count())),

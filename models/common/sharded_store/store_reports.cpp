@@ -43,22 +43,28 @@ void note_open_loss(const char* measure,
   }
 }
 
+void note_best_case_log(const std::string& store,
+                        const ReplicationKeys& keys,
+                        const PrimaryLosses& losses,
+                        Notices& notices) {
+  if (keys.is_replicated() && keys.fails_over() &&
+      keys.replication == algorithms::ReplicationMode::kAsynchronous &&
+      (losses.count > 0 || !losses.without_since.empty())) {
+    notices.add(NoticeCode::kBestCaseLog,
+                "lost(" + store + ")",
+                worded("{store} copies its writes asynchronously, so a real crash of its primary "
+                       "can lose the last ones. The simulated log leaves before the reply, and "
+                       "always arrives",
+                       {{"store", store}}));
+  }
+}
+
 }  // namespace
 
 void ShardedStore::report_notices(Notices& notices) const {
   note_open_loss("fail_over_time", name(), observer_.losses(), kernel().now(), notices);
   note_open_loss("restore_time", name(), observer_.restores(), kernel().now(), notices);
-  const ReplicationKeys& keys = options_.rules.replication;
-  if (keys.is_replicated() && keys.fails_over() &&
-      keys.replication == algorithms::ReplicationMode::kAsynchronous &&
-      (observer_.losses().count > 0 || !observer_.losses().without_since.empty())) {
-    notices.add(NoticeCode::kBestCaseLog,
-                "lost(" + name() + ")",
-                worded("{store} copies its writes asynchronously, so a real crash of its primary "
-                       "can lose the last ones. The simulated log leaves before the reply, and "
-                       "always arrives",
-                       {{"store", name()}}));
-  }
+  note_best_case_log(name(), options_.rules.replication, observer_.losses(), notices);
   if (control_) {
     control_->report_notices(notices);
   }

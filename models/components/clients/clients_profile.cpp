@@ -25,6 +25,11 @@ double mean_rate(const Clients::Options& options) {
                                : arrivals.poisson.value_or(arrivals.constant.value_or(0)));
 }
 
+bool is_regular(const ArrivalKeys& arrivals) {
+  return arrivals.constant || arrivals.each_user ||
+         (arrivals.every && arrivals.every->variance() == 0);
+}
+
 std::vector<SettingInfo> settings_of(const Clients::Options& options) {
   if (options.population) {
     return {{"population", QuantityKind::kCount}};
@@ -56,9 +61,6 @@ Profile Clients::profile(const Options& options) {
   const bool is_silent =
       options.arrivals && (options.arrivals->poisson || options.arrivals->constant) && rate == 0;
   const bool is_recorded = options.arrivals && options.arrivals->trace;
-  const bool is_regular =
-      options.arrivals && (options.arrivals->constant || options.arrivals->each_user ||
-                           (options.arrivals->every && options.arrivals->every->variance() == 0));
   const Law user_ids = laws::uniform(0, static_cast<double>(options.users));
   const auto add = [&](const CallReference& to,
                        const std::string& name,
@@ -76,7 +78,7 @@ Profile Clients::profile(const Options& options) {
                                is_recorded ? std::nullopt : std::optional(user_ids),
                                !key,
                                options.think.value_or(Law()).mean(),
-                               is_regular && share == 1});
+                               options.arrivals && is_regular(*options.arrivals) && share == 1});
     profile.measured.push_back(name);
     for (Profile::Limit& limit : limits_of(options.policy, to.component)) {
       limit.use = Profile::Use::kUnknown;

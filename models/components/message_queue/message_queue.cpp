@@ -52,6 +52,24 @@ void add_dead_letters(const MessageQueue::Options& options, Profile::Operation& 
   }
 }
 
+/// The operation `publish`, without the calls to the consumers.
+Profile::Operation work_of_publishing(const MessageQueue::Options& options) {
+  const auto consumers = static_cast<double>(options.consumers.size());
+  const auto copies = static_cast<double>(options.replicas - 1);  // besides the leader
+  Profile::Operation publish{
+      .name = "publish",
+      .works = {{options.publish}, {options.deliver, consumers + (options.by_raft ? copies : 0)}}};
+  publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
+  if (copies > 0 && !options.by_raft) {  // a follower fetches all new messages at once
+    publish.works.push_back({.time = options.deliver,
+                             .times = copies,
+                             .lane = publish.works.back().lane,
+                             .is_batched = true});
+  }
+  publish.copies_sent = copies;
+  return publish;
+}
+
 }  // namespace
 
 Profile MessageQueue::profile(const Options& options) {
@@ -73,17 +91,7 @@ Profile MessageQueue::profile(const Options& options) {
   profile.settings.push_back(copy_rate_setting());
   profile.settings.push_back(
       {"partitions", QuantityKind::kCount, static_cast<double>(options.partitions), 100'000});
-  Profile::Operation publish{
-      .name = "publish",
-      .works = {{options.publish}, {options.deliver, consumers + (options.by_raft ? copies : 0)}}};
-  publish.works.back().lane = publish.add_lane({.share = 0});  // after the reply
-  if (copies > 0 && !options.by_raft) {  // a follower fetches all new messages at once
-    publish.works.push_back({.time = options.deliver,
-                             .times = copies,
-                             .lane = publish.works.back().lane,
-                             .is_batched = true});
-  }
-  publish.copies_sent = copies;
+  Profile::Operation publish = work_of_publishing(options);
   for (const ConsumerKeys& consumer : options.consumers) {
     const std::size_t number = publish.calls.size();
     Profile::Call& call = publish.calls.emplace_back(

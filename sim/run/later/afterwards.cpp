@@ -129,6 +129,7 @@ void judge_afterwards(const ScenarioPlan& plan,
   }
   judge_unreached(plan, tested, std::move(course.unreached), result);
   if (result.notices.find(NoticeCode::kLaterOverload) != nullptr ||
+      result.notices.find(NoticeCode::kLaterPhase) != nullptr ||
       result.notices.find(NoticeCode::kFadingCache) != nullptr) {
     forget_headroom(result);
   }

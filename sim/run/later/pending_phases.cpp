@@ -43,8 +43,21 @@ Time end_of_waits(const Profile::Operation& operation) {
   return time_after(Time{0}, sum_ns / 1e9);
 }
 
+/// True if a pool of the component would be busy at `end`, had it filled evenly since the start.
+bool may_fill_pool(const RunResult& result, const std::string& component, Time end) {
+  const double times = 2 * to_seconds(end) / to_seconds(result.warm_up + result.duration);
+  const auto fills = [times](const ResourceResult& one) {
+    return one.role == ResourceRole::kHeld && times * one.utilisation > kAdvisedUse;
+  };
+  const auto* const own = find_in(result.components, component, &ComponentResult::name);
+  return own != nullptr && end > result.duration &&
+         std::ranges::any_of(own->instances, [&fills](const InstanceResult& instance) {
+           return std::ranges::any_of(instance.resources, fills);
+         });
+}
+
 /// Requests that wait for long fill their pools slowly, and their later steps have not yet run.
-void add_long_waits(const ScenarioPlan& plan, SlowProcesses& all) {
+void add_long_waits(const ScenarioPlan& plan, const RunResult& result, SlowProcesses& all) {
   for (const ScenarioPlan::Part& part : plan.parts) {
     Time end{0};
     for (const Profile::Operation& operation : part.plan.profile.operations) {
@@ -61,6 +74,7 @@ void add_long_waits(const ScenarioPlan& plan, SlowProcesses& all) {
              .subject = part.name,
              .next_phase = end,
              .is_likely_harmless =
+                 !may_fill_pool(result, part.name, end) &&
                  std::ranges::none_of(steady_loads(Traffic(plan)).known, fills_slowly)});
   }
 }
@@ -179,7 +193,7 @@ std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResul
     all.add(declared);
   }
   add_credits(result, all);
-  add_long_waits(plan, all);
+  add_long_waits(plan, result, all);
   add_rare_requests(plan, all);
   add_timers(SystemModel(plan), all);
   add_cache_phases(plan, result, all);

@@ -95,7 +95,7 @@ class Memory(unittest.TestCase):
     def test_leaks(self):
         keys = "memory: {limit: 100MB, leak: 100kB}, " + WORK
         self.assertAlmostEqual(Run(keys, seconds=15).times("out_of_memory")[0], 10.01, delta=0.001)
-        self.assertIn("fills its memory about 10s after each start", Run(keys, seconds=2).text)
+        self.assertIn("fills its memory after 10s", Run(keys, seconds=2).text)
 
     def test_pauses_after_allocation(self):
         # 100/s × 1 MB / 100 MB: one pause of 50 ms a second. The request that arrives next waits 41 ms.

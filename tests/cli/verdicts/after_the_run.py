@@ -141,10 +141,15 @@ class OutOfReach(Later):
     def test_run_names_the_phase_that_it_did_not_reach(self):
         self.assertIn("cron calls web.report within 5min", self.napkin(0, "run", system("cron")))
 
+    def test_a_pool_that_still_fills_has_no_headroom(self):  # 2/s x 10 min need 1,200 of 800
+        answer = self.napkin(0, "run", system("licences"))
+        self.assertIn("the long waits at recorder pile up for 10min", answer)
+        self.assertNotIn("full at", answer)
+
 
 class WhatNapkinKnows(Later):
     def test_a_calculated_overload_withholds_met_with_any_seed(self):  # 45/s x 300 ms need 13.5 of 12 cores
-        for seed in range(1, 9):
+        for seed in range(1, 3 if IS_SAMPLE else 9):
             for effort in ("0", "20M"):
                 self.checked(3, system("backlog"), "load=45/s", f"run.seed={seed}", effort=effort)
         self.napkin(3, "why", system("backlog"))

@@ -160,7 +160,7 @@ class Moves(Pairs):
     def test_a_comparison_does_not_pass_a_later_overload(self):
         limit = "--fail-if", "p50(write) > +50%"
         three = MERGE.replace("shards: 2", "shards: 3")  # 80% busy
-        self.assertIn("too little capacity", self.napkin(3, ["compare", *limit], three, "timeline[0].with.shards=2"))
+        self.assertIn("after its cut-over", self.napkin(3, ["compare", *limit], three, "timeline[0].with.shards=2"))
         self.napkin(0, ["compare", *limit], MERGE, "timeline[0].with.shards=3")
         self.napkin(None, "run --out stored", MERGE, "run.replications=10")
         self.assertIn("too little capacity", self.napkin(3, ["compare", "stored", *limit], three))
