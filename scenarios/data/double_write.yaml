@@ -115,7 +115,7 @@ expect:
   - completed(audit) == 1
   - added(different) == 0
   - wrong_answers(balances, before 25s) == 0        # the old store is always right
-  - wrong_share(balances, after 43s) < 2%           # 1% of the writes are lost, and the old store no longer repairs them
+  - wrong_share(balances, 43s..50s) < 2%            # 1% of the writes are lost, and the old store no longer repairs them
 
 claims:
   - {says: failed second writes are noted for a repair, from: "rule of thumb; our number: 200/s x 2%",

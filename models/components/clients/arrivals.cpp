@@ -325,7 +325,10 @@ Time Arrivals::next_evenly_spaced(Time now, double rate) {
 Time Arrivals::next_of_changing_rate(Time now) {
   Time candidate = now;
   while (candidate < kNever) {
-    const double factor = spike_factor(keys_, candidate) * factor_;
+    // From `stays_from` on, a spike still ends, but the load no longer rises.
+    const double factor = std::min(spike_factor(keys_, candidate),
+                                   spike_factor(keys_, std::min(candidate, keys_.stays_from))) *
+                          factor_;
     const bool is_quick = period_ > Duration::zero() && peak_ * factor * to_seconds(period_) < 1;
     const Time end =
         std::min(next_spike_after(candidate), is_quick ? kTimeMax : next_point_after(candidate));

@@ -102,6 +102,10 @@ class RunningOn(Later):
                                "timeline=[{at: 20s, slow: 'web[0]', speed: 90%, for: 2min}]")
         self.assertGreater(checked["later_until_ns"], 140e9)
 
+    def test_a_pause_of_the_load_lasts(self):
+        paused = WEB.replace("poisson: 50/s", "poisson: 50/s, spikes: [{at: 20s, for: 11s, times: 0}]")
+        self.assertGreater(self.checked(0, paused, "timeline=[{at: 25s, kill: web}]")["later_events"], 0)
+
     def test_a_leak_is_not_forgotten_if_the_effort_ends_within_its_second_period(self):  # 30 s in 430 s
         self.assertEqual(self.facts(self.checked(3, system("leak"), effort="400k"))["phase"], "memory_fills")
 
