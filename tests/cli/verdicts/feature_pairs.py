@@ -163,7 +163,7 @@ class Moves(Pairs):
         self.assertIn("after its cut-over", self.napkin(3, ["compare", *limit], three, "timeline[0].with.shards=2"))
         self.napkin(0, ["compare", *limit], MERGE, "timeline[0].with.shards=3")
         self.napkin(None, "run --out stored", MERGE, "run.replications=10")
-        self.assertIn("too little capacity", self.napkin(3, ["compare", "stored", *limit], three))
+        self.assertIn("after its cut-over", self.napkin(3, ["compare", "stored", *limit], three))
 
     def test_a_trial_kills_no_removed_server(self):
         fewer = "sockets.replicas=4", "timeline=[{at: 1s, remove: {from: sockets, replicas: 2}}]", "load=50/s"
