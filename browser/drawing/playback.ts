@@ -73,7 +73,7 @@ export class Playback {
     this.clear();
     const data = isCurrent ? dataIn(showing.report) : undefined;
     if (!data || data.duration <= (showing.isPreview ? data.warmUp : 0)) return;
-    const clock = new Clock(data.duration, data.warmUp, data.bands);
+    const clock = new Clock(data.duration, data.warmUp, data.bands, data.skipped);
     const player = new Player(data, clock, mark => clock.move(mark.time));
     const opening = openingOf(data);
     const owners = data.components.map(({name}) => design.partInResult(name)?.id);

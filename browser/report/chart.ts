@@ -2,6 +2,7 @@
 import uPlot from 'uplot';
 import type {Clock} from './clock';
 import {colour, html, nthColour, setText, tinted} from './dom';
+import {RIBBON, SKIPPED_LABEL, ribbonHatch, ribbonOutline} from './skipped';
 import {moment, withUnit} from './units';
 
 interface Axis {
@@ -33,6 +34,8 @@ export interface ChartData {
 const TONES: Record<string, string> =
   {main: 'data', light: 'data-2', soft: 'soft', good: 'ok', warm: 'warm-bar', bad: 'bad-fill'};
 const FAMILY = 'Inter, system-ui, sans-serif';
+/** A smaller share of skipped time in a window may come from the rounding of its edges. */
+const LEAST_SKIPPED_SHARE = 0.01;
 
 /** One row of x and one for each series. A logarithmic axis cannot show 0, so 0 is a gap there. */
 function tableOf(data: ChartData): uPlot.AlignedData {
@@ -81,13 +84,16 @@ function axisOf(axis: Axis, text: (value: number) => string): uPlot.Axis {
   };
 }
 
+/** The edge of a value's window lies halfway to its neighbour. `side` is -1 or 1. */
+const edgeOf = (times: uPlot.AlignedData[0], at: number, side: number) =>
+  (times[at] + (times[at + side] ?? 2 * times[at] - (times[at - side] ?? times[at]))) / 2;
+
 /** A value over time holds for its whole window. A sloping line would show a change before its cause. */
 const stepsOf: uPlot.Series.PathBuilder = (plot, index) => {
   const [times, values] = [plot.data[0], plot.data[index]];
   const [stroke, fill] = [new Path2D(), new Path2D()];
   const ground = plot.bbox.top + plot.bbox.height;
-  const edge = (at: number, side: number) =>
-    plot.valToPos((times[at] + (times[at + side] ?? 2 * times[at] - (times[at - side] ?? times[at]))) / 2, 'x', true);
+  const edge = (at: number, side: number) => plot.valToPos(edgeOf(times, at, side), 'x', true);
   values.forEach((value, at) => {
     if (value == null) return;
     const [left, right, y] = [edge(at, -1), edge(at, 1), plot.valToPos(value, 'y', true)];
@@ -116,6 +122,7 @@ export class Chart {
     this.readings = data.series.map(() => html('b'));
     const keys = data.series.map((series, index) => html('span', {},
       tinted(html('i', {class: series.style}), this.colours[index]), series.name, this.readings[index]));
+    if (clock?.skipped.length) keys.push(html('span', {}, html('i', {class: 'skipped'}), SKIPPED_LABEL));
     const title = figure.querySelector('figcaption')?.textContent ?? '';
     const frame = html('div', {class: 'frame', tabindex: 0, role: 'img',
       'aria-label': `Chart: ${title}. The arrow keys read its values${clock ? '; plus and minus zoom' : ''}.`});
@@ -136,9 +143,10 @@ export class Chart {
     const xRange = rangeOf(data.x, [...this.table[0], ...limits(true)]);
     const isWord = /^[a-z]{3,}/.test(data.y.unit) && data.y.unit !== 'ratio';
     const isWhole = isWord && data.series.every(series => series.y.every(y => y === null || Number.isInteger(y)));
+    const ribbon = clock?.skipped.length ? RIBBON.space : 0;
     return {
       width,
-      height: data.small ? 150 : clock || data.x.labels ? 200 : 280,
+      height: (data.small ? 150 : clock || data.x.labels ? 200 : 280) + ribbon,
       padding: [10, 16, 0, 0],
       legend: {show: false},
       cursor: {y: false, drag: {x: Boolean(clock), setScale: false, dist: 6}, sync: clock ? {key: 'time'} : undefined},
@@ -147,14 +155,14 @@ export class Chart {
         y: {distr: data.y.log ? 3 : 1, range: (_, low, high) => rangeOf(data.y, [low, high, ...limits(false)])},
       },
       axes: [
-        {...axisOf(data.x, value => this.xText(value)), size: 28, space: 70, grid: {show: !clock,
-          stroke: () => colour('line'), width: 1}},
+        {...axisOf(data.x, value => this.xText(value)), size: 28 + ribbon, gap: 5 + ribbon, space: 70,
+          grid: {show: !clock, stroke: () => colour('line'), width: 1}},
         {...axisOf(data.y, value => withUnit(value, data.y.unit, true)), size: 62, space: 28,
           ...(isWhole && {incrs: [...Array(15).keys()].flatMap(power => [1, 2, 5].map(one => one * 10 ** power))})},
       ],
       series: [{}, ...data.series.map((series, index) => this.seriesOf(series, index))],
       hooks: {
-        drawClear: [plot => this.drawBands(plot)],
+        drawClear: [plot => this.drawBands(plot), plot => this.drawSkipped(plot)],
         draw: [plot => this.drawLimits(plot), () => this.showMoment()],
         setCursor: [plot => this.read(plot.cursor.idx ?? this.chosen)],
         setSelect: [plot => this.zoomToSelection(plot)],
@@ -197,6 +205,23 @@ export class Chart {
     ctx.restore();
   }
 
+  private drawSkipped({ctx, bbox}: uPlot): void {
+    if (!this.clock?.skipped.length) return;
+    const pixel = devicePixelRatio;
+    const width = bbox.width / pixel;
+    ctx.save();
+    ctx.translate(bbox.left, bbox.top + bbox.height + (RIBBON.space - RIBBON.height) * pixel);
+    ctx.scale(pixel, pixel);
+    ctx.clip(new Path2D(ribbonOutline(this.clock, width)));
+    ctx.fillStyle = colour('track');
+    ctx.fillRect(0, 0, width + 1, RIBBON.height);
+    ctx.strokeStyle = colour('soft');
+    ctx.lineWidth = 1;
+    ctx.setLineDash([]);
+    ctx.stroke(new Path2D(ribbonHatch(width)));
+    ctx.restore();
+  }
+
   private drawLimits(plot: uPlot): void {
     const {ctx, bbox} = plot;
     const pixel = devicePixelRatio;
@@ -235,13 +260,22 @@ export class Chart {
     plot.setSelect({left: 0, top: 0, width: 0, height: 0}, false);
   }
 
+  /** A value is an estimate even if only a part of its window was skipped. */
+  private isEstimated(index: number): boolean {
+    const [since, until] = [-1, 1].map(side => edgeOf(this.table[0], index, side));
+    return this.clock !== null && (this.clock.isSkipped(this.table[0][index]) ||
+      this.clock.skippedWithin(since, until) > LEAST_SKIPPED_SHARE * (until - since));
+  }
+
   private read(index: number | null): void {
-    setText(this.place, index === null ? '' : `at ${this.xText(this.table[0][index])}`);
+    // A small chart hides its place, so each value also gets a sign.
+    const [sign, remark] = index !== null && this.isEstimated(index) ? ['≈', ', estimated'] : ['', ''];
+    setText(this.place, index === null ? '' : `at ${this.xText(this.table[0][index])}${remark}`);
     this.readings.forEach((reading, series) => {
       const value = index === null ? null : this.table[series + 1][index];
       const {unit} = this.data.y;
       const isNamed = this.data.series[series].name === unit;
-      setText(reading, index === null ? '' : value == null ? '–' : withUnit(value, unit, isNamed));
+      setText(reading, index === null ? '' : value == null ? '–' : sign + withUnit(value, unit, isNamed));
     });
   }
 

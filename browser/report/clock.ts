@@ -1,8 +1,11 @@
 // The moment and the period that a page shows. The replay and all charts over time follow one clock.
 
-export interface Band {
+export interface Period {
   since: number;
   until: number;
+}
+
+export interface Band extends Period {
   text: string;
 }
 
@@ -14,12 +17,24 @@ export class Clock {
   private readonly onMove: (() => void)[] = [];
   private readonly onZoom: (() => void)[] = [];
 
-  constructor(readonly duration: number, readonly warmUp = 0, readonly bands: Band[] = []) {
+  constructor(readonly duration: number, readonly warmUp = 0, readonly bands: Band[] = [],
+    readonly skipped: Period[] = []) {
     this.to = duration;
   }
 
   get isZoomed(): boolean {
     return this.from > 0 || this.to < this.duration;
+  }
+
+  /** The end of a jump is simulated again, unless the run ends there. */
+  isSkipped(time: number): boolean {
+    return this.skipped.some(({since, until}) => since <= time && (time < until || until >= this.duration));
+  }
+
+  /** Tells how many seconds of a period the run has skipped. */
+  skippedWithin(from: number, to: number): number {
+    return this.skipped.reduce((sum, {since, until}) =>
+      sum + Math.max(0, Math.min(to, until) - Math.max(from, since)), 0);
   }
 
   whenMoved(listener: () => void): void {

@@ -1,5 +1,5 @@
 // The data of the replay, as reports/html/replay_data.cpp writes it. Times are simulated seconds.
-import type {Band} from './clock';
+import type {Band, Period} from './clock';
 
 /** Values with the number of the frame from which each one holds. */
 export type Changes<Value> = [frame: number, value: Value][];
@@ -119,6 +119,8 @@ export interface ReplayData {
   full: number;
   times: number[];
   bands: Band[];
+  /** The jumps are sorted and do not overlap. A run without jumps has no list. */
+  skipped?: Period[];
   marks: Mark[];
   marksLeftOut: number;
   operation: string;

@@ -21,7 +21,7 @@ const overTime = figures.filter(({data}) => data.overTime);
 const root = document.getElementById('replay');
 const run = root && inWords(dataIn(root) as ReplayData);
 const times = overTime.flatMap(({data}) => data.series.flatMap(series => series.x ?? []));
-const clock = run ? new Clock(run.duration, run.warmUp, run.bands)
+const clock = run ? new Clock(run.duration, run.warmUp, run.bands, run.skipped)
   : new Clock(times.reduce((last, time) => Math.max(last, time), 0));
 
 const hasReplay = root && run && run.duration > 0;

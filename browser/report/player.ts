@@ -20,6 +20,7 @@ export class Player {
   private readonly toggle = button('Play', () => this.play(!this.isPlaying), {class: 'main'});
   private readonly speed = html('select', {'aria-label': 'Speed'});
   private readonly time = html('b', {class: 'time'});
+  private readonly estimated = html('span', {class: 'estimated'});
   private readonly outcome = html('span', {class: 'outcome'});
   private readonly whole: HTMLButtonElement;
   readonly element: HTMLElement;
@@ -44,7 +45,7 @@ export class Player {
     this.controls = html('div', {class: 'controls'}, this.toggle,
       hasMarks && button('‹ Event', () => this.step(-1), {'aria-label': 'Previous event or decision'}),
       hasMarks && button('Event ›', () => this.step(1), {'aria-label': 'Next event or decision'}),
-      this.speed, html('span', {class: 'now'}, this.time, this.outcome),
+      this.speed, html('span', {class: 'now'}, this.time, this.estimated, this.outcome),
       button('Zoom in', () => clock.zoomBy(0.25)), this.whole);
     this.story.hidden = !hasMarks;
     this.strip = new Strip(data, clock);
@@ -111,6 +112,7 @@ export class Player {
     this.strip.show(moment.time);
     const [, , answered = 0, failed = 0] = requests.find(([, until]) => moment.time < until) ?? requests.at(-1) ?? [];
     setText(this.time, momentText(moment.time, this.isPlaying && this.data.duration > 10 ? 1 : 3));
+    setText(this.estimated, this.clock.isSkipped(moment.time) ? ' estimated' : '');
     setText(this.outcome, failed > 0
       ? `${percent(failed / (answered + failed))} of ${shortened(operation, 20)} fail` : '');
     if (this.told === moment.mark) return;

@@ -3,11 +3,13 @@ import type {Clock} from './clock';
 import {ROLES, type Component, type Mark, type ReplayData} from './data';
 import {html, nthColour, svg, tinted} from './dom';
 import {nameWithin} from './moment';
+import {RIBBON, SKIPPED_LABEL, ribbonHatch, ribbonOutline} from './skipped';
 import {moment, shortened} from './units';
 
 const REQUESTS = 40;
 const ROW = 22;
 const LETTER = 6.6;
+const SWATCH = 14;
 
 interface Reign {
   since: number;
@@ -36,6 +38,14 @@ function reignsOf(data: ReplayData, component: Component): Reign[] {
 }
 
 export const classOf = ({type}: Mark) => (type === 'fault' || type === 'event' ? `is-${type}` : 'is-decision');
+
+/** `id` must be unique in the page. */
+function ribbon(id: string, outline: string, x: number, y: number, width: number): SVGElement {
+  return svg('g', {class: 'ribbon', transform: `translate(${x} ${y})`},
+    svg('clipPath', {id}, svg('path', {d: outline})),
+    svg('g', {'clip-path': `url(#${id})`}, svg('rect', {width, height: RIBBON.height}),
+      svg('path', {class: 'hatch', d: ribbonHatch(width)})));
+}
 
 export class Strip {
   readonly slider = html('input', {type: 'range', step: 'any', 'aria-label': 'Moment of the run'});
@@ -67,14 +77,23 @@ export class Strip {
       svg('text', {x: 8, y: REQUESTS - 7, class: 'over'}, shortened(this.data.operation, 30))];
   }
 
-  private leaders(component: Component, reigns: Reign[]): SVGElement[] {
+  /** The ribbon lies below the requests, and its legend at their right end. */
+  private skipped(): SVGElement[] {
+    const {clock, width} = this;
+    if (clock.skipped.length === 0) return [];
+    return [ribbon('skipped-time', ribbonOutline(clock, width), 0, REQUESTS + RIBBON.space - RIBBON.height, width),
+      ribbon('skipped-key', `M0 0H${SWATCH}V${RIBBON.height}H0Z`, width - 8 - SWATCH, REQUESTS - 14, SWATCH),
+      svg('text', {x: width - 14 - SWATCH, y: REQUESTS - 7, class: 'over', 'text-anchor': 'end'}, SKIPPED_LABEL)];
+  }
+
+  private leaders(component: Component, reigns: Reign[], y: number): SVGElement[] {
     return reigns.map(({since, until, name, term}) => {
       const [x, width] = [this.x(since), this.x(until) - this.x(since)];
       const who = nameWithin(component, name);
       const text = [`${who} leads, term ${term}`, who, who.match(/\d+$/)?.[0] ?? '']
         .find(one => one.length * LETTER + 12 < width);
-      return tinted(svg('g', {class: 'reign'}, svg('rect', {x, y: REQUESTS + 4, width, height: ROW - 4, rx: 3}),
-        text && svg('text', {x: x + 7, y: REQUESTS + 17.5}, text)), nthColour(term - 1));
+      return tinted(svg('g', {class: 'reign'}, svg('rect', {x, y: y + 4, width, height: ROW - 4, rx: 3}),
+        text && svg('text', {x: x + 7, y: y + 17.5}, text)), nthColour(term - 1));
     });
   }
 
@@ -112,11 +131,13 @@ export class Strip {
   draw(width: number, component?: Component): void {
     this.width = width;
     const reigns = component ? reignsOf(this.data, component) : [];
-    const marksAt = REQUESTS + (reigns.length > 0 ? ROW : 0);
+    const leadersAt = REQUESTS + (this.clock.skipped.length > 0 ? RIBBON.space : 0);
+    const marksAt = leadersAt + (reigns.length > 0 ? ROW : 0);
     const timesAt = marksAt + (this.data.marks.length > 0 ? ROW + 2 : 0);
     this.picture.setAttribute('viewBox', `0 0 ${width} ${timesAt + 18}`);
     this.picture.replaceChildren(svg('rect', {class: 'ground', width, height: REQUESTS}), ...this.requests(),
-      ...component ? this.leaders(component, reigns) : [], ...this.marks(marksAt + 13), ...this.times(timesAt + 15));
+      ...this.skipped(), ...component ? this.leaders(component, reigns, leadersAt) : [],
+      ...this.marks(marksAt + 13), ...this.times(timesAt + 15));
     this.slider.style.height = `${marksAt + 8}px`;
     this.slider.min = String(this.clock.from);
     this.slider.max = String(this.clock.to);
@@ -124,7 +145,7 @@ export class Strip {
 
   show(time: number): void {
     this.slider.value = String(time);
-    this.slider.setAttribute('aria-valuetext', moment(time));
+    this.slider.setAttribute('aria-valuetext', moment(time) + (this.clock.isSkipped(time) ? ', estimated' : ''));
     this.needle.style.transform = `translateX(${this.x(time)}px)`;
   }
 }

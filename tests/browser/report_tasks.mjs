@@ -131,6 +131,29 @@ test('axe-core finds no serious fault', async () => {
   assert.deepEqual(await accessibilityFaults(page), []);
 });
 
+test('the charts and the player mark skipped time, and call its figures estimates', async () => {
+  const legend = () => text('.chart:has-text("view: requests") .legend');
+  await open('failover', 't=6');
+  assert.doesNotMatch(await text('.legend, .player'), /estimated|≈/);
+  const skipped = JSON.stringify([{since: 4, until: 9}, {since: 27, until: 30}]);
+  const file = join(folder, 'skipping.html');
+  writeFileSync(file, readFileSync(fileOf('failover'), 'utf8').replace('"bands":', `"skipped":${skipped},"bands":`));
+  await page.goto(`${pathToFileURL(file)}#t=6`);
+  await unfold();
+  assert.match(await legend(), /answered≈\d.*skipped \(estimated\)at [\d.]+s, estimated$/);
+  assert.match(await text('.strip text'), /skipped \(estimated\)/);
+  assert.equal(await page.getAttribute('.strip input', 'aria-valuetext'), '6s, estimated');
+  for (const [time, words] of [[6, '6s estimated'], [30, '30s estimated'], [9, '9s'], [3, '3s']]) {
+    await page.locator('.strip input').fill(String(time));
+    assert.equal(await text('.now'), words);
+  }
+  assert.match(await legend(), /answered\d.*at [\d.]+s$/);
+  const jumps = async () => (await page.getAttribute('#skipped-time path', 'd')).match(/M/g).length;
+  assert.equal(await jumps(), 2);
+  await pressOn('.chart .frame', '+');
+  assert.equal(await jumps(), 1);
+});
+
 test('the flash sale opens at its backlog', async () => {
   await open('flash_sale');
   await follow('t=1.6');
