@@ -56,7 +56,7 @@ constexpr UsualUse kUsualUses[] = {
 
 constexpr std::string_view kRareOptions =
     "--slice --force --twice --history --traces --prices -j,--threads -q,--quiet --color --effort "
-    "--without --mutate --mutate-effort --rows";
+    "--without --mutate --mutate-effort --rows --skip-quiet --exact";
 
 /// The help begins with the example, and ends with the options that have a heading.
 void arrange_help(Command& command) {

@@ -153,6 +153,10 @@ CLI::Option* add_value(CLI::App& app, const Option& option, bool* value) {
 }
 
 CLI::Option* add_value(CLI::App& app, const Option& option, std::vector<std::string>* values) {
+  if (!option.rules.adds.empty()) {
+    const auto add = [values, text = option.rules.adds] { add_once(*values, text); };
+    return app.add_flag_callback(option.names, add, option.help);
+  }
   if (!option.rules.prefix.empty()) {
     const auto add = [values, prefix = option.rules.prefix](const std::vector<std::string>& texts) {
       for (const std::string& text : texts) {

@@ -19,6 +19,7 @@ struct ValueRules {
   std::string group{};                                     ///< heading in the help
   std::string implied{};  ///< the value of the option without a value; empty: a value is required
   std::string prefix{};   ///< of each text that it adds to the list of an earlier option
+  std::string adds{};     ///< makes it a flag that adds this text to such a list
 };
 
 /// An option such as `--seed NUMBER`. A name without dashes means a positional argument such as
@@ -34,7 +35,9 @@ struct Option {
 
   [[nodiscard]] bool is_argument() const { return !names.starts_with("-"); }
 
-  [[nodiscard]] bool is_flag() const { return std::holds_alternative<bool*>(value); }
+  [[nodiscard]] bool is_flag() const {
+    return std::holds_alternative<bool*>(value) || !rules.adds.empty();
+  }
 
   [[nodiscard]] std::string type() const;
 };

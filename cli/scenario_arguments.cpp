@@ -60,6 +60,11 @@ void add_everyday_options(Command& command, std::vector<std::string>& settings) 
               &settings,
               "Kill one server or primary: db@30s, db@30s..50s",
               {.type = "PART@TIME", .prefix = "kill="});
+  command.add("--skip-quiet",
+              &settings,
+              "Skip steady time, and estimate it",
+              {.adds = "run.skip_quiet=true"});
+  command.add("--exact", &settings, "Simulate all of the time", {.adds = "run.skip_quiet=false"});
 }
 
 void add_setting_options(Command& command, ScenarioArguments& arguments) {

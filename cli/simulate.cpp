@@ -59,6 +59,9 @@ FinishedRun simulate_on(const Machine& machine,
   FinishedRun run;
   {
     SupervisedRun supervised(plan, machine, !arguments.quiet);
+    if (arguments.advises_jumps && !plan.keys.run.skip_quiet) {
+      supervised.advise_if_slow("--skip-quiet estimates its steady times instead.");
+    }
     const auto go_on = [&supervised](std::uint32_t replication, Time reached) {
       return supervised.go_on(replication, reached);
     };
@@ -156,6 +159,7 @@ planning::Runner runner_of(const ScenarioArguments& scenario,
         how.effort = static_cast<int>(effort);
         how.steering = steering;
         how.steering.fault_runs = arguments.steering.fault_runs;
+        how.steering.may_jump = arguments.steering.may_jump;
         how.replay = keeps_replays;
         RunResult result = runs->run(variant, file_name_of(scenario), how);
         if (!result.complete && Deadline::has_passed()) {

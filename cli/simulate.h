@@ -26,9 +26,10 @@ struct SimulateArguments {
   /// Budget of events for further replications, which run until every objective is decided.
   int effort = 0;
   Steering steering{};
-  bool record = false;      ///< the calls to stores in the first replication
-  bool all_traces = false;  ///< of the first replication, instead of some
-  bool replay = true;       ///< false for a run that gets no page
+  bool record = false;         ///< the calls to stores in the first replication
+  bool all_traces = false;     ///< of the first replication, instead of some
+  bool replay = true;          ///< false for a run that gets no page
+  bool advises_jumps = false;  ///< a long exact run names the option that skips quiet time
 };
 
 /// Adds `-j` and `--quiet`. `arguments` must outlive the command line.

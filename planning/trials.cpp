@@ -229,7 +229,7 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   ++effort_.variants;
   effort_.runs += result.replications;
-  effort_.events += result.events + result.later_run.events;
+  effort_.events += result.events + result.later_run.events + result.skipping.pilot_events;
   return result;
 }
 

@@ -68,6 +68,8 @@ std::string check_json(std::span<const CheckedScenario> scenarios) {
                                    {"range_ends", collected(one.range_ends, range_end_json)},
                                    {"row", one.row},
                                    {"runs", result.replications},
+                                   {"simulated_ns", result.simulated().count()},
+                                   {"pilot_events", result.skipping.pilot_events},
                                    {"verdict", verdict_of_counts(own)},
                                    {"warnings", result.warnings()}});
   }

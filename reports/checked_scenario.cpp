@@ -31,6 +31,7 @@ CheckedScenario checked_scenario(std::string file, const RunResult& result) {
   checked.result.events = result.events;
   checked.result.slow_processes = result.slow_processes;
   checked.result.later_run = result.later_run;
+  checked.result.skipping = result.skipping;
   checked.result.notices = result.notices;
   return checked;
 }

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/notice_text.h"
+#include "reports/skipped_text.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
 #include "sim/base/numbers.h"
@@ -51,6 +52,8 @@ std::string section(const CheckedScenario& scenario) {
                       escape_for_markdown(result.fingerprint));
   const std::string trouble = trouble_of(result);
   text += trouble.empty() ? "" : "**" + escape_for_markdown(trouble) + "**\n\n";
+  const std::string skipped = skipped_text(result);
+  text += skipped.empty() ? "" : escape_for_markdown(skipped) + "\n\n";
   for (const Warning& warning : verdict_warnings(result)) {
     text += escape_for_markdown(warning.text) + "\n\n";
   }

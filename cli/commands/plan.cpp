@@ -401,6 +401,7 @@ Command plan_command() {
   add_prices_option(command, arguments->prices);
   add_simulate_options(command, arguments->how);
   arguments->how.effort = planning::kVariantEffort;
+  arguments->how.steering.may_jump = true;
   command.add("--effort",
               &arguments->how.effort,
               "Further events for an inconclusive variant (3M)",

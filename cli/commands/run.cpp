@@ -52,8 +52,10 @@ int run_twice(const LoadedScenario& scenario, bool is_quiet) {
   const ScenarioPlan& plan = scenario.plan;
   SupervisedRun supervised(plan, scenario.machine, !is_quiet);
   RunTwice twice([&](int run) {
-    return std::make_unique<Simulation>(
-        plan, supervised.options(plan.keys.run.seed, static_cast<std::uint32_t>(run)));
+    Simulation::Options options =
+        supervised.options(plan.keys.run.seed, static_cast<std::uint32_t>(run));
+    options.jumps.may_jump = plan.keys.run.skip_quiet.value_or(false);
+    return std::make_unique<Simulation>(plan, std::move(options));
   });
   const std::optional<RunDifference> difference = twice.compare();
   if (Interrupt::signal() != 0) {
@@ -146,6 +148,7 @@ int run_scenario(const RunArguments& arguments) {
   SimulateArguments how = arguments.how;
   how.record = !arguments.history.empty();
   how.all_traces = arguments.traces == "all";
+  how.advises_jumps = !how.record && !how.all_traces;
   FinishedRun run = simulate(scenario, file_name_of(arguments.scenario), how);
   const std::vector<Trace> traces = how.all_traces ? take_traces(run.result) : std::vector<Trace>();
   // If the files cannot be written, still print the results.

@@ -2,6 +2,7 @@
 
 #include <chrono>  // steady_clock
 #include <string>  // string
+#include <utility>
 
 #include "sim/kernel/time.h"
 
@@ -19,6 +20,9 @@ class Progress {
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
+  /// Prints this advice once, as soon as the run is likely to take more than a minute.
+  void advise_if_slow(std::string advice) { advice_ = std::move(advice); }
+
   /// Shows how much of `runs` times the total duration has been simulated.
   void show(double simulated_seconds, std::int64_t runs = 1);
   void finish();
@@ -26,11 +30,15 @@ class Progress {
  private:
   using Clock = std::chrono::steady_clock;
 
+  void advise(double share, double elapsed_seconds);
+
   std::string what_;
+  std::string advice_;
   Duration total_;
   bool is_wanted_;
   bool is_terminal_;
   bool on_screen_ = false;
+  double running_since_ = 0;  // the seconds in which the system was built
   Clock::time_point started_ = Clock::now();
   Clock::time_point due_;
 };

@@ -4,7 +4,9 @@
 #include <cstdint>   // uint32_t
 #include <mutex>     // mutex
 #include <optional>  // optional
-#include <vector>    // vector
+#include <string>
+#include <utility>
+#include <vector>  // vector
 
 #include "cli/process/interrupt.h"
 #include "cli/process/machine.h"
@@ -27,6 +29,9 @@ class SupervisedRun {
 
   /// Options of a single simulation that this object supervises, as its run `number`.
   [[nodiscard]] Simulation::Options options(std::uint64_t seed, std::uint32_t number = 0);
+
+  /// See Progress::advise_if_slow. Call it before the run.
+  void advise_if_slow(std::string advice) { line_.advise_if_slow(std::move(advice)); }
 
   /// The cost of the run so far.
   [[nodiscard]] MachineUse use();

@@ -60,6 +60,9 @@ class Balancer final : public WithClients<> {
   [[nodiscard]] bool outlives(const HostLoss& loss) const override;
   void restart_statistics() override;
   void report_notices(Notices& notices) const override;
+
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

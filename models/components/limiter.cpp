@@ -1,6 +1,7 @@
 #include "models/components/limiter.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "models/algorithms/limiters/limiter_registry.h"
@@ -199,9 +200,12 @@ Endpoint* RateLimiter::route(const Request&, Host&, const Endpoint*) {
 }
 
 bool RateLimiter::admit(Time now, Duration& delay) {
-  const algorithms::Decision decision = limiter_->take(now);
+  const algorithms::Decision decision = limiter_->take(now + skipped_);
   delay = decision.delay;
-  allowance_.note(now, limiter_->remaining(now));
+  (decision.admitted ? admitted_at_ : refused_at_) = now;
+  refused_until_ =
+      decision.admitted ? Time{0} : add_saturating(now + skipped_, decision.retry_after);
+  allowance_.note(now, limiter_->remaining(now + skipped_));
   ++arrived_ever_;
   admitted_ever_ += decision.admitted ? 1 : 0;
   admitted_ += decision.admitted ? 1 : 0;
@@ -236,19 +240,91 @@ std::optional<double> RateLimiter::set(std::string_view key, double value) {
   busy_before_ns_ = busy_ns();
   admitted_before_ = admitted_ever_;
   const std::int64_t before = std::exchange(options_.limit, limit);
-  const Time now = kernel().now();
+  const Time now = kernel().now() + skipped_;
   const std::unique_ptr<algorithms::Limiter> old = std::exchange(limiter_, make(options_));
   const std::int64_t left = old->remaining(now);
   const bool has_tokens = options_.algorithm == "token_bucket" || options_.algorithm == "gcra";
   const std::int64_t used = (has_tokens ? limiter_->limit() : old->limit()) - left;
   static_cast<void>(limiter_->take(now, std::min(used, limiter_->remaining(now))));
-  allowance_ = watch_of(options_, now);
+  allowance_ = watch_of(options_, kernel().now());
   allowance_.begin_with(limiter_->remaining(now));
   return static_cast<double>(before);
 }
 
 void RateLimiter::report_slow_processes(SlowProcesses& processes) const {
   allowance_.report_slow_processes(processes);
+}
+
+/// Chance alone does not spend a large allowance, so its mean use tells when it ends.
+bool RateLimiter::has_stock() const {
+  constexpr std::int64_t kLarge = 1000;
+  return limiter_->limit() >= kLarge && options_.algorithm != "leaking_bucket";
+}
+
+/// True while it rejects everything, until its next window.
+bool RateLimiter::awaits_refill() const {
+  return has_stock() && (options_.in_batches || options_.algorithm == "fixed_window") &&
+         refused_until_ > kernel().now() + skipped_;
+}
+
+/// The time in which an unused limiter gets its whole allowance back.
+Duration RateLimiter::refill_time() const {
+  const double periods =
+      static_cast<double>(limiter_->limit()) / static_cast<double>(options_.limit);
+  return Law::to_duration(static_cast<double>(options_.per.count()) *
+                          (options_.in_batches ? std::ceil(periods) : periods));
+}
+
+/// A small allowance stays as it is, so the stretch must show how often it runs out.
+void RateLimiter::limit_jump(JumpLimit& limit) const {
+  constexpr double kRefills = 4;
+  if (!has_stock()) {
+    limit.need(Law::to_duration(kRefills * static_cast<double>(refill_time().count())),
+               "the allowance of " + name() + " refills slowly");
+  }
+  if (awaits_refill()) {
+    limit.end_at(refused_until_ - skipped_ + region().world().calendar().skipped());
+  }
+  const Time since = limit.now() - limit.stretch() - region().world().calendar().skipped();
+  if (has_stock() && refused_at_ > since && (admitted_at_ > since || !awaits_refill())) {
+    limit.refuse("the allowance of " + name() + " runs out");
+  }
+}
+
+void RateLimiter::add_stocks(Time now, std::vector<Stock>& stocks) {
+  Component::add_stocks(now, stocks);
+  if (has_stock()) {
+    stocks.push_back(
+        {.name = "allowance",
+         .used = static_cast<double>(admitted_ever_),
+         .left = static_cast<double>(limiter_->remaining(now + skipped_)),
+         .refill = static_cast<double>(options_.limit) / to_seconds(options_.per),
+         .refills_at_once =
+             options_.in_batches || options_.algorithm.find("window") != std::string::npos,
+         .advance = [this](double used, Duration skipped) { advance(used, skipped); }});
+  }
+}
+
+/// The real algorithm takes the requests in small steps. If the allowance lasts for a long time, it
+/// keeps up with them, and has forgotten all but the last ones.
+void RateLimiter::advance(double requests, Duration skipped) {
+  constexpr std::int64_t kSteps = 1024;
+  constexpr std::int64_t kRemembered = 16;
+  const bool keeps_up = requests * to_seconds(options_.per) <
+                        static_cast<double>(options_.limit) * to_seconds(skipped);
+  const Duration fed =
+      keeps_up && refill_time() < skipped / kRemembered ? kRemembered * refill_time() : skipped;
+  const double each = requests * to_seconds(fed) / to_seconds(skipped) / kSteps;
+  skipped_ += skipped;
+  const Time end = kernel().now() + skipped_;
+  std::int64_t taken = 0;
+  for (std::int64_t step = 1; step <= kSteps; ++step) {
+    const Time now = end - fed / kSteps * (kSteps - step);
+    const std::int64_t cost = std::llround(each * static_cast<double>(step)) - taken;
+    static_cast<void>(limiter_->take(now, std::min(cost, limiter_->remaining(now))));
+    taken += cost;
+  }
+  allowance_.skip(skipped, std::llround(requests), kernel().now(), limiter_->remaining(end));
 }
 
 /// Each admitted request uses an equal share of the interval.
@@ -265,7 +341,8 @@ void RateLimiter::add_resources(Time now, std::vector<ResourceState>& resources)
                        .arrived = arrived_ever_,
                        .served = admitted_ever_,
                        .refused = arrived_ever_ - admitted_ever_,
-                       .key = {.path = "limit", .value = static_cast<double>(options_.limit)}});
+                       .key = {.path = "limit", .value = static_cast<double>(options_.limit)},
+                       .has_stock = has_stock()});
 }
 
 void RateLimiter::restart_statistics() {

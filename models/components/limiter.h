@@ -44,6 +44,8 @@ class RateLimiter final : public Component {
   std::optional<double> set(std::string_view key, double value) override;
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void report_slow_processes(SlowProcesses& processes) const override;
+  void limit_jump(JumpLimit& limit) const override;
+  void add_stocks(Time now, std::vector<Stock>& stocks) override;
   void restart_statistics() override;
   void restart_peaks() override;
 
@@ -54,10 +56,18 @@ class RateLimiter final : public Component {
 
   [[nodiscard]] bool admit(Time now, Duration& delay);
   [[nodiscard]] Int128 busy_ns() const;
+  [[nodiscard]] bool has_stock() const;
+  [[nodiscard]] bool awaits_refill() const;
+  [[nodiscard]] Duration refill_time() const;
+  void advance(double requests, Duration skipped);
 
   Options options_;
   std::unique_ptr<algorithms::Limiter> limiter_;
   structures::AllowanceWatch allowance_;
+  Time admitted_at_ = Time::min();  // the last request
+  Time refused_at_ = Time::min();
+  Time refused_until_{0};  // the clock of `limiter_` admits no request before this time
+  Duration skipped_{0};    // by which the clock of `limiter_` is ahead of the event clock
   Component* behind_ = nullptr;
   std::unique_ptr<Gate> gate_;
   std::deque<Time> recent_;        // admissions of the last `per`

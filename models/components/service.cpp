@@ -235,6 +235,23 @@ void Service::report_slow_processes(SlowProcesses& processes) const {
   }
 }
 
+void Service::limit_jump(JumpLimit& limit) const {
+  limit_jump_of_steps(name(), programs_, options_.holds, limit);
+  if (on_demand_) {
+    limit.refuse("the replicas of " + name() + " start on demand");
+  }
+}
+
+void Service::add_stocks(Time now, std::vector<Stock>& stocks) {
+  ReplicaSet::add_stocks(now, stocks);
+  for (std::size_t index = 0; index < replicas_.size(); ++index) {
+    if (MemoryLimit* const memory = replicas_[index]->memory();
+        memory != nullptr && has_member(index)) {
+      stocks.push_back(memory->leak());
+    }
+  }
+}
+
 std::string Service::layout() const {
   if (on_demand_) {
     return "up to " + std::to_string(options_.fleet.replicas) + " on demand";

@@ -68,6 +68,8 @@ class Service final : public ReplicaSet {
   void report(ComponentResult& result) const override;
   void report_notices(Notices& notices) const override;
   void report_slow_processes(SlowProcesses& processes) const override;
+  void limit_jump(JumpLimit& limit) const override;
+  void add_stocks(Time now, std::vector<Stock>& stocks) override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

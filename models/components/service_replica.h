@@ -26,7 +26,7 @@ class Service::Replica final : public TiedServer {
   [[nodiscard]] Held& held() const { return *held_; }
 
   /// Null without a limit.
-  [[nodiscard]] const MemoryLimit* memory() const { return memory_.get(); }
+  [[nodiscard]] MemoryLimit* memory() const { return memory_.get(); }
 
   void restart_counts();
 

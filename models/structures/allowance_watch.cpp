@@ -23,6 +23,18 @@ AllowanceWatch::AllowanceWatch(const Options& options, Time since)
       mark_{since},
       earlier_mark_{since} {}
 
+/// The event clock has stood still, so all earlier times move into the past.
+void AllowanceWatch::skip(Duration skipped,
+                          std::int64_t requests,
+                          Time now,
+                          std::int64_t remaining) {
+  for (Time* const time : {&since_, &least_at_, &mark_.time, &earlier_mark_.time}) {
+    *time -= skipped;
+  }
+  requests_ += requests;
+  note(now, remaining);
+}
+
 void AllowanceWatch::report_slow_processes(SlowProcesses& processes) const {
   const double seconds = to_seconds((least_ == 0 ? least_at_ : processes.now()) - since_);
   if (least_ == size_ || seconds <= 0) {
@@ -38,7 +50,7 @@ void AllowanceWatch::report_slow_processes(SlowProcesses& processes) const {
 
 void AllowanceWatch::report_interval(SlowProcesses& processes) const {
   processes.add({.type = PhaseType::kTimer,
-                 .next_phase = add_saturating(since_, per_),
+                 .next_phase = since_ + std::min(per_, kNever),
                  .is_likely_harmless = true,
                  .detail = "a rule with a long interval"});
 }
@@ -47,7 +59,7 @@ void AllowanceWatch::report_interval(SlowProcesses& processes) const {
 void AllowanceWatch::report_window(double seconds,
                                    SlowProcess& process,
                                    SlowProcesses& processes) const {
-  const Time end_of_window = add_saturating(since_, per_);
+  const Time end_of_window = since_ + std::min(per_, kNever);
   // The start of a run may have used more than the later time, for example to fill a cache.
   const bool is_open = least_ > 0 && processes.now() < end_of_window;
   const Mark from = is_open ? earlier_mark_ : Mark{since_};

@@ -39,6 +39,9 @@ class AllowanceWatch {
     }
   }
 
+  /// A skipped time, with so many requests, has left this much of the allowance at `now`.
+  void skip(Duration skipped, std::int64_t requests, Time now, std::int64_t remaining);
+
   void report_slow_processes(SlowProcesses& processes) const;
 
   /// Declares one whole interval, for a limiter whose use this watch may not have seen.

@@ -355,6 +355,11 @@ Json scenario(const ScenarioIdentity& scenario) {
                       {"sha256", scenario.hash}};
 }
 
+Json skipped_span(const SkippedSpan& span) {
+  return Json::Object{
+      {"since_ns", span.since.count()}, {"until_ns", span.until.count()}, {"weight", span.weight}};
+}
+
 Json document(const RunResult& result) {
   const auto cause = [&result](const Cause& one) { return cause_json(result, one); };
   const auto own = [&result](const ReplicationResult& one) { return replication(one, result); };
@@ -381,11 +386,15 @@ Json document(const RunResult& result) {
                       {"moves", moves_json(result)},
                       {"notices", notices_json(result.notices)},
                       {"overloads", collected(result.overloads, overload)},
+                      {"pilot_events", result.skipping.pilot_events},
                       {"replication", result.replication},
                       {"replications", collected(result.replicated, own)},
                       {"scenario", scenario(result.scenario)},
                       {"schema_version", result.schema_version},
                       {"seed", result.seed},
+                      {"simulated_ns", result.simulated().count()},
+                      {"skip_refusal", result.skipping.refusal},
+                      {"skipped", collected(result.skipping.spans, skipped_span)},
                       {"steady", result.steady},
                       {"stopping_rule", result.stopping_rule},
                       {"theory", collected(result.theory, theory_line)},

@@ -20,7 +20,10 @@ void milliseconds(Csv& csv, const std::optional<std::int64_t>& nanoseconds) {
   }
 }
 
-void add_row(Csv& csv, const OperationResult& operation, const OperationWindow& window) {
+void add_row(Csv& csv,
+             const Skipping& skipping,
+             const OperationResult& operation,
+             const OperationWindow& window) {
   csv.text(operation.name)
       .decimal(window.since.count(), kSecondDigits)
       .decimal(window.until.count(), kSecondDigits)
@@ -32,25 +35,32 @@ void add_row(Csv& csv, const OperationResult& operation, const OperationWindow& 
   milliseconds(csv, window.p50_ns);
   milliseconds(csv, window.p99_ns);
   csv.number(std::int64_t{window.replications});
+  if (!skipping.spans.empty()) {
+    csv.number(std::int64_t{skipping.weight_in(window.since, window.until) > 1 ? 1 : 0});
+  }
   csv.end_row();
 }
 
 std::vector<OutputFile> render_series_csv(const RunResult& result) {
-  Csv csv({"operation",
-           "since_s",
-           "until_s",
-           "arrived",
-           "completed",
-           "failed",
-           "rate_per_s",
-           "error_ratio",
-           "p50_ms",
-           "p99_ms",
-           "replications"});
+  std::vector<std::string_view> columns{"operation",
+                                        "since_s",
+                                        "until_s",
+                                        "arrived",
+                                        "completed",
+                                        "failed",
+                                        "rate_per_s",
+                                        "error_ratio",
+                                        "p50_ms",
+                                        "p99_ms",
+                                        "replications"};
+  if (!result.skipping.spans.empty()) {
+    columns.emplace_back("estimated");
+  }
+  Csv csv(columns);
   for (const OperationResult& operation : result.operations) {
     for (const OperationWindow& window :
          operation_windows(operation, result.duration, result.replications)) {
-      add_row(csv, operation, window);
+      add_row(csv, result.skipping, operation, window);
     }
   }
   return {{"series.csv", csv.bytes()}};

@@ -49,7 +49,11 @@ std::string fact(std::string_view name, const std::string& value) {
 }
 
 std::string simulated_text(const RunResult& result) {
-  const std::string length = duration(static_cast<double>(result.duration.count()));
+  const std::string length =
+      (result.skipping.skipped > 0s
+           ? rough_duration(static_cast<double>(result.simulated().count())) + " of "
+           : "") +
+      duration(static_cast<double>(result.duration.count()));
   const std::string runs =
       result.replications > 1 ? fmt::format("{} × {}", result.replications, length) : length;
   return result.warm_up.count() == 0

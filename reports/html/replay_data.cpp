@@ -207,7 +207,11 @@ Json replay_json(const RunView& view, const SystemPicture& picture) {
                              {"until", page_seconds(band.until)},
                              {"text", printable(band.text)}});
   };
-  return Json::Object{
+  const auto span_json = [](const SkippedSpan& span) {
+    return Json(
+        Json::Object{{"since", page_seconds(span.since)}, {"until", page_seconds(span.until)}});
+  };
+  Json::Object replay{
       {"duration", page_seconds(result.duration)},
       {"warmUp", page_seconds(result.warm_up)},
       {"warm", kAdvisedUse},
@@ -220,6 +224,10 @@ Json replay_json(const RunView& view, const SystemPicture& picture) {
       {"requests", requests_json(view)},
       {"components", components_json(result, picture)},
       {"calls", calls_json(result, picture)}};
+  if (!result.skipping.spans.empty()) {
+    replay.emplace("skipped", collected(result.skipping.spans, span_json));
+  }
+  return replay;
 }
 
 }  // namespace napkin::reports::html

@@ -12,6 +12,7 @@
 #include "reports/notice_text.h"
 #include "reports/planning/remedy_text.h"
 #include "reports/planning/search_text.h"
+#include "reports/skipped_text.h"
 #include "reports/verdicts.h"
 #include "reports/victim_story.h"
 #include "sim/base/printable.h"
@@ -268,6 +269,9 @@ std::string why_text(const planning::WhyReport& report, std::size_t width) {
                                 [&notice](const auto& one) { return describes(notice, one); });
   });
   std::ranges::for_each(folded_notices(others, "run -v"), say);
+  if (const std::string skipped = skipped_text(report.result); !skipped.empty()) {
+    say(skipped);
+  }
   return text;
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "reports/notice_text.h"
+#include "reports/skipped_text.h"
 #include "reports/text/table.h"
 #include "reports/verdicts.h"
 #include "reports/warnings.h"
@@ -70,6 +71,9 @@ std::string check_text(const CheckedScenario& scenario, const SummaryOptions& op
                                         .lines_max = kSummaryLinesMax / 2});
   for (const Warning& warning : verdict_warnings(scenario.result, options.details ? "" : "-v")) {
     text += coloured(wrap(warning.text, options.width, 2), warning.colour, options.colour) + "\n";
+  }
+  if (const std::string skipped = skipped_text(scenario.result); !skipped.empty()) {
+    text += wrap(printable(skipped), options.width, 2) + "\n";
   }
   if (!scenario.range_ends.empty() && range_notices(scenario).all.empty()) {
     text += "The verdicts are the same at both ends of each range.\n";

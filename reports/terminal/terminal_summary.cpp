@@ -11,6 +11,7 @@
 #include "reports/answer.h"
 #include "reports/notice_text.h"
 #include "reports/objectives.h"
+#include "reports/skipped_text.h"
 #include "reports/terminal/over_time.h"
 #include "reports/terminal/summary_tables.h"
 #include "reports/text/colour.h"
@@ -50,7 +51,12 @@ std::string listed(const Items& items, const SummaryOptions& options, TextOf tex
 }
 
 std::string covered_time(const RunResult& result) {
-  const std::string simulated = exact_duration(result.duration.count());
+  const std::string simulated =
+      result.skipping.skipped > 0s
+          ? fmt::format("{} of {}",
+                        rough_duration(static_cast<double>(result.simulated().count())),
+                        exact_duration(result.duration.count()))
+          : exact_duration(result.duration.count());
   if (result.warm_up.count() == 0) {
     return simulated + " simulated";
   }
@@ -235,6 +241,9 @@ Block answer(const RunResult& result, const SummaryOptions& options) {
   }
   for (const std::string& warning : notices) {
     append(lines, wrapped(warning, options, Colour::kYellow));
+  }
+  if (const std::string skipped = skipped_text(result); !skipped.empty()) {
+    append(lines, wrapped(skipped, options, Colour::kNone));
   }
   return lines;
 }

@@ -212,6 +212,18 @@ RandomStream Component::random(std::string_view purpose) const {
   return RandomStream(region_.seed(), name_, purpose);
 }
 
+void Component::limit_jump(JumpLimit& limit) const {
+  limit.refuse(name_ + " is of the kind " + kind_ + ", whose state must be simulated");
+}
+
+void Component::add_stocks(Time now, std::vector<Stock>& stocks) {
+  for (Host* const host : hosts_) {
+    if (Disk* const disk = host->own_disk(); disk != nullptr && disk->credits() != nullptr) {
+      stocks.push_back(stock_of(*disk->credits(), "disk_credits", now));
+    }
+  }
+}
+
 void Component::add_resources(Time now, std::vector<ResourceState>& resources) const {
   for (Host* const host : hosts_) {
     const Time until = std::max(now, host->kernel().now());

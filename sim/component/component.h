@@ -9,6 +9,7 @@
 #include <string_view>  // string_view
 #include <vector>       // vector
 
+#include "sim/component/jump_limit.h"
 #include "sim/component/operation_recorder.h"
 #include "sim/component/part_measures.h"
 #include "sim/component/resource.h"
@@ -188,6 +189,20 @@ class Component : public Target {
 
   /// Adds whatever may act only after the present time. The resources of its hosts add their own.
   virtual void report_slow_processes(SlowProcesses& /*processes*/) const {}
+
+  /// Says whether the calendar may jump after a quiet stretch, while the state of the component
+  /// stays as it is. A kind refuses until it overrides this.
+  virtual void limit_jump(JumpLimit& limit) const;
+
+  /// Adds the stocks that advance over a jump, always in the same order. By default these are the
+  /// credits of its disks. Overrides must call it.
+  virtual void add_stocks(Time now, std::vector<Stock>& stocks);
+
+  /// Null unless it sends requests at a rate that does not depend on the replies.
+  [[nodiscard]] virtual const LoadCourse* load_course() const { return nullptr; }
+
+  /// The calendar has jumped, so whatever follows it must be scheduled again.
+  virtual void follow_calendar() {}
 
   /// Changes of its keys that the advice may name. Called at the end of the run.
   [[nodiscard]] virtual std::vector<Safeguard> safeguards() const { return {}; }

@@ -91,6 +91,18 @@ void Machines::add_resources(Time now, std::vector<ResourceState>& resources) co
   }
 }
 
+void Machines::add_stocks(Time now, std::vector<Stock>& stocks) {
+  Component::add_stocks(now, stocks);
+  for (Machine* const machine : machines_) {
+    if (Credits* const credits = machine->credits()) {
+      stocks.push_back(stock_of(*credits, "credits", now));
+    }
+    if (Disk* const disk = machine->disk(); disk != nullptr && disk->credits() != nullptr) {
+      stocks.push_back(stock_of(*disk->credits(), "disk_credits", now));
+    }
+  }
+}
+
 void Machines::place(Host::Options& host, std::size_t index) const {
   host.machine = machines_[index % machines_.size()];
   host.zone = host.machine->options().zone;

@@ -39,6 +39,10 @@ class Machines final : public Component {
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void report_assumptions(std::vector<std::string>& assumptions) const override;
 
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
+  void add_stocks(Time now, std::vector<Stock>& stocks) override;
+
   /// The busy cores of the hosts are the threads of their machine.
   void audit(std::vector<AuditLine>& lines) const override;
 

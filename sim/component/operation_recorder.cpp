@@ -9,6 +9,7 @@
 #include "sim/component/component.h"
 #include "sim/net/endpoint.h"
 #include "sim/net/world.h"
+#include "sim/stats/weighting.h"
 
 namespace napkin {
 
@@ -38,8 +39,7 @@ OperationRecorder::OperationRecorder(Region& region, std::string component, std:
 OperationRecorder::Place OperationRecorder::begin(Time intended) {
   ++arrived_;
   ++in_flight_;
-  const Time now = region_.kernel().now();
-  arrivals_.add(now);
+  arrivals_.add(region_.kernel().now() + skipped_);
   if (free_.empty()) {
     free_.push_back(static_cast<Place>(intended_.size()));
     intended_.push_back(kTimeMax);
@@ -74,13 +74,15 @@ void OperationRecorder::give_up(Place place) {
 }
 
 void OperationRecorder::count_answer(Time intended, Time now) {
+  const Duration latency = now - intended;
+  now += skipped_;
   if (now < answers_.since || now >= answers_.until ||
       answers_.count == answers_.latencies_ns.size()) [[unlikely]] {
     begin_answers(now);
   }
-  answers_.latencies_ns[answers_.count++] = (now - intended).count();
-  if (now - intended > kNoticedDelay) [[unlikely]] {
-    delayed_spans_.add({intended, now});
+  answers_.latencies_ns[answers_.count++] = latency.count();
+  if (latency > kNoticedDelay) [[unlikely]] {
+    delayed_spans_.add({now - latency, now});
   }
 }
 
@@ -112,9 +114,10 @@ void OperationRecorder::begin_answers(Time now) {
 }
 
 void OperationRecorder::count_failure(Time intended, Time now) {
-  failed_spans_.add({std::min(intended, now), now});
-  failures_.add(now);
-  batches_.failures.add(now);
+  const Time date = now + skipped_;
+  failed_spans_.add({std::min(intended, now) + skipped_, date});
+  failures_.add(date);
+  batches_.failures.add(date);
 }
 
 void OperationRecorder::drop(Time intended, bool is_undelivered) {
@@ -122,9 +125,9 @@ void OperationRecorder::drop(Time intended, bool is_undelivered) {
   ++arrived_;
   ++given_up_;
   if (is_undelivered) {
-    batches_.failures.add(now);
+    batches_.failures.add(now + skipped_);
   } else {
-    arrivals_.add(now);
+    arrivals_.add(now + skipped_);
     count_failure(intended, now);
   }
 }
@@ -132,7 +135,7 @@ void OperationRecorder::drop(Time intended, bool is_undelivered) {
 void OperationRecorder::deliver(Time intended, Time arrival) {
   ++arrived_;
   ++by_status_[static_cast<std::size_t>(Status::kOk)];
-  arrivals_.add(arrival);
+  arrivals_.add(arrival + skipped_);
   count_answer(intended, arrival);
 }
 
@@ -174,7 +177,10 @@ void OperationRecorder::keep_trace(const TraceRef& trace, const HopSpan& span) {
   const RequestSample::Request counted{trace.trace, request.latency, request.failed};
   const bool is_in_sample = sample_.count(counted);
   const bool is_kept = !background_ && traces_.wants(request);
-  const bool is_victim = victims_.count(trace.trace, span);
+  HopSpan dated = span;  // the windows of objectives follow the calendar
+  dated.sent += skipped_;
+  dated.ended_at += skipped_;
+  const bool is_victim = victims_.count(trace.trace, dated);
   if (!is_in_sample && !is_kept && !is_victim) {
     return;
   }
@@ -266,7 +272,21 @@ std::vector<Victim> OperationRecorder::victims() const {
   return victims_.victims(name_, {.component = component_, .region = region_.name()});
 }
 
+void OperationRecorder::skip(const Jump& jump, const Tally& tally, const Histogram& latency) {
+  answers_.add_to(latency_, batches_, completions_, latencies_);
+  answers_ = {};
+  skipped_ += jump.skipped;
+  skipped_tally_.merge(tally);
+  skipped_latency_.merge(latency);
+  spread(tally.arrived, jump.since, jump.until(), arrivals_);
+  spread(tally.completed, jump.since, jump.until(), completions_);
+  spread(tally.arrived - tally.completed, jump.since, jump.until(), failures_);
+  spread(latency, jump.since, jump.until(), latencies_);
+}
+
 void OperationRecorder::restart_statistics() {
+  skipped_tally_ = {};
+  skipped_latency_.clear();
   victims_.clear();
   answers_.add_to(latency_, batches_, completions_, latencies_);
   answers_ = {};
@@ -274,7 +294,7 @@ void OperationRecorder::restart_statistics() {
   given_up_ = 0;
   by_status_.fill(0);
   latency_.clear();
-  batches_ = BatchSeries(region_.measured_since());
+  batches_ = BatchSeries(region_.measured_since() + skipped_);
   traces_ = TraceKeeper(traces_kept_);
   sample_ = RequestSample({.seed = region_.seed()});
 }
@@ -327,6 +347,10 @@ OperationResult OperationRecorder::result() const {
   result.repeated = repeated_;
   answers_.add_to(result.latency, result.batches, result.completions, result.latencies);
   result.batches.align();
+  if (skipped_ > 0s) {
+    result.tally.merge(skipped_tally_);
+    result.latency.merge(skipped_latency_);
+  }
   // Thousands of replications may be kept.
   result.latency.compact();
   result.latencies.compact();

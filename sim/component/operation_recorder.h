@@ -55,7 +55,7 @@ class OperationRecorder {
   [[nodiscard]] bool is_sent() const { return sent_; }
 
   /// A consumer has got a message again at this time.
-  void count_repeated(Time time) { repeated_.add(time); }
+  void count_repeated(Time time) { repeated_.add(time + skipped_); }
 
   /// Marks a closed loop: users wait for each reply before their next request.
   void set_closed_loop() { closed_loop_ = true; }
@@ -83,8 +83,16 @@ class OperationRecorder {
 
   [[nodiscard]] std::vector<Victim> victims() const;
 
+  /// The calendar has jumped. The other arguments are the outcomes that are estimated for that
+  /// time.
+  void skip(const Jump& jump, const Tally& tally, const Histogram& latency);
+
   void restart_statistics();
+
+  /// The requests that were really simulated.
   [[nodiscard]] Tally tally() const;
+
+  /// It includes the skipped time, and its series follow the calendar.
   [[nodiscard]] OperationResult result() const;
 
   /// Everything since the last restart of statistics, with the requests that are open now.
@@ -145,6 +153,9 @@ class OperationRecorder {
   SpanSeries failed_spans_;
   SpanSeries delayed_spans_;
   Mishaps repeated_;
+  Duration skipped_{0};  // the lead of the calendar
+  Tally skipped_tally_;
+  Histogram skipped_latency_{3};
   TraceKeeper::Options traces_kept_;
   TraceKeeper traces_;
   RequestSample sample_;

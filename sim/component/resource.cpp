@@ -37,7 +37,19 @@ ResourceState state_of(const Credits& credits, std::string name, CapacityKey key
           .busy_ns = static_cast<Int128>(1e9 * balance.spent_seconds),
           .key = std::move(key),
           .exhaustion = Exhaustion::kBorrows,
-          .credits = balance};
+          .credits = balance,
+          .has_stock = true};
+}
+
+Stock stock_of(Credits& credits, const char* name, Time now) {
+  const Credits::State balance = credits.state(now);
+  return {.name = name,
+          .used = balance.spent_seconds,
+          .left = balance.left_seconds,
+          .refill = 1,
+          .advance = [&credits](double used, Duration skipped) {
+            credits.add_seconds(to_seconds(skipped) - used);
+          }};
 }
 
 ResourceState credits_of(Disk& disk, Time now) {

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/component/jump_limit.h"
 #include "sim/net/host.h"
 #include "sim/station/pool.h"
 #include "sim/station/station.h"
@@ -49,6 +50,7 @@ struct ResourceState {
   std::optional<Credits::State> credits{};
   Int128 ahead_ns = 0;           ///< the work that waits, if `served` is only an estimate
   bool spans_instances = false;  ///< all instances of its component wait for it
+  bool has_stock = false;        ///< a Stock covers its use above the capacity
 };
 
 /// A resource that the processes of a host create, see Host::resources.
@@ -82,6 +84,9 @@ class HostResource {
 
 /// Those of a disk. Requires: it has credits.
 [[nodiscard]] ResourceState credits_of(Disk& disk, Time now);
+
+/// `credits` must outlive the result.
+[[nodiscard]] Stock stock_of(Credits& credits, const char* name, Time now);
 
 /// A network card or a line, with the key `bandwidth`. Without an address.
 [[nodiscard]] ResourceState state_of(const Transmitter& transmitter,

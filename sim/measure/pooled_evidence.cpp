@@ -74,7 +74,10 @@ double latency_at(double quantile, const Evidence& evidence) {
 PooledEvidence::PooledEvidence(std::span<const RunResult> replications,
                                const Measure& measure,
                                double confidence)
-    : measure_(measure), pooling_(measure.info.pooling), confidence_(confidence) {
+    : measure_(measure),
+      pooling_(measure.info.pooling),
+      confidence_(confidence),
+      changes_(!replications.front().steady) {
   std::vector<const MeasureRecord*> records;
   std::size_t fewest = kClustersWanted;
   for (const RunResult& replication : replications) {
@@ -144,16 +147,39 @@ Estimate PooledEvidence::estimate() const {
   }
   switch (pooling_) {
     case Pooling::kQuantile:
-      return quantile();
+      return with_error_of_jumps(quantile());
     case Pooling::kHighest:
     case Pooling::kLowest:
       return extreme();
     case Pooling::kRatio:
     case Pooling::kTotal:
     case Pooling::kLatest:
-      return ratio();
+      return with_error_of_jumps(ratio());
   }
   return {};
+}
+
+/// A count may have events that no stretch has seen. If the system changes, a stretch also differs
+/// a little from the time for which it stands.
+Estimate PooledEvidence::with_error_of_jumps(Estimate estimate) const {
+  constexpr double kUnseen = 3;
+  constexpr double kError = 0.05;
+  if (all_.weight == 1 || !estimate.has_interval()) {
+    return estimate;
+  }
+  if (pooling_ == Pooling::kTotal) {
+    *estimate.highest += kUnseen * (all_.weight - 1) / std::max(std::round(all_.value.size), 1.0);
+  }
+  const bool is_share =
+      measure_.kind == QuantityKind::kRatio && measure_.info.source != MeasureSource::kResource;
+  const auto error = [&](double end) {
+    return !changes_ || std::isinf(end)
+               ? 0
+               : kError * std::abs(is_share ? std::min(end, 1 - end) : end);
+  };
+  *estimate.lowest -= error(*estimate.lowest);
+  *estimate.highest += error(*estimate.highest);
+  return estimate;
 }
 
 std::optional<double> PooledEvidence::value() const {
@@ -170,9 +196,9 @@ double PooledEvidence::share_beyond(double limit) const {
 std::optional<bool> PooledEvidence::is_obviously_below(double limit) const {
   constexpr double kFactor = 3;  // by which another seed may change the effect of a fault
   // `amount` rests on `count` events. They could be three standard deviations more or fewer.
-  const auto side_of = [](double amount, double count, double bound) -> std::optional<bool> {
-    const double root = std::sqrt(count);
-    const double each = count > 0 ? amount / count : 1;
+  const auto side_of = [this](double amount, double count, double bound) -> std::optional<bool> {
+    const double root = std::sqrt(count / all_.weight);
+    const double each = all_.weight * (count > 0 ? amount / count : 1);
     if (kFactor * each * (root + 3) * (root + 3) < bound) {
       return true;
     }
@@ -305,7 +331,7 @@ Estimate PooledEvidence::ratio() const {
     return estimate;
   }
   if (is_share) {
-    const Share share = share_of(clusters, size);
+    const Share share = share_of(clusters, size / all_.weight);
     const ShareInterval interval = share_interval(share.value, share.observations, confidence_);
     estimate.lowest = interval.lowest;
     estimate.highest = interval.highest;
@@ -358,7 +384,7 @@ PooledEvidence::Share PooledEvidence::share_slower_than(double limit) const {
     clusters.push_back({slower.amount, slower.size});
     size += slower.size;
   }
-  return share_of(clusters, std::min(std::max(independent_, 1.0), size));
+  return share_of(clusters, std::min(std::max(independent_, 1.0), size / all_.weight));
 }
 
 /// The first limit beyond `value` that the observed share contradicts.

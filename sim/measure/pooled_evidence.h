@@ -82,6 +82,7 @@ class PooledEvidence {
 
   [[nodiscard]] Estimate ratio() const;
   [[nodiscard]] Estimate quantile() const;
+  [[nodiscard]] Estimate with_error_of_jumps(Estimate estimate) const;
   [[nodiscard]] double caution_above(double mean, double reach) const;
 
   [[nodiscard]] Share share_slower_than(double limit) const;
@@ -91,6 +92,7 @@ class PooledEvidence {
   const Measure& measure_;
   Pooling pooling_;
   double confidence_;
+  bool changes_;                      // the system changes by plan
   bool has_planned_periods_ = false;  // clusters are periods of a system that changes by plan
   std::size_t per_replication_ = 1;   // clusters of each
   std::vector<Evidence> clusters_;    // replication by replication, in order of time

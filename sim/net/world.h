@@ -10,6 +10,7 @@
 
 #include "sim/net/operation_table.h"
 #include "sim/net/region.h"
+#include "sim/stats/calendar.h"
 
 namespace napkin {
 
@@ -73,6 +74,14 @@ class World {
   /// All events before this time have been run.
   [[nodiscard]] Time horizon() const { return horizon_; }
 
+  /// It changes only between two calls of `run_until`.
+  [[nodiscard]] Calendar& calendar() { return calendar_; }
+
+  [[nodiscard]] const Calendar& calendar() const { return calendar_; }
+
+  /// The date of the horizon.
+  [[nodiscard]] Time date() const { return horizon_ + calendar_.skipped(); }
+
   /// False while the components are built and connected.
   [[nodiscard]] bool has_begun() const { return has_begun_; }
 
@@ -124,6 +133,7 @@ class World {
 
   std::uint64_t seed_;
   Time horizon_{0};
+  Calendar calendar_;
   Time skips_copies_from_ = kTimeMax;
   Time skips_copies_before_{0};
   Duration look_ahead_ = Duration::max();

@@ -91,7 +91,9 @@ std::string name_in_run(const std::string& measure, const std::string& component
 }
 
 /// Those of the component as a whole.
-void add_values(const Component& component, std::vector<NamedValue>& values) {
+void add_values(const Component& component,
+                std::vector<NamedValue>& values,
+                bool keeps_usual = false) {
   for (const PartMeasure& measure : component.measures()) {
     const std::optional<Reading> reading = read_component(component, measure);
     if (!measure.of_run || !reading || reading->size <= 0) {
@@ -100,16 +102,19 @@ void add_values(const Component& component, std::vector<NamedValue>& values) {
     NamedValue value =
         named_value(measure, *reading, name_in_run(measure.info.name, component.name()));
     value.direction = measure.info.direction;
-    if (value.value != measure.usual) {
+    if (keeps_usual || value.value != measure.usual) {
       values.push_back(std::move(value));
     }
   }
 }
 
 /// Left out if all answers have reached their callers.
-void add_abandoned(const Component& component, World& world, std::vector<NamedValue>& values) {
+void add_abandoned(const Component& component,
+                   World& world,
+                   std::vector<NamedValue>& values,
+                   bool keeps_usual) {
   const Fraction share = abandoned_share(component, world);
-  if (share.amount > 0) {
+  if (keeps_usual || share.amount > 0) {
     const PartMeasure measure{.info = *find_measure("abandoned")};
     values.push_back(named_value(
         measure, {share.amount, share.size}, name_in_run(measure.info.name, component.name())));
@@ -232,6 +237,23 @@ void add_notices(const Component& component, Notices& notices) {
   }
 }
 
+ComponentResult& add_counts(const Component& component,
+                            World& world,
+                            bool keeps_usual,
+                            RunResult& result) {
+  ComponentResult& collected = result.components.emplace_back(collect_component(component, world));
+  for (const auto& recorder : component.recorders()) {
+    collected.sent[recorder->name()] += recorder->evidence().arrived;
+  }
+  collected.transfers = transfers_of(component, world);
+  collected.caused = failures_caused_by(component, world);
+  collected.one_way = one_way_messages_to(component, world);
+  add_values(component, result.values, keeps_usual);
+  add_dropped(collected, result.values);
+  add_abandoned(component, world, result.values, keeps_usual);
+  return collected;
+}
+
 /// The simplifications of every run, and those of this scenario.
 std::vector<std::string> assumptions_of(const ScenarioPlan& plan,
                                         const std::vector<std::unique_ptr<Component>>& components) {
@@ -267,6 +289,23 @@ ComponentResult collect_component(const Component& component, World& world) {
   return result;
 }
 
+RunResult collect_counts(World& world, const std::vector<std::unique_ptr<Component>>& components) {
+  RunResult result;
+  for (const auto& component : components) {
+    add_counts(*component, world, true, result);
+  }
+  return result;
+}
+
+RunResult collect_calls(const ScenarioPlan& plan) {
+  RunResult result;
+  for (const ScenarioPlan::Part& part : plan.parts) {
+    result.components.push_back({.name = part.name});
+  }
+  add_calls(plan, result.components);
+  return result;
+}
+
 void collect_after(const std::function<void()>& action,
                    const std::vector<const Component*>& components,
                    RunResult& result) {
@@ -297,7 +336,7 @@ RunResult collect(const ScenarioPlan& plan,
   result.scenario.name = plan.keys.name;
   result.scenario.about = plan.keys.about;
   result.seed = world.seed();
-  result.duration = world.horizon() - Duration{1};
+  result.duration = world.date() - Duration{1};
   result.fingerprint = fmt::format("{:016x}", world.fingerprint());
   result.events = world.events();
   result.defaults = defaults_of(plan);
@@ -308,19 +347,9 @@ RunResult collect(const ScenarioPlan& plan,
   }
   result.operations = collect_operations(plan, components);
   for (const auto& component : components) {
-    ComponentResult& collected =
-        result.components.emplace_back(collect_component(*component, world));
+    ComponentResult& collected = add_counts(*component, world, false, result);
     add_levels(*component, load, collected.instances);
     collected.series = load.series_of(*component);
-    for (const auto& recorder : component->recorders()) {
-      collected.sent[recorder->name()] += recorder->evidence().arrived;
-    }
-    collected.transfers = transfers_of(*component, world);
-    collected.caused = failures_caused_by(*component, world);
-    collected.one_way = one_way_messages_to(*component, world);
-    add_values(*component, result.values);
-    add_dropped(collected, result.values);
-    add_abandoned(*component, world, result.values);
     add_notices(*component, result.notices);
     if (const std::string draw = component->lasting_draw(); !draw.empty()) {
       result.notices.add(NoticeCode::kLastingDraw, component->name(), draw);

@@ -26,4 +26,11 @@ void collect_after(const std::function<void()>& action,
                    const std::vector<const Component*>& components,
                    RunResult& result);
 
+/// Only the components and the values, also those that `collect` leaves out as usual.
+[[nodiscard]] RunResult collect_counts(World& world,
+                                       const std::vector<std::unique_ptr<Component>>& components);
+
+/// Only the names of the components, and the operations that they call.
+[[nodiscard]] RunResult collect_calls(const ScenarioPlan& plan);
+
 }  // namespace napkin

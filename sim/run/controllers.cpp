@@ -12,6 +12,7 @@
 #include "sim/base/quantity.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/measure/pooled_evidence.h"
+#include "sim/run/calendar/control_forecast.h"
 #include "sim/run/counters.h"
 #include "sim/run/damping.h"
 #include "sim/run/instances.h"
@@ -30,6 +31,14 @@ std::size_t members_of(const Component& component) {
     members += is_member(component, index) ? 1 : 0;
   }
   return members;
+}
+
+std::size_t live_members_of(const Component& component) {
+  std::size_t live = 0;
+  for (std::size_t index = 0; index < component.endpoints().size(); ++index) {
+    live += is_member(component, index) && is_live(component.endpoints()[index]->host()) ? 1U : 0U;
+  }
+  return live;
 }
 
 const ScalingRules& rules_of(const Control& control, const Controllers::Components& components) {
@@ -55,7 +64,9 @@ class Controllers::Loop {
  public:
   Loop(const Control& control, World& world, const Components& components)
       : control_(control),
+        world_(world),
         reader_(control.measure, world, components),
+        forecast_(control, world, components),
         changed_(keepers_of(control, components)),
         size_(control.is_size && !changed_.empty()
                   ? static_cast<double>(members_of(changed_.front().component()))
@@ -70,11 +81,17 @@ class Controllers::Loop {
     }
   }
 
-  void restart(Time now) { reader_.restart(now); }
+  void restart(Time now) {
+    reader_.restart(now);
+    forecast_.restart(now);
+  }
 
   void carry_over(Time now) { reader_.carry_over(now); }
 
-  void resume(Time now) { reader_.resume(now); }
+  void resume(Time now) {
+    reader_.resume(now);
+    forecast_.restart(now);
+  }
 
   [[nodiscard]] Time due() const { return due_; }
 
@@ -87,24 +104,51 @@ class Controllers::Loop {
   }
 
   void decide() {
-    const Time now = due_;
-    due_ = add_checked(now, control_.every);
-    std::erase_if(changes_, [](const auto& change) { return !change->pending(); });
+    const Time now = next_period();
     const Health health = control_.is_size ? replace_failed(now) : Health{};
-    const std::optional<double> measured = reader_.read(now);
-    // No window or step limits the way back to the maximum, as in Kubernetes.
-    if (control_.keep && size_ > control_.to) {
-      down_.changed(now, control_.to - size_);
-      change(control_.to, now);
+    act(reader_.read(world_.calendar().instant_of(now)), health, now);
+  }
+
+  /// The time from one decision to the next; 0 if it has ended.
+  [[nodiscard]] Duration period() const { return due_ == kTimeMax ? 0s : control_.every; }
+
+  void limit_jump(JumpLimit& limit) const {
+    limit.end_at(next_change());
+    if (due_ == kTimeMax) {
       return;
     }
-    if (!measured) {
-      return;
+    if (!control_.keep || !control_.is_size || control_.measure.function != "utilisation") {
+      limit.refuse(control_.name + " does not scale by utilisation");
     }
-    if (control_.keep) {
-      follow(*measured, health, now);
-    } else {
-      judge(*measured, now);
+    for (const InstanceKeeper& keeper : changed_) {
+      if (live_members_of(keeper.component()) < members_of(keeper.component())) {
+        limit.refuse("an instance of " + keeper.component().name() + " is down or starting");
+      }
+    }
+  }
+
+  void read_stretch(bool begins) { forecast_.read_stretch(world_.horizon(), begins); }
+
+  void accept_stretch(Duration stretch, double load) {
+    forecast_.accept(stretch, load, static_cast<double>(live()));
+  }
+
+  /// Decides for a period of a jump.
+  void decide_skipped(const MeanLoad& load) {
+    const Time now = next_period();
+    const Health health{.live = live()};
+    act(forecast_.reading(load(now - control_.every, now), static_cast<double>(health.live)),
+        health,
+        now);
+  }
+
+  /// After a change, the next reading must not include the time before it.
+  void follow_calendar(bool has_changed) {
+    for (const auto& change : changes_) {
+      change->follow_calendar();
+    }
+    if (has_changed) {
+      static_cast<void>(reader_.read(world_.horizon()));
     }
   }
 
@@ -126,9 +170,20 @@ class Controllers::Loop {
   /// Runs in the region of the changed component.
   class Change final : public Event {
    public:
-    Change(Kernel& kernel, const Control& control, Time when, std::function<void()> action)
-        : kernel_(kernel), control_(control), when_(when), action_(std::move(action)) {
-      kernel_.schedule_at(when, *this);
+    Change(Region& region, const Control& control, Time when, std::function<void()> action)
+        : kernel_(region.kernel()),
+          calendar_(region.world().calendar()),
+          control_(control),
+          when_(when),
+          action_(std::move(action)) {
+      kernel_.schedule_at(calendar_.instant_of(when_), *this);
+    }
+
+    void follow_calendar() {
+      if (pending()) {
+        kernel_.cancel(*this);
+        kernel_.schedule_at(calendar_.instant_of(when_), *this);
+      }
     }
 
     ~Change() { kernel_.cancel(*this); }
@@ -141,6 +196,7 @@ class Controllers::Loop {
 
    private:
     Kernel& kernel_;
+    const Calendar& calendar_;
     const Control& control_;
     Time when_;
     std::function<void()> action_;
@@ -152,9 +208,40 @@ class Controllers::Loop {
     bool is_whole = true;      ///< all members are live or starting
   };
 
+  /// Returns the date of the decision that is due.
+  Time next_period() {
+    std::erase_if(changes_, [](const auto& change) { return !change->pending(); });
+    return std::exchange(due_, add_checked(due_, control_.every));
+  }
+
+  [[nodiscard]] std::size_t live() const {
+    std::size_t most = 1;
+    for (const InstanceKeeper& keeper : changed_) {
+      most = std::max(most, live_members_of(keeper.component()));
+    }
+    return most;
+  }
+
+  void act(std::optional<double> measured, const Health& health, Time now) {
+    // No window or step limits the way back to the maximum, as in Kubernetes.
+    if (control_.keep && size_ > control_.to) {
+      down_.changed(now, control_.to - size_);
+      change(control_.to, now);
+      return;
+    }
+    if (!measured) {
+      return;
+    }
+    if (control_.keep) {
+      follow(*measured, health, now);
+    } else {
+      judge(*measured, now);
+    }
+  }
+
   void schedule(const InstanceKeeper& keeper, Time when, std::function<void()> action) {
-    changes_.push_back(std::make_unique<Change>(
-        keeper.component().region().kernel(), control_, when, std::move(action)));
+    changes_.push_back(
+        std::make_unique<Change>(keeper.component().region(), control_, when, std::move(action)));
   }
 
   Health replace_failed(Time now) {
@@ -268,7 +355,9 @@ class Controllers::Loop {
   }
 
   const Control& control_;
+  World& world_;
   IntervalReader reader_;
+  ControlForecast forecast_;
   std::vector<InstanceKeeper> changed_;
   std::vector<std::unique_ptr<Change>> changes_;
   std::vector<TimelineEvent> events_;
@@ -328,6 +417,51 @@ void Controllers::decide() {
     if (loop->due() == now) {
       loop->decide();
     }
+  }
+}
+
+void Controllers::limit_jump(JumpLimit& limit) const {
+  for (const auto& loop : loops_) {
+    loop->limit_jump(limit);
+  }
+}
+
+Duration Controllers::longest_period() const {
+  Duration longest{0};
+  for (const auto& loop : loops_) {
+    longest = std::max(longest, loop->period());
+  }
+  return longest;
+}
+
+void Controllers::read_stretch(bool begins) {
+  for (const auto& loop : loops_) {
+    loop->read_stretch(begins);
+  }
+}
+
+Time Controllers::decide_skipped(const Jump& jump, const MeanLoad& load) {
+  for (const auto& loop : loops_) {
+    loop->accept_stretch(jump.stretch, load(jump.since - jump.stretch, jump.since));
+  }
+  while (true) {
+    const Time until = std::min(jump.until(), next_change());
+    const Time now = due();
+    if (now >= until) {
+      return until;
+    }
+    for (const auto& loop : loops_) {
+      if (loop->due() == now) {
+        loop->decide_skipped(load);
+      }
+    }
+  }
+}
+
+void Controllers::follow_calendar(const Jump& jump) {
+  const bool has_changed = next_change() == jump.until();
+  for (const auto& loop : loops_) {
+    loop->follow_calendar(has_changed);
   }
 }
 

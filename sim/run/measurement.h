@@ -9,6 +9,7 @@
 
 namespace napkin {
 
+class MeasureWindow;
 struct Measure;
 struct ScenarioPlan;
 
@@ -16,7 +17,7 @@ struct ScenarioPlan;
 ///
 /// The window of each measure is divided into equal intervals. The counters are read at the end of
 /// each interval, and the evidence is the difference to the previous reading. A level is also
-/// sampled in between.
+/// sampled in between. All times are dates.
 class Measurement {
  public:
   using Components = std::vector<std::unique_ptr<Component>>;
@@ -45,6 +46,14 @@ class Measurement {
   /// Adds what a component has judged since then to the windows that ended with the run.
   void add_late_checks(const Component& component);
 
+  /// Reads the counters at the beginning of a stretch, or at the end of one of its parts.
+  void read_stretch(bool begins);
+
+  /// These three follow the last part of a stretch, see MeasureStretch.
+  void limit_jump(JumpLimit& limit) const;
+  [[nodiscard]] Duration longest_jump(double dependence) const;
+  void skip(const Jump& jump);
+
   /// Call it after `finish`. A window that has not begun leaves no evidence.
   [[nodiscard]] std::vector<MeasureRecord> records() const;
 
@@ -52,16 +61,15 @@ class Measurement {
   [[nodiscard]] std::vector<NamedSeries> courses() const;
 
  private:
-  class Question;
-
+  [[nodiscard]] Duration simulated_until(Time date) const;
   void read_at(Time now, bool at_end);
 
   const ScenarioPlan& plan_;
   World& world_;
   const Components& components_;
   Time duration_;
-  Time began_ = kTimeMax;  // the end of the warm-up
-  std::vector<std::unique_ptr<Question>> questions_;
+  Time began_ = kTimeMax;  // the end of the warm-up, on the event clock
+  std::vector<std::unique_ptr<MeasureWindow>> questions_;
 };
 
 }  // namespace napkin

@@ -62,7 +62,8 @@ RunResult Replications::run_one(std::uint32_t number, int threads) {
                          .all_traces = options_.all_traces,
                          .threads = records ? 1 : threads,
                          .replay = options_.replay && number == 0,
-                         .pacing = pacing.next_pause ? &pacing : nullptr});
+                         .pacing = pacing.next_pause ? &pacing : nullptr,
+                         .jumps = options_.jumps});
   if (records) {
     recorder.observe(simulation.world(), simulation.components());
   }

@@ -9,6 +9,7 @@
 #include <vector>    // vector
 
 #include "sim/kernel/time.h"
+#include "sim/run/jump_policy.h"
 #include "sim/run/pacing.h"
 #include "sim/spec/budget.h"
 #include "sim/spec/scenario_plan.h"
@@ -43,6 +44,7 @@ class Replications {
     bool replay = false;      ///< records the state of the first replication over time
     /// Of the first replication; the others pause at the same times. May be null.
     const Pacing* pacing = nullptr;
+    JumpPolicy jumps{};
   };
 
   /// `plan` must outlive it, and be without mistakes.

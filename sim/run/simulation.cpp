@@ -8,15 +8,13 @@
 #include <fmt/format.h>
 
 #include "sim/base/assert.h"
-#include "sim/component/machines.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/history/check_alarm.h"
-#include "sim/kernel/sanitizer.h"
 #include "sim/measure/expectation.h"
 #include "sim/model/theory.h"
 #include "sim/run/audit.h"
 #include "sim/run/audit_aside.h"
-#include "sim/run/cache_states.h"
+#include "sim/run/calendar/skipper.h"
 #include "sim/run/causes/causes.h"
 #include "sim/run/collect.h"
 #include "sim/run/conclude.h"
@@ -27,8 +25,6 @@
 #include "sim/run/reached_gaps.h"
 #include "sim/run/stop_reason.h"
 #include "sim/run/watch/replay_watch.h"
-#include "sim/spec/lines.h"
-#include "sim/spec/part_owner.h"
 
 namespace napkin {
 
@@ -41,10 +37,6 @@ constexpr Duration kFirstStep = 1us;
 
 // The minimum number of steps. Regions on threads wait for each other after each step.
 constexpr int kProgressSteps = 200;
-
-// Regions with fewer events in a window are faster on one thread. The thread sanitizer must see all
-// regions on threads.
-constexpr std::uint64_t kEventsForThreads = kUnderThreadSanitizer ? 0 : 500;
 
 /// The first limit of the simulator that a host has reached, in words; empty if there is none.
 std::string first_reached_limit(World& world) {
@@ -105,144 +97,65 @@ Simulation::~Simulation() {
   world_.stop();
 }
 
-void Simulation::build_regions() {
-  for (const ScenarioPlan::Region& region : plan_.regions) {
-    Region::Options options;
-    options.name = region.name;
-    options.is_place = region.is_place();
-    options.zones = static_cast<std::uint32_t>(region.keys.zones);
-    options.same_host = line_options(region.keys.same_machine, LinkOptions::same_host());
-    options.same_zone = line_options(region.keys.same_zone, LinkOptions::same_zone());
-    options.same_city = line_options(region.keys.between_zones, LinkOptions::same_city());
-    world_.add_region(std::move(options));
-  }
-  const auto& regions = world_.regions();
-  for (std::size_t one = 0; one < regions.size(); ++one) {
-    for (std::size_t other = one + 1; other < regions.size(); ++other) {
-      world_.connect(*regions[one], *regions[other], line_between(plan_, one, other));
-    }
-  }
-}
-
-/// Builds the machines of a component first.
-void Simulation::build_component(std::size_t index) {
-  if (components_[index] != nullptr) {
-    return;
-  }
-  const ScenarioPlan::Part& part = plan_.parts[index];
-  ComponentContext context{world_, *world_.regions().at(part.region), part.name, part.kind, {}, {}};
-  context.is_outside = owner_of(part) != PartOwner::kSystem;
-  context.stated_bytes = part.plan.profile.stated_bytes;
-  context.load_stays_from = plan_.load_stays_from;
-  context.population = part.population.get();
-  const Address address = *parse_address(part.name);
-  for (const TimelineEntry& entry : plan_.keys.timeline) {
-    context.added += entry.verb->added_to(address);
-  }
-  context.parts_later = [&](const std::string& name) {
-    std::int64_t most = 0;
-    for (const TimelineEntry& entry : plan_.keys.timeline) {
-      most = std::max(most, entry.verb->parts_of(address, name));
-    }
-    return most;
-  };
-  for (const std::size_t region : part.spread) {
-    context.regions.push_back(world_.regions().at(region).get());
-  }
-  for (const std::size_t machine : part.machines) {
-    build_component(machine);
-    context.machines.push_back(static_cast<const Machines*>(components_[machine].get()));
-  }
-  components_[index] = part.plan.build(context);
-}
-
-void Simulation::build_components() {
-  components_.resize(plan_.parts.size());
-  for (std::size_t index = 0; index < components_.size(); ++index) {
-    build_component(index);
-  }
-  for (std::size_t index = 0; index < components_.size(); ++index) {
-    const ScenarioPlan::Part& part = plan_.parts[index];
-    directory_.add(*components_[index], part.plan.profile, part.group);
-  }
-  for (std::size_t index = 0; index < components_.size(); ++index) {
-    components_[index]->connect(directory_.seen_from(plan_.scope_of(plan_.parts[index])));
-  }
-  settle_first_caches(plan_, components_);
-  for (const auto& component : components_) {
-    for (const auto& recorder : component->recorders()) {
-      recorder->set_tracing(plan_.keys.run.trace && options_.trace);
-      if (options_.all_traces) {
-        recorder->keep_all_traces();
-      }
-    }
-    component->start();
-  }
-}
-
-/// Requires: each store knows whether a history is recorded.
-void Simulation::use_threads() {
-  for (const auto& component : components_) {
-    const std::vector<Region*> regions = component->regions();
-    const Region& first = **std::ranges::min_element(regions, {}, &Region::id);
-    if (regions.size() > 1 && !component->run_regions_apart(static_cast<std::size_t>(first.id()))) {
-      for (const Region* const region : regions) {
-        world_.keep_together(first, *region);
-      }
-    }
-  }
-  // A budget ends the run at the same event for any number of threads.
-  world_.use_threads(
-      plan_.keys.run.budget.events ? 1 : options_.threads, kEventsForThreads, [this] {
-        Time due = std::min(timeline_->due(), controllers_->next_change());
-        for (const auto& component : components_) {
-          due = std::min(due, component->next_joint_step());
-        }
-        return due;
-      });
-}
-
 RunResult Simulation::run() {
   RunResult result = conclude(plan_, std::vector{simulate()});
   judge_afterwards(plan_, {}, result);
   return result;
 }
 
-RunResult Simulation::simulate() {
+void Simulation::post_guard() {
   const RunKeys& keys = plan_.keys.run;
+  std::function<bool(Time)> go_on;
+  if (options_.go_on) {
+    go_on = [this](Time now) { return options_.go_on(now + world_.calendar().skipped()); };
+  }
   guard_.emplace(world_,
                  Guard::Options{.budget = keys.budget,
                                 .duration = keys.duration,
-                                .go_on = options_.go_on,
+                                .go_on = go_on,
                                 .machine = options_.machine,
                                 .alarm = options_.alarm});
-  CheckAlarm check_alarm(guard_->alarm());
+}
+
+/// Runs until the first end or pause, and returns false if the run was stopped. If that happens
+/// during the warm-up, everything counts.
+bool Simulation::begin_run() {
   load_watch_.restart(Time{0}, end_);
-  bool complete = true;
-  Duration warm_up = warm_up_;
-  if (warm_up > Duration::zero()) {
-    complete = run_until(warm_up);
-    if (complete) {
-      controllers_->restart(warm_up);
-      measure_from(warm_up);
-    } else {
-      warm_up = Duration::zero();  // stopped during the warm-up, so everything counts
-    }
-  } else {
+  if (warm_up_ == Duration::zero()) {
     measurement_->begin(Time{0});
+  } else if (run_until(warm_up_)) {
+    controllers_->restart(instant_of(warm_up_));
+    measure_from(warm_up_);
+  } else {
+    return false;
   }
-  RunResult result = measured(warm_up, complete && run_until(end_), check_alarm);
+  return run_until(end_);
+}
+
+/// Measures another stretch after a pause.
+bool Simulation::go_on_to(Time end) {
+  NAPKIN_ASSERT(end > end_);
+  pilots_.pauses.push_back(end);
+  const Time now = std::exchange(end_, end);
+  controllers_->carry_over(instant_of(now), [&] {
+    measurement_->move_windows(now, end_, options_.pacing->is_total);
+    measure_from(now);
+  });
+  return run_until(end_);
+}
+
+RunResult Simulation::simulate() {
+  post_guard();
+  CheckAlarm check_alarm(guard_->alarm());
+  RunResult result = measured(begin_run(), check_alarm);
   while (const std::optional<Time> next = next_pause(result)) {
-    NAPKIN_ASSERT(*next > end_);
-    const Time now = std::exchange(end_, *next);
-    controllers_->carry_over(now, [&] {
-      measurement_->move_windows(now, end_, options_.pacing->is_total);
-      measure_from(now);
-    });
-    result = measured(now, run_until(end_), check_alarm);
+    result = measured(go_on_to(*next), check_alarm);
   }
   const bool has_cut_values = !first_reached_limit(world_).empty();
   finish_checks(result);
+  if (skipper_) {
+    skipper_->complete_values(result);
+  }
   if (!has_cut_values) {  // no verdict may rest on them
     result.evidence = measurement_->records();
   }
@@ -258,25 +171,29 @@ RunResult Simulation::simulate() {
   return result;
 }
 
-/// The measurements of the time since `warm_up`, without their evidence.
-RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm& check_alarm) {
+/// The measurements since the warm-up or the last pause, without their evidence.
+RunResult Simulation::measured(bool complete, const CheckAlarm& check_alarm) {
   const RunKeys& keys = plan_.keys.run;
   std::string reason;
   if (!complete) {
     reason = stop_reason(*guard_->stop(), keys.budget, world_, components_);
     world_.end_here();
   }
-  load_watch_.look(world_.horizon() - Duration{1});
+  load_watch_.look(world_.date() - Duration{1});
   RunResult result = collect(plan_, world_, components_, load_watch_);
   result.seed = options_.seed;
   result.replication = options_.replication;
-  result.warm_up = warm_up;
+  result.warm_up = measured_from_;
+  result.skipping.pilot_events = pilots_.events;
+  if (skipper_) {
+    skipper_->complete(result);
+  }
   result.warm_up_rule = "as written";
   warn_of_gaps(plan_, components_, result);
   measurement_->finish(result.duration);
   if (complete && check_alarm.has_stopped_a_check()) {
     // The alarm is set, so the guard ends the run and finds the cause.
-    complete = guard_->may_go_on(*world_.regions().front(), end_);
+    complete = guard_->may_go_on(*world_.regions().front(), instant_of(end_));
     reason = in_words(guard_->stop()->cause, keys.budget) + ". A history was not checked";
   }
   const std::string limit = first_reached_limit(world_);
@@ -293,7 +210,7 @@ RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm
   std::ranges::move(controllers_->events(), std::back_inserter(result.timeline));
   result.events_pending_maximum = pending_max_;
   result.overloads = load_watch_.overloads(result.timeline);
-  audit_components(components_, world_, warm_up, result.audit);
+  audit_components(components_, world_, instant_of(measured_from_), result.audit);
   if (complete && options_.replication == 0) {
     result.slow_processes = slow_processes(result);
   }
@@ -302,15 +219,9 @@ RunResult Simulation::measured(Duration warm_up, bool complete, const CheckAlarm
 
 std::vector<SlowProcess> Simulation::slow_processes(const RunResult& stretch) const {
   SlowProcesses all(stretch.warm_up, stretch.duration);
-  for (const auto& component : components_) {
-    all.set_owner(component->name());
-    component->report_slow_processes(all);
-    for (Host* const host : component->hosts()) {
-      for (const auto& resource : host->resources()) {
-        resource->report_slow_processes(all);
-      }
-    }
-  }
+  const SlowProcesses declared =
+      declared_phases(components_, instant_of(stretch.warm_up), instant_of(stretch.duration));
+  add_on_calendar(declared, world_.calendar().skipped(), all);
   controllers_->report_slow_processes(all);
   add_growing_levels(plan_, stretch, measurement_->courses(), all);
   return all.all();
@@ -324,6 +235,9 @@ std::optional<Time> Simulation::next_pause(const RunResult& stretch) const {
   return options_.pacing->next_pause(end_, [&] {
     RunResult judged = stretch;
     judged.evidence = measurement_->records();
+    if (skipper_) {
+      skipper_->complete_values(judged);
+    }
     return conclude(plan_, std::span(&judged, 1));
   });
 }
@@ -347,19 +261,21 @@ void Simulation::finish_checks(RunResult& result) {
 
 /// Runs past the end while checks are open, at most for the length of the run again.
 void Simulation::run_on(const std::vector<const Component*>& checking) {
-  const Time limit = add_saturating(end_, end_);
+  const Time end = instant_of(end_);
+  const Time limit = add_saturating(end, end);
   const auto is_open = [](const Component* one) { return one->open_checks() > 0; };
   while (world_.horizon() <= limit && std::ranges::any_of(checking, is_open)) {
-    const Duration step = std::max<Duration>((world_.horizon() - end_) / 4, 10ms);
-    const Time next = std::min({world_.horizon() + step, limit, controllers_->due() - Duration{1}});
+    const Duration step = std::max<Duration>((world_.horizon() - end) / 4, 10ms);
+    const Time next =
+        std::min({world_.horizon() + step, limit, instant_of(controllers_->due()) - Duration{1}});
     for (const auto& region : world_.regions()) {
-      region->leave_undisturbed_until(std::min(timeline_->due(), next + Duration{1}));
+      region->leave_undisturbed_until(std::min(instant_of(timeline_->due()), next + Duration{1}));
     }
     if (!world_.run_until(next, *guard_)) {
       world_.end_here();
       return;
     }
-    if (world_.horizon() == controllers_->due()) {
+    if (world_.date() == controllers_->due()) {
       controllers_->decide();
     }
   }
@@ -381,11 +297,13 @@ bool Simulation::is_steady() const {
 
 bool Simulation::run_until(Time limit) {
   const Duration step_max = std::max(end_ / kProgressSteps, Duration{1});
-  while (world_.horizon() <= limit) {
+  while (world_.date() <= limit && !pilots_.outcome) {
     const std::uint64_t events_before = world_.events();
     const Time due = std::min({measurement_->due(), load_watch_.due(), controllers_->due()});
-    const Time next = std::min({world_.horizon() + step_, limit, due - Duration{1}});
-    const Time undisturbed = std::min({due, timeline_->due(), limit + Duration{1}});
+    // The skipper only reads, so the events must not depend on its pauses.
+    const Time pause = std::min({due, skipper_ ? skipper_->due() : kTimeMax, limit + Duration{1}});
+    const Time next = std::min(world_.horizon() + step_, instant_of(pause) - Duration{1});
+    const Time undisturbed = instant_of(std::min({due, timeline_->due(), limit + Duration{1}}));
     for (const auto& region : world_.regions()) {
       region->leave_undisturbed_until(undisturbed);
     }
@@ -397,20 +315,32 @@ bool Simulation::run_until(Time limit) {
     }
     const bool was_long = world_.events() - events_before > kEventsPerStep;
     step_ = std::clamp(was_long ? step_ / 2 : step_ * 2, Duration{1}, step_max);
-    if (world_.horizon() == measurement_->due()) {
-      measurement_->read();
-    }
-    if (world_.horizon() == load_watch_.due()) {
-      load_watch_.look(load_watch_.due());
-    }
-    if (world_.horizon() == controllers_->due()) {
-      controllers_->decide();
+    attend();
+    start_skipper_if_costly();
+    if (skipper_ && world_.date() >= skipper_->due() && world_.date() <= limit) {
+      skipper_->look(limit, end_);
+      attend();
     }
   }
-  return true;
+  return !pilots_.outcome;
 }
 
-void Simulation::measure_from(Time now) {
+/// Takes the readings and makes the decisions that are due now.
+void Simulation::attend() {
+  if (world_.date() == measurement_->due()) {
+    measurement_->read();
+  }
+  if (world_.date() == load_watch_.due()) {
+    load_watch_.look(load_watch_.due());
+  }
+  if (world_.date() == controllers_->due()) {
+    controllers_->decide();
+  }
+}
+
+void Simulation::measure_from(Time date) {
+  const Time now = instant_of(date);
+  measured_from_ = date;
   for (const auto& region : world_.regions()) {
     region->measure_from(now);
     region->failures().clear();
@@ -422,8 +352,11 @@ void Simulation::measure_from(Time now) {
   for (const auto& component : components_) {
     component->restart_statistics();
   }
-  measurement_->begin(now);
-  load_watch_.restart(world_.horizon() - Duration{1}, end_);
+  measurement_->begin(date);
+  load_watch_.restart(world_.date() - Duration{1}, end_);
+  if (skipper_) {
+    skipper_->restart(now);
+  }
 }
 
 }  // namespace napkin

@@ -8,6 +8,7 @@
 #include "sim/component/directory.h"
 #include "sim/run/controllers.h"
 #include "sim/run/guard.h"
+#include "sim/run/jump_policy.h"
 #include "sim/run/measurement.h"
 #include "sim/run/pacing.h"
 #include "sim/run/watch/load_watch.h"
@@ -19,11 +20,12 @@ namespace napkin {
 
 class CheckAlarm;
 class ReplayWatch;
+class Skipper;
 
 /// The seed from which a replication draws its random numbers.
 [[nodiscard]] std::uint64_t seed_of_replication(std::uint64_t seed, std::uint32_t replication);
 
-/// One run of a scenario: the world built from its plan, and its results.
+/// One run of a scenario: the world built from its plan, and its results. Its times are dates.
 class Simulation {
  public:
   struct Options {
@@ -50,6 +52,7 @@ class Simulation {
     bool replay = false;
     /// Null for a run without pauses. Requires: no replay.
     const Pacing* pacing = nullptr;
+    JumpPolicy jumps{};
   };
 
   /// `plan` must outlive the simulation, and be without mistakes.
@@ -81,9 +84,18 @@ class Simulation {
   void build_components();
   void use_threads();
   void build_component(std::size_t index);
+  void post_guard();
+  bool begin_run();
+  bool go_on_to(Time end);
   bool run_until(Time limit);
-  void measure_from(Time now);
-  [[nodiscard]] RunResult measured(Duration warm_up, bool complete, const CheckAlarm& check_alarm);
+  void attend();
+  void start_skipper_if_costly();
+  [[nodiscard]] bool would_recover();
+
+  [[nodiscard]] Time instant_of(Time date) const { return world_.calendar().instant_of(date); }
+
+  void measure_from(Time date);
+  [[nodiscard]] RunResult measured(bool complete, const CheckAlarm& check_alarm);
   [[nodiscard]] std::optional<Time> next_pause(const RunResult& stretch) const;
   [[nodiscard]] std::vector<SlowProcess> slow_processes(const RunResult& stretch) const;
   void finish_checks(RunResult& result);
@@ -105,6 +117,19 @@ class Simulation {
   LoadWatch load_watch_;
   std::size_t pending_max_ = 0;
   std::unique_ptr<ReplayWatch> replay_;  // null without a replay
+  Time measured_from_{0};                // the end of the warm-up, or the last pause
+  std::unique_ptr<Skipper> skipper_;     // null until the run may jump
+
+  /// A pilot repeats a run until its next question whether the system would recover from a pause.
+  struct Pilots {
+    std::vector<Time> pauses{};
+    std::vector<bool> answers{};
+    std::uint64_t events = 0;
+    const Pilots* repeated = nullptr;  // set in a pilot
+    std::optional<bool> outcome{};     // likewise, at its end
+  };
+
+  Pilots pilots_;
 };
 
 }  // namespace napkin

@@ -240,6 +240,38 @@ RunResult run_replications(const ScenarioPlan& plan,
   return conclude(plan, usable);
 }
 
+/// A small effort leaves the verdict open, but is no reason to estimate a short run.
+JumpPolicy jump_policy_of(const ScenarioPlan& plan,
+                          const Replications::Options& options,
+                          std::uint64_t effort,
+                          const Steering& steering) {
+  constexpr std::uint64_t kExactEventsMin = 20'000'000;
+  const RunKeys& keys = plan.keys.run;
+  if (options.history != nullptr || options.all_traces ||
+      !keys.skip_quiet.value_or(steering.may_jump)) {
+    return {};
+  }
+  const bool needs_several =
+      steering.fault_runs == FaultRuns::kSeveral && !plan.keys.timeline.empty();
+  const std::uint64_t runs =
+      std::max<std::uint64_t>(keys.replications, needs_several ? kReplicationsMin - 1 : 1);
+  return {.may_jump = true,
+          .exact_events_max = keys.skip_quiet ? 0 : std::max(effort, kExactEventsMin) / runs};
+}
+
+/// True if estimates leave the verdict open, and an exact run might decide it.
+bool is_open_by_jumps(const RunResult& result) {
+  const auto is_open = [](const ExpectationResult& one) {
+    return one.verdict == Verdict::kInconclusive && !one.invalid;
+  };
+  return result.complete && result.skipping.skipped > 0s &&
+         std::ranges::count(result.expectations, Verdict::kMissed, &ExpectationResult::verdict) ==
+             0 &&
+         (std::ranges::any_of(result.expectations, is_open) ||
+          std::ranges::count(result.claims, ClaimVerdict::kInconclusive, &ClaimResult::verdict) >
+              0);
+}
+
 /// The events of the replications beyond those that the scenario asks for.
 std::uint64_t further_events(const ScenarioPlan& plan, const RunResult& result) {
   std::uint64_t events = 0;
@@ -263,9 +295,16 @@ RunResult run_study(const ScenarioPlan& plan,
                     const Replications::Options& options,
                     std::uint64_t effort,
                     const Steering& steering) {
-  RunResult result = run_replications(plan, options, effort, steering);
+  Replications::Options runs = options;
+  runs.jumps = jump_policy_of(plan, options, effort, steering);
+  RunResult result = run_replications(plan, runs, effort, steering);
+  if (!plan.keys.run.skip_quiet && !steering.is_decided && is_open_by_jumps(result)) {
+    const std::uint64_t tried = result.events + result.skipping.pilot_events;
+    result = run_replications(plan, options, effort, steering);
+    result.skipping.pilot_events = tried;
+  }
   AfterwardsOptions afterwards{
-      .runs = options, .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr};
+      .runs = runs, .includes_timeline = !steering.ends_with_run && steering.pacing == nullptr};
   afterwards.runs.history = nullptr;
   afterwards.runs.all_traces = false;
   afterwards.runs.replay = false;

@@ -37,6 +37,9 @@ struct Steering {
   /// The events for running on past the end, less those of the further replications. With 0, only
   /// arithmetic judges the later time.
   std::uint64_t effort_to_run_on = 0;
+  /// Unless the scenario decides it, runs skip quiet time if the exact ones would exceed the
+  /// effort.
+  bool may_jump = false;
 };
 
 /// Says that a verdict has only this many runs, because the real time has ended.

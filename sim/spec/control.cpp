@@ -107,6 +107,9 @@ class Controller final : public Component {
 
   [[nodiscard]] bool varies() const override { return true; }
 
+  /// The controllers of the simulation have the conditions.
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
  private:
   ScalingRules scaling_;
 };

@@ -183,6 +183,10 @@ void declare(Declaration<RunKeys>& keys) {
   keys.boolean("trace", &RunKeys::trace)
       .otherwise("true")
       .help("keep traces of the slowest requests, the failed ones and a sample of all");
+  keys.boolean("skip_quiet", &RunKeys::skip_quiet)
+      .help(
+          "skip time in which the system is steady, and estimate it; by default, check, why and "
+          "plan do so if exact runs would take long");
   keys.object("budget", &RunKeys::budget).help("limits on events, time, memory and output");
 }
 

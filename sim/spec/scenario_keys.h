@@ -72,6 +72,7 @@ struct RunKeys {
   Node until;  ///< read by the plan
   std::uint32_t replications_max = 0;
   bool trace = true;
+  std::optional<bool> skip_quiet;  ///< without a value, the command decides
   BudgetKeys budget;
 };
 

@@ -56,6 +56,10 @@ Duration Credits::spend(Time now, bool is_first, double amount, Duration time) {
   return time;
 }
 
+void Credits::add_seconds(double seconds) {
+  balance_ = std::clamp(balance_ + options_.baseline * seconds, 0.0, options_.most);
+}
+
 Credits::State Credits::state(Time now) const {
   const double seconds = seconds_since_booking(now);
   return {.spent_seconds = (spent_ + rate_ * seconds) / options_.baseline,

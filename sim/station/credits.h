@@ -48,6 +48,9 @@ class Credits {
 
   [[nodiscard]] State state(Time now) const;
 
+  /// Changes the balance by so many seconds of the baseline, for a time that is not simulated.
+  void add_seconds(double seconds);
+
  private:
   [[nodiscard]] double seconds_since_booking(Time now) const;
   [[nodiscard]] double balance_after(double seconds) const;

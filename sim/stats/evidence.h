@@ -73,6 +73,7 @@ struct Evidence {
   Histogram latency{3};     ///< nanoseconds, completed requests
   Histogram open{3};        ///< time since arrival of requests that were open at the end, ns
   Fraction value;           ///< for measures that are not about requests
+  double weight = 1;        ///< the most requests for which one simulated request stands
 
   [[nodiscard]] std::int64_t finished() const { return completed + failed; }
 
@@ -92,6 +93,7 @@ struct Evidence {
     merge_latency(latency, other.latency);
     merge_latency(open, other.open);
     value += other.value;
+    weight = std::max(weight, other.weight);
   }
 
   /// Subtracts an earlier state of the same counters; keeps the changes since then.

@@ -28,6 +28,7 @@ struct ServedWindow {
   bool has_waiting = false;  ///< at its end
   double longest_ns = 0;
   SpanSeries::Span harm{};  ///< of its failed and slow requests
+  double weight = 1;        ///< of its requests, if they are estimates
   bool is_harmed = false;   ///< it has harm, in a period with more harm than chance explains
 
   [[nodiscard]] double harmed() const { return failed + slow; }
@@ -89,6 +90,7 @@ std::vector<ServedWindow> windows_after(const RunResult& result,
                          .slow = static_cast<double>(slow),
                          .has_waiting = waiting > 0});
       add_times(operation, since, width, windows.back());
+      windows.back().weight = result.skipping.weight_in(since, until);
     }
   }
   if (const double open = count_slow(operation.open, usual.slow_after_ns); open > 0) {
@@ -107,7 +109,13 @@ std::vector<ServedWindow> windows_after(const RunResult& result,
 /// one with the highest likelihood ratio of Poisson counts; others may lie before and after it.
 void mark_harmed_windows(std::span<ServedWindow> windows, const UsualService& usual) {
   const double seen = usual.failed_share + usual.slow_share;
-  const double share = seen + 2 * std::sqrt(seen / std::max(usual.requests, 1.0));
+  // An estimate multiplies the chance harm of a few simulated requests.
+  double weight = 1;
+  for (const ServedWindow& window : windows) {
+    weight = std::max(weight, window.weight);
+  }
+  const double requests = std::max(usual.requests / weight, 1.0);
+  const double share = seen + 2 * std::sqrt(seen / requests) + (weight > 1 ? 1 / requests : 0);
   std::size_t first = 0;
   std::size_t end = share == 0 ? windows.size() : 0;
   double best = kLogRatioMin;
@@ -115,8 +123,8 @@ void mark_harmed_windows(std::span<ServedWindow> windows, const UsualService& us
     double harmed = 0;
     double expected = 0;
     for (std::size_t last = begin; windows[begin].harmed() > 0 && last < windows.size(); ++last) {
-      harmed += windows[last].harmed();
-      expected += share * windows[last].ended;
+      harmed += windows[last].harmed() / windows[last].weight;
+      expected += share * windows[last].ended / windows[last].weight;
       if (windows[last].harmed() == 0 || harmed <= expected) {
         continue;
       }

@@ -149,7 +149,9 @@ RunResult pool_results(std::span<const RunResult> replications) {
   for (const RunResult& one : replications) {
     pooled.replicated.push_back({one.replication, one.fingerprint, one.events});
   }
+  std::int64_t merged = 1;
   for (const RunResult& other : replications.subspan(1)) {
+    pooled.skipping.merge(other.skipping, merged++);
     pooled.events += other.events;
     pooled.events_pending_maximum =
         std::max(pooled.events_pending_maximum, other.events_pending_maximum);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/stats/batches.h"
+#include "sim/stats/calendar.h"
 #include "sim/stats/cause.h"
 #include "sim/stats/data_move.h"
 #include "sim/stats/decision.h"
@@ -346,6 +347,7 @@ struct RunResult {
   /// The phases that are pending at the end of the first replication; in no result file.
   std::vector<SlowProcess> slow_processes{};
   LaterRun later_run{};  // its events are not among `events`
+  Skipping skipping{};
   std::optional<Bottleneck> bottleneck{};
   std::vector<Victim> victims{};  // of the first replication; in no result file
   std::vector<Cause> causes{};    // by the urgency of their objectives
@@ -367,6 +369,9 @@ struct RunResult {
 
   /// The measured time: the duration without the warm-up, never negative.
   [[nodiscard]] std::chrono::nanoseconds measured() const;
+
+  /// The part of the duration that a replication has not skipped.
+  [[nodiscard]] std::chrono::nanoseconds simulated() const { return duration - skipping.skipped; }
 
   /// `count` per measured second and replication; 0 if nothing was measured.
   [[nodiscard]] double per_second(std::int64_t count) const;

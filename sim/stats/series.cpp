@@ -208,6 +208,11 @@ void HistogramSeries::record_all(Windows::Time now, std::span<const std::int64_t
   histograms_[last_].record_all(values);
 }
 
+void HistogramSeries::record_all(Windows::Time now, const Histogram& values) {
+  select(now);
+  histograms_[last_].merge(values);
+}
+
 void HistogramSeries::select(Windows::Time now) {
   while (windows_.beyond_limit(now)) {
     fold();

@@ -126,6 +126,9 @@ class SpanSeries {
   /// Covers the spans of the windows that start in [since, until); empty if there are none.
   [[nodiscard]] Span total(Windows::Time since, Windows::Time until) const;
 
+  /// Those of all windows, also empty ones.
+  [[nodiscard]] const std::vector<Span>& spans() const { return spans_; }
+
   friend bool operator==(const SpanSeries&, const SpanSeries&) = default;
 
  private:
@@ -221,6 +224,8 @@ class HistogramSeries {
 
   /// The same for several values.
   void record_all(Windows::Time now, std::span<const std::int64_t> values);
+
+  void record_all(Windows::Time now, const Histogram& values);
 
   /// As CounterSeries::merge. Requires: equal number of digits.
   void merge(HistogramSeries other);

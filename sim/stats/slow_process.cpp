@@ -61,7 +61,8 @@ void SlowProcesses::add(SlowProcess process) {
 Time time_after(Time since, double seconds) {
   constexpr double kSecondsMax = 1e9;  // about 30 years
   const double bounded = seconds < kSecondsMax ? std::max(seconds, 0.0) : kSecondsMax;
-  return add_saturating(since, Duration{static_cast<std::int64_t>(1e9 * bounded)});
+  return std::min(std::min(since, kNever) + Duration{static_cast<std::int64_t>(1e9 * bounded)},
+                  kNever);
 }
 
 }  // namespace napkin

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/net/world.h"
+
 namespace napkin {
 
 namespace {
@@ -20,6 +22,7 @@ class Timeline::Recurrence final : public Event {
  public:
   Recurrence(Effect effect, const TimelineEntry& entry, Occurrences occurrences)
       : kernel_(effect.region->kernel()),
+        calendar_(effect.region->world().calendar()),
         effect_(std::move(effect)),
         text_(entry.describe(effect_.host)),
         target_(effect_.host.empty() ? entry.verb->target() : effect_.host),
@@ -31,6 +34,7 @@ class Timeline::Recurrence final : public Event {
   ~Recurrence() { kernel_.cancel(*this); }
 
   void run() override {
+    changed_at_ = is_on_ ? *span_.end : span_.start;
     if (is_on_) {
       is_on_ = false;
       effect_.end();
@@ -50,7 +54,7 @@ class Timeline::Recurrence final : public Event {
     }
     if (span_.end && *span_.end != kTimeMax && effect_.end) {
       is_on_ = true;
-      kernel_.schedule_at(*span_.end, *this);
+      kernel_.schedule_at(calendar_.instant_of(*span_.end), *this);
     } else {
       expect_next();
     }
@@ -60,6 +64,15 @@ class Timeline::Recurrence final : public Event {
 
   [[nodiscard]] Time due() const {
     return !pending() ? kTimeMax : is_on_ ? *span_.end : span_.start;
+  }
+
+  [[nodiscard]] Time changed_at() const { return changed_at_; }
+
+  void follow_calendar() {
+    if (const Time date = due(); date != kTimeMax) {
+      kernel_.cancel(*this);
+      kernel_.schedule_at(calendar_.instant_of(date), *this);
+    }
   }
 
   /// True if it affects only one host, which has its own times.
@@ -85,11 +98,12 @@ class Timeline::Recurrence final : public Event {
   void expect_next() {
     if (const std::optional<Occurrences::Span> next = occurrences_.next()) {
       span_ = *next;
-      kernel_.schedule_at(span_.start, *this);
+      kernel_.schedule_at(calendar_.instant_of(span_.start), *this);
     }
   }
 
   Kernel& kernel_;
+  const Calendar& calendar_;
   Effect effect_;
   std::string text_;
   std::string target_;
@@ -97,6 +111,7 @@ class Timeline::Recurrence final : public Event {
   Occurrences occurrences_;
   Occurrences::Span span_;
   bool is_on_ = false;
+  Time changed_at_ = Time::min();
   std::int64_t times_ = 0;
   std::vector<TimelineEvent> events_;
   std::vector<EventProgress> progress_;  // of each event; may be empty
@@ -129,6 +144,24 @@ Time Timeline::due() const {
     }
   }
   return due;
+}
+
+Time Timeline::changed_at() const {
+  Time last = Time::min();
+  for (const Recurrences& entry : entries_) {
+    for (const auto& recurrence : entry) {
+      last = std::max(last, recurrence->changed_at());
+    }
+  }
+  return last;
+}
+
+void Timeline::follow_calendar() {
+  for (const Recurrences& entry : entries_) {
+    for (const auto& recurrence : entry) {
+      recurrence->follow_calendar();
+    }
+  }
 }
 
 std::vector<TimelineEvent> Timeline::events() const {

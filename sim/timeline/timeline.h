@@ -24,8 +24,14 @@ class Timeline {
   Timeline(const Timeline&) = delete;
   Timeline& operator=(const Timeline&) = delete;
 
-  /// The time of the next event in any region; kTimeMax if there is none.
+  /// The date of the next event in any region; kTimeMax if there is none.
   [[nodiscard]] Time due() const;
+
+  /// The last date at which an event has begun or ended. It is negative before the first one.
+  [[nodiscard]] Time changed_at() const;
+
+  /// Schedules the events again after a jump.
+  void follow_calendar();
 
   /// All events for the report: start, end and description. For a recurring entry, the first
   /// hundred and the number of further ones.

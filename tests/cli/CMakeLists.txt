@@ -57,6 +57,9 @@ add_test(NAME Commands.ShareOneSteadyState
 napkin_add_sampled_test(Verdicts.HoldAfterTheRun
   ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/after_the_run.py $<TARGET_FILE:napkin>)
 napkin_set_tier(gate Verdicts.HoldAfterTheRun)
+add_test(NAME Calendar.SkipsOnlyQuietTime
+  COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts/skipped_time.py $<TARGET_FILE:napkin>)
+napkin_set_tier(gate Calendar.SkipsOnlyQuietTime)
 add_test(NAME Keys.ThatActLateHaveADecision
   COMMAND ${NAPKIN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/language/late_keys.py $<TARGET_FILE:napkin>)
 add_test(NAME Products.LoadWithTheirDefaults
@@ -306,6 +309,7 @@ napkin_add_generator(Generated.RecordingsShowTheirRegressions import/regressions
 napkin_add_generator(Generated.EstimatesAgreeWithMeteredBills planning/metered_bills.py usual 6 long 60)
 # Its budget counts seeds.
 napkin_add_generator(Generated.ShortVerdictsHoldInLongRuns generators/long_runs.py gate 4 long 200)
+napkin_add_generator(Generated.JumpsAgreeWithExactRuns generators/jumps.py gate 4 long 100)
 napkin_add_generator(Campaign.VerdictsKeepTheirErrorRate generators/error_rates.py gate 10 long 400)
 napkin_add_generator(Campaign.CompareNeitherFlakesNorSleeps generators/gate_campaign.py usual 30k long 6500k)
 napkin_add_cli_test(Swarm.RaisesNoFalseAlarm/help swarm/swarm_everywhere.sh help 20)

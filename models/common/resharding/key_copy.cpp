@@ -104,7 +104,8 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     if (std::exchange(is_behind, false)) {
       host().tasks().spawn(keep_rate(flow, lanes, lanes->round));
     }
-    const Reply reply = co_await transfer(flow, {lanes->rows, lanes->paid});
+    const double skipped = sources_[flow.from].skipped_rows;
+    const Reply reply = co_await transfer(flow, {lanes->rows, lanes->paid + skipped});
     ++lanes->round;
     if (!reply.ok() && present_job() == job) {
       meter.interrupt();
@@ -122,7 +123,12 @@ Task<void> KeyMover::copy(KeyFlow flow) {
     }
     source.progress = batch.progress;
     fetched_ += batch.rows;
-    lanes->paid = batch.is_complete ? 0 : std::max(lanes->paid - batch.paid * batch.size, 0.0);
+    lanes->paid =
+        batch.is_complete ? 0 : std::max(lanes->paid + skipped - batch.paid * batch.size, 0.0);
+    if (skipped > 0) {
+      source.skipped_rows -= skipped;
+      meter.interrupt();
+    }
     is_behind = !batch.is_complete && batch.load() == lanes->rows;
     if (is_behind) {
       lanes->on_trip(host().kernel().now() - since);

@@ -17,6 +17,7 @@
 #include "models/common/replication/store_member.h"
 #include "models/common/resharding/copy_lanes.h"
 #include "models/common/resharding/key_feed.h"
+#include "sim/component/jump_limit.h"
 #include "sim/net/operation_table.h"
 #include "sim/station/signal.h"
 
@@ -92,6 +93,11 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
                                      const KeyFlow& flow,
                                      const KeyMover& owner) const;
 
+  /// Adds the rows that a flow has still to copy. Returns false if it is busy with anything else.
+  [[nodiscard]] bool add_stock(const KeyFlow& flow,
+                               const KeyMover& owner,
+                               std::vector<Stock>& stocks);
+
  private:
   /// The copy of the keys that another shard sends.
   struct Source {
@@ -102,6 +108,7 @@ class KeyMover final : public Endpoint, public KeyGate, private HostListener {
     std::int64_t patience = 1;     // times the usual timeout; it grows while the owner is only slow
     Time due_at{0};                // the begin, or the end of the pause after the last batch
     Status failure = Status::kOk;  // of the last fetch
+    double skipped_rows = 0;       // that the next batch takes along for a jump of the calendar
   };
 
   [[nodiscard]] std::size_t shard() const { return member_.shard(); }

@@ -70,9 +70,12 @@ class KeyMoves {
   /// All moves so far, for reports.
   [[nodiscard]] std::vector<DataMove> records() const;
 
+  /// Adds the rows that are left, while all flows do nothing but copy them.
+  void add_stocks(std::vector<Stock>& stocks);
+
  private:
   [[nodiscard]] EventProgress progress_of_order() const;
-  [[nodiscard]] const KeyMover& last_primary(std::size_t shard) const;
+  [[nodiscard]] KeyMover& last_primary(std::size_t shard) const;
   void add_streams(const ShardMap& first, DataMove& move) const;
 
   MoverSetup setup_;

@@ -1,4 +1,4 @@
-// The reports on reshardings. This code reads all members, but decides nothing.
+// The reports on reshardings, and their progress in skipped time. This code reads all members.
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -55,11 +55,50 @@ CopyStream KeyMover::stream_of(const ShardMap& map,
   return stream;
 }
 
-const KeyMover& KeyMoves::last_primary(std::size_t shard) const {
-  const auto mover = [](const Endpoint* one) { return static_cast<const KeyMover*>(one); };
-  return *mover(std::ranges::max(setup_.movers[shard], {}, [&](const Endpoint* one) {
-    return mover(one)->member().last_led();
-  }));
+/// The writes of a skipped time leave no changes to catch up with. So the copy advances only by the
+/// part of its rate that they would have left, and the move ends when it really would.
+bool KeyMover::add_stock(const KeyFlow& flow, const KeyMover& owner, std::vector<Stock>& stocks) {
+  constexpr double kWriteLoadMax = 0.5;
+  const auto found = sources_.find(flow.from);
+  if (job_ != present_job() || found == sources_.end() || !member_.leads()) {
+    return false;
+  }
+  Source& source = found->second;
+  if (source.complete_since >= Time{0}) {
+    return true;
+  }
+  const CopyStream stream = stream_of(map(), flow, owner);
+  const double rows = source.progress.rows + source.skipped_rows;
+  const double left =
+      (stream.bytes - first_bytes(map(), flow, rows)) / std::max(map().plan.row_bytes, 1.0);
+  stocks.push_back({.name = "rows to copy",
+                    .used = rows,
+                    .left = left,
+                    .is_rest_of_change = true,
+                    .advance = [&source, net = 1 - stream.write_load](double used, Duration) {
+                      source.skipped_rows += std::floor(net * used);
+                    }});
+  return stream.rate > 0 && stream.write_load < kWriteLoadMax && !source.progress.next_key;
+}
+
+void KeyMoves::add_stocks(std::vector<Stock>& stocks) {
+  const ShardMap& now = map();
+  if (now.stage != ShardMap::Stage::kCopy || now.plan.least > 0s || !now.plan.large.empty()) {
+    return;
+  }
+  std::vector<Stock> own;
+  for (const KeyFlow& flow : *now.flows) {
+    if (!last_primary(flow.to).add_stock(flow, last_primary(flow.from), own)) {
+      return;
+    }
+  }
+  stocks.insert(stocks.end(), own.begin(), own.end());
+}
+
+KeyMover& KeyMoves::last_primary(std::size_t shard) const {
+  const auto mover = [](Endpoint* one) { return static_cast<KeyMover*>(one); };
+  return *mover(std::ranges::max(
+      setup_.movers[shard], {}, [&](Endpoint* one) { return mover(one)->member().last_led(); }));
 }
 
 void KeyMoves::add_streams(const ShardMap& first, DataMove& move) const {

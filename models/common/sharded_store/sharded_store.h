@@ -167,7 +167,7 @@ class ShardedStore : public WithMembers<WithClients<structures::StructureServers
   [[nodiscard]] const KeyPlacement& placement() const;
 
   /// Null if keys have never moved.
-  [[nodiscard]] const KeyMoves* moves() const { return moves_.get(); }
+  [[nodiscard]] KeyMoves* moves() const { return moves_.get(); }
 
   /// The shard of a request, as far as callers know; nothing if any shard can serve it. By default
   /// that of its key.

@@ -180,6 +180,22 @@ void add_operations(const OnKeys& on,
   profile.memory_needs.front().bytes += static_cast<double>(hosts) * bytes;
 }
 
+void limit_jump_of_steps(const std::string& owner,
+                         const StepPrograms& programs,
+                         const HoldsKeys& holds,
+                         JumpLimit& limit) {
+  for (const auto& [operation, program] : programs) {
+    if (program.reads_clock) {
+      limit.refuse(owner + "." + operation + " uses now in a formula");
+    }
+  }
+  for (const auto& [name, held] : holds) {
+    if (held.cache == nullptr) {
+      limit.refuse(owner + " holds " + name + ", whose state must be simulated");
+    }
+  }
+}
+
 StepPrograms compile_operations(const OnKeys& on,
                                 const HoldsKeys& holds,
                                 const SettingKeys& settings) {

@@ -12,6 +12,7 @@
 #include "models/common/steps/step_program.h"
 #include "models/common/steps/step_runner.h"
 #include "sim/component/directory.h"
+#include "sim/component/jump_limit.h"
 #include "sim/component/profile.h"
 
 namespace napkin::components {
@@ -40,6 +41,13 @@ void add_operations(const OnKeys& on,
 [[nodiscard]] StepPrograms compile_operations(const OnKeys& on,
                                               const HoldsKeys& holds,
                                               const SettingKeys& settings);
+
+/// Refuses a jump if the steps of the component `owner` depend on the time, or on a held structure
+/// other than a cache.
+void limit_jump_of_steps(const std::string& owner,
+                         const StepPrograms& programs,
+                         const HoldsKeys& holds,
+                         JumpLimit& limit);
 
 /// Runs the operations of a component on one of its hosts.
 class StepRunners {

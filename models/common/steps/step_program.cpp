@@ -48,6 +48,7 @@ class StepCompiler {
     program_.actions = prepare(steps);
     program_.variables = scope_.variables();
     program_.replies = scope_.replies();
+    program_.reads_clock = scope_.reads_clock();
     for (const StepScope::NumberUse& use : scope_.number_uses()) {
       check_number_use(use);
     }

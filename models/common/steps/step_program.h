@@ -81,6 +81,7 @@ struct StepProgram {
   std::size_t variables = 0;     ///< number of variables in a frame
   std::vector<double> settings;  ///< present values, in base units: the first variables
   std::size_t replies = 0;
+  bool reads_clock = false;           ///< a formula uses `now`
   std::vector<const Step*> calls;     ///< call steps, by StepAction::number
   std::vector<const Step*> messages;  ///< publish steps, likewise; and calls with keys
   std::vector<const Step*> blocks;    ///< likewise; and the calls that are not in `calls`

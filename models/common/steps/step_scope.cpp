@@ -48,6 +48,7 @@ std::optional<StepSlot> reply_slot(std::string_view property, std::uint32_t repl
 std::optional<StepSlot> StepScope::find(std::string_view name) {
   const auto own = std::ranges::find(kRequestNames, name, &RequestName::name);
   if (own != kRequestNames.end()) {
+    reads_clock_ = reads_clock_ || own->place == Place::kNow;
     return StepSlot{own->place, 0, own->kind};
   }
   for (std::uint32_t index = 0; index < variables_.size(); ++index) {

@@ -87,6 +87,8 @@ class StepScope {
 
   [[nodiscard]] std::size_t variables() const { return variables_.size(); }
 
+  [[nodiscard]] bool reads_clock() const { return reads_clock_; }
+
   /// Number of replies that a frame keeps; 0 if no step uses one.
   [[nodiscard]] std::size_t replies() const { return asks_ ? replies_.size() : 0; }
 
@@ -97,6 +99,7 @@ class StepScope {
   std::vector<std::string> replies_{"reply"};
   std::vector<NumberUse> number_uses_;
   bool asks_ = false;  // some step uses a reply
+  bool reads_clock_ = false;
 };
 
 /// The value of a slot in base units of its kind.

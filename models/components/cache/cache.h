@@ -47,6 +47,9 @@ class Cache : public WithMembers<WithClients<>>, public ShowsInside {
   void report(ComponentResult& result) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
   void report_notices(Notices& notices) const override;
+
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::optional<std::uint64_t> ring_version() const override;
   [[nodiscard]] RingState key_owners() const override;

@@ -289,7 +289,7 @@ Time Arrivals::next(Time now) {
   if (keys_.every) {
     return add_checked(now, Law::to_duration(keys_.every->sample(random_) / factor_));
   }
-  if (keys_.curve.points.empty() && keys_.spikes.empty()) {
+  if (!follows_calendar()) {
     const double rate = *keys_.poisson * factor_;
     return rate == 0 ? kTimeMax : add_checked(now, step(rate));
   }
@@ -325,13 +325,10 @@ Time Arrivals::next_evenly_spaced(Time now, double rate) {
 Time Arrivals::next_of_changing_rate(Time now) {
   Time candidate = now;
   while (candidate < kNever) {
-    // From `stays_from` on, a spike still ends, but the load no longer rises.
-    const double factor = std::min(spike_factor(keys_, candidate),
-                                   spike_factor(keys_, std::min(candidate, keys_.stays_from))) *
-                          factor_;
+    const double factor = factor_at(candidate);
     const bool is_quick = period_ > Duration::zero() && peak_ * factor * to_seconds(period_) < 1;
     const Time end =
-        std::min(next_spike_after(candidate), is_quick ? kTimeMax : next_point_after(candidate));
+        std::min(next_step_after(candidate), is_quick ? kTimeMax : next_point_after(candidate));
     const double last = curve_rate_at(end == kTimeMax ? candidate : end - Duration{1});
     const double highest = is_quick ? peak_ : std::max(curve_rate_at(candidate), last);
     const Duration wait = highest * factor > 0 ? step(highest * factor) : kNever;
@@ -345,6 +342,20 @@ Time Arrivals::next_of_changing_rate(Time now) {
     }
   }
   return kTimeMax;
+}
+
+/// From `stays_from` on, a spike still ends, but the load no longer rises.
+double Arrivals::factor_at(Time now) const {
+  return std::min(spike_factor(keys_, now), spike_factor(keys_, std::min(now, keys_.stays_from))) *
+         factor_;
+}
+
+double Arrivals::rate_at(Time now) const {
+  const double rate = keys_.trace      ? 0
+                      : keys_.constant ? *keys_.constant
+                      : keys_.every    ? 1e9 / keys_.every->mean()
+                                       : curve_rate_at(now);
+  return rate * factor_at(now);
 }
 
 Duration Arrivals::step(double rate) {
@@ -389,7 +400,7 @@ Time Arrivals::next_point_after(Time now) const {
 }
 
 /// When the next spike begins or ends; kTimeMax after the last.
-Time Arrivals::next_spike_after(Time now) const {
+Time Arrivals::next_step_after(Time now) const {
   Time next = kTimeMax;
   for (const Spike& spike : keys_.spikes) {
     for (const Time change : {spike.at, add_checked(spike.at, spike.lasting)}) {

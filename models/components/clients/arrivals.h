@@ -6,6 +6,7 @@
 #include <vector>    // vector
 
 #include "models/components/clients/load_trace.h"
+#include "sim/component/jump_limit.h"
 #include "sim/component/load_shape.h"
 #include "sim/random/law.h"
 #include "sim/random/random.h"
@@ -98,7 +99,7 @@ void declare(Declaration<ArrivalKeys>& keys);
 ///
 /// A changing rate is a Poisson process thinned from the highest rate of each of its pieces (Lewis
 /// and Shedler, 1979).
-class Arrivals {
+class Arrivals final : public LoadCourse {
  public:
   Arrivals(ArrivalKeys keys, RandomStream random);
 
@@ -118,6 +119,16 @@ class Arrivals {
   /// nothing for other arrivals, whose rate is not one number. Requires: rate >= 0.
   std::optional<double> set_rate(double rate);
 
+  /// True if the rate depends on the date, so that `next` takes and returns dates.
+  [[nodiscard]] bool follows_calendar() const {
+    return !keys_.curve.points.empty() || !keys_.spikes.empty();
+  }
+
+  /// It is 0 for recorded arrivals.
+  [[nodiscard]] double rate_at(Time now) const override;
+  [[nodiscard]] Time next_point_after(Time now) const override;
+  [[nodiscard]] Time next_step_after(Time now) const override;
+
  private:
   /// The state of `constant` since its rate last changed.
   struct Even {
@@ -131,8 +142,7 @@ class Arrivals {
   [[nodiscard]] std::vector<CurvePoint>::const_iterator point_after(Duration within) const;
   [[nodiscard]] Duration within_period(Time now) const;
   [[nodiscard]] double curve_rate_at(Time now) const;
-  [[nodiscard]] Time next_point_after(Time now) const;
-  [[nodiscard]] Time next_spike_after(Time now) const;
+  [[nodiscard]] double factor_at(Time now) const;
   Time next_evenly_spaced(Time now, double rate);
   Time next_of_changing_rate(Time now);
   [[nodiscard]] Duration step(double rate);

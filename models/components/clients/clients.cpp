@@ -29,12 +29,18 @@ class Clients::Source final : public Event {
 
   ~Source() { clients_.kernel().cancel(*this); }
 
-  void schedule() {
-    const Time next = arrivals_.next(clients_.kernel().now());
-    if (next != kTimeMax) {
-      clients_.kernel().schedule_at(next, *this);
+  void schedule() { schedule_after(clients_.kernel().now()); }
+
+  /// Arrivals are independent of each other, so the pending one can be drawn again.
+  void follow_calendar(const World& world) {
+    if (arrivals_.follows_calendar()) {
+      skipped_ = world.calendar().skipped();
+      clients_.kernel().cancel(*this);
+      schedule_after(world.horizon());
     }
   }
+
+  [[nodiscard]] const Arrivals& arrivals() const { return arrivals_; }
 
   double set_factor(double factor) {
     const double before = arrivals_.set_factor(factor);
@@ -72,8 +78,16 @@ class Clients::Source final : public Event {
   [[nodiscard]] std::string describe() const override { return "arrival at " + clients_.name(); }
 
  private:
+  void schedule_after(Time now) {
+    const Time next = arrivals_.next(now + skipped_);
+    if (next != kTimeMax) {
+      clients_.kernel().schedule_at(next - skipped_, *this);
+    }
+  }
+
   Clients& clients_;
   Arrivals arrivals_;
+  Duration skipped_{0};  // the lead of the clock of `arrivals_`
 };
 
 Clients::Clients(const ComponentContext& context, const Options& options)
@@ -211,6 +225,29 @@ void Clients::report_assumptions(std::vector<std::string>& assumptions) const {
 void Clients::report_slow_processes(SlowProcesses& processes) const {
   if (!options_.holds.empty()) {
     devices_->held().report_slow_processes(processes);
+  }
+}
+
+void Clients::limit_jump(JumpLimit& limit) const {
+  limit_jump_of_steps(name(), programs_, options_.holds, limit);
+  if (!options_.holds.empty()) {
+    limit.refuse("the devices of " + name() + " hold data");
+  }
+  if (options_.arrivals && options_.arrivals->trace) {
+    limit.refuse("the arrivals of " + name() + " are recorded");
+  }
+  if (limit.now() - limit.stretch() < options_.ramp_up) {
+    limit.refuse(name() + " is still ramping up");
+  }
+}
+
+const LoadCourse* Clients::load_course() const {
+  return source_ ? &source_->arrivals() : nullptr;
+}
+
+void Clients::follow_calendar() {
+  if (source_) {
+    source_->follow_calendar(region().world());
   }
 }
 

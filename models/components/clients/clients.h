@@ -83,6 +83,9 @@ class Clients final : public Component, public WatchedUsers, private HostListene
   void report_assumptions(std::vector<std::string>& assumptions) const override;
   void report_notices(Notices& notices) const override;
   void report_slow_processes(SlowProcesses& processes) const override;
+  void limit_jump(JumpLimit& limit) const override;
+  [[nodiscard]] const LoadCourse* load_course() const override;
+  void follow_calendar() override;
   void on_failed(Region& here, const FailedRequest& request) const override;
   [[nodiscard]] Target& client_for(Host& caller, const Request& request) override;
 

@@ -1,6 +1,7 @@
 #include "models/components/dns/dns.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "models/common/calls/reached_by_name.h"
 #include "models/common/client/callee.h"
@@ -323,6 +324,26 @@ void Dns::report_slow_processes(SlowProcesses& processes) const {
                    .next_phase = last,
                    .harm_least = last > processes.now() ? 1.0 : 0.0,
                    .is_likely_harmless = last <= processes.now()});
+  }
+}
+
+/// Each resolver keeps its random answer for a time to live, so the shares of the addresses wander.
+/// A stretch needs enough of these times to have their means.
+void Dns::limit_jump(JumpLimit& limit) const {
+  constexpr double kError = 0.03;
+  for (const auto& [operation, record] : records_) {
+    double nearest = HUGE_VAL;
+    for (const Address* const one : record.addresses) {
+      nearest = std::min(nearest, one->distance);
+    }
+    const auto choices = std::ranges::count_if(record.addresses, [&](const Address* one) {
+      return options_.answer != Answer::kNearest || one->distance <= nearest;
+    });
+    const double variance =
+        static_cast<double>(choices - 1) / static_cast<double>(options_.resolvers);
+    limit.need(
+        Law::to_duration(static_cast<double>(options_.ttl.count()) * variance / (kError * kError)),
+        "the answers of " + name() + " change slowly");
   }
 }
 

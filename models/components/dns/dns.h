@@ -66,6 +66,7 @@ class Dns final : public WithClients<> {
   void connect(const Directory& directory) override;
 
   void report_notices(Notices& notices) const override;
+  void limit_jump(JumpLimit& limit) const override;
   void report_slow_processes(SlowProcesses& processes) const override;
   [[nodiscard]] std::string lasting_draw() const override;
 

@@ -191,6 +191,9 @@ class MessageQueue final : public WithMembers<WithClients<>>,
   void add_resources(Time now, std::vector<ResourceState>& resources) const override;
   void audit(std::vector<AuditLine>& lines) const override;
   void report_notices(Notices& notices) const override;
+
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

@@ -49,6 +49,8 @@ class ObjectStore final : public WithClients<> {
   [[nodiscard]] std::string layout() const override;
   [[nodiscard]] std::string lasting_draw() const override;
 
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
  private:
   friend void declare(Measures<ObjectStore>& measures);
 

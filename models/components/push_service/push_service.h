@@ -79,6 +79,9 @@ class PushService final : public ReplicaSet, public ReachedByName, public Lastin
   void restart_statistics() override;
   [[nodiscard]] std::string layout() const override;
   void report_notices(Notices& notices) const override;
+
+  void limit_jump(JumpLimit& /*limit*/) const override {}
+
   void on_failed(Region& here, const FailedRequest& request) const override;
   void reach_by(const Name& name) override;
 

@@ -271,6 +271,23 @@ void declare(Measures<Sql>& measures) {
 }
 
 /// Idle standby copies cause a warning only if the primary is too busy.
+void Sql::limit_jump(JumpLimit& limit) const {
+  if (!options_.tables.empty()) {
+    limit.refuse("the rows of " + name() + " have values, which must be simulated");
+  }
+  if (moves() != nullptr && moves()->is_busy() &&
+      moves()->map().stage == ShardMap::Stage::kSettled) {
+    limit.refuse("the old shards of " + name() + " are deleting their rows");
+  }
+}
+
+void Sql::add_stocks(Time now, std::vector<Stock>& stocks) {
+  ShardedStore::add_stocks(now, stocks);
+  if (moves() != nullptr) {
+    moves()->add_stocks(stocks);
+  }
+}
+
 void Sql::report_notices(Notices& notices) const {
   constexpr double kBusy = 0.8;
   constexpr double kIdle = 0.2;

@@ -126,7 +126,7 @@ void add_rare_requests(const ScenarioPlan& plan, SlowProcesses& all) {
 }
 
 /// A timer is pending until it has acted twice. The time to live of a cache has its own arithmetic.
-void add_timers(const SystemModel& model, SlowProcesses& all) {
+void add_timers(const SystemModel& model, bool has_defaults, SlowProcesses& all) {
   for (const ComponentModel& component : model.components()) {
     std::vector<Fact<Duration>> timers = component.periods;
     for (const auto& lifetime : component.lifetimes) {
@@ -134,12 +134,12 @@ void add_timers(const SystemModel& model, SlowProcesses& all) {
         return cache->rules.ttl_seconds == to_seconds(lifetime.value.value_or(0s));
       };
       if (lifetime.value && std::ranges::none_of(component.profile().caches, has_it)) {
-        timers.push_back({*lifetime.value, lifetime.key});
+        timers.push_back({*lifetime.value, lifetime.key, true});
       }
     }
     for (const Fact<Duration>& timer : timers) {
       const Time second = add_saturating(timer.value, timer.value);
-      if (second > all.now()) {
+      if (second > all.now() && (has_defaults || timer.is_written)) {
         all.add({.type = PhaseType::kTimer,
                  .subject = component.name(),
                  .next_phase = timer.value < all.now() ? second : timer.value,
@@ -187,16 +187,32 @@ bool has_lasting_rates(const ScenarioPlan& plan, const RunResult& result) {
 
 }  // namespace
 
+void add_planned_cycles(const ScenarioPlan& plan, SlowProcesses& all) {
+  add_rare_requests(plan, all);
+  add_timers(SystemModel(plan), false, all);
+}
+
+void add_on_calendar(const SlowProcesses& phases, Duration skipped, SlowProcesses& all) {
+  for (SlowProcess process : phases.all()) {
+    process.next_phase = std::min(process.next_phase, kNever - skipped) + skipped;
+    all.add(std::move(process));
+  }
+}
+
 std::vector<SlowProcess> pending_phases(const ScenarioPlan& plan, const RunResult& result) {
   SlowProcesses all(result.warm_up, result.duration);
   for (const SlowProcess& declared : result.slow_processes) {
     all.add(declared);
   }
   add_credits(result, all);
-  add_long_waits(plan, result, all);
-  add_rare_requests(plan, all);
-  add_timers(SystemModel(plan), all);
-  add_cache_phases(plan, result, all);
+  // These processes stand still in a jump.
+  const Duration skipped = result.skipping.skipped;
+  SlowProcesses unmoved(std::max(result.warm_up - skipped, Duration{0}), result.simulated());
+  add_long_waits(plan, result, unmoved);
+  add_rare_requests(plan, unmoved);
+  add_timers(SystemModel(plan), true, unmoved);
+  add_cache_phases(plan, result, unmoved);
+  add_on_calendar(unmoved, skipped, all);
   add_slow_requests(result, all);
   add_timeline_phases(plan, result, all);
   add_calculated_overloads(plan, result, all);

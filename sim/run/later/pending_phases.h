@@ -31,4 +31,10 @@ void add_calculated_overloads(const ScenarioPlan& plan,
                               const RunResult& result,
                               SlowProcesses& all);
 
+/// Adds the rare requests and the timers that the scenario states.
+void add_planned_cycles(const ScenarioPlan& plan, SlowProcesses& all);
+
+/// Adds phases of the event clock. They come later on the calendar by the time that it has skipped.
+void add_on_calendar(const SlowProcesses& phases, Duration skipped, SlowProcesses& all);
+
 }  // namespace napkin

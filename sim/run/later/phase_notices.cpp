@@ -122,7 +122,7 @@ Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const 
   if (miss.then.verdict == Verdict::kMissed) {
     values.emplace_back("settings", "run.duration=" + until + (miss.since ? " " + warm_up : ""));
   }
-  std::string pattern = "it holds for the written {written}, but not for long: ";
+  std::string pattern = "it holds for the first {written}, but not for long: ";
   if (miss.cause) {
     pattern += std::string(words_of(*miss.cause).clause) + ", and ";
   }

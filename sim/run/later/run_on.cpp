@@ -23,12 +23,21 @@ constexpr int kDoublingsMax = 4;
 
 /// Rounds a time up to one that reads well in a command.
 Time in_round_units(Time time) {
-  const Duration unit = time > 1h ? Duration{1min} : time > 10min ? 10s : time > 10s ? 1s : 100ms;
+  const Duration unit = time > 10min ? Duration{1min} : time > 10s ? 1s : 100ms;
   return (time + unit - Duration{1}) / unit * unit;
 }
 
 bool is_beyond_limit(const ExpectationResult& one) {
   return one.verdict == Verdict::kMissed || one.failed || used_of_limit(one).value_or(0) > 1;
+}
+
+/// True if a jump of the calendar brings the phase nearer.
+bool advances_in_jumps(const SlowProcess& process) {
+  using enum PhaseType;
+  return process.type == kCreditsEnd || process.type == kAllowanceEnds ||
+         process.type == kMemoryFills || process.type == kScaling || process.type == kFaultEnds ||
+         process.type == kReaction || process.type == kRepeatedEvent ||
+         (process.type == kChangeEnds && !process.is_open_ended);
 }
 
 /// Chooses the pauses of the later run, and judges its stretches.
@@ -56,7 +65,15 @@ class PhaseFollower {
 
   LaterCourse run(std::vector<SlowProcess> pending, Replications::Options options) && {
     course_.unreached = std::move(pending);
-    const Pace pace{written_.duration, written_.replicated.front().events};
+    const Pace pace{written_.duration, written_.replicated.front().events, written_.simulated()};
+    const auto needs_jumps = [&](const SlowProcess& one) {
+      return advances_in_jumps(one) && matters(one) && !one.is_likely_harmless &&
+             !is_in_reach(one, pace);
+    };
+    has_skipped_ = written_.skipping.skipped > 0s;
+    skips_ = options.jumps.may_jump &&
+             (has_skipped_ || std::ranges::any_of(course_.unreached, needs_jumps));
+    options.jumps = {.may_jump = skips_};
     if (!next_phase(course_.unreached, pace)) {
       return std::move(course_);
     }
@@ -74,7 +91,7 @@ class PhaseFollower {
     replications.run(1);
     const RunResult& last = replications.results().front();
     course_.audit = last.audit;
-    course_.run.events = last.events;
+    course_.run.events = last.events + last.skipping.pilot_events;
     if (!last.complete) {
       end_with_suspects();
     }
@@ -96,6 +113,7 @@ class PhaseFollower {
   struct Pace {
     Time now{0};
     std::uint64_t events = 0;
+    Duration simulated{0};
   };
 
   /// A window with a start marks the copy that keeps its evidence at a pause.
@@ -113,9 +131,20 @@ class PhaseFollower {
     }
   }
 
-  [[nodiscard]] bool is_affordable(Time until, const Pace& pace) const {
-    return static_cast<double>(pace.events) * to_seconds(until) / to_seconds(pace.now) <=
-           static_cast<double>(effort_);
+  /// The simulated time that the rest of the effort allows.
+  [[nodiscard]] Duration reach(const Pace& pace) const {
+    const auto events = static_cast<double>(pace.events);
+    return time_after(Time{0},
+                      to_seconds(pace.simulated) * (static_cast<double>(effort_) / events - 1));
+  }
+
+  /// With jumps, any time costs about as much as the written run.
+  [[nodiscard]] bool is_affordable(Time until, const Pace& pace, bool skips) const {
+    return std::min(until - pace.now, skips ? written_.simulated() : kNever) <= reach(pace);
+  }
+
+  [[nodiscard]] bool is_affordable(Time until, const Pace& pace, const SlowProcess& process) const {
+    return is_affordable(until, pace, skips_ && advances_in_jumps(process));
   }
 
   [[nodiscard]] bool matters(const SlowProcess& process) const {
@@ -126,7 +155,10 @@ class PhaseFollower {
 
   [[nodiscard]] bool is_in_reach(const SlowProcess& process, const Pace& pace) const {
     const Time phase = std::max(process.next_phase, pace.now);
-    return matters(process) && is_affordable(add_saturating(phase, written_.measured()), pace) &&
+    return matters(process) &&
+           is_affordable(add_saturating(phase, std::min(written_.measured(), written_.simulated())),
+                         pace,
+                         process) &&
            (!process.is_open_ended || phase / kOpenEndedTimes <= written_.duration);
   }
 
@@ -144,11 +176,13 @@ class PhaseFollower {
     }
     length_ = written_.measured();
     faults_end_ = run.duration;
-    return next_pause(pending, {run.duration, run.events}, false);
+    return next_pause(pending, {run.duration, run.events, run.simulated()}, false);
   }
 
   std::optional<Time> go_on(const RunResult& stretch) {
     course_.run.until = stretch.duration;
+    has_skipped_ = has_skipped_ || stretch.skipping.skipped > 0s;
+    skips_ = skips_ && has_skipped_;
     const auto overload = std::ranges::find_if(stretch.overloads, [&](const Overload& one) {
       return !is_described(plan_, stretch, one) &&
              find_in(written_.overloads, one.component, &Overload::component) == nullptr;
@@ -172,7 +206,9 @@ class PhaseFollower {
       return std::nullopt;
     }
     const std::optional<Time> next =
-        next_pause(pending_phases(later_, stretch), {stretch.duration, stretch.events}, is_open);
+        next_pause(pending_phases(later_, stretch),
+                   {stretch.duration, stretch.events, stretch.simulated()},
+                   is_open);
     if (!next) {
       end_with_suspects();
     }
@@ -301,7 +337,7 @@ class PhaseFollower {
     // The process that has just had its phase may no longer declare it.
     const bool has_passed = awaits_state_;
     for (const SlowProcess& one : pending) {
-      if (matters(one) && is_affordable(add_saturating(now, one.period), pace)) {
+      if (matters(one) && is_affordable(add_saturating(now, one.period), pace, one)) {
         period_ = std::max(period_, in_round_units(one.period));
       }
     }
@@ -323,17 +359,22 @@ class PhaseFollower {
     Duration length = leads ? std::max(*phase - now, now / 8) : length_;
     length = period_ > 0s ? (length + period_ - Duration{1}) / period_ * period_
                           : in_round_units(now + length) - now;
+    // A first short stretch shows whether the system allows jumps at all.
+    if (skips_ && !has_skipped_ && length > reach(pace)) {
+      has_part_of_period_ = period_ > 0s;
+      period_ = 0s;
+      return in_round_units(now + std::max(reach(pace) / 4, Duration{1}));
+    }
     // If the effort ends within a period, a part of it still shows the rest of the cycle's harm.
-    has_part_of_period_ = !is_affordable(now + length, pace) && has_passed && period_ > 0s;
+    has_part_of_period_ = !is_affordable(now + length, pace, skips_) && has_passed && period_ > 0s;
     if (has_part_of_period_) {
       constexpr double kShareOfEffort = 0.97;  // the events of a second vary
       const double most =
           kShareOfEffort * static_cast<double>(effort_) / static_cast<double>(pace.events);
-      length =
-          std::chrono::floor<std::chrono::seconds>(time_after(Time{0}, most * to_seconds(now))) -
-          now;
+      const Time end = time_after(now - pace.simulated, most * to_seconds(pace.simulated));
+      length = std::chrono::floor<std::chrono::seconds>(end) - now;
     }
-    if ((has_part_of_period_ && length < length_) || !is_affordable(now + length, pace)) {
+    if ((has_part_of_period_ && length < length_) || !is_affordable(now + length, pace, skips_)) {
       return std::nullopt;
     }
     awaits_state_ = false;
@@ -359,6 +400,8 @@ class PhaseFollower {
   bool awaits_state_ = false;  // the last stretch had a phase, so the next one measures its state
   bool has_part_of_period_ = false;  // the last stretch misstates the share of a cycle
   int doublings_ = 0;
+  bool skips_ = false;  // the later run may skip quiet time
+  bool has_skipped_ = false;
 };
 
 }  // namespace

@@ -47,6 +47,7 @@ void LoadWatch::restart(Time now, Time end) {
   moments_.clear();
   lines_.clear();
   series_.clear();
+  skipped_.clear();
   look(now);
 }
 
@@ -55,6 +56,7 @@ void LoadWatch::look(Time now) {
     return;
   }
   moments_.push_back(now);
+  instant_ = world_.calendar().instant_of(now);
   due_ = add_checked(now, width_);
   for (std::size_t index = 0; index < components_.size(); ++index) {
     const auto& component = components_[index];
@@ -64,7 +66,7 @@ void LoadWatch::look(Time now) {
     }
     look_at(*component);
     std::vector<ResourceState> states;
-    component->add_resources(now, states);
+    component->add_resources(instant_, states);
     look_at(component.get(), std::move(states));
   }
   look_at_links();
@@ -80,29 +82,32 @@ void LoadWatch::look_at(const Component& component) {
     const Station::Counts& counts = station->counts();
     const auto known = cores.find(station);
     const Host* const host = known == cores.end() ? nullptr : known->second;
-    const Time until = std::max(moments_.back(), station->kernel().now());
+    const Time until = std::max(instant_, station->kernel().now());
     Line& line =
         line_of(&component, station->name(), host == nullptr ? station->name() : host->name());
     line.servers = station->servers();
     line.resource = host != nullptr                      ? "cores"
                     : station->name().ends_with(".disk") ? "disk"
                                                          : "servers";
-    line.counts.push_back({.arrived = counts.arrived,
-                           .served = counts.served,
-                           .turned_away = counts.rejected + counts.dropped + refused[host],
-                           .waiting = station->queue().level(),
-                           .busy_ns = station->busy().integral(until),
-                           .stopped_ns = station->standstill().integral(until),
-                           .queue_ns = station->queue().integral(until),
-                           .peaks = station->take_peaks(),
-                           .servers = station->servers()});
+    line.counts.push_back(
+        with_skipped(station->name(),
+                     {.arrived = counts.arrived,
+                      .served = counts.served,
+                      .turned_away = counts.rejected + counts.dropped + refused[host],
+                      .waiting = station->queue().level(),
+                      .busy_ns = station->busy().integral(until),
+                      .stopped_ns = station->standstill().integral(until),
+                      .queue_ns = station->queue().integral(until),
+                      .peaks = peaks_ == Peaks::kTaken ? station->take_peaks() : Station::Peaks{},
+                      .servers = station->servers()}));
   }
   for (const Backlog& backlog : component.backlogs()) {
     line_of(&component, backlog.name, backlog.name)
-        .counts.push_back({.arrived = backlog.arrived,
-                           .served = backlog.done,
-                           .turned_away = backlog.turned_away,
-                           .waiting = backlog.waiting});
+        .counts.push_back(with_skipped(backlog.name,
+                                       {.arrived = backlog.arrived,
+                                        .served = backlog.done,
+                                        .turned_away = backlog.turned_away,
+                                        .waiting = backlog.waiting}));
   }
 }
 

@@ -20,14 +20,18 @@ namespace napkin {
 /// utilisation over time and detects overload.
 ///
 /// A station is overloaded if it is always busy while its queue grows or while it rejects work,
-/// until the end of the run.
+/// until the end of the run. All times are dates.
 class LoadWatch {
  public:
+  /// The stations forget their peaks when they are read, so only one watch may do that.
+  enum class Peaks : bool { kLeft, kTaken };
+
   /// The arguments must outlive the watch.
   LoadWatch(const ScenarioPlan& plan,
             World& world,
-            const std::vector<std::unique_ptr<Component>>& components)
-      : plan_(plan), world_(world), components_(components) {}
+            const std::vector<std::unique_ptr<Component>>& components,
+            Peaks peaks = Peaks::kTaken)
+      : plan_(plan), world_(world), components_(components), peaks_(peaks) {}
 
   /// The name of the component in results that has the lines between regions as its instances.
   static constexpr std::string_view kLinks = "links";
@@ -40,6 +44,13 @@ class LoadWatch {
 
   /// Takes a sample at `now`: due(), or the end of the run.
   void look(Time now);
+
+  /// For a watch that has seen one stretch. Refuses a jump unless all resources have room and all
+  /// backlogs are steady. Returns the highest utilisation of a group of equal resources.
+  [[nodiscard]] double limit_jump(JumpLimit& limit) const;
+
+  /// Estimates the samples of the skipped time from a watch that has seen the stretch.
+  void skip(const Jump& jump, const LoadWatch& stretch);
 
   /// The overloaded stations at the end of the run: the worst one of each component, in the order
   /// of the scenario. Names the event of the timeline that began when the overload did.
@@ -74,6 +85,9 @@ class LoadWatch {
     std::int64_t throttled_periods = 0;
     std::int64_t servers = 0;
     Int128 ahead_ns = 0;  ///< see ResourceState
+
+    /// Adds a multiple of the growth of the counters between two samples.
+    void add(const Count& from, const Count& to, double times);
   };
 
   struct Line {
@@ -92,6 +106,8 @@ class LoadWatch {
   void look_at(const Component& component);
   void look_at(const Component* component, std::vector<ResourceState> states);
   void look_at_links();
+  [[nodiscard]] Count with_skipped(const std::string& key, Count count) const;
+  void add_estimates(const Jump& jump, const LoadWatch& stretch);
   [[nodiscard]] Levels levels_of(const std::vector<const Line*>& lines) const;
   [[nodiscard]] ResourceResult result_of(const Line& line) const;
   Line& line_of(const Component* component, const std::string& key, const std::string& address);
@@ -118,6 +134,9 @@ class LoadWatch {
   const ScenarioPlan& plan_;
   World& world_;
   const std::vector<std::unique_ptr<Component>>& components_;
+  Peaks peaks_;
+  Time instant_{0};                       // of the last sample
+  std::map<std::string, Count> skipped_;  // the growth of each line in the skipped time
   Duration width_{0};
   Time due_{0};
   std::vector<Time> moments_;

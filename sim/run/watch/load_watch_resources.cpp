@@ -103,24 +103,26 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
   std::map<std::string, int> seen;
   for (ResourceState& state : states) {
     std::string key = state.address + " " + state.name;
-    const bool is_idle = state.key.is_bandwidth && static_cast<double>(state.busy_ns) <=
-                                                       kIdleCard * static_cast<double>(now.count());
+    const bool is_idle =
+        state.key.is_bandwidth &&
+        static_cast<double>(state.busy_ns) <= kIdleCard * static_cast<double>(instant_.count());
     if (!state.key.is_bandwidth) {
       key += std::string(static_cast<std::size_t>(seen[key]++), '+');
     } else if (is_idle && !lines_.contains(key)) {
       continue;
     }
     Line& line = line_of(component, key, state.address);
-    Count count{.arrived = state.arrived,
-                .served = state.served,
-                .turned_away = state.refused,
-                .waiting = state.waiting,
-                .busy_ns = state.busy_ns,
-                .queue_ns = state.queue_ns,
-                .periods = state.periods,
-                .throttled_periods = state.throttled_periods,
-                .servers = state.capacity,
-                .ahead_ns = state.ahead_ns};
+    Count count = with_skipped(key,
+                               {.arrived = state.arrived,
+                                .served = state.served,
+                                .turned_away = state.refused,
+                                .waiting = state.waiting,
+                                .busy_ns = state.busy_ns,
+                                .queue_ns = state.queue_ns,
+                                .periods = state.periods,
+                                .throttled_periods = state.throttled_periods,
+                                .servers = state.capacity,
+                                .ahead_ns = state.ahead_ns});
     if (!line.counts.empty()) {
       const Count& before = line.counts.back();
       const std::int64_t width = (now - moments_[moments_.size() - 2]).count();
@@ -129,7 +131,7 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
       }
       count.peaks = {
           std::min(state.capacity,
-                   static_cast<std::int64_t>((state.busy_ns - before.busy_ns + width - 1) / width)),
+                   static_cast<std::int64_t>((count.busy_ns - before.busy_ns + width - 1) / width)),
           std::max(
               {before.waiting,
                state.waiting,
@@ -138,6 +140,9 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
     line.counts.push_back(count);
     line.servers = state.capacity;
     line.resource = state.name;
+    if (state.credits && state.credits->ended) {
+      state.credits->ended = world_.calendar().date_of(*state.credits->ended);
+    }
     line.state = std::move(state);
   }
 }
@@ -145,8 +150,7 @@ void LoadWatch::look_at(const Component* component, std::vector<ResourceState> s
 void LoadWatch::look_at_links() {
   std::vector<ResourceState> states;
   for (std::size_t index = 0; index < plan_.keys.links.size(); ++index) {
-    for (ResourceState& state :
-         link_states(world_, plan_.keys.links[index].between, moments_.back())) {
+    for (ResourceState& state : link_states(world_, plan_.keys.links[index].between, instant_)) {
       state.key.path = fmt::format("links[{}].bandwidth", index);
       states.push_back(std::move(state));
     }

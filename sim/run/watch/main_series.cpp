@@ -1,6 +1,7 @@
 #include "sim/run/watch/main_series.h"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -41,6 +42,13 @@ void MainSeries::look(const Component& component, Time now) {
     live += is_member(component, index) && is_live(component.endpoints()[index]->host()) ? 1 : 0;
   }
   add(kInstancesSeries, "instances", now, live);
+}
+
+void MainSeries::add_estimates(const MainSeries& stretch, Time date) {
+  for (const auto& [name, series] : stretch.series_) {
+    const double sum = std::accumulate(series.values.begin(), series.values.end(), 0.0);
+    add(name, series.unit, date, sum / static_cast<double>(series.values.size()));
+  }
 }
 
 void MainSeries::add(const std::string& name, std::string unit, Time now, double value) {

@@ -16,6 +16,9 @@ class MainSeries {
   /// Adds the values of `component`, which is the same in all calls. Changes nothing in it.
   void look(const Component& component, Time now);
 
+  /// Adds the means of a stretch as the values of a skipped date.
+  void add_estimates(const MainSeries& stretch, Time date);
+
   /// Leaves out the series that are always 0, and a constant number of instances.
   [[nodiscard]] std::vector<NamedSeries> all() const;
 

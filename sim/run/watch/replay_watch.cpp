@@ -4,6 +4,7 @@
 
 #include "sim/component/inside.h"
 #include "sim/component/roster.h"
+#include "sim/stats/weighting.h"
 
 namespace napkin {
 
@@ -121,31 +122,53 @@ ReplayWatch::~ReplayWatch() {
 }
 
 bool ReplayWatch::run_until(Time limit, World::Watch& guard) {
+  const Calendar& calendar = world_.calendar();
   Time stop{0};
   do {
     const bool may_add = extra_frames_ < kExtraFramesMax;
-    const Time event = may_add ? timeline_.due() : kTimeMax;
+    const Time event = may_add ? calendar.instant_of(timeline_.due()) : kTimeMax;
     const Time now = world_.horizon();
-    stop = std::min(
-        limit,
-        std::max(now, std::min({due_, event, add_checked(now, interval_ / kPausesPerFrame)})));
+    stop = std::min(limit,
+                    std::max(now,
+                             std::min({calendar.instant_of(due_),
+                                       event,
+                                       add_checked(now, interval_ / kPausesPerFrame)})));
     if (!world_.run_until(stop, guard)) {
       return false;
     }
     const std::size_t before = std::exchange(decisions_, count_decisions());
-    if (stop >= due_) {
+    const Time date = calendar.date_of(stop);
+    if (date >= due_) {
       due_ = add_checked(due_, interval_);
-      look(stop);
+      look(date);
     } else if (may_add && (stop >= event || decisions_ > before)) {
       ++extra_frames_;
-      look(stop);
+      look(date);
     }
   } while (stop < limit);
   return true;
 }
 
+void ReplayWatch::skip(const Jump& jump) {
+  const Totals now = traffic_totals();
+  const Totals earlier = skipped_;
+  const auto estimate_until = [&](Time date) {
+    const double work = jump.work() * to_seconds(date - jump.since) / to_seconds(jump.skipped);
+    skipped_ = earlier;
+    for (const auto& [ends, total] : now) {
+      skipped_[ends].sent += weighted(total.sent - at_stretch_[ends].sent, work);
+      skipped_[ends].failed += weighted(total.failed - at_stretch_[ends].failed, work);
+    }
+  };
+  for (; due_ < jump.until(); due_ = add_checked(due_, interval_)) {
+    estimate_until(std::max(due_, jump.since));
+    look(due_);
+  }
+  estimate_until(jump.until());
+}
+
 Replay ReplayWatch::finish() {
-  look(std::max(world_.horizon() - Duration{1}, Time{0}));
+  look(std::max(world_.date() - Duration{1}, Time{0}));
   for (auto& [ends, traffic] : traffic_) {
     replay_.traffic.push_back(std::move(traffic));
   }
@@ -207,8 +230,9 @@ void ReplayWatch::look_inside(std::size_t part) {
   }
 }
 
-void ReplayWatch::look_at_traffic() {
-  std::map<std::pair<std::size_t, std::size_t>, TrafficBook::Counts> totals;
+/// They leave out the skipped time.
+ReplayWatch::Totals ReplayWatch::traffic_totals() const {
+  Totals totals;
   for (const TrafficBook& book : books_) {
     for (const auto& [ends, counts] : book.all()) {
       const auto caller = numbers_.find(ends.first);
@@ -220,15 +244,19 @@ void ReplayWatch::look_at_traffic() {
       }
     }
   }
-  for (const auto& [ends, total] : totals) {
+  return totals;
+}
+
+void ReplayWatch::look_at_traffic() {
+  for (const auto& [ends, total] : traffic_totals()) {
     if (traffic_.size() < kTrafficMax && !traffic_.contains(ends)) {
       const std::vector<std::int64_t> none(replay_.times.size() - 1);
       traffic_[ends] = {
           components_[ends.first]->name(), components_[ends.second]->name(), none, none};
     }
     if (const auto found = traffic_.find(ends); found != traffic_.end()) {
-      found->second.sent.push_back(total.sent);
-      found->second.failed.push_back(total.failed);
+      found->second.sent.push_back(total.sent + skipped_[ends].sent);
+      found->second.failed.push_back(total.failed + skipped_[ends].failed);
     }
   }
 }

@@ -31,10 +31,19 @@ class ReplayWatch {
   /// As World::run_until, with pauses for the frames.
   [[nodiscard]] bool run_until(Time limit, World::Watch& guard);
 
+  /// A stretch begins now.
+  void begin_stretch() { at_stretch_ = traffic_totals(); }
+
+  /// Adds the regular frames of a jump that is about to happen.
+  void skip(const Jump& jump);
+
   /// Adds the last frame. Call it once.
   [[nodiscard]] Replay finish();
 
  private:
+  using Totals = std::map<std::pair<std::size_t, std::size_t>, TrafficBook::Counts>;
+
+  [[nodiscard]] Totals traffic_totals() const;
   void look(Time now);
   void look_at_instances();
   void look_inside(std::size_t part);
@@ -45,13 +54,15 @@ class ReplayWatch {
   const std::vector<std::unique_ptr<Component>>& components_;
   const Timeline& timeline_;
   Duration interval_;          // between regular frames
-  Time due_{0};                // the next regular frame
+  Time due_{0};                // the date of the next regular frame
   std::size_t decisions_ = 0;  // at the last pause
   std::size_t extra_frames_ = 0;
   std::vector<TrafficBook> books_;                           // by region
   std::map<const Target*, std::size_t> numbers_;             // of the components; never iterated
   std::vector<std::optional<std::uint64_t>> ring_versions_;  // by component
   std::map<std::pair<std::size_t, std::size_t>, Replay::Traffic> traffic_;
+  Totals at_stretch_;
+  Totals skipped_;
   Replay replay_;
 };
 

@@ -57,6 +57,11 @@ std::size_t whole_windows(const Windows& windows, std::chrono::nanoseconds until
   return static_cast<std::size_t>(std::max<std::int64_t>(1, (measured + width / 2) / width));
 }
 
+bool has_skipped(std::span<const RunResult> replications) {
+  return std::ranges::any_of(replications,
+                             [](const RunResult& one) { return one.skipping.skipped > 0s; });
+}
+
 double wider_by(const Caution& caution, double needed, double worth) {
   return 1 + caution.share * math::pow(needed / worth, caution.power);
 }
@@ -67,7 +72,8 @@ ClusteredOperation::ClusteredOperation(std::span<const RunResult> replications,
                                        std::string_view operation,
                                        double confidence)
     : confidence_(confidence),
-      steady_(replications.front().steady),
+      steady_(replications.front().steady && !has_skipped(replications)),
+      skips_(has_skipped(replications)),
       warmed_up_(!replications.front().warm_up_refused),
       stretches_(stretches_for(replications.size(), steady_)) {
   NAPKIN_ASSERT(confidence > 0 && confidence < 1);
@@ -87,6 +93,13 @@ void ClusteredOperation::add_replication(const RunResult& replication, std::stri
   const bool has_it = measured != replication.operations.end();
   found_ = found_ || has_it;
   mean_withheld_ = has_it ? measured->mean_withheld : mean_withheld_;
+  if (has_it && replication.skipping.skipped > 0s) {  // only whole runs are independent samples
+    all_.push_back({});
+    all_.back().latency = measured->latency;
+    all_.back().failed = measured->tally.finished() - measured->tally.completed;
+    all_.back().seconds = to_seconds(replication.measured());
+    return;
+  }
   const BatchSeries nothing(replication.warm_up);
   const BatchSeries& batches = has_it ? measured->batches : nothing;
   const Windows& windows = batches.latencies.windows();
@@ -128,7 +141,8 @@ Estimate ClusteredOperation::judged(double value,
   Estimate estimate{.value = value};
   if (!has_clusters()) {
     estimate.withheld =
-        fmt::format("the system changes during the measurement: the interval needs {} replications",
+        fmt::format("{}: the interval needs {} replications",
+                    skips_ ? "the run skips time" : "the system changes during the measurement",
                     kReplicationsMin);
     estimate.needs_replications = true;
   } else if (!warmed_up_) {

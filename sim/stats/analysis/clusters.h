@@ -86,6 +86,7 @@ class ClusteredOperation {
 
   double confidence_;
   bool steady_;
+  bool skips_;
   bool warmed_up_;         // according to the warm-up rule
   std::size_t stretches_;  // of each replication
   bool found_ = false;

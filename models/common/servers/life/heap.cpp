@@ -69,6 +69,22 @@ void MemoryLimit::report_slow_processes(SlowProcesses& processes) const {
   }
 }
 
+/// The peaks of the requests in progress reach the limit before their mean does.
+Stock MemoryLimit::leak() {
+  const double held =
+      2 * static_cast<double>(requests_.maximum()) * static_cast<double>(keys_.per_request);
+  return {.name = "memory",
+          .used = leaked_,
+          .left = static_cast<double>(keys_.limit - keys_.base) - held - leaked_,
+          .advance = [this](double used, Duration skipped) {
+            leaked_ += used;
+            started_ -= skipped;
+            if (first_filling_) {
+              first_filling_->next_phase -= skipped;
+            }
+          }};
+}
+
 ResourceState MemoryLimit::state(Time now) const {
   constexpr double kMebibyte = 1024 * 1024;
   return {.name = "memory",

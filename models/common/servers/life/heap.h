@@ -32,6 +32,9 @@ class MemoryLimit final : public HostResource, private HostListener {
 
   void report_slow_processes(SlowProcesses& processes) const override;
 
+  /// The memory that the leak has not yet taken.
+  [[nodiscard]] Stock leak();
+
  private:
   void host_crashed(DiskFate disk) override;
   void host_restarted() override;

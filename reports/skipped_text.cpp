@@ -1,0 +1,21 @@
+#include "reports/skipped_text.h"
+
+#include <fmt/format.h>
+
+#include "sim/base/numbers.h"
+
+namespace napkin::reports {
+
+std::string skipped_text(const RunResult& result) {
+  const Skipping& skipping = result.skipping;
+  if (skipping.skipped == 0s) {
+    return skipping.refusal.empty() ? "" : "No time was skipped, because " + skipping.refusal + ".";
+  }
+  const bool is_little = 2 * skipping.skipped < result.duration && !skipping.refusal.empty();
+  return fmt::format("Simulated: {} of the {}{}. The rest was steady, and is estimated.",
+                     rough_duration(static_cast<double>(result.simulated().count())),
+                     rough_duration(static_cast<double>(result.duration.count())),
+                     is_little ? ", because " + skipping.refusal : "");
+}
+
+}  // namespace napkin::reports

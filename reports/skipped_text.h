@@ -1,0 +1,13 @@
+#pragma once
+
+#include <string>
+
+#include "sim/stats/run_result.h"
+
+namespace napkin::reports {
+
+/// "Simulated: 14min of the 24h. The rest was steady, and is estimated." If the run was asked to
+/// skip time and could hardly do so, it gives the reason. It is empty for any other exact run.
+[[nodiscard]] std::string skipped_text(const RunResult& result);
+
+}  // namespace napkin::reports

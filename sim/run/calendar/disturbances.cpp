@@ -1,0 +1,197 @@
+#include "sim/run/calendar/disturbances.h"
+
+#include <algorithm>
+
+#include "sim/base/ranges.h"
+#include "sim/model/timeline_moves.h"
+#include "sim/run/collect.h"
+#include "sim/run/instances.h"
+#include "sim/run/later/system_timers.h"
+
+namespace napkin {
+
+namespace {
+
+/// The timers that no key states are at most this long, and mostly far shorter.
+constexpr Duration kUnstatedTimersMax = 5min;
+constexpr Duration kUsualUnstatedTimers = 5s;
+
+/// A detector looks only now and then, and a reaction takes further steps.
+Time after_timer(Time start, Duration timer) {
+  return add_saturating(start, std::min(timer, kNever / 2) / 2 * 3);
+}
+
+}  // namespace
+
+Disturbances::Disturbances(const SystemModel& model,
+                           World& world,
+                           const Components& components,
+                           const Timeline& timeline,
+                           const UserLoads& loads)
+    : model_(model),
+      world_(world),
+      components_(components),
+      timeline_(timeline),
+      loads_(loads),
+      calls_(collect_calls(model.plan())),
+      next_step_(loads.next_step_after(Time{0})) {
+  for (const TimelineMove& move : moves_of(model.plan())) {
+    last_move_ = move.copies() ? std::max(last_move_, move.at) : last_move_;
+  }
+}
+
+Duration Disturbances::longest_delay_of(const std::string& component) const {
+  Duration longest{0};
+  if (const ComponentModel* const own = model_.find(component)) {
+    for (const Fact<Duration>& delay : own->delays) {
+      longest = std::max(longest, delay.value);
+    }
+  }
+  return longest;
+}
+
+/// The time after which the callers of a component try a failed server again.
+Duration Disturbances::avoidance_of(const std::string& component) const {
+  Duration longest{0};
+  for (const ComponentResult& one : calls_.components) {
+    const auto calls_it = [&component](const auto& call) { return call.first == component; };
+    if (one.name == component || std::ranges::any_of(one.calls, calls_it)) {
+      longest = std::max(longest, model_.find(one.name)->avoidance);
+    }
+  }
+  return longest;
+}
+
+void Disturbances::look_at_timeline() {
+  const Time changed = timeline_.changed_at();
+  if (std::exchange(timeline_changed_at_, changed) == changed) {
+    return;
+  }
+  calls_.timeline = timeline_.events();
+  Duration timer = std::max(timers_of(model_.plan(), calls_).reaction, kUsualUnstatedTimers);
+  for (const TimelineEvent& event : calls_.timeline) {
+    has_had_fault_ = has_had_fault_ || event.is_fault();
+    for (const std::string& component : event.components) {
+      const Time last = event.until.value_or(kTimeMax) <= changed ? *event.until : event.since;
+      const bool repeats = model_.plan().keys.timeline.at(event.entry).when.at != event.since;
+      hits_[component] = std::max(hits_[component], repeats ? changed : last);
+      timer = std::max(timer, event.verb.is_planned ? longest_delay_of(component) : 0s);
+    }
+  }
+  last_ = std::max(last_, changed);
+  calm_from_ = std::max(calm_from_, after_timer(changed, timer));
+}
+
+void Disturbances::look_at(const ComponentDecision& decision, Time date) {
+  using enum DecisionType;
+  const auto is_one_of = [&decision](std::initializer_list<DecisionType> types) {
+    return std::ranges::count(types, decision.type) > 0;
+  };
+  if (is_one_of({kDeadLetter, kRetiredConnection})) {  // these belong to single requests
+    return;
+  }
+  last_ = std::max(last_, date);
+  if (is_one_of({kScaled, kStarted, kRestarted, kReplaced, kOutOfMemory, kBackedOff})) {
+    hits_[decision.component] = std::max(hits_[decision.component], date);
+    const Duration back_off = decision.type == kBackedOff ? Duration{decision.value * 1ms} : 0s;
+    last_ = std::max(last_, add_saturating(date, back_off + longest_delay_of(decision.component)));
+  } else if (is_one_of({kEjected, kBreakerOpened, kSuspected})) {
+    // A time of avoidance may double with each repetition.
+    const auto [earlier, is_first] = earlier_.try_emplace({decision.type, decision.instance}, date);
+    const Duration again =
+        std::min(2 * (date - std::exchange(earlier->second, date)), kUnstatedTimersMax);
+    calm_from_ =
+        std::max(calm_from_, after_timer(date, std::max(again, avoidance_of(decision.component))));
+  }
+}
+
+void Disturbances::look() {
+  look_at_timeline();
+  for (; next_step_ <= world_.date(); next_step_ = loads_.next_step_after(next_step_)) {
+    last_ = std::max(last_, next_step_);
+  }
+  std::int64_t left_out = 0;
+  for (const auto& region : world_.regions()) {
+    left_out += region->decisions().left_out();
+    for (const ComponentDecision& decision : region->decisions().decisions()) {
+      if (const Time last = std::max(decision.time, decision.last_time); last >= looked_until_) {
+        look_at(decision, world_.calendar().date_of(last));
+      }
+    }
+  }
+  // A full log no longer says what was decided.
+  if (std::exchange(left_out_, left_out) < left_out) {
+    for (const auto& component : components_) {
+      look_at({.type = DecisionType::kScaled, .component = component->name()}, world_.date());
+    }
+  }
+  looked_until_ = world_.horizon();
+}
+
+std::optional<Time> Disturbances::last_hit(const std::string& component) const {
+  const auto hit = hits_.find(component);
+  return hit == hits_.end() ? std::nullopt : std::optional(hit->second);
+}
+
+bool Disturbances::is_active(const TimelineEvent& fault) const {
+  const auto is_down = [&fault](const auto& component) {
+    return fault.components.contains(component->name()) &&
+           !std::ranges::all_of(component->hosts(),
+                                [](const Host* host) { return is_live(*host); });
+  };
+  return fault.verb.harm == Harm::kStops
+             ? std::ranges::any_of(components_, is_down)
+             : fault.verb.harm != Harm::kRepairs && fault.until.value_or(kTimeMax) > world_.date();
+}
+
+void Disturbances::limit_jump(JumpLimit& limit, const std::set<std::string>& advancing) const {
+  limit.end_at(timeline_.due());
+  if (limit.now() < calm_from_) {
+    limit.refuse("the system may still react to a change");
+  }
+  if (limit.now() <= last_move_) {
+    limit.refuse("a later move copies the data that is written until then");
+  }
+  const auto has_state = [this](const std::string& name) {
+    const ComponentModel* const own = model_.find(name);
+    return own == nullptr || !own->profile().are_instances_interchangeable;
+  };
+  std::set<std::string> changing;
+  for (const TimelineEvent& event : timeline_.events()) {
+    const bool is_under_way = event.outcome.state == EventState::kUnderWay;
+    const bool advances = is_under_way && event.components.size() == 1 &&
+                          advancing.contains(*event.components.begin()) &&
+                          changing.insert(*event.components.begin()).second;
+    if ((is_under_way && !advances) || event.outcome.state == EventState::kWaiting) {
+      limit.refuse(event.text + " is under way");
+    }
+    if (!event.is_fault() || !is_active(event)) {
+      continue;
+    }
+    if (timeline_.due() != kTimeMax && event.verb.harm != Harm::kSlows &&
+        (event.components.empty() || std::ranges::any_of(event.components, has_state))) {
+      limit.refuse("the work of a recovery piles up during " + event.text);
+    }
+    for (const std::string& component : event.components) {
+      if (const Duration probes = avoidance_of(component); probes > 0s) {
+        limit.need_period(probes, "callers try the failed servers of " + component + " again");
+      }
+    }
+  }
+}
+
+void Disturbances::limit_harmed_jump(JumpLimit& limit) const {
+  Duration longest = kUnstatedTimersMax;
+  for (const ComponentModel& component : model_.components()) {
+    longest = std::max({longest, longest_delay_of(component.name()), component.avoidance});
+    for (const auto& lifetime : component.lifetimes) {
+      const Duration own = lifetime.value.value_or(0s);
+      longest = own < model_.plan().keys.run.duration ? std::max(longest, own) : longest;
+    }
+  }
+  if (has_had_fault_ && limit.now() < after_timer(timeline_changed_at_, longest)) {
+    limit.refuse("users still suffer from a fault");
+  }
+}
+
+}  // namespace napkin

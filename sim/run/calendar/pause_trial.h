@@ -1,0 +1,31 @@
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "sim/component/component.h"
+#include "sim/model/system_model.h"
+
+namespace napkin {
+
+/// A call whose retries have no budget.
+struct UnlimitedRetry {
+  double attempts = 1;
+  Duration timeout = kNever;  ///< The shortest one of the call, and of the calls behind it.
+};
+
+[[nodiscard]] std::vector<UnlimitedRetry> retries_of(const SystemModel& model);
+
+/// The factor by which retries can multiply the load after such a pause as below. A request that
+/// usually takes at most `slowest` is repeated only if the pause lets a timeout expire.
+[[nodiscard]] double attempts_after_pause(const std::vector<UnlimitedRetry>& retries,
+                                          Duration slowest);
+
+/// Pauses all servers for a second, and runs on. Returns true if the users get their usual service
+/// back. If they do not, a chance burst could start a lasting storm of retries in any skipped hour.
+/// The world is of no further use afterwards.
+[[nodiscard]] bool recovers_from_pause(World& world,
+                                       const std::vector<std::unique_ptr<Component>>& components,
+                                       World::Watch& guard);
+
+}  // namespace napkin

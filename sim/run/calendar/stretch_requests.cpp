@@ -1,0 +1,108 @@
+#include "sim/run/calendar/stretch_requests.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/stats/weighting.h"
+
+namespace napkin {
+
+StretchRequests::StretchRequests(const std::vector<std::unique_ptr<Component>>& components) {
+  for (const auto& component : components) {
+    for (const auto& recorder : component->recorders()) {
+      operations_.push_back({.recorder = recorder.get()});
+    }
+  }
+}
+
+void StretchRequests::begin() {
+  for (Operation& one : operations_) {
+    one.first_tally = one.recorder->tally();
+    one.first = one.recorder->evidence();
+  }
+}
+
+void StretchRequests::end_half() {
+  for (Operation& one : operations_) {
+    const Tally tally = one.recorder->tally();
+    one.failed_in_half = tally.finished() - tally.completed - one.first.failed;
+  }
+}
+
+void StretchRequests::end() {
+  for (Operation& one : operations_) {
+    one.stretch = one.recorder->evidence();
+    one.stretch.subtract(one.first);
+  }
+}
+
+double StretchRequests::finished() const {
+  std::int64_t sum = 0;
+  for (const Operation& one : operations_) {
+    sum += one.stretch.finished();
+  }
+  return static_cast<double>(sum);
+}
+
+Duration StretchRequests::slowest() const {
+  constexpr double kQuantile = 0.999;
+  std::int64_t slowest = 0;
+  for (const Operation& one : operations_) {
+    slowest = std::max(
+        {slowest, one.stretch.latency.value_at_quantile(kQuantile), one.stretch.open.max()});
+  }
+  return Duration{slowest};
+}
+
+void StretchRequests::limit_jump(JumpLimit& limit) const {
+  constexpr double kRequestsMin = 1000;
+  constexpr double kGrowthMax = 16;
+  constexpr int kTimesSlowest = 4;
+  constexpr double kDeviations = 4;
+  const double times = std::min(kRequestsMin / std::max(finished(), 1.0), kGrowthMax);
+  limit.need(Law::to_duration(times * static_cast<double>(limit.stretch().count())),
+             "there are too few requests");
+  limit.need(kTimesSlowest * std::min(slowest(), kNever / kTimesSlowest),
+             "the slowest requests take too long");
+  for (const Operation& one : operations_) {
+    const auto failed = static_cast<double>(one.stretch.failed);
+    const double difference = std::abs(2 * static_cast<double>(one.failed_in_half) - failed);
+    if (difference > std::max(kDeviations * std::sqrt(failed), failed / 4)) {
+      limit.need(2 * limit.stretch(),
+                 "the failures of " + one.recorder->name() + " come in bursts");
+    }
+  }
+}
+
+void StretchRequests::take_as_usual() {
+  for (Operation& one : operations_) {
+    one.usually_failed = Fraction{static_cast<double>(one.stretch.failed),
+                                  static_cast<double>(one.stretch.finished())}
+                             .value();
+    one.usually_slow = Duration{one.stretch.latency.value_at_quantile(0.99)};
+  }
+}
+
+bool StretchRequests::is_harmed() const {
+  constexpr double kSlowShare = 0.01;
+  constexpr double kChance = 4;
+  return std::ranges::any_of(operations_, [](const Operation& one) {
+    const Histogram& latency = one.stretch.latency;
+    const Duration slow = std::max<Duration>(kNoticedDelay, 3 * one.usually_slow);
+    const auto delayed =
+        static_cast<double>(latency.count() - latency.count_at_or_below(slow.count()));
+    const auto all = static_cast<double>(one.stretch.finished());
+    return delayed > kSlowShare * all + kChance ||
+           static_cast<double>(one.stretch.failed) > 2 * one.usually_failed * all + kChance;
+  });
+}
+
+void StretchRequests::skip(const Jump& jump) {
+  for (Operation& one : operations_) {
+    one.recorder->skip(jump,
+                       weighted_change(one.first_tally, one.recorder->tally(), jump.work()),
+                       weighted(one.stretch.latency, jump.work()));
+  }
+}
+
+}  // namespace napkin

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "sim/component/component.h"
+
+namespace napkin {
+
+/// The requests of the users in the present stretch.
+class StretchRequests {
+ public:
+  /// The components must outlive it, and be connected.
+  explicit StretchRequests(const std::vector<std::unique_ptr<Component>>& components);
+
+  void begin();
+  void end_half();
+  void end();
+
+  /// The following ones need a stretch that has ended.
+  [[nodiscard]] double finished() const;
+
+  /// The time that the slowest requests take, also those that have not ended.
+  [[nodiscard]] Duration slowest() const;
+
+  /// A stretch needs enough requests, time for the slowest ones, and equal failures in its halves.
+  void limit_jump(JumpLimit& limit) const;
+
+  /// Remembers this stretch as one without any fault.
+  void take_as_usual();
+
+  /// True if clearly more requests fail or are slow than usual.
+  [[nodiscard]] bool is_harmed() const;
+
+  /// Gives each recorder its estimate.
+  void skip(const Jump& jump);
+
+ private:
+  struct Operation {
+    OperationRecorder* recorder = nullptr;
+    Tally first_tally{};
+    Evidence first{};
+    std::int64_t failed_in_half = 0;
+    Evidence stretch{};
+    double usually_failed = 0;  // a share
+    Duration usually_slow{0};   // the 99th percentile
+  };
+
+  std::vector<Operation> operations_;
+};
+
+}  // namespace napkin
