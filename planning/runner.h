@@ -69,11 +69,15 @@ struct SearchEffort {
   std::uint64_t variants = 0;
   std::uint64_t runs = 0;
   std::uint64_t events = 0;
+  double seconds = 0;  ///< of all runs
+  double skipped_seconds = 0;
 
   SearchEffort& operator+=(const SearchEffort& other) {
     variants += other.variants;
     runs += other.runs;
     events += other.events;
+    seconds += other.seconds;
+    skipped_seconds += other.skipped_seconds;
     return *this;
   }
 };

@@ -229,6 +229,8 @@ RunResult Trials::run(const CompiledScenario& scenario,
   }
   ++effort_.variants;
   effort_.runs += result.replications;
+  effort_.seconds += result.replications * to_seconds(result.duration);
+  effort_.skipped_seconds += result.replications * to_seconds(result.skipping.skipped);
   effort_.events += result.events + result.later_run.events + result.skipping.pilot_events;
   return result;
 }

@@ -34,8 +34,8 @@ auto fields_of(Notice& one) {
 }
 
 auto fields_of(planning::SearchEffort& one) {
-  auto& [a, b, c] = one;
-  return std::tie(a, b, c);
+  auto& [a, b, c, d, e] = one;
+  return std::tie(a, b, c, d, e);
 }
 
 auto fields_of(planning::Outage& one) {

@@ -28,6 +28,13 @@ std::unique_ptr<algorithms::Limiter> make(const RateLimiter::Options& options) {
                                   {.rate = rate, .burst = options.burst.value_or(0)});
 }
 
+constexpr Duration kShortWindow = 10s;
+
+/// True if the use of one interval counts against the rest of it, whatever the mean rate is.
+bool has_windows(const RateLimiter::Options& options) {
+  return options.in_batches || options.algorithm.find("window") != std::string::npos;
+}
+
 structures::AllowanceWatch watch_of(const RateLimiter::Options& options, Time since) {
   return structures::AllowanceWatch({options.algorithm, options.limit, options.per, options.burst},
                                     since);
@@ -275,12 +282,14 @@ Duration RateLimiter::refill_time() const {
                           (options_.in_batches ? std::ceil(periods) : periods));
 }
 
-/// A small allowance stays as it is, so the stretch must show how often it runs out.
+/// A small allowance stays as it is, so the stretch must show how often it runs out. That also
+/// holds for a short window.
 void RateLimiter::limit_jump(JumpLimit& limit) const {
   constexpr double kRefills = 4;
-  if (!has_stock()) {
-    limit.need(Law::to_duration(kRefills * static_cast<double>(refill_time().count())),
-               "the allowance of " + name() + " refills slowly");
+  if (!has_stock() || (has_windows(options_) && options_.per <= kShortWindow)) {
+    limit.need(
+        Law::to_duration((has_stock() ? 1 : kRefills) * static_cast<double>(refill_time().count())),
+        "the allowance of " + name() + " refills slowly");
   }
   if (awaits_refill()) {
     limit.end_at(refused_until_ - skipped_ + region().world().calendar().skipped());
@@ -299,8 +308,7 @@ void RateLimiter::add_stocks(Time now, std::vector<Stock>& stocks) {
          .used = static_cast<double>(admitted_ever_),
          .left = static_cast<double>(limiter_->remaining(now + skipped_)),
          .refill = static_cast<double>(options_.limit) / to_seconds(options_.per),
-         .refills_at_once =
-             options_.in_batches || options_.algorithm.find("window") != std::string::npos,
+         .refills_at_once = has_windows(options_) && options_.per > kShortWindow,
          .advance = [this](double used, Duration skipped) { advance(used, skipped); }});
   }
 }

@@ -29,11 +29,16 @@ Json answer_json(double answer) {
 }  // namespace
 
 std::string effort_text(const planning::SearchEffort& effort) {
-  return fmt::format("{} {}, {} runs, {} events",
+  const std::string estimated = effort.skipped_seconds > 0
+                                    ? fmt::format("; {} of their time was steady, and is estimated",
+                                                  percent(effort.skipped_seconds / effort.seconds))
+                                    : "";
+  return fmt::format("{} {}, {} runs, {} events{}",
                      effort.variants,
                      effort.variants == 1 ? "variant" : "variants",
                      grouped(effort.runs),
-                     grouped(effort.events));
+                     grouped(effort.events),
+                     estimated);
 }
 
 std::string trouble_text(const planning::Shortfall& shortfall) {

@@ -31,7 +31,8 @@ OperationRecorder::OperationRecorder(Region& region, std::string component, std:
     : region_(region),
       component_(std::move(component)),
       name_(std::move(name)),
-      batches_(region.measured_since()),
+      batches_(region.world().calendar().date_of(region.measured_since())),
+      skipped_(region.world().calendar().skipped()),
       traces_kept_({.seed = region.seed()}),
       traces_(traces_kept_),
       sample_({.seed = region.seed()}) {}

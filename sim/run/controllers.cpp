@@ -440,9 +440,9 @@ void Controllers::read_stretch(bool begins) {
   }
 }
 
-Time Controllers::decide_skipped(const Jump& jump, const MeanLoad& load) {
+Time Controllers::decide_skipped(const Jump& jump, double seen, const MeanLoad& load) {
   for (const auto& loop : loops_) {
-    loop->accept_stretch(jump.stretch, load(jump.since - jump.stretch, jump.since));
+    loop->accept_stretch(jump.stretch, seen);
   }
   while (true) {
     const Time until = std::min(jump.until(), next_change());

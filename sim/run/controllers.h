@@ -47,8 +47,8 @@ class Controllers {
   void read_stretch(bool begins);
 
   /// Makes the decisions of a jump that is about to happen. Returns its end, which is earlier if a
-  /// change takes effect.
-  [[nodiscard]] Time decide_skipped(const Jump& jump, const MeanLoad& load);
+  /// change takes effect. `seen` is the load of the stretch.
+  [[nodiscard]] Time decide_skipped(const Jump& jump, double seen, const MeanLoad& load);
 
   /// Schedules the changes again after the jump.
   void follow_calendar(const Jump& jump);

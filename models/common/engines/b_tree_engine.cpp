@@ -73,6 +73,7 @@ BTreeEngine::BTreeEngine(Host& host,
       leaves_({.rows = table.rows_here(), .rows_per_leaf = layout.rows_per_leaf, .ids = keys.ids}),
       pool_(std::max(keys.pool / keys.page, layout.inner_pages + 1) - layout.inner_pages,
             leaves_.pages()) {
+  watch_pool(keys.pool / keys.page);
   defer_writes({.after_changes = kWriteFrom * static_cast<double>(keys.log) /
                                  static_cast<double>(record_bytes()),
                 .accesses = 1,
@@ -96,7 +97,7 @@ Task<void> BTreeEngine::read(Row row, std::uint64_t rows) {
       co_await write_page();
     }
     if (use.is_missing) {
-      ++counts_.disk_reads;
+      count_miss();
       co_await disk().access(keys_.page);
     }
   }

@@ -62,6 +62,7 @@ LogStructuredEngine::LogStructuredEngine(Host& host,
              .has_filters = keys.filters,
              .compaction = {.level_1_bytes_max = kMemtablesInLevel1 * keys.memtable}}),
       pool_(keys.pool / kBlockBytes, runs_.first_blocks()) {
+  watch_pool(keys.pool / kBlockBytes);
   constexpr double kRewritesOfRow = 10;
   const auto row_bytes = static_cast<double>(table.row_bytes);
   defer_writes(
@@ -83,9 +84,14 @@ Task<void> LogStructuredEngine::read(Row row, std::uint64_t rows) {
   } else {
     runs_.scan(place_of(row), rows, blocks_);
   }
-  auto missing = std::ranges::count_if(
-      blocks_, [this](std::uint64_t block) { return pool_.use(block).is_missing; });
-  for (counts_.disk_reads += missing; missing > 0; --missing) {
+  std::size_t missing = 0;
+  for (const std::uint64_t block : blocks_) {
+    if (pool_.use(block).is_missing) {
+      count_miss();
+      ++missing;
+    }
+  }
+  for (; missing > 0; --missing) {
     co_await disk().access(kBlockBytes);
   }
 }

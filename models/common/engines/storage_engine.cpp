@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/common/engines/pool_turnover.h"
+
 namespace napkin::components {
 
 namespace {
@@ -51,6 +53,16 @@ void StorageEngine::defer_writes(const Rewriting& rewriting) {
   host_.resources().push_back(deferred_);
 }
 
+void StorageEngine::watch_pool(std::uint64_t pages) {
+  turnover_ = std::make_shared<PoolTurnover>(pages);
+  host_.resources().push_back(turnover_);
+}
+
+void StorageEngine::count_miss() {
+  ++counts_.disk_reads;
+  turnover_->count_miss(host_.kernel().now());
+}
+
 void StorageEngine::count_change() {
   deferred_->count_change();
   counts_.bytes_changed += static_cast<std::int64_t>(table_.row_bytes);
@@ -72,6 +84,7 @@ Task<void> StorageEngine::until_ready() {
 }
 
 void StorageEngine::host_crashed(DiskFate) {
+  turnover_->restart();
   is_ready_ = false;
 }
 

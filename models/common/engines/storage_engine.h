@@ -11,6 +11,8 @@
 
 namespace napkin::components {
 
+class PoolTurnover;
+
 /// The rows of a table on one server, for its storage engine.
 struct StoredTable {
   std::uint64_t first_key = 0;     ///< smaller keys are on other servers
@@ -93,6 +95,12 @@ class StorageEngine : private HostListener {
 
   void count_change();
 
+  /// Each engine calls it once, before its first read.
+  void watch_pool(std::uint64_t pages);
+
+  /// A read has not found its page in the pool.
+  void count_miss();
+
   /// Moves `bytes` from or to neighbouring blocks. Other accesses take turns with the parts.
   [[nodiscard]] Task<void> transfer(std::uint64_t bytes);
 
@@ -117,6 +125,7 @@ class StorageEngine : private HostListener {
   algorithms::RowOrder order_;
   std::uint64_t part_bytes_;  // of a transfer
   std::shared_ptr<DeferredWrites> deferred_;
+  std::shared_ptr<PoolTurnover> turnover_;
   bool is_ready_ = true;
   Signal ready_;
 };

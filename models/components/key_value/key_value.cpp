@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/common/calls/caller_pool.h"
+#include "models/common/engines/pool_turnover.h"
 #include "sim/base/ranges.h"
 #include "sim/component/simulator_limit.h"
 #include "sim/net/model_path.h"
@@ -329,6 +330,10 @@ void KeyValue::report_siblings(Notices& notices) const {
 std::vector<Safeguard> KeyValue::safeguards() const {
   const bool helps = options_.total_copies() > 2 && options_.w.copies == 1 && !options_.w.is_local;
   return {{Safeguard::Against::kLostWrites, helps ? "w=2" : ""}};
+}
+
+void KeyValue::limit_jump(JumpLimit& limit) const {
+  PoolTurnover::limit_jump(*this, limit);
 }
 
 }  // namespace napkin::components

@@ -76,9 +76,7 @@ class KeyValue final : public WithMembers<WithClients<>>,
   void report(ComponentResult& result) const override { result.moves = all_moves(); }
 
   void report_notices(Notices& notices) const override;
-
-  void limit_jump(JumpLimit& /*limit*/) const override {}
-
+  void limit_jump(JumpLimit& limit) const override;
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

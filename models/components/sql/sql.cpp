@@ -5,6 +5,7 @@
 
 #include "models/algorithms/placement/balance.h"
 #include "models/common/control/control_group.h"
+#include "models/common/engines/pool_turnover.h"
 #include "models/common/replication/shard_member.h"
 #include "models/common/resharding/key_moves.h"
 #include "models/components/sql/planned_moves.h"
@@ -272,6 +273,7 @@ void declare(Measures<Sql>& measures) {
 
 /// Idle standby copies cause a warning only if the primary is too busy.
 void Sql::limit_jump(JumpLimit& limit) const {
+  PoolTurnover::limit_jump(*this, limit);
   if (!options_.tables.empty()) {
     limit.refuse("the rows of " + name() + " have values, which must be simulated");
   }

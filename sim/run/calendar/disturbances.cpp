@@ -168,6 +168,9 @@ void Disturbances::limit_jump(JumpLimit& limit, const std::set<std::string>& adv
     if (!event.is_fault() || !is_active(event)) {
       continue;
     }
+    if (event.verb.harm == Harm::kOther && !event.verb.is_moment) {
+      limit.refuse("the effect of " + event.text + " may grow with time");
+    }
     if (timeline_.due() != kTimeMax && event.verb.harm != Harm::kSlows &&
         (event.components.empty() || std::ranges::any_of(event.components, has_state))) {
       limit.refuse("the work of a recovery piles up during " + event.text);

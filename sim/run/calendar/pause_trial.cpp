@@ -1,6 +1,7 @@
 #include "sim/run/calendar/pause_trial.h"
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 #include <optional>
 #include <set>
@@ -17,7 +18,7 @@ constexpr Duration kPause = 1s;
 void add_timeouts(const SystemModel& model,
                   const CallModel& call,
                   std::set<std::string>& seen,
-                  UnlimitedRetry& retry) {
+                  RetriedCall& retry) {
   if (call.timeout) {
     retry.timeout = std::min(retry.timeout, call.timeout->value);
   }
@@ -62,13 +63,14 @@ std::optional<SecondOfService> run_a_second(
 }  // namespace
 
 /// A timeout that only a run knows may be short.
-std::vector<UnlimitedRetry> retries_of(const SystemModel& model) {
-  std::vector<UnlimitedRetry> retries;
+std::vector<RetriedCall> retries_of(const SystemModel& model) {
+  std::vector<RetriedCall> retries;
   for (const ComponentModel& component : model.components()) {
     for (const CallModel& call : component.calls) {
-      if (call.may_storm()) {
-        UnlimitedRetry retry{static_cast<double>(call.retries.value) + 1,
-                             call.timeout ? kNever : 0s};
+      if (call.retries.value > 0) {
+        const double more =
+            std::min(static_cast<double>(call.retries.value), call.budget.value.value_or(HUGE_VAL));
+        RetriedCall retry{1 + more, call.timeout ? kNever : 0s};
         std::set<std::string> seen;
         add_timeouts(model, call, seen, retry);
         retries.push_back(retry);
@@ -79,9 +81,9 @@ std::vector<UnlimitedRetry> retries_of(const SystemModel& model) {
 }
 
 /// The retries of several levels multiply.
-double attempts_after_pause(const std::vector<UnlimitedRetry>& retries, Duration slowest) {
+double attempts_after_pause(const std::vector<RetriedCall>& retries, Duration slowest) {
   double attempts = 1;
-  for (const UnlimitedRetry& retry : retries) {
+  for (const RetriedCall& retry : retries) {
     attempts *= retry.timeout / 2 < kPause + slowest ? retry.attempts : 1;
   }
   return attempts;

@@ -8,17 +8,17 @@
 
 namespace napkin {
 
-/// A call whose retries have no budget.
-struct UnlimitedRetry {
-  double attempts = 1;
+/// A call with retries.
+struct RetriedCall {
+  double attempts = 1;        ///< The most for each request, within its budget.
   Duration timeout = kNever;  ///< The shortest one of the call, and of the calls behind it.
 };
 
-[[nodiscard]] std::vector<UnlimitedRetry> retries_of(const SystemModel& model);
+[[nodiscard]] std::vector<RetriedCall> retries_of(const SystemModel& model);
 
 /// The factor by which retries can multiply the load after such a pause as below. A request that
 /// usually takes at most `slowest` is repeated only if the pause lets a timeout expire.
-[[nodiscard]] double attempts_after_pause(const std::vector<UnlimitedRetry>& retries,
+[[nodiscard]] double attempts_after_pause(const std::vector<RetriedCall>& retries,
                                           Duration slowest);
 
 /// Pauses all servers for a second, and runs on. Returns true if the users get their usual service

@@ -6,6 +6,7 @@
 
 #include "sim/run/calendar/dated_result.h"
 #include "sim/run/calendar/measure_stretch.h"
+#include "sim/run/calendar/times.h"
 #include "sim/run/collect.h"
 #include "sim/stats/fullness.h"
 
@@ -19,9 +20,17 @@ constexpr Duration kWarmUpMin = 500ms;
 constexpr std::int64_t kJumpMin = 2;
 /// The simulated requests that the whole run needs, also if no objective asks for them.
 constexpr double kRequestsOfRun = 10'000;
+/// The same for the time in which a stock is used up, which is then known to about 1%.
+constexpr double kRequestsOfStock = 20'000;
 
-Duration times(Duration time, double factor) {
-  return Law::to_duration(static_cast<double>(time.count()) * factor);
+/// It is 0 if each window is the whole run.
+Time last_edge_of_windows(const ScenarioPlan& plan) {
+  Time last{0};
+  for (const Measure* const measure : plan.measures()) {
+    last = std::max(
+        {last, measure->window.start.value_or(Time{0}), measure->window.end.value_or(Time{0})});
+  }
+  return last;
 }
 
 /// The queues of a busy system react strongly to its load.
@@ -145,7 +154,7 @@ void Skipper::plan_stretch(Time until, Time end) {
   }
   if (!limit.refusal().empty()) {
     wait(limit.refusal(), !is_short);
-    due_ = is_short ? now + Duration{1} : due_;
+    due_ = is_short ? now + kStretchMin / 10 : due_;
   } else if (limit.until() - now < (1 + kJumpMin) * length) {
     wait(reason_.empty() ? "no quiet time is long enough" : std::string(reason_), true);
   } else {
@@ -195,7 +204,7 @@ double Skipper::limit_by_stretch(const Stretch& stretch,
     disturbances_.limit_harmed_jump(limit);
   }
   run_.measurement.limit_jump(limit);
-  stocks_.limit_jump(limit);
+  stocks_.limit_jump(last_edge_of_windows(run_.plan), limit);
   slow_states_.limit_by_caches(stretch.counts.all, now.all, end, limit);
   slow_states_.limit_by_moves(now.all, end, limit);
   loads_.limit_jump(load_change_max(busiest), limit);
@@ -264,9 +273,10 @@ void Skipper::end_stretch(Time until, Time end) {
   }
   const Duration room = limit.until() - limit.now();
   const double dependence = dependence_at(busiest);
-  const Duration longest =
-      std::min(run_.measurement.longest_jump(dependence),
-               times(end, requests_.finished() / (kRequestsOfRun * dependence)));
+  const Duration longest = std::min(
+      {run_.measurement.longest_jump(dependence),
+       times(end, requests_.finished() / (kRequestsOfRun * dependence)),
+       times(stocks_.shortest_life(stretch.length), requests_.finished() / kRequestsOfStock)});
   const Duration skipped = room <= longest && limit.until() == end
                                ? room
                                : in_whole_periods(std::min(room, longest), limit.period());
@@ -296,8 +306,11 @@ void Skipper::jump(const Stretch& stretch, const SkippedWork::Counts& now, Durat
   Jump jump{
       .at = world.horizon(), .stretch = stretch.length, .since = world.date(), .skipped = skipped};
   const auto load = [this](Time since, Time until) { return loads_.mean(since, until); };
-  jump.skipped = run_.controllers.decide_skipped(jump, load) - jump.since;
-  jump.load = load(jump.since, jump.until()) / load(stretch.since, jump.since);
+  // The skipped time has the expected requests, however many the stretch has had by chance.
+  const double seen = load(stretch.since, jump.since) *
+                      loads_.luck(requests_.sent_by_open_loops(), stretch.since, jump.since);
+  jump.skipped = run_.controllers.decide_skipped(jump, seen, load) - jump.since;
+  jump.load = load(jump.since, jump.until()) / seen;
   requests_.skip(jump);
   stocks_.skip(jump);
   work_.add(jump, stretch.counts, now);

@@ -112,7 +112,7 @@ class Skipper {
   Duration warm_up_;      // from a disturbance to a stretch
   Time disturbed_at_{0};
   Time waits_since_{0};  // the end of the last jump, or the last disturbance
-  std::vector<UnlimitedRetry> retries_;
+  std::vector<RetriedCall> retries_;
   Duration beat_;                    // a multiple of the usual periods of detectors
   Time tried_system_ = Time::min();  // the last change of the timeline before the trials of a pause
   double recovers_until_ = 0;        // a utilisation

@@ -6,6 +6,7 @@
 #include "sim/base/ranges.h"
 #include "sim/model/first_traffic.h"
 #include "sim/random/math.h"
+#include "sim/run/calendar/times.h"
 #include "sim/run/later/later_objectives.h"
 #include "sim/run/later/pending_phases.h"
 
@@ -16,7 +17,7 @@ namespace {
 /// A window that is only a part of the run may have all the harm of a cycle.
 double least_harm_of(const ScenarioPlan& plan) {
   constexpr double kWithoutObjectives = 0.01;
-  constexpr double kMargin = 10;
+  constexpr double kTimesLess = 10;
   double least = kWithoutObjectives;
   for (const Expectation& objective : plan.expectations) {
     const TimeWindow& window = objective.measure.window;
@@ -26,7 +27,23 @@ double least_harm_of(const ScenarioPlan& plan) {
         std::clamp(to_seconds(length) / to_seconds(plan.keys.run.duration), 0.0, 1.0);
     least = std::min(least, allowance_of(objective) * share);
   }
-  return least / kMargin;
+  return least / kTimesLess;
+}
+
+bool is_driven_by_requests(const SlowProcess& process) {
+  return process.type == PhaseType::kCollection || process.type == PhaseType::kEngineWrites;
+}
+
+std::string reason_of(const SlowProcess& process) {
+  using enum PhaseType;
+  return process.type == kTimer ? process.detail + " acts only now and then"
+         : process.type == kRareRequest
+             ? process.subject + " calls " + process.detail + " only now and then"
+         : process.type == kCollection
+             ? "the garbage collector of " + process.subject + " pauses only now and then"
+         : process.type == kEngineWrites
+             ? "the storage engine of " + process.subject + " rewrites its data only now and then"
+             : process.subject + " is not in its steady state";
 }
 
 /// See first_traffic.
@@ -94,13 +111,36 @@ void SlowStates::add_phases(const SlowProcesses& processes) {
     if (process.type == PhaseType::kAllowanceEnds || process.type == PhaseType::kMemoryFills) {
       continue;
     }
-    std::erase_if(phases_, [&process](const SlowProcess& one) {
-      return one.type == process.type && one.subject == process.subject &&
-             one.detail == process.detail;
+    const auto known = std::ranges::find_if(phases_, [&process](const Phase& one) {
+      return one.process.type == process.type && one.process.subject == process.subject &&
+             one.process.detail == process.detail;
     });
-    if (process.harm_most > harm_min_) {
-      phases_.push_back(process);
+    if (known != phases_.end()) {
+      phases_.erase(known);
     }
+    if (process.harm_most > harm_min_) {
+      phases_.push_back({process, loads_.mean(Time{0}, world_.date()) / first_load_});
+    }
+  }
+}
+
+/// The period of a cycle that the requests drive is known only roughly, and changes with the load.
+/// Its stretch needs so many periods that one more or less does not matter.
+void SlowStates::limit_by_phase(const Phase& phase, Time end, JumpLimit& limit) const {
+  constexpr double kDrivenPeriods = 20;
+  constexpr double kEarliest = 0.8;
+  const SlowProcess& process = phase.process;
+  const bool is_driven = is_driven_by_requests(process);
+  const double slower = is_driven ? phase.load / load_of(limit) : 1;
+  if (times(process.next_phase, is_driven ? kEarliest * std::min(slower, 1.0) : 1) > end) {
+    return;
+  }
+  if (process.period > 0s && !is_driven) {
+    limit.need_period(process.period, reason_of(process));
+  } else if (process.period > 0s) {
+    limit.need(times(process.period, kDrivenPeriods * slower), reason_of(process));
+  } else if (limit.now() - world_.calendar().skipped() - limit.stretch() < process.next_phase) {
+    limit.refuse(reason_of(process));
   }
 }
 
@@ -118,19 +158,8 @@ void SlowStates::limit_jump(Time end, JumpLimit& limit) {
                "the longest work of " + work.component + " is rare");
   }
   add_phases(declared_phases(components_, Time{0}, world_.horizon()));
-  const Time now = limit.now() - world_.calendar().skipped();
-  for (const SlowProcess& process : phases_) {
-    if (process.next_phase > end) {
-      continue;
-    }
-    const std::string reason =
-        (process.type == PhaseType::kTimer ? process.detail : process.subject) +
-        " acts only now and then";
-    if (process.period > 0s) {
-      limit.need_period(process.period, reason);
-    } else if (now - limit.stretch() < process.next_phase) {
-      limit.refuse(reason);
-    }
+  for (const Phase& phase : phases_) {
+    limit_by_phase(phase, end, limit);
   }
 }
 
@@ -164,16 +193,16 @@ void SlowStates::limit_by_cache(std::size_t index,
   }
   const std::string name = first.common_name(plan_);
   if (ttl > 0s && (hit || !is_settled) && add_saturating(hit.value_or(Time{0}), ttl) <= end) {
-    limit.need_period(ttl, "the objects of " + name + " expire together");
+    limit.need_period(ttl, "the objects of " + name + " may expire in waves");
     if (world_.horizon() - limit.stretch() <
         world_.calendar().instant_of(hit.value_or(Time{0})) + ttl / 2) {
-      limit.refuse("the objects of " + name + " expire together");
+      limit.refuse("the objects of " + name + " may expire in waves");
     }
   }
   const std::string reason = name + " is not in its steady state";
-  const double times = std::min(kMissesNeeded / std::max(stretch.reads * stretch.miss_share, 1.0),
-                                kReadsEnough / stretch.reads);
-  limit.need(time_after(Time{0}, times * to_seconds(limit.stretch())), reason);
+  const double more = std::min(kMissesNeeded / std::max(stretch.reads * stretch.miss_share, 1.0),
+                               kReadsEnough / stretch.reads);
+  limit.need(times(limit.stretch(), more), reason);
   const double error =
       kError * steady.miss_share + 2 * std::sqrt(steady.miss_share / stretch.reads) + harm_min_;
   const bool is_known = profile.hit_ratio || (steady.is_known() && steady.bound.is_exact());

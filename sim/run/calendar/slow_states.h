@@ -33,7 +33,13 @@ class SlowStates {
   void limit_by_moves(const RunResult& now, Time end, JumpLimit& limit) const;
 
  private:
+  struct Phase {
+    SlowProcess process;
+    double load = 1;  // of the time in which it was measured, see load_of
+  };
+
   void add_phases(const SlowProcesses& processes);
+  void limit_by_phase(const Phase& phase, Time end, JumpLimit& limit) const;
   void limit_by_cache(std::size_t index, const CacheFill& stretch, Time end, JumpLimit& limit);
   [[nodiscard]] double load_of(const JumpLimit& limit) const;
   [[nodiscard]] const Traffic& traffic_at(double load);
@@ -48,7 +54,7 @@ class SlowStates {
   double harm_min_;  // a smaller share of the requests turns no objective
   std::vector<RareWork> rare_work_;
   std::string deciding_store_;
-  std::vector<SlowProcess> phases_;  // on the event clock
+  std::vector<Phase> phases_;  // on the event clock
   std::map<long, Traffic> by_load_;
 };
 

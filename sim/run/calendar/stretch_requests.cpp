@@ -3,19 +3,26 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/base/ranges.h"
 #include "sim/stats/weighting.h"
 
 namespace napkin {
 
-StretchRequests::StretchRequests(const std::vector<std::unique_ptr<Component>>& components) {
-  for (const auto& component : components) {
+/// An operation on the devices of users gets its recorder with its first request.
+void StretchRequests::add_new_recorders() {
+  for (const auto& component : components_) {
     for (const auto& recorder : component->recorders()) {
-      operations_.push_back({.recorder = recorder.get()});
+      if (find_in(operations_, recorder.get(), &Operation::recorder) == nullptr) {
+        operations_.push_back(
+            {.recorder = recorder.get(),
+             .is_of_open_loop = recorder->is_sent() && component->load_course() != nullptr});
+      }
     }
   }
 }
 
 void StretchRequests::begin() {
+  add_new_recorders();
   for (Operation& one : operations_) {
     one.first_tally = one.recorder->tally();
     one.first = one.recorder->evidence();
@@ -30,6 +37,7 @@ void StretchRequests::end_half() {
 }
 
 void StretchRequests::end() {
+  add_new_recorders();
   for (Operation& one : operations_) {
     one.stretch = one.recorder->evidence();
     one.stretch.subtract(one.first);
@@ -40,6 +48,14 @@ double StretchRequests::finished() const {
   std::int64_t sum = 0;
   for (const Operation& one : operations_) {
     sum += one.stretch.finished();
+  }
+  return static_cast<double>(sum);
+}
+
+double StretchRequests::sent_by_open_loops() const {
+  std::int64_t sum = 0;
+  for (const Operation& one : operations_) {
+    sum += one.is_of_open_loop ? one.stretch.arrived : 0;
   }
   return static_cast<double>(sum);
 }

@@ -10,8 +10,9 @@ namespace napkin {
 /// The requests of the users in the present stretch.
 class StretchRequests {
  public:
-  /// The components must outlive it, and be connected.
-  explicit StretchRequests(const std::vector<std::unique_ptr<Component>>& components);
+  /// The components must outlive it.
+  explicit StretchRequests(const std::vector<std::unique_ptr<Component>>& components)
+      : components_(components) {}
 
   void begin();
   void end_half();
@@ -19,6 +20,9 @@ class StretchRequests {
 
   /// The following ones need a stretch that has ended.
   [[nodiscard]] double finished() const;
+
+  /// Those that the components with a LoadCourse have sent.
+  [[nodiscard]] double sent_by_open_loops() const;
 
   /// The time that the slowest requests take, also those that have not ended.
   [[nodiscard]] Duration slowest() const;
@@ -38,6 +42,7 @@ class StretchRequests {
  private:
   struct Operation {
     OperationRecorder* recorder = nullptr;
+    bool is_of_open_loop = false;
     Tally first_tally{};
     Evidence first{};
     std::int64_t failed_in_half = 0;
@@ -46,6 +51,9 @@ class StretchRequests {
     Duration usually_slow{0};   // the 99th percentile
   };
 
+  void add_new_recorders();
+
+  const std::vector<std::unique_ptr<Component>>& components_;
   std::vector<Operation> operations_;
 };
 

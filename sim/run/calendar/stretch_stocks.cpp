@@ -32,6 +32,12 @@ void StretchStocks::begin(Time now) {
 
 void StretchStocks::end(Time now) {
   last_ = read(now);
+  for (std::size_t component = 0; component < last_.size(); ++component) {
+    for (const Stock& stock : last_[component]) {
+      double& most = most_left_[{component, stock.name}];
+      most = std::max(most, stock.left);
+    }
+  }
 }
 
 /// A jump would multiply the noise of a stretch. So equal instances get their mean use, and their
@@ -56,7 +62,7 @@ std::vector<double> StretchStocks::uses_of(std::size_t component) const {
   return uses;
 }
 
-void StretchStocks::limit_jump(JumpLimit& limit) const {
+void StretchStocks::limit_jump(Time exact_until, JumpLimit& limit) const {
   constexpr double kUseMost = 1.1;  // relative to the stretch, by chance and by a rising load
   constexpr double kShareSpent = 0.9;
   for (std::size_t component = 0; component < components_.size(); ++component) {
@@ -73,17 +79,32 @@ void StretchStocks::limit_jump(JumpLimit& limit) const {
       if (stock.is_rest_of_change && rate <= 0) {
         limit.refuse("the change of " + owner + " makes no progress");
       }
-      if (rate >= 0 && rate <= stock.refill && (stock.left > 0 || rate == 0)) {
+      if (rate == 0 || (rate > 0 && net <= 0 && stock.left > 0)) {
         continue;
       }
       const double left = std::min(stock.left, first_[component][index].left);
       const Time end = time_after(limit.now(), net > 0 ? kShareSpent * left / net : 0);
       limit.end_at(end);
-      if (end < limit.now() + limit.stretch()) {
+      if (end < limit.now() + limit.stretch() || (end < exact_until && rate > stock.refill)) {
         limit.refuse(owner + " is running out of " + stock.name);
       }
     }
   }
+}
+
+Duration StretchStocks::shortest_life(Duration stretch) const {
+  Duration shortest = kNever;
+  for (std::size_t component = 0; component < components_.size(); ++component) {
+    const std::vector<double> uses = uses_of(component);
+    for (std::size_t index = 0; index < uses.size(); ++index) {
+      const Stock& stock = last_[component][index];
+      if (const double rate = uses[index] / to_seconds(stretch); rate > stock.refill) {
+        shortest =
+            std::min(shortest, time_after(Time{0}, most_left_.at({component, stock.name}) / rate));
+      }
+    }
+  }
+  return shortest;
 }
 
 void StretchStocks::skip(const Jump& jump) const {

@@ -1,8 +1,11 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/component/component.h"
@@ -23,7 +26,11 @@ class StretchStocks {
   void end(Time now);
 
   /// A jump ends well before a stock could, so that further stretches find the time of its end.
-  void limit_jump(JumpLimit& limit) const;
+  /// That time is still an estimate, so it must not come before the date `exact_until`.
+  void limit_jump(Time exact_until, JumpLimit& limit) const;
+
+  /// The shortest time in which a stock that shrinks would have used as much as it once had.
+  [[nodiscard]] Duration shortest_life(Duration stretch) const;
 
   void skip(const Jump& jump) const;
 
@@ -36,6 +43,7 @@ class StretchStocks {
   const std::vector<std::unique_ptr<Component>>& components_;
   Stocks first_;
   Stocks last_;
+  std::map<std::pair<std::size_t, std::string_view>, double> most_left_;  // by component and name
 };
 
 }  // namespace napkin

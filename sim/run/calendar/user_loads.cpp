@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace napkin {
 
@@ -25,11 +26,23 @@ double mean_of(const LoadCourse& course, Time since, Time until) {
 }  // namespace
 
 UserLoads::UserLoads(const std::vector<std::unique_ptr<Component>>& components) {
+  std::set<const Population*> seen;  // the users of all places have the same course
   for (const auto& component : components) {
-    if (const LoadCourse* const course = component->load_course()) {
+    const LoadCourse* const course = component->load_course();
+    if (course != nullptr &&
+        (component->population() == nullptr || seen.insert(component->population()).second)) {
       courses_.push_back(course);
     }
   }
+}
+
+double UserLoads::luck(double sent, Time since, Time until) const {
+  constexpr double kDeviationsMax = 4;
+  constexpr double kRequestsMin = 100;
+  const double expected = mean(since, until) * to_seconds(until - since);
+  return expected > kRequestsMin && std::abs(sent - expected) < kDeviationsMax * std::sqrt(expected)
+             ? sent / expected
+             : 1;
 }
 
 double UserLoads::mean(Time since, Time until) const {

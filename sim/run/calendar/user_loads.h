@@ -17,6 +17,10 @@ class UserLoads {
   /// load.
   [[nodiscard]] double mean(Time since, Time until) const;
 
+  /// The requests that were sent in this time, relative to the expected ones. It is 1 if chance
+  /// does not explain their difference.
+  [[nodiscard]] double luck(double sent, Time since, Time until) const;
+
   /// The date at which a load next changes at once; kTimeMax if none does.
   [[nodiscard]] Time next_step_after(Time date) const;
 

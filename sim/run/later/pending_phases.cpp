@@ -194,7 +194,11 @@ void add_planned_cycles(const ScenarioPlan& plan, SlowProcesses& all) {
 
 void add_on_calendar(const SlowProcesses& phases, Duration skipped, SlowProcesses& all) {
   for (SlowProcess process : phases.all()) {
-    process.next_phase = std::min(process.next_phase, kNever - skipped) + skipped;
+    const bool has_advanced =
+        process.type == PhaseType::kAllowanceEnds || process.type == PhaseType::kMemoryFills;
+    if (has_advanced || process.next_phase <= all.now()) {
+      process.next_phase = std::min(process.next_phase, kNever - skipped) + skipped;
+    }
     all.add(std::move(process));
   }
 }

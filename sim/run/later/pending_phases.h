@@ -34,7 +34,9 @@ void add_calculated_overloads(const ScenarioPlan& plan,
 /// Adds the rare requests and the timers that the scenario states.
 void add_planned_cycles(const ScenarioPlan& plan, SlowProcesses& all);
 
-/// Adds phases of the event clock. They come later on the calendar by the time that it has skipped.
+/// Adds phases of the event clock, which is behind the calendar by `skipped`. A process that stands
+/// still in jumps keeps the date that it has in an exact run, unless that date has passed without
+/// it.
 void add_on_calendar(const SlowProcesses& phases, Duration skipped, SlowProcesses& all);
 
 }  // namespace napkin

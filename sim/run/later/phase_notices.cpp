@@ -72,9 +72,10 @@ std::string rough_text(Duration time) {
 
 /// A duration as an option takes it: "15min" or "95s".
 std::string option_text(Duration time) {
-  return time % 1min == 0s ? fmt::format("{}min", time / 1min)
-         : time % 1s == 0s ? fmt::format("{}s", time / 1s)
-                           : reports::exact_duration(time.count());
+  return time % 1h == 0s     ? fmt::format("{}h", time / 1h)
+         : time % 1min == 0s ? fmt::format("{}min", time / 1min)
+         : time % 1s == 0s   ? fmt::format("{}s", time / 1s)
+                             : reports::exact_duration(time.count());
 }
 
 std::vector<NoticeValue> values_of_phase(const SlowProcess& process) {
@@ -115,12 +116,16 @@ Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const 
                  {"figure", figure_text(objective.measure, miss.then)},
                  {"until", until},
                  {"until_ns", miss.until.count()},
-                 {"options", "--duration " + until + (miss.since ? " --set " + warm_up : "")}});
+                 {"options",
+                  "--duration " + until + (miss.since ? " --set " + warm_up : "") +
+                      (miss.has_skipped ? " --skip-quiet" : "")}});
   if (miss.then.value) {
     values.emplace_back("value", *miss.then.value);
   }
   if (miss.then.verdict == Verdict::kMissed) {
-    values.emplace_back("settings", "run.duration=" + until + (miss.since ? " " + warm_up : ""));
+    values.emplace_back("settings",
+                        "run.duration=" + until + (miss.since ? " " + warm_up : "") +
+                            (miss.has_skipped ? " run.skip_quiet=true" : ""));
   }
   std::string pattern = "it holds for the first {written}, but not for long: ";
   if (miss.cause) {

@@ -23,7 +23,7 @@ constexpr int kDoublingsMax = 4;
 
 /// Rounds a time up to one that reads well in a command.
 Time in_round_units(Time time) {
-  const Duration unit = time > 10min ? Duration{1min} : time > 10s ? 1s : 100ms;
+  const Duration unit = time > 10h ? Duration{1h} : time > 10min ? 1min : time > 10s ? 1s : 100ms;
   return (time + unit - Duration{1}) / unit * unit;
 }
 
@@ -293,6 +293,7 @@ class PhaseFollower {
                         one.next_phase);
     };
     LaterMiss miss{watched.index, stretch.expectations.at(copy), stretch.duration};
+    miss.has_skipped = stretch.skipping.skipped > 0s;
     for (const SlowProcess& one : followed_) {
       if (may_turn(one, plan_.expectations[watched.index], watched.use) &&
           (!miss.cause || rank(one) > rank(*miss.cause))) {

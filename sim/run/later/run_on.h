@@ -25,6 +25,7 @@ struct LaterMiss {
   std::optional<Time> since{};  ///< with this warm-up if the earlier time would dilute it.
   std::optional<SlowProcess> cause{};
   std::optional<Overload> overload{};  ///< Set if the figure holds, but a backlog keeps growing.
+  bool has_skipped = false;            ///< The run has skipped time to get there.
 };
 
 struct LaterCourse {

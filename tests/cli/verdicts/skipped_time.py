@@ -24,6 +24,14 @@ components:
 run: {duration: 36min}
 expect: [p99(read) < 50ms]
 """
+RESHARDING = """
+components:
+  users: {kind: clients, arrivals: {poisson: 200/s}, key: {uniform: {low: 0, high: 10M}}, calls: db.write, timeout: 2s}
+  db: {kind: sql, shards: 2, cores: 4, rows: 10M, row_bytes: 1kB, write: {exponential: 3ms}}
+timeline: [{at: 10s, do: db.reshard, with: {shards: 4, copy: 500kB/s}}]
+run: {duration: 4h}
+expect: [p99(write) < 50ms]
+"""
 SHORT = "run.duration=10min"
 
 
@@ -85,6 +93,12 @@ class Calendar(Jumping):
         self.assertGreater(self.skipped_seconds(result), 0.7 * 3600)
         self.assertEqual([one["verdict"] for one in result["expectations"]], ["missed", "met"])
 
+    def test_an_operation_that_a_push_starts_has_its_skipped_requests(self):
+        result = self.result(0, WEB, "users.on={wake: [{wait: 1ms}]}", "web.on.view=[{publish: users.wake}]")
+        arrived = {one["name"]: one["requests"]["arrived"] for one in result["operations"]}
+        self.assertGreater(self.skipped_seconds(result), 0.9 * 3600)
+        self.assertAlmostEqual(arrived["wake"], 200 * 3600, delta=0.01 * 200 * 3600)
+
     def test_threads_change_no_byte(self):
         self.assertTrue(self.result(0, WEB, "run.replications=3")["skipped"])
         subprocess.run([NAPKIN, "run", "x.yaml", "-q", "-j2", "--out", "two", "--skip-quiet",
@@ -111,6 +125,16 @@ class Refusals(Jumping):
                 result = self.result(None, WEB, SHORT, f"expect=[{objective}]")
                 self.assert_exact(result)
                 self.assertIn(objective.split()[0], result["skip_refusal"])
+
+    def test_two_reasons_refuse_as_well_as_one(self):
+        self.assert_exact(self.result(None, WEB, SHORT, "expect=[failed(view) == 0, max(view) < 1s]"))
+
+    def test_a_drifting_clock_and_a_cold_buffer_pool_keep_the_run_exact(self):
+        drift = self.result(0, WEB, SHORT, "timeline=[{at: 1s, drift_clock: web, drift_ppm: 100}]")
+        pool = self.result(None, DISK, "run.duration=2min", "rows.engine.b_tree.pool=512MiB")
+        for result, reason in ((drift, "drift clock"), (pool, "buffer pool")):
+            self.assert_exact(result)
+            self.assertIn(reason, result["skip_refusal"])
 
     def test_a_nearly_full_server_has_the_fingerprint_of_the_exact_run(self):  # 475/s x 8 ms need 95% of 4 cores
         settings = ("run.duration=5min", "users.arrivals.poisson=475/s", "expect=[p50(view) < 1s]")
@@ -150,6 +174,39 @@ class SlowProcesses(Jumping):
         windows = result["operations"][0]["windows"]
         since = next(since for since, failed in zip(windows["since_ns"], windows["failed"]) if failed)
         self.assert_ends(result, since / 1e9, 600_000 / 200)
+
+    def test_a_resharding_also_needs_time_for_the_skipped_writes(self):
+        """Half of 10 GB move at 500 kB/s, of which the writes to these rows take 100 kB/s."""
+        result = self.result(0, RESHARDING)
+        self.assert_ends(result, result["moves"][0]["caught_up_ns"] / 1e9, 5e9 / (500e3 - 100e3))
+
+    def test_check_follows_a_quota_that_ends_after_a_day(self):  # 20M last for 28h at 200/s
+        answer = self.napkin(3, "check --json", WEB, "run.duration=30s", "web.on.view=[{call: quota.pass}, {work: 8ms}]",
+                             "components.quota={kind: limiter, algorithm: fixed_window, limit: 20M, per: 2d}")
+        scenario = json.loads(answer)["scenarios"][0]
+        self.assertIn("--skip-quiet", scenario["objectives"][0]["reason"])
+        self.assertGreater(scenario["later_until_ns"], 20e6 / 200 * 1e9)
+        self.assertLess(scenario["later_events"], 8e6)
+
+    def test_a_spike_spends_a_quota_that_suffices_on_average(self):
+        """The second hour has 720k requests and 120k more, of which 40k exceed the quota."""
+        result = self.result(None, WEB, "run.duration=3h", "web.on.view=[{call: quota.pass}, {work: 4ms}]",
+                             "components.quota={kind: limiter, algorithm: fixed_window, limit: 800k, per: 1h}",
+                             "users.arrivals.spikes=[{at: 70min, for: 10min, times: 2}]")
+        self.assertGreater(self.skipped_seconds(result), 0.8 * 3 * 3600)
+        self.assertAlmostEqual(sum(result["operations"][0]["windows"]["failed"]), 40_000, delta=2000)
+
+    def test_a_stretch_has_the_share_of_a_rare_collection(self):
+        """Each replica pauses every 20 s for 200 ms, so 1% of the requests wait for 100 ms on average."""
+        result = self.result(1, WEB, "web.gc={every: 2GB, per_request: 1MB, pause: 200ms}", "run.duration=3h",
+                             "web.on.view=[{work: 1ms}]", "expect=[p99.5(view) < 50ms]")
+        self.assertGreater(self.skipped_seconds(result), 0.8 * 3 * 3600)
+        self.assertAlmostEqual(result["expectations"][0]["value"], 105e6, delta=15e6)
+
+    def test_a_rare_collection_keeps_its_date_and_costs_no_time(self):  # each replica gets 100/s
+        gc = "web.gc={every: 120GB, per_request: 1MB, pause: 8s}"
+        self.assertIn("pauses it after 20min", " ".join(self.result(None, WEB, SHORT, gc)["warnings"]))
+        self.assertIn("garbage collector", self.result(None, WEB, "run.duration=22min", gc)["skip_refusal"])
 
     def test_a_leak_fills_the_memory(self):  # each replica gets 100/s
         result = self.result(None, WEB, "web.memory={limit: 1GB, leak: 4kB}")
