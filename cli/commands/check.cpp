@@ -121,6 +121,7 @@ Command check_command() {
               "Check only the first rows of each table",
               {.type = "NUMBER", .range = {1, 1000}});
   add_simulate_options(command, arguments->how);
+  arguments->how.steering.may_jump = true;
   command.add("--effort",
               &arguments->how.effort,
               "Events for further runs, and to run on (20M)",

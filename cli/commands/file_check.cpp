@@ -221,7 +221,6 @@ std::vector<Checked> check_once(const CheckArguments& arguments,
     how.steering.fault_runs =
         is_thorough && !is_preliminary ? FaultRuns::kSeveral : FaultRuns::kAsNeeded;
     how.steering.keeps_verdict_at_wall = true;
-    how.steering.may_jump = true;
     how.steering.effort_to_run_on =
         arguments.is_thorough && !shares_time ? static_cast<std::uint64_t>(how.effort) : 0;
     const auto mark = [&](Checked& one) {

@@ -78,6 +78,9 @@ struct ArrivalKeys {
   double times = 1;            ///< multiplies every rate
   Time stays_from = kTimeMax;  ///< a curve keeps its rate from then on; no key sets it
 
+  /// The factor of all spikes at `now`; overlapping ones are multiplied.
+  [[nodiscard]] double spike_factor(Time now) const;
+
   /// The end of the load from a file, rounded up to a millisecond; 0 without a file.
   [[nodiscard]] Time recorded_until() const {
     const Time end = trace               ? Time{trace->requests.back().at}

@@ -15,6 +15,9 @@ namespace {
 /// A percentile is known to a few percent from so many requests beyond it.
 constexpr double kRequestsBeyond = 100;
 
+/// The same for a mean or a median, whose requests wait behind each other.
+constexpr double kRequestsOfLatency = 10'000;
+
 /// A limit on a share or a count must allow so many simulated failures.
 constexpr double kFailuresAllowed = 20;
 
@@ -58,8 +61,10 @@ MeasureStretch::MeasureStretch(const ScenarioPlan& plan,
           claim.value.value, claim.relation == ClaimRelation::kAtMost, claim.value.value == 0);
     }
   }
-  if (measure.quantile) {
-    requests_needed_ = kRequestsBeyond / std::min(*measure.quantile, 1 - *measure.quantile);
+  if (measure.info.source == MeasureSource::kRequests && measure.kind == QuantityKind::kDuration) {
+    const double quantile = measure.quantile.value_or(0.5);
+    requests_needed_ =
+        std::max(kRequestsBeyond / std::min(quantile, 1 - quantile), kRequestsOfLatency);
   }
 }
 

@@ -72,10 +72,10 @@ std::string rough_text(Duration time) {
 
 /// A duration as an option takes it: "15min" or "95s".
 std::string option_text(Duration time) {
-  return time % 1h == 0s     ? fmt::format("{}h", time / 1h)
-         : time % 1min == 0s ? fmt::format("{}min", time / 1min)
-         : time % 1s == 0s   ? fmt::format("{}s", time / 1s)
-                             : reports::exact_duration(time.count());
+  return time % 1h == 0s && time > 0s ? fmt::format("{}h", time / 1h)
+         : time % 1min == 0s          ? fmt::format("{}min", time / 1min)
+         : time % 1s == 0s            ? fmt::format("{}s", time / 1s)
+                                      : reports::exact_duration(time.count());
 }
 
 std::vector<NoticeValue> values_of_phase(const SlowProcess& process) {
@@ -149,7 +149,7 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
                            bool is_harmful) {
   const PhaseWords& words = words_of(process);
   const Time enough = std::max(process.next_phase, written.duration) / 2 * 3 + written.duration;
-  const Duration unit = enough > 5min ? Duration{1min} : 1s;
+  const Duration unit = enough > 10h ? Duration{1h} : enough > 5min ? 1min : 1s;
   std::vector<NoticeValue> values = values_of_phase(process);
   values.emplace_back("written", option_text(written.duration));
   values.emplace_back("until", option_text((enough / unit + 1) * unit));

@@ -46,6 +46,9 @@ RUNS = [
     ("help/run.yaml", ["run.until=p99(page) within 5%"]),
     ("help/run.yaml", ["run.warm_up=auto", "run.duration=200ms"]),  # too short
     ("help/run.yaml", ["run.budget.events=2k"]),
+    ("help/service.yaml", [  # it skips time, after a pilot has tried its retries
+        "run.skip_quiet=true", "run.duration=10min", "timeline=[]", "expect=[]", "components.users.timeout=1s",
+        "components.users.retry={retries: 20, base: 1s}", "components.users.arrivals.poisson=200/s"]),
 ]
 
 # Fields that are empty in all of these results, with the reason.

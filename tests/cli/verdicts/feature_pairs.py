@@ -127,8 +127,9 @@ class Moves(Pairs):
     def test_each_verdict_has_the_latency_of_the_later_servers(self):
         # Four shards are 40% busy, with a mean of 21ms. Two are 80% busy: 16ms * (1 + 0.8 / 0.4) is 48ms.
         slow = "load=100/s", "expect=[mean(write) < 32ms]", "run.duration=200s"
-        for command, status in ("check", 3), ("why", 3), ("run", None):
-            self.assertRegex(self.napkin(status, command, MERGE, *slow), r"cut-over, mean\(write\) is (4[4-9]|5[0-3])")
+        for command, status, time in (("check", 3, "until 16h, and then"), ("why", 3, "until 16h, and then"),
+                                      ("check --exact", 3, "cut-over,"), ("run", None, "cut-over,")):
+            self.assertRegex(self.napkin(status, command, MERGE, *slow), time + r" mean\(write\) is (4[4-9]|5[0-3])")
         self.assertIn("undecided", self.napkin(3, "check --effort 0", MERGE, *slow, "expect=[mean(write) < 60ms]"))
         self.napkin(0, "check", MERGE, *slow, "expect=[mean(write) < 60ms]")
         self.check(0, MERGE, *slow, 'expect=["mean(write, before 100s) < 32ms"]')
@@ -139,10 +140,11 @@ class Moves(Pairs):
 
     def test_a_lag_is_tested_with_the_later_servers(self):
         # One worker waits 16ms for a write while four shards are idle, and far longer behind the other users of two.
-        self.assertIn("after its cut-over, lag(jobs)", self.napkin(
-            3, "check", MERGE, "users.arrivals.poisson=70/s", "run.duration=60s", "expect=[lag(jobs) < 3s]",
-            "components.senders={kind: clients, arrivals: {poisson: 38/s}, calls: jobs.publish}",
-            "components.jobs={kind: queue, partitions: 1, consumers: [{call: db.write, workers: 1}]}"))
+        settings = ("users.arrivals.poisson=70/s", "run.duration=60s", "expect=[lag(jobs) < 3s]",
+                    "components.senders={kind: clients, arrivals: {poisson: 38/s}, calls: jobs.publish}",
+                    "components.jobs={kind: queue, partitions: 1, consumers: [{call: db.write, workers: 1}]}")
+        self.assertRegex(self.napkin(3, "check", MERGE, *settings), r"reshard goes on until 15h, .* lag\(jobs\) is")
+        self.assertIn("after its cut-over, lag(jobs)", self.napkin(3, "check --exact", MERGE, *settings))
 
     def test_a_failure_hits_the_shards_that_a_long_merge_leaves(self):
         # The last replica of a shard gets 75/s of 16ms. Before the merge, it would get half of that.

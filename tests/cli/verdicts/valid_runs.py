@@ -43,7 +43,8 @@ components:
 run: {duration: 10s}
 expect: [failed(publish) == 0]
 """
-LEAK = "web.memory={limit: 1GB, base: 200MB, leak: 5B}"  # it fills the memory after weeks, so no run reaches that
+LEAK = "web.memory={limit: 1GB, base: 200MB, leak: 5B}"  # it fills the memory after weeks, which no exact run reaches
+EXACT = "run.skip_quiet=false"
 
 
 class Senders(Case):
@@ -233,7 +234,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
 
     def test_each_output_has_the_same_notices(self):
         settings = (LEAK, "components.front={kind: balancer, like: nginx, to: [web.view], limit_req: 2}",
-                    "users.calls=front.view", "web.balance=random")
+                    "users.calls=front.view", "web.balance=random", EXACT)
         checked = self.check(0, WEB, *settings)
         self.assertEqual([one["code"] for one in checked["notices"]], ["ignored_setting", "leak", "no_effect"])
         outputs = {one: self.napkin(0, one, WEB, *settings)
@@ -250,7 +251,7 @@ run: {duration: 60s, replications: 10}\nexpect: [p50(get) < 200ms]"""
                               ("plan --fix", 40), ("sweep --vary web.cores=1,2", 20)):
             with self.subTest(command):
                 self.assertIn("the leak of web", self.napkin(0, command, WEB, LEAK, "web.cores=1", "run.duration=10s",
-                                                             f"web.on.view=[{{work: {work}ms}}]"))
+                                                             f"web.on.view=[{{work: {work}ms}}]", EXACT))
 
 
 class Outages(Case):

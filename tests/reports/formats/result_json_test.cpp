@@ -58,6 +58,7 @@ std::set<std::string> documented_fields() {
 RunResult full_result() {
   RunResult result = example_result();
   result.components = {result.components.at(1)};
+  result.skipping.spans = {{Time{1}, Time{2}, 3}};
   result.components.at(0).instances.at(0).notes = {"slow"};
   result.components.at(0).one_way = {.arrived = 1, .failed = {{"refused", 1}}};
   result.components.at(0).calls = {{"archive", "read"}};
