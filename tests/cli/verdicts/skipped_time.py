@@ -181,7 +181,8 @@ class SlowProcesses(Jumping):
         self.assert_ends(result, result["moves"][0]["caught_up_ns"] / 1e9, 5e9 / (500e3 - 100e3))
 
     def test_check_follows_a_quota_that_ends_after_a_day(self):  # 20M last for 28h at 200/s
-        answer = self.napkin(3, "check --json", WEB, "run.duration=30s", "web.on.view=[{call: quota.pass}, {work: 8ms}]",
+        answer = self.napkin(3, "check --json", WEB, "run.duration=30s",
+                             "web.on.view=[{call: quota.pass}, {work: 8ms}]",
                              "components.quota={kind: limiter, algorithm: fixed_window, limit: 20M, per: 2d}")
         scenario = json.loads(answer)["scenarios"][0]
         self.assertIn("--skip-quiet", scenario["objectives"][0]["reason"])
