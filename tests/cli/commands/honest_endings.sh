@@ -77,7 +77,7 @@ ends 2 validate web.yaml --set 'web.holds={near: {kind: cache, behind: {call: we
 
 # --max-wall bounds the command. Without it, the limit of processor time ends these commands.
 within_limit() { (ulimit -t 10 && ends "$@") || exit 1; }
-long=(--set run.duration=1y --max-wall 300ms)
+long=(--set run.duration=1y --exact --max-wall 300ms)
 { echo 'case,load' && printf 'row,%d/s\n' {100..199}; } >rows.csv
 within_limit 4 check web.yaml web.yaml --set cases=rows.csv "${long[@]}" --junit junit.xml
 [ "$(grep -c '<error type="run"' junit.xml)" = 101 ] || fail "the report lacks rows: $(head junit.xml)"

@@ -123,7 +123,7 @@ answers 0 '^1 single point of failure: web.*cannot carry the load' graph tight.y
 
 # A search that a budget stops still writes its report.
 answers 4 '^No result: the search was stopped' plan tight.yaml --max load --set run.duration=1y --max-wall 300ms \
-  --page page.html
+  --exact --page page.html
 grep -q 'No result' page.html || fail "the page is missing"
 answers 4 '^No result: the search was stopped' plan tight.yaml --survive web --max-events 1k
 answers 4 '^No result: the search was stopped' graph tight.yaml --set web.replicas=60 --set web.cores=64 \
