@@ -154,6 +154,16 @@ std::size_t runs_for_samples(const ScenarioPlan& plan, const RunResult& first) {
       kCheapEvents / std::max<std::uint64_t>(first.events, 1), kReplicationsMin, kRunsMax));
 }
 
+/// Runs that skip time may always make the replications that a fault needs, as long as these cost
+/// no more than the exact run that would otherwise have to decide.
+std::uint64_t effort_for_samples(const RunResult& first, std::uint64_t effort) {
+  const double exact = static_cast<double>(first.events) * to_seconds(first.duration) /
+                       to_seconds(std::max(first.simulated(), Duration{1}));
+  const double samples = static_cast<double>(first.events) * kReplicationsMin;
+  return effort > 0 && samples < exact ? std::max(effort, static_cast<std::uint64_t>(samples))
+                                       : effort;
+}
+
 /// Adds replications until everything is decided, or until they have executed `effort` events. Each
 /// check of the verdicts can be wrong by chance, so the number of replications doubles between
 /// checks.
@@ -166,6 +176,7 @@ void decide(const ScenarioPlan& plan,
   const std::size_t least = steering.fault_runs == FaultRuns::kSeveral
                                 ? runs_for_samples(plan, replications.results().front())
                                 : 1;
+  effort = least > 1 ? effort_for_samples(replications.results().front(), effort) : effort;
   while (!replications.stopped() && replications.results().size() < kMost) {
     const std::size_t present = replications.results().size();
     const std::uint64_t events = events_of(replications.results());

@@ -87,6 +87,11 @@ class Calendar(Jumping):
         story = (self.folder / "out/summary.txt").read_text()
         self.assertRegex(story, re.compile(r"^ +(1,?800(\.0)?s|30min) +web.* (died|killed|crashed)", re.MULTILINE))
 
+    def test_a_fault_gets_five_runs_that_cost_less_than_an_exact_one(self):
+        answer = self.napkin(0, "check --json --skip-quiet --effort 1", WEB, "expect=[error_rate(view) < 1%]",
+                             "timeline=[{at: 30min, kill: web, for: 20s}]")
+        self.assertIn(json.loads(answer)["scenarios"][0]["runs"], (5, 6))
+
     def test_a_window_sees_the_slow_down_within_it(self):  # the p99 of the work alone is 37 ms, and then 74 ms
         expect = json.dumps(["p99(view, 10min..11min) < 70ms", "p99(view, after 12min) < 70ms"])
         result = self.result(1, WEB, "timeline=[{at: 10min, slow: web, speed: 50%, for: 1min}]", f"expect={expect}")
