@@ -32,6 +32,10 @@ void AllowanceWatch::skip(Duration skipped,
     *time -= skipped;
   }
   requests_ += requests;
+  if (remaining < least_) {  // a mark of this moment must include the skipped use
+    least_ = remaining;
+    least_at_ = now;
+  }
   note(now, remaining);
 }
 

@@ -29,7 +29,7 @@ class Disturbances {
                const Timeline& timeline,
                const UserLoads& loads);
 
-  /// Notices what has happened until now.
+  /// Reads the events, decisions and steps of the load since the last call.
   void look();
 
   /// The last one; the start of the run if there was none.

@@ -71,7 +71,7 @@ class Skipper {
     SkippedWork::Counts counts{};
   };
 
-  /// What the last stretch has shown about the length of the next one.
+  /// The last stretch sets these bounds for the length of the next one.
   struct Lengths {
     Duration least{0};
     Duration wanted{0};  // for a single jump to the next change

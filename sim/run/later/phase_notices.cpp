@@ -1,6 +1,7 @@
 #include "sim/run/later/phase_notices.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <iterator>
 #include <string_view>
@@ -14,6 +15,9 @@
 namespace napkin {
 
 namespace {
+
+/// A hint gives a longer run in whole hours, and lets it skip time.
+constexpr Duration kLongRun = 10h;
 
 struct PhaseWords {
   PhaseType type;
@@ -108,7 +112,9 @@ Notice notice_of_miss(const ScenarioPlan& plan, const RunResult& written, const 
   const Expectation& objective = plan.expectations.at(miss.objective);
   std::vector<NoticeValue> values =
       miss.cause ? values_of_phase(*miss.cause) : std::vector<NoticeValue>();
-  const std::string until = option_text(miss.until);
+  const bool is_in_hours = miss.until > kLongRun && !miss.since;
+  const std::string until =
+      option_text(is_in_hours ? std::chrono::ceil<std::chrono::hours>(miss.until) : miss.until);
   const std::string warm_up = miss.since ? "run.warm_up=" + option_text(*miss.since) : "";
   values.insert(values.end(),
                 {{"objective", objective.text},
@@ -149,12 +155,15 @@ Notice notice_of_unreached(const ScenarioPlan& plan,
                            bool is_harmful) {
   const PhaseWords& words = words_of(process);
   const Time enough = std::max(process.next_phase, written.duration) / 2 * 3 + written.duration;
-  const Duration unit = enough > 10h ? Duration{1h} : enough > 5min ? 1min : 1s;
+  const Duration unit = enough > kLongRun ? Duration{1h} : enough > 5min ? 1min : 1s;
   std::vector<NoticeValue> values = values_of_phase(process);
   values.emplace_back("written", option_text(written.duration));
   values.emplace_back("until", option_text((enough / unit + 1) * unit));
   std::string clause(words.clause);
   std::string hint = ". To include it: --duration {until}";
+  if (enough > kLongRun && !plan.keys.run.skip_quiet) {
+    hint += " --skip-quiet";
+  }
   if (process.type == PhaseType::kCacheFades && process.is_open_ended) {
     clause = "{subject} is still losing the objects of its start";
     hint = "; warm: settled starts in its steady state";

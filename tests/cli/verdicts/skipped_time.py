@@ -191,6 +191,7 @@ class SlowProcesses(Jumping):
                              "components.quota={kind: limiter, algorithm: fixed_window, limit: 20M, per: 2d}")
         scenario = json.loads(answer)["scenarios"][0]
         self.assertIn("--skip-quiet", scenario["objectives"][0]["reason"])
+        self.assertRegex(scenario["objectives"][0]["reason"], r"spent after (27|28)(\.\d)?h, .* --duration \d+h ")
         self.assertGreater(scenario["later_until_ns"], 20e6 / 200 * 1e9)
         self.assertLess(scenario["later_events"], 8e6)
 
