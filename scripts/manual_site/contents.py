@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from itertools import groupby
 from pathlib import Path
 
 from .pages import ROOT, read
@@ -14,6 +15,7 @@ class Entry:
     title: str
     page: Path
     about: str = ""
+    group: str = ""  # the heading under which the navigation nests it, if any
 
     @property
     def address(self) -> str:
@@ -24,18 +26,38 @@ class Entry:
         if self.page.name != "README.md" or self.page.parents[1] != CONTENTS.parent:
             return []
         listed = {entry.page for entries in parts().values() for entry in entries}
-        pages = dict.fromkeys(self.page.parent / link for link in re.findall(r"\]\(([\w/]+\.md)", read(self.page)))
-        return [Entry(read(page).partition("\n")[0].strip("# `"), page) for page in pages if page not in listed]
+        groups: dict[Path, str] = {}
+        for group, text in sections(read(self.page), "##"):
+            for link in re.findall(r"\]\(([\w/]+\.md)", text):
+                groups.setdefault(self.page.parent / link, group)
+        return [Entry(read(page).partition("\n")[0].strip("# `"), page, group=group)
+                for page, group in groups.items() if page not in listed]
 
     def navigation(self) -> object:
-        children = [child.navigation() for child in self.children()]
+        children = grouped(self.children())
         return {self.title: [{"Overview": self.address}, *children] if children else self.address}
 
 
+def sections(text: str, level: str) -> list[tuple[str, str]]:
+    """Each heading of this level with its text. The text before the first one has the heading ""."""
+    first, *others = re.split(rf"^{level} (.*)\n", text, flags=re.M)
+    return [("", first), *zip(others[::2], others[1::2])]
+
+
 def parts() -> dict[str, list[Entry]]:
-    return {section.partition("\n")[0]: [Entry(title, (CONTENTS.parent / link).resolve(), about) for title, link, about
-                                         in re.findall(r"^- \[(.*?)\]\((.*?)\): (.*)", section, re.M)]
-            for section in read(CONTENTS).split("\n## ")[1:]}
+    return {part: [Entry(title, (CONTENTS.parent / link).resolve(), about, group)
+                   for group, text in sections(body, "###")
+                   for title, link, about in re.findall(r"^- \[(.*?)\]\((.*?)\): (.*)", text, re.M)]
+            for part, body in sections(read(CONTENTS), "##")[1:]}
+
+
+def grouped(entries: list[Entry]) -> list[object]:
+    """The navigation of these entries, with a folder for each group."""
+    items: list[object] = []
+    for group, members in groupby(entries, lambda entry: entry.group):
+        links = [member.navigation() for member in members]
+        items += [{group: links}] if group else links
+    return items
 
 
 def with_children(entries: list[Entry]) -> list[Entry]:
@@ -50,7 +72,7 @@ def all_pages() -> list[Path]:
 
 
 def navigation() -> list[object]:
-    return [{title: [entry.navigation() for entry in entries]} for title, entries in parts().items()]
+    return [{title: grouped(entries)} for title, entries in parts().items()]
 
 
 def llms_text() -> str:

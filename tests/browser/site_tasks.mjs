@@ -24,7 +24,8 @@ async function search(words, address) {
 
 test('the search finds a key and a recipe', async () => {
   await open('index.html');
-  assert.deepEqual(await page.locator('.md-tabs__link').allInnerTexts(), ['Start', 'How to', 'Concepts', 'Reference']);
+  assert.deepEqual(await page.locator('.md-tabs__link').allInnerTexts(),
+    ['Start', 'How to', 'Concepts', 'Reference', 'Contribute']);
   await search('hedge_after', '.html#hedge_after');
   await (await search('thundering herd', 'cache_stampede.html')).click();
   await page.getByRole('heading', {name: 'Cache stampede'}).waitFor();
