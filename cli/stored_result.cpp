@@ -98,6 +98,12 @@ reports::html::ComparedRun run_of(const json& document) {
   reports::html::ComparedRun run;
   run.scenario = document.at("scenario").at("name").get<std::string>();
   run.fingerprint = document.at("fingerprint").get<std::string>();
+  for (const json& span : document.value("skipped", json::array())) {
+    run.skipped.push_back({Time{span.at("since_ns").get<std::int64_t>()},
+                           Time{span.at("until_ns").get<std::int64_t>()}});
+  }
+  run.time.duration = Duration{document.at("duration_ns").get<std::int64_t>()};
+  run.time.simulated = Duration{document.value("simulated_ns", run.time.duration.count())};
   for (const json& operation : document.at("operations")) {
     run.operations.push_back(
         {operation.at("name").get<std::string>(), windows_of(operation.at("windows"))});

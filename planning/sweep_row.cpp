@@ -33,6 +33,8 @@ void add_operation(const OperationResult& operation, std::vector<SweepValue>& me
 
 SweepRow sweep_row(std::size_t point, std::vector<std::string> values, const RunResult& result) {
   SweepRow row{.point = point, .values = std::move(values)};
+  row.duration = result.duration;
+  row.simulated = result.simulated();
   row.trouble = result.complete ? "" : result.incomplete_reason;
   row.is_defect = !std::ranges::all_of(result.audit, &AuditLine::ok);
   row.warnings = collected(result.notices.only(&Notice::is_prominent).ranked(), &Notice::text);

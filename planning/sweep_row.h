@@ -28,6 +28,8 @@ struct SweepRow {
   std::vector<SweepValue> measures{};
   bool is_defect = false;               ///< the audit has failed
   std::vector<std::string> warnings{};  ///< of the prominent notices, the most important first
+  Duration duration{0};                 ///< of a run
+  Duration simulated{0};                ///< less if the run has skipped time
 };
 
 /// The rate, errors and percentiles of each operation, the utilisation of each component, and the

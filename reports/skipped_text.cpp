@@ -6,6 +6,22 @@
 
 namespace napkin::reports {
 
+std::string skipped_text(const std::vector<SimulatedTime>& runs) {
+  double simulated = 0;
+  double all = 0;
+  for (const SimulatedTime& run : runs) {
+    simulated += static_cast<double>(run.simulated.count());
+    all += static_cast<double>(run.duration.count());
+  }
+  const auto count = static_cast<double>(runs.size());
+  return simulated >= all ? ""
+                          : fmt::format(
+                                "Simulated: {} of the {} in an average run. The rest was steady, "
+                                "and is estimated.",
+                                rough_duration(simulated / count),
+                                rough_duration(all / count));
+}
+
 std::string skipped_text(const RunResult& result) {
   const Skipping& skipping = result.skipping;
   if (skipping.skipped == 0s) {

@@ -1,6 +1,6 @@
 // Draws a chart of reports/html/chart.h with uPlot.
 import uPlot from 'uplot';
-import type {Clock} from './clock';
+import type {Clock, Period} from './clock';
 import {colour, html, nthColour, setText, tinted} from './dom';
 import {RIBBON, SKIPPED_LABEL, ribbonHatch, ribbonOutline} from './skipped';
 import {moment, withUnit} from './units';
@@ -29,6 +29,7 @@ export interface ChartData {
   limits: {name: string; value: number; onX: boolean}[];
   overTime: boolean;
   small: boolean;
+  skipped: Period[];
 }
 
 const TONES: Record<string, string> =

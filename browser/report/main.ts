@@ -22,7 +22,7 @@ const root = document.getElementById('replay');
 const run = root && inWords(dataIn(root) as ReplayData);
 const times = overTime.flatMap(({data}) => data.series.flatMap(series => series.x ?? []));
 const clock = run ? new Clock(run.duration, run.warmUp, run.bands, run.skipped)
-  : new Clock(times.reduce((last, time) => Math.max(last, time), 0));
+  : new Clock(times.reduce((last, time) => Math.max(last, time), 0), undefined, undefined, overTime[0]?.data.skipped);
 
 const hasReplay = root && run && run.duration > 0;
 const details = [...document.querySelectorAll('section:has(#replay) ~ section')];

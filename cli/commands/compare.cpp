@@ -171,6 +171,7 @@ int compare(const CompareArguments& arguments) {
   const auto components = [](const ComparedSide& side) {
     return collected(side.run.loads, &reports::html::ComparedRun::Load::component);
   };
+  text.times = {before.run.time, after.run.time};
   text.paired = are_paired(before.values, after.values);
   text.replications = before.values.replications.size();
   text.has_other_names = components(before) != components(after);

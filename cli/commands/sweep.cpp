@@ -194,6 +194,26 @@ int status_of_points(const SweepLines& lines) {
   return status;
 }
 
+void print_points(const SweepArguments& arguments,
+                  const Grid& grid,
+                  const SweepLines& lines,
+                  bool is_complete) {
+  const reports::SummaryOptions options = summary_options(arguments.colour);
+  const reports::Table table = reports::sweep_table(lines.parsed(), grid.paths());
+  const reports::Json json = reports::Json::Object{{"axes", grid.paths()},
+                                                   {"complete", is_complete},
+                                                   {"points", collected(lines.parsed(), row_json)},
+                                                   {"version", 1}};
+  fmt::print("{}",
+             arguments.json ? json.pretty() + "\n"
+                            : table.render({.width = options.width, .colour = options.colour}));
+  for (const std::string& line : {sweep_warning(lines.parsed()), sweep_skipping(lines.parsed())}) {
+    if (!line.empty() && !arguments.json) {
+      fmt::print("{}\n", wrap(printable(line), options.width));
+    }
+  }
+}
+
 int sweep(SweepArguments arguments) {
   add_varied_places(arguments.scenario, arguments.vary);
   Diagnostics diagnostics;
@@ -237,19 +257,7 @@ int sweep(SweepArguments arguments) {
   if (missing == 0) {
     journal.remove();
   }
-  const reports::SummaryOptions options = summary_options(arguments.colour);
-  const reports::Table table = reports::sweep_table(lines.parsed(), grid.paths());
-  const reports::Json json = reports::Json::Object{{"axes", grid.paths()},
-                                                   {"complete", missing == 0},
-                                                   {"points", collected(lines.parsed(), row_json)},
-                                                   {"version", 1}};
-  fmt::print("{}",
-             arguments.json ? json.pretty() + "\n"
-                            : table.render({.width = options.width, .colour = options.colour}));
-  if (const std::string warning = sweep_warning(lines.parsed());
-      !warning.empty() && !arguments.json) {
-    fmt::print("{}\n", wrap(printable(warning), options.width));
-  }
+  print_points(arguments, grid, lines, missing == 0);
   fmt::print(arguments.json ? stderr : stdout,
              "\n{} points{}. Results  {}\n",
              lines.rows.size(),

@@ -48,6 +48,10 @@ reports::Json row_json(const SweepRow& row) {
   if (!row.warnings.empty()) {
     document.set("warnings", row.warnings);
   }
+  if (row.simulated < row.duration) {
+    document.set("duration_ns", row.duration.count());
+    document.set("simulated_ns", row.simulated.count());
+  }
   return document;
 }
 
@@ -63,7 +67,9 @@ std::optional<SweepRow> read_row(const std::string& line) {
                  .verdict = document.at("verdict").get<std::string>(),
                  .trouble = document.at("trouble").get<std::string>(),
                  .is_defect = document.value("defect", false),
-                 .warnings = document.value("warnings", std::vector<std::string>())};
+                 .warnings = document.value("warnings", std::vector<std::string>()),
+                 .duration = Duration{document.value("duration_ns", std::int64_t{0})},
+                 .simulated = Duration{document.value("simulated_ns", std::int64_t{0})}};
     for (const json& one : document.at("measures")) {
       row.measures.push_back({one.at("measure").get<std::string>(),
                               one.at("unit").get<std::string>(),

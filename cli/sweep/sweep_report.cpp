@@ -12,6 +12,7 @@
 #include "reports/planning/findings.h"
 #include "reports/planning/plan_charts.h"
 #include "reports/planning/sweep_table.h"
+#include "reports/skipped_text.h"
 
 namespace napkin::cli {
 
@@ -56,6 +57,20 @@ std::string sweep_warning(const std::vector<SweepRow>& rows) {
                                            kSweepFile);
 }
 
+std::string sweep_skipping(const std::vector<SweepRow>& rows) {
+  std::vector<reports::SimulatedTime> times;
+  for (const SweepRow& row : rows) {
+    if (row.simulated < row.duration) {
+      times.push_back({row.simulated, row.duration});
+    }
+  }
+  return times.empty() ? ""
+                       : fmt::format("{} of {} points have skipped time. {}",
+                                     times.size(),
+                                     rows.size(),
+                                     reports::skipped_text(times));
+}
+
 void write_sweep(const std::filesystem::path& folder,
                  const SweepLines& lines,
                  const Grid& grid,
@@ -75,6 +90,7 @@ void write_sweep(const std::filesystem::path& folder,
                  ? fmt::format("Only {} of {} points have run.", rows.size(), grid.size())
                  : "");
   answer.say(sweep_warning(rows));
+  answer.say(sweep_skipping(rows));
   answer.add(reports::sweep_charts(lines.parsed(), grid.paths()));
   answer.add(reports::sweep_table(lines.parsed(), grid.paths()));
   const std::string page = answer.page(

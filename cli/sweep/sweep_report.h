@@ -20,4 +20,7 @@ void write_sweep(const std::filesystem::path& folder,
 /// The first warning of the points, and how many have any; empty if none has.
 [[nodiscard]] std::string sweep_warning(const std::vector<SweepRow>& rows);
 
+/// How much the points have simulated; empty if all are exact.
+[[nodiscard]] std::string sweep_skipping(const std::vector<SweepRow>& rows);
+
 }  // namespace napkin::cli

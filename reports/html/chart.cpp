@@ -11,6 +11,7 @@
 #include "reports/files/json.h"
 #include "reports/html/markup.h"
 #include "sim/base/printable.h"
+#include "sim/base/ranges.h"
 
 namespace napkin::reports::html {
 
@@ -80,10 +81,17 @@ std::string chart_markup(const Chart& chart) {
                                  {"series", std::move(series)},
                                  {"limits", std::move(limits)},
                                  {"overTime", chart.is_over_time},
+                                 {"skipped", skipped_json(chart.skipped)},
                                  {"small", chart.is_small}};
   return fmt::format("<figure class=\"chart\" hidden><figcaption>{}</figcaption>{}</figure>\n",
                      escaped(chart.title, 120),
                      data_markup("class=\"data\"", data.compact()));
+}
+
+Json skipped_json(const std::vector<SkippedSpan>& spans) {
+  return collected(spans, [](const SkippedSpan& span) -> Json {
+    return Json::Object{{"since", to_seconds(span.since)}, {"until", to_seconds(span.until)}};
+  });
 }
 
 std::string chart_grid(const std::string& figures) {

@@ -7,6 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "reports/files/json.h"
+#include "sim/stats/calendar.h"
+
 namespace napkin::reports::html {
 
 /// All texts are raw.
@@ -47,12 +50,16 @@ struct Chart {
   /// x is simulated time in seconds, and `x` is ignored. All such charts of a page share their
   /// cursor and zoom.
   bool is_over_time = false;
-  bool is_small = false;  ///< one of several in `chart_grid`
+  bool is_small = false;               ///< one of several in `chart_grid`
+  std::vector<SkippedSpan> skipped{};  ///< for a page without a replay, which else has them
 };
 
 /// A figure for the body of a Page; empty if the chart has no value. A page without its script does
 /// not show the figure, so the text or a table must have the main numbers.
 [[nodiscard]] std::string chart_markup(const Chart& chart);
+
+/// The skipped periods in seconds, as the script of a page reads them.
+[[nodiscard]] Json skipped_json(const std::vector<SkippedSpan>& spans);
 
 /// Figures side by side, as many as fit.
 [[nodiscard]] std::string chart_grid(const std::string& figures);

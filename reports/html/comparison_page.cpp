@@ -218,7 +218,8 @@ std::string basis(const ComparisonText& text, const ComparedRun& first, const Co
       "How sure this is",
       how +
           " A difference counts only if equal designs would show one in at most 1% of such tables. "
-          "That needs more than its 95% interval.",
+          "That needs more than its 95% interval. " +
+          skipped_text(text.times),
       fmt::format("<table class=\"facts\"><tbody><tr><td>Before</td><td>{}</td><td class=\"r\">"
                   "fingerprint {}</td></tr>\n<tr><td>After</td><td>{}</td><td class=\"r\">"
                   "fingerprint {}</td></tr></tbody></table>\n",
@@ -228,11 +229,25 @@ std::string basis(const ComparisonText& text, const ComparedRun& first, const Co
                   escaped(second.fingerprint)));
 }
 
+std::vector<SkippedSpan> skipped_by_either(const ComparedRun& first, const ComparedRun& second) {
+  std::vector<SkippedSpan> all = joined(first.skipped, second.skipped);
+  std::ranges::sort(all, {}, &SkippedSpan::since);
+  std::vector<SkippedSpan> merged;
+  for (const SkippedSpan& span : all) {
+    if (merged.empty() || merged.back().until < span.since) {
+      merged.push_back(span);
+    }
+    merged.back().until = std::max(merged.back().until, span.until);
+  }
+  return merged;
+}
+
 /// The latency of one operation in both runs over time; empty if one of them lacks it.
 std::string comparison_chart(const ComparedRun& first,
                              const ComparedRun& second,
                              const std::string& operation) {
   Chart chart{.title = "Latency", .y = {.unit = "ns"}, .is_over_time = true};
+  chart.skipped = skipped_by_either(first, second);
   for (const ComparedRun* const run : {&first, &second}) {
     const auto found = std::ranges::find(run->operations, operation, &ComparedRun::Operation::name);
     if (found == run->operations.end() || found->windows.size() < 2) {
@@ -254,7 +269,9 @@ ComparedRun compared_run(const RunResult& result) {
   ComparedRun run{.scenario = result.scenario.name,
                   .fingerprint = result.fingerprint,
                   .operations = {},
-                  .loads = {}};
+                  .loads = {},
+                  .skipped = result.skipping.spans,
+                  .time = {result.simulated(), result.duration}};
   for (const OperationResult& operation : result.operations) {
     run.operations.push_back({operation.name, complete_windows(result, operation)});
   }

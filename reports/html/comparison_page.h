@@ -26,6 +26,8 @@ struct ComparedRun {
   std::string fingerprint;
   std::vector<Operation> operations;
   std::vector<Load> loads;
+  std::vector<SkippedSpan> skipped{};
+  SimulatedTime time{};
 };
 
 [[nodiscard]] ComparedRun compared_run(const RunResult& result);

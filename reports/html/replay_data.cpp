@@ -207,10 +207,6 @@ Json replay_json(const RunView& view, const SystemPicture& picture) {
                              {"until", page_seconds(band.until)},
                              {"text", printable(band.text)}});
   };
-  const auto span_json = [](const SkippedSpan& span) {
-    return Json(
-        Json::Object{{"since", page_seconds(span.since)}, {"until", page_seconds(span.until)}});
-  };
   Json::Object replay{
       {"duration", page_seconds(result.duration)},
       {"warmUp", page_seconds(result.warm_up)},
@@ -225,7 +221,7 @@ Json replay_json(const RunView& view, const SystemPicture& picture) {
       {"components", components_json(result, picture)},
       {"calls", calls_json(result, picture)}};
   if (!result.skipping.spans.empty()) {
-    replay.emplace("skipped", collected(result.skipping.spans, span_json));
+    replay.emplace("skipped", skipped_json(result.skipping.spans));
   }
   return replay;
 }

@@ -126,6 +126,9 @@ std::string comparison_summary(const ComparisonText& text,
   if (const Change* const open = find_in(changes, ChangeVerdict::kUndecided, &Change::verdict)) {
     notes += "\n" + wrap(fmt::format("No interval: {}.", open->difference.withheld), options.width);
   }
+  if (const std::string skipped = skipped_text(text.times); !skipped.empty()) {
+    notes += "\n" + wrap(skipped, options.width);
+  }
   return result + notes + "\n";
 }
 

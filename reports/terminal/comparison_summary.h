@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/skipped_text.h"
 #include "reports/terminal/terminal_summary.h"
 #include "sim/measure/comparison.h"
 #include "sim/measure/comparison_gate.h"
@@ -19,8 +20,9 @@ struct ComparisonText {
   double steady_seconds = 0;          ///< measured in each run; 0 if its load or its system changes
   std::vector<std::string> limits{};  ///< `--fail-if`; empty: the default gate
   GateVerdict gate{};
-  std::vector<std::string> gone{};  ///< operations that only the first one has
-  std::string later_overload{};     ///< what the second one meets only after its run
+  std::vector<std::string> gone{};     ///< operations that only the first one has
+  std::string later_overload{};        ///< what the second one meets only after its run
+  std::vector<SimulatedTime> times{};  ///< of both sides
 };
 
 /// One line per value with difference, interval and verdict. No line is wider than requested.

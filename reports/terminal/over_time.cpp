@@ -59,7 +59,11 @@ std::string row(std::string_view label, std::string drawn, std::string_view says
 /// "0         10        20 s"
 std::string time_axis(const Windows& windows) {
   constexpr std::size_t kColumnsMin = 8;
-  const double width = windows.front().seconds();
+  const double seconds = windows.front().seconds() * static_cast<double>(windows.size());
+  const auto [unit, name] = seconds >= 5 * 86'400 ? std::pair(86'400.0, " d")
+                            : seconds >= 5 * 3600 ? std::pair(3600.0, " h")
+                                                  : std::pair(1.0, " s");
+  const double width = windows.front().seconds() / unit;
   double step = 1e-9;
   for (int number = 0; step < kColumnsMin * width * 0.999; ++number) {
     step *= number % 3 == 1 ? 2.5 : 2;
@@ -67,11 +71,11 @@ std::string time_axis(const Windows& windows) {
   const double length = width * static_cast<double>(windows.size());
   std::string line;
   for (std::size_t mark = 0; static_cast<double>(mark) * step < length; ++mark) {
-    const double seconds = static_cast<double>(mark) * step;
-    line = pad_right(line, static_cast<std::size_t>(std::lround(seconds / width)));
-    line += fmt::format("{:.6g}", seconds);
+    const double time = static_cast<double>(mark) * step;
+    line = pad_right(line, static_cast<std::size_t>(std::lround(time / width)));
+    line += fmt::format("{:.6g}", time);
   }
-  return line + " s";
+  return line + name;
 }
 
 /// A line that marks the windows in which at least one of the events is active.

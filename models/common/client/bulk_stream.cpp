@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/common/client/link_between.h"
+#include "sim/base/assert.h"
 #include "sim/net/call.h"
 #include "sim/net/gather.h"
 #include "sim/net/machine.h"
@@ -62,14 +63,44 @@ double BulkStream::part_at(double rate) {
   return std::clamp(kPartSeconds * rate, kPartBytesMin, kPartBytesMax);
 }
 
+CopyLabel CopyLabel::of(const Request& part) {
+  return {.bytes = part.key,
+          .sent = part.value,
+          .skipped = static_cast<std::uint64_t>(part.intended.count()),
+          .began = Time{static_cast<std::int64_t>(part.user)}};
+}
+
+Request CopyLabel::part(OperationId operation, std::uint64_t size) const {
+  return {.operation = operation,
+          .bytes = static_cast<std::uint32_t>(size),
+          .key = bytes,
+          .user = static_cast<std::uint64_t>(began.count()),
+          .value = sent,
+          .intended = Time{static_cast<std::int64_t>(skipped)}};
+}
+
+Stock stock_of(const std::shared_ptr<CopyLabel>& copy, double write_load) {
+  return {.name = "bytes to copy",
+          .used = static_cast<double>(copy->sent),
+          .left = static_cast<double>(copy->bytes - copy->sent),
+          .is_rest_of_change = true,
+          .advance = [label = copy.get(), write_load](double used, Duration) {
+            const auto bytes = static_cast<std::uint64_t>((1 - write_load) * used);
+            NAPKIN_ASSERT(bytes == 0 || label->sent + bytes < label->bytes);
+            label->sent += bytes;
+            label->skipped += bytes;
+          }};
+}
+
 Reply BulkReceipt::take(const Request& part, Time now) {
-  const Time began{static_cast<std::int64_t>(part.user)};
-  if (part.key > 0 && (began > meter.stream().began || meter.stream().bytes == 0)) {
-    meter.begin(began, static_cast<double>(part.key), 0);
+  const CopyLabel label = CopyLabel::of(part);
+  if (label.bytes > 0 && (label.began > meter.stream().began || meter.stream().bytes == 0)) {
+    meter.begin(label.began, static_cast<double>(label.bytes), 0);
     is_broken = false;
   }
-  const auto copied = static_cast<double>(part.value);
-  if (began == meter.stream().began && copied > meter.stream().copied && !is_broken) {
+  const auto copied = static_cast<double>(label.sent);
+  if (label.began == meter.stream().began && copied > meter.stream().copied && !is_broken) {
+    meter.note_skipped(label.skipped);
     meter.note(now, copied - meter.stream().copied, copied);
   }
   return {.version = starts};
@@ -80,8 +111,8 @@ Task<bool> BulkStream::copy(std::uint64_t bytes, const std::function<double()>& 
   constexpr Duration kCredit = 500ms;
   const std::uint64_t longest_round = round_bytes_;
   Time due = host_.kernel().now();
-  label_ = {.key = bytes, .user = static_cast<std::uint64_t>(due.count())};
-  while (label_.value < bytes) {
+  *label_ = {.bytes = bytes, .began = due};
+  while (label_->sent < bytes) {
     const Time now = host_.kernel().now();
     const double rate = present_rate();
     const std::uint64_t most =
@@ -91,9 +122,9 @@ Task<bool> BulkStream::copy(std::uint64_t bytes, const std::function<double()>& 
         rate > 0
             ? std::clamp(static_cast<std::uint64_t>(std::min(2 * rate, 1e18)), most, longest_round)
             : longest_round;
-    const std::uint64_t part = std::min(most, bytes - label_.value);
-    label_.value = host_.region().world().skips_copies(now) ? bytes : label_.value + part;
-    unconfirmed_ += label_.value == bytes ? round_bytes_ : 0;  // so the last part gets an answer
+    const std::uint64_t part = std::min(most, bytes - label_->sent);
+    label_->sent = host_.region().world().skips_copies(now) ? bytes : label_->sent + part;
+    unconfirmed_ += label_->sent == bytes ? round_bytes_ : 0;  // so the last part gets an answer
     passed_at_ = std::max(passed_at_, due);
     if (rate > 0) {
       due = add_saturating(std::max(due, now - kCredit),
@@ -103,17 +134,13 @@ Task<bool> BulkStream::copy(std::uint64_t bytes, const std::function<double()>& 
       co_return false;
     }
   }
-  label_ = {};
+  *label_ = {};
   co_return true;
 }
 
 Task<bool> BulkStream::send(std::uint64_t bytes) {
   while (bytes > 0 && options_.is_wanted()) {
-    const Request part{.operation = options_.operation,
-                       .bytes = static_cast<std::uint32_t>(std::min(bytes, part_bytes_)),
-                       .key = label_.key,
-                       .user = label_.user,
-                       .value = label_.value};
+    const Request part = label_->part(options_.operation, std::min(bytes, part_bytes_));
     bytes -= part.bytes;
     if (options_.reads_disk && host_.disk() != nullptr) {
       co_await host_.disk()->access(part.bytes);

@@ -2,12 +2,29 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 
 #include "models/common/client/copy_meter.h"
+#include "sim/component/jump_limit.h"
 #include "sim/net/endpoint.h"
 
 namespace napkin::components {
+
+/// What each part of a copy says about the whole.
+struct CopyLabel {
+  std::uint64_t bytes = 0;
+  std::uint64_t sent = 0;     ///< up to the end of this part
+  std::uint64_t skipped = 0;  ///< those of the sent bytes that stand for skipped time
+  Time began{0};
+
+  [[nodiscard]] static CopyLabel of(const Request& part);
+  [[nodiscard]] Request part(OperationId operation, std::uint64_t size) const;
+};
+
+/// The rest of an open copy, which goes on in skipped time. The writes of that time leave nothing
+/// to catch up with, so the copy advances only by what their `write_load` leaves of its rate.
+[[nodiscard]] Stock stock_of(const std::shared_ptr<CopyLabel>& copy, double write_load);
 
 /// The receiving end of streams.
 struct BulkReceipt {
@@ -61,6 +78,9 @@ class BulkStream {
   /// per second; 0: no limit.
   [[nodiscard]] Task<bool> copy(std::uint64_t bytes, const std::function<double()>& present_rate);
 
+  /// The progress of `copy`. It expires with the stream.
+  [[nodiscard]] std::weak_ptr<CopyLabel> progress() const { return label_; }
+
   /// True if the receiver has confirmed all parts.
   [[nodiscard]] bool is_confirmed() const { return unconfirmed_ == 0; }
 
@@ -74,10 +94,9 @@ class BulkStream {
   std::uint64_t part_bytes_;
   std::uint64_t round_bytes_;
   std::uint64_t unconfirmed_ = 0;
-  Request label_{};  // of the next part of a copy: `key` is its size, `value` the progress, `user`
-                     // its start
-  Time passed_at_{0};                    // the last part has left
-  std::optional<std::uint64_t> starts_;  // of the receiver
+  std::shared_ptr<CopyLabel> label_ = std::make_shared<CopyLabel>();  // of the next part
+  Time passed_at_{0};                                                 // the last part has left
+  std::optional<std::uint64_t> starts_;                               // of the receiver
 };
 
 }  // namespace napkin::components

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
+#include <utility>
 
 #include "sim/stats/data_move.h"
 
@@ -32,6 +34,11 @@ class CopyMeter {
     }
   }
 
+  /// The stream has so many bytes from skipped time. The rate is measured anew after a jump.
+  void note_skipped(std::uint64_t bytes) {
+    has_mark_ = std::exchange(skipped_, bytes) == bytes && has_mark_;
+  }
+
   /// The time until the next part does not count for the rate.
   void interrupt() { has_mark_ = false; }
 
@@ -48,6 +55,7 @@ class CopyMeter {
 
   CopyStream stream_;
   double moved_ = 0;
+  std::uint64_t skipped_ = 0;
   bool has_mark_ = false;
   Mark older_;
   Mark newer_;

@@ -4,8 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "models/common/client/bulk_stream.h"
-
 namespace napkin::components {
 
 MemberCopy::MemberCopy(Host& receiver,
@@ -55,19 +53,21 @@ Task<void> MemberCopy::send(Host& sender,
     lowest_rate_ = lowest_rate_ > 0 ? std::min(lowest_rate_, now) : now;
     return now;
   };
+  progress_ = stream.progress();
   co_await stream.copy(bytes, rate);
 }
 
-/// The label of a part has the bytes of its stream, and how many of them were sent.
 Task<Reply> MemberCopy::handle(const Request& part, Packet&) {
   if (host().disk() != nullptr) {
     co_await host().write_durably(part.bytes);
   }
-  if (Time{static_cast<std::int64_t>(part.user)} < opened_at_) {
+  const CopyLabel label = CopyLabel::of(part);
+  if (label.began < opened_at_) {
     co_return Reply::failed(Status::kConflict);
   }
-  const double copied = goal_ - static_cast<double>(part.key - part.value);
+  const double copied = goal_ - static_cast<double>(label.bytes - label.sent);
   if (copied > received_ && received_ < stream().bytes) {  // the pauses of a catch-up are no rate
+    meter_.note_skipped(label.skipped);
     meter_.note(host().kernel().now(), copied - received_, copied);
   }
   received_ = std::max(received_, copied);
@@ -83,11 +83,25 @@ void MemberCopy::host_crashed(DiskFate disk) {
   }
 }
 
+double MemberCopy::write_load() const {
+  return written_ / to_seconds(host().kernel().now() - since_) / stream().rate;
+}
+
+bool MemberCopy::add_stock(std::vector<Stock>& stocks) const {
+  constexpr double kWriteLoadMax = 0.5;
+  const std::shared_ptr<CopyLabel> progress = progress_.lock();
+  if (closed_at_ || !progress || stream().rate <= 0 || write_load() >= kWriteLoadMax) {
+    return closed_at_ || is_done();
+  }
+  stocks.push_back(stock_of(progress, write_load()));
+  return true;
+}
+
 void MemberCopy::add_to(DataMove& move) const {
   CopyStream& added = move.streams.emplace_back(stream());
   added.bytes = !closed_at_ ? added.bytes : added.copied;
   if (!closed_at_ && added.rate > 0) {
-    added.write_load = written_ / to_seconds(host().kernel().now() - since_) / added.rate;
+    added.write_load = write_load();
     added.backlog = (written_ - (received_ - added.copied)) / added.rate;
   }
   move.wanted_rate += lowest_rate_;
@@ -130,6 +144,17 @@ std::vector<DataMove> MemberCopies::moves(bool has_limit) const {
     moves.push_back(std::move(move));
   }
   return moves;
+}
+
+void MemberCopies::add_stocks(std::vector<Stock>& stocks) const {
+  std::vector<Stock> own;
+  for (const Move& move : moves_) {
+    if (!std::ranges::all_of(move.copies,
+                             [&own](const auto& one) { return one->add_stock(own); })) {
+      return;
+    }
+  }
+  stocks.insert(stocks.end(), own.begin(), own.end());
 }
 
 std::optional<double> set_copy_rate(std::optional<double>& rate, double value) {

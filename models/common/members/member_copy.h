@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "models/common/client/copy_meter.h"
+#include "models/common/client/bulk_stream.h"
 #include "sim/component/profile.h"
 #include "sim/net/endpoint.h"
 
@@ -44,9 +44,13 @@ class MemberCopy final : public Endpoint, private HostListener {
   /// For reports. A closed copy counts as far as it came.
   void add_to(DataMove& move) const;
 
+  /// Returns false if it is neither over nor making steady progress.
+  [[nodiscard]] bool add_stock(std::vector<Stock>& stocks) const;
+
   Task<Reply> handle(const Request& part, Packet& packet) override;
 
  private:
+  [[nodiscard]] double write_load() const;
   [[nodiscard]] Task<void> send(Host& sender,
                                 std::uint64_t bytes,
                                 std::shared_ptr<std::uint64_t> number);
@@ -59,7 +63,8 @@ class MemberCopy final : public Endpoint, private HostListener {
   CopyMeter meter_;
   const Host* sender_ = nullptr;
   std::weak_ptr<void> open_;  // its process owns it
-  Time opened_at_{0};         // by the clock of the sender; older parts do not count
+  std::weak_ptr<CopyLabel> progress_;
+  Time opened_at_{0};  // by the clock of the sender; older parts do not count
   std::uint64_t streams_ = 0;
   std::optional<Time> closed_at_;
   double lowest_rate_ = 0;  // that it was allowed
@@ -79,6 +84,8 @@ class MemberCopies {
   MemberCopy& add(MoveKind kind, Host& receiver, double bytes, std::function<double()> rate);
   /// `has_limit`: the scenario has stated their rate.
   [[nodiscard]] std::vector<DataMove> moves(bool has_limit) const;
+  /// Adds nothing unless all copies that are not over can advance.
+  void add_stocks(std::vector<Stock>& stocks) const;
 
  private:
   struct Move {

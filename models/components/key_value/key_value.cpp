@@ -336,4 +336,14 @@ void KeyValue::limit_jump(JumpLimit& limit) const {
   PoolTurnover::limit_jump(*this, limit);
 }
 
+void KeyValue::add_stocks(Time now, std::vector<Stock>& stocks) {
+  Component::add_stocks(now, stocks);
+  copies_.add_stocks(stocks);
+  std::vector<Stock> streams;
+  if (std::ranges::all_of(
+          nodes_, [&streams](const auto& node) { return node->streams().add_stocks(streams); })) {
+    stocks.insert(stocks.end(), streams.begin(), streams.end());
+  }
+}
+
 }  // namespace napkin::components

@@ -94,6 +94,8 @@ Task<void> RowStreams::send_to(Endpoint& receiver,
   constexpr double kBytesMost = 1e18;
   while (is_wanted()) {
     BulkStream stream(host_, receiver, {operation_, true, is_wanted});
+    std::erase_if(progress_, [](const auto& one) { return one.expired(); });
+    progress_.push_back(stream.progress());
     if (co_await stream.copy(static_cast<std::uint64_t>(std::min(bytes, kBytesMost)), rate)) {
       break;
     }
@@ -116,6 +118,17 @@ void RowStreams::on_crash() {
   for (auto& [sender, receipt] : receipts_) {
     receipt.on_crash();
   }
+}
+
+bool RowStreams::add_stocks(std::vector<Stock>& stocks) const {
+  int open = 0;
+  for (const std::weak_ptr<CopyLabel>& one : progress_) {
+    if (const std::shared_ptr<CopyLabel> copy = one.lock()) {
+      stocks.push_back(stock_of(copy, 0));
+      ++open;
+    }
+  }
+  return open == sending_;
 }
 
 void RowStreams::add_to(DataMove& move, std::uint64_t epoch) const {

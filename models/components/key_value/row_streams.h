@@ -3,8 +3,10 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "models/common/client/bulk_stream.h"
 #include "models/components/key_value/cluster/ring.h"
@@ -47,6 +49,9 @@ class RowStreams {
 
   void on_crash();
 
+  /// Returns false if one of its streams is broken.
+  [[nodiscard]] bool add_stocks(std::vector<Stock>& stocks) const;
+
   // For reports.
   /// That of the last ring before `end` for which it has received rows; 0 if there is none.
   [[nodiscard]] std::uint64_t last_epoch(std::uint64_t end) const {
@@ -66,6 +71,7 @@ class RowStreams {
   const KeyValueOptions& options_;
   OperationId operation_;
   int sending_ = 0;
+  std::vector<std::weak_ptr<CopyLabel>> progress_;
   Signal sent_;
   std::map<std::pair<std::uint64_t, std::string>, BulkReceipt> receipts_;  // by epoch and sender
 };

@@ -194,6 +194,11 @@ class MessageQueue final : public WithMembers<WithClients<>>,
 
   void limit_jump(JumpLimit& /*limit*/) const override {}
 
+  void add_stocks(Time now, std::vector<Stock>& stocks) override {
+    Component::add_stocks(now, stocks);
+    copies_.add_stocks(stocks);
+  }
+
   [[nodiscard]] std::vector<Safeguard> safeguards() const override;
 
  private:

@@ -41,7 +41,8 @@ void StretchStocks::end(Time now) {
 }
 
 /// A jump would multiply the noise of a stretch. So equal instances get their mean use, and their
-/// stocks end together, as they do in a real fleet.
+/// stocks end together, as they do in a real fleet. A copy has no such noise, and keeps its own
+/// rate.
 std::vector<double> StretchStocks::uses_of(std::size_t component) const {
   constexpr double kChance = 0.25;
   const std::vector<Stock>& stocks = last_[component];
@@ -57,7 +58,7 @@ std::vector<double> StretchStocks::uses_of(std::size_t component) const {
   }
   for (std::size_t index = 0; index < stocks.size(); ++index) {
     const Fraction& mean = means[stocks[index].name];
-    uses[index] = mean.size > 0 ? mean.value() : uses[index];
+    uses[index] = mean.size > 0 && !stocks[index].is_rest_of_change ? mean.value() : uses[index];
   }
   return uses;
 }

@@ -61,7 +61,10 @@ std::size_t LoadWatch::onset_of(const Line& line, std::size_t last) const {
     const Span before = span(line, onset - 1, onset);
     const bool is_behind = static_cast<double>(before.to.waiting) > std::max(queue_min, 1.0) ||
                            before.turned_away() > Span::kShareLeftOver * before.arrived();
-    if (!is_behind && (line.servers == 0 || !before.is_always_busy())) {
+    // A stock covers the use above the capacity until it is spent.
+    const bool is_full = line.servers > 0 && before.is_always_busy() &&
+                         !(line.state && line.state->has_stock && !line.state->credits);
+    if (!is_behind && !is_full) {
       break;
     }
     --onset;

@@ -32,6 +32,24 @@ timeline: [{at: 10s, do: db.reshard, with: {shards: 4, copy: 500kB/s}}]
 run: {duration: 4h}
 expect: [p99(write) < 50ms]
 """
+RING = """
+components:
+  users: {kind: clients, arrivals: {poisson: 200/s}, key: {uniform: {low: 0, high: 1M}}, calls: db.get, timeout: 2s}
+  db: {kind: key_value, nodes: 4, rows: 1M, copy_rate: 2MB/s, read: {exponential: 1ms}}
+planning: {data: {db: {size: 2GB}}}
+timeline: [{at: 10s, add: {to: db, nodes: 1}}]
+run: {duration: 15min}
+expect: [p99(get) < 50ms]
+"""
+BROKERS = """
+components:
+  users: {kind: clients, arrivals: {poisson: 200/s}, calls: topic.publish, bytes: 100B}
+  topic: {kind: queue, brokers: 3, partitions: 12, replicas: 3, copy_rate: 2MB/s}
+planning: {data: {topic: {size: 2GB}}}
+timeline: [{at: 10s, add: {to: topic, nodes: 1}}]
+run: {duration: 15min}
+expect: [p99(publish) < 50ms]
+"""
 SHORT = "run.duration=10min"
 
 
@@ -123,6 +141,14 @@ class Calendar(Jumping):
         self.assertGreater(width(jumping), 0.6 * width(exact))
 
 
+class OtherCommands(Jumping):
+    def test_a_sweep_and_a_comparison_say_how_much_they_have_simulated(self):
+        simulated = r"Simulated: \S+ of the 10min in an average run"
+        self.assertRegex(self.napkin(0, "sweep --vary web.replicas=2..3 --skip-quiet --out all", WEB, SHORT),
+                         "2 of 2 points have skipped time. " + simulated)
+        self.assertRegex(self.napkin(0, "compare x.yaml --skip-quiet", WEB, SHORT), simulated)
+
+
 class Refusals(Jumping):
     def test_an_objective_that_one_request_can_break_keeps_the_run_exact(self):
         for objective in ("failed(view) == 0", "max(view) < 1s"):
@@ -184,6 +210,13 @@ class SlowProcesses(Jumping):
         """Half of 10 GB move at 500 kB/s, of which the writes to these rows take 100 kB/s."""
         result = self.result(0, RESHARDING)
         self.assert_ends(result, result["moves"][0]["caught_up_ns"] / 1e9, 5e9 / (500e3 - 100e3))
+
+    def test_the_copies_of_a_ring_and_of_a_queue_end_as_in_the_exact_run(self):
+        for scenario in (RING, BROKERS):
+            with self.subTest(scenario):
+                exact = self.result(0, scenario, option="--exact --force")
+                result = self.result(0, scenario, option="--skip-quiet --force")
+                self.assert_ends(result, *(one["moves"][0]["caught_up_ns"] / 1e9 for one in (result, exact)))
 
     def test_check_follows_a_quota_that_ends_after_a_day(self):  # 20M last for 28h at 200/s
         answer = self.napkin(3, "check --json", WEB, "run.duration=30s",
